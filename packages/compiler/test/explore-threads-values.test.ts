@@ -24,7 +24,7 @@ async function explore(count: number, checks = ''): Promise<unknown> {
   const config = parseConfig(`INIT Init NEXT Next CHECK_DEADLOCK FALSE ${checks}`, 'Values.cfg');
   const { engine, threads } = compileModel({ modules, root: 'Values', config });
   const { bytes: _, ...found } = await exploreEngine(engine, {
-    threads: { ...threads(count), worth: 100 },
+    threads: { ...threads(count), worth: 0 },
   });
   return found;
 }
@@ -32,10 +32,10 @@ async function explore(count: number, checks = ''): Promise<unknown> {
 it('values that one thread meets mean the same in the others', async () => {
   const whole = { ending: { type: 'complete' }, distinct: 7381, generated: 7381, depth: 5 };
   expect(await explore(1)).toEqual({ ...whole, threads: 1 });
-  expect(await explore(3)).toMatchObject(whole);
+  expect(await explore(3)).toEqual({ ...whole, threads: 3 });
   const { ending } = (await explore(1, 'INVARIANT Few')) as { readonly ending: object };
   expect(ending).toMatchObject({ type: 'invariant' });
-  expect(await explore(2, 'INVARIANT Few')).toMatchObject({ ending });
+  expect(await explore(2, 'INVARIANT Few')).toMatchObject({ ending, threads: 2 });
 }, 60_000);
 
 it('a constraint is asked of values that another thread has met', async () => {

@@ -59,7 +59,7 @@ export async function exploreCommand(
     const searched = await exploreEngine(model.engine, {
       ...given,
       steps: hasLoops(model),
-      threads: model.threads(workersFor(options)),
+      threads: threadsFor(model, options),
       onProgress,
       ...limited,
     });
@@ -152,9 +152,11 @@ function compiled(
   throw new InputError('timeout', `${root}: could not tell: not done after ${timeout} seconds`);
 }
 
-function workersFor({ workers }: ExploreOptions): number {
+/** Threads that are asked for work from the start. Others begin when the search turns out to be long. */
+function threadsFor({ threads }: CompiledModel, { workers }: ExploreOptions): ReturnType<typeof threads> {
   if (workers === 0) throw new InputError('options', '--workers must be at least 1.');
-  return Math.min(workers ?? availableParallelism(), 64);
+  const options = threads(Math.min(workers ?? availableParallelism(), 64));
+  return workers === undefined ? options : { ...options, worth: 0 };
 }
 
 interface Stopped {

@@ -37,12 +37,13 @@ describe('synod explore', () => {
     },
   );
 
-  it('shares the states between threads', async () => {
-    // Smaller models are explored by one.
-    const options = ['--check', 'invariants', '--workers', '2', '--json'];
-    const { status, stdout } = await synod(['explore', 'MCPaxosFive', ...options]);
-    expect([status, JSON.parse(stdout)]).toMatchObject([0, { distinct: 701_505, threads: 2 }]);
-  });
+  it.each([1, 2, 3])(
+    'has as many threads as --workers says, however short the search: %i',
+    async (threads) => {
+      const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--workers', `${threads}`, '--json']);
+      expect([status, JSON.parse(stdout)]).toMatchObject([0, { distinct: 3921, threads }]);
+    },
+  );
 
   it('says what was checked, and checks no more', async () => {
     expect(await lift('SPECIFICATION Spec INVARIANT NotHigh', '--check', 'none')).toMatchObject({
