@@ -16,18 +16,6 @@ const textsIn = (folder) =>
       .map((file) => [file, readFileSync(join(workspace, folder, file), 'utf8')]),
   );
 
-/** Texts in the place of files that need Node: the page never calls the rest of what is imported from there. */
-const replaced = [
-  // Messages are in English, and zod cannot be required.
-  [/zod.*locales.index\.js$/, "export { default as en } from './en.js';"],
-  [/trace.read.zod\.js$/, "import * as loaded from 'zod'; export const zod = () => loaded;"],
-  [
-    /resolve.library-text\.js$/,
-    `const texts = ${JSON.stringify(textsIn('packages/compiler/library'))};
-     export const libraryText = async (file) => texts[file];`,
-  ],
-];
-
 const { outputFiles } = await build({
   absWorkingDir: here,
   entryPoints: { page: 'src/page-main.tsx', worker: 'src/worker-main.ts', style: 'src/page.css' },
@@ -38,19 +26,12 @@ const { outputFiles } = await build({
   format: 'iife',
   platform: 'browser',
   target: ['chrome123', 'firefox128', 'safari17.5'],
-  define: { 'import.meta.url': '"file:///page/worker.js"' },
   jsx: 'automatic',
   jsxImportSource: 'preact',
   logLevel: 'warning',
-  plugins: [{ name: 'without Node', setup: withoutNode }],
+  // Only threads of Node ask for it.
+  logOverride: { 'empty-import-meta': 'silent' },
 });
-
-function withoutNode(bundler) {
-  for (const [filter, contents] of replaced)
-    bundler.onLoad({ filter }, ({ path }) => ({ contents, resolveDir: resolve(path, '..') }));
-  bundler.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace: 'node', sideEffects: false }));
-  bundler.onLoad({ filter: /.*/, namespace: 'node' }, () => ({ contents: 'module.exports = {};' }));
-}
 
 const textOf = (name) => outputFiles.find(({ path }) => path.endsWith(name)).text;
 /** Text within a script element: nothing in it can end the element. */

@@ -148,6 +148,7 @@ function build(checked) {
           [bin('tsc'), ['-b', 'packages/paxos']],
           [bin('tsc'), ['-b', '--noCheck', 'tools/trace']],
         ]),
+    [process.execPath, [join(root, 'packages/compiler/embed-library.mjs')]],
     [process.execPath, [join(root, 'tools/page/build.mjs')]],
     [process.execPath, [join(root, 'tools/trace/bundle.mjs')]],
   ];

@@ -87,8 +87,8 @@ function typesOf(folder, { exports }) {
 }
 
 /** The fields that Node and bundlers read in the package.json nearest to a file. */
-function innerManifest({ version, type, sideEffects, dependencies = {} }) {
-  const inner = { version, type, sideEffects, dependencies: fromOthers(dependencies) };
+function innerManifest({ version, type, sideEffects, imports, dependencies = {} }) {
+  const inner = { version, type, sideEffects, imports, dependencies: fromOthers(dependencies) };
   return `${JSON.stringify(inner, undefined, 2)}\n`;
 }
 

@@ -47,7 +47,7 @@ for (const name of readdirSync(bundle)) if (!written.has(name)) rmSync(join(bund
 /** How esbuild finds and reads files. */
 function setup({ onResolve, onLoad, resolve: find }) {
   const imports = withoutEntryPoint({ onResolve, onLoad, find });
-  onResolve({ filter: /^[^./]/ }, ({ path, importer, kind }) => {
+  onResolve({ filter: /^[^./#]/ }, ({ path, importer, kind }) => {
     if (kind === 'entry-point' || path.startsWith('@synod/')) return undefined;
     const name = /^(?:@[^/]+\/)?[^/]+/.exec(path)[0];
     const isThere =

@@ -70,13 +70,16 @@ export function compileModel({
   // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
   const programs: ModelPrograms = { values, packed: undefined };
   const engine = load(programs);
-  const module = new URL('./code/load-program.js', import.meta.url).href;
   const unlikeTlc = `VIEW ${view?.name} with SYMMETRY: TLC may find other numbers of states, as it compares the variables in an order of its own`;
   return {
     engine,
     lowered,
     programs,
-    threads: (count) => ({ count: engine.forSearch === undefined ? 1 : count, module, from: programs }),
+    threads: (count) => ({
+      count: engine.forSearch === undefined ? 1 : count,
+      module: loader(),
+      from: programs,
+    }),
     // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
     refusal: undefined,
     ignored,
@@ -84,6 +87,9 @@ export function compileModel({
     unchecked,
   };
 }
+
+/** The module that loads a program in a thread. It is named late: a bundle for a browser may have no URL. */
+const loader = (): string => new URL('./code/load-program.js', import.meta.url).href;
 
 /** @throws InputError `symmetry` if there is none */
 function symmetric(lowered: Lowered): Lowered {

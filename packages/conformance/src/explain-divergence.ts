@@ -1,10 +1,4 @@
-import { relative } from 'node:path';
-import {
-  type Evaluator,
-  evaluator,
-  type Modules,
-  type Conjunct as SpecificationConjunct,
-} from '@synod/compiler';
+import { type Evaluator, evaluator, type Modules } from '@synod/compiler';
 import type { Constants, Specification, Vocabulary } from '@synod/spec';
 import { isTuple, key, parseValue, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import type {
@@ -17,6 +11,7 @@ import type {
   StepDivergence,
 } from './divergence.js';
 import { applied } from './operators/applications.js';
+import { located, shownConjuncts } from './trace/explain/mismatch.js';
 import type { ExplainedDivergence } from './trace/text/difference-text.js';
 
 /** The data for explaining divergences. */
@@ -87,13 +82,6 @@ function constantsAbove(module: string, { specification, constants }: Transcribe
   return find(specification, specification.constants(constants)) ?? constants;
 }
 
-/** A conjunct with its file as somebody who stands in the current folder names it. */
-export function located<C extends { readonly file: string }>(conjunct: C): C {
-  // A browser has no current folder.
-  if (typeof process === 'undefined') return conjunct;
-  return { ...conjunct, file: relative(process.cwd(), conjunct.file) };
-}
-
 /** Each divergence with the conjuncts that decide, as far as they can be found. */
 export async function explainDivergences(
   divergences: readonly Divergence[],
@@ -110,9 +98,6 @@ export async function explainDivergences(
   }
   return explained;
 }
-
-/** More conjuncts than this would hide the one that matters. */
-const most = 4;
 
 /**
  * The conjuncts that decide a divergence. Where the code does more than the specification, they are those of the
@@ -158,9 +143,9 @@ async function explainStep(
   // The code takes the step, to another state: what is false for that one is what the code has otherwise.
   const conjuncts = taken.flatMap((to) => {
     const result = text.explainStep(label.action, label.parameters, lastState(path), to);
-    return result.holds ? [] : leaves(result.conjuncts);
+    return result.holds ? [] : result.conjuncts;
   });
-  return shown(conjuncts);
+  return shownConjuncts(conjuncts);
 }
 
 function explainOperator(divergence: OperatorDivergence, text: Evaluator): readonly Conjunct[] {
@@ -208,35 +193,4 @@ function explainRefinement(divergence: RefinementDivergence, context: ExplainCon
 function falseConjuncts(text: Evaluator, operator: string, state: StateValues): readonly Conjunct[] {
   const { holds, conjuncts } = text.explainValue(operator, state);
   return holds ? [] : shownConjuncts(conjuncts);
-}
-
-/** Conjuncts of the module's text as they are shown: what decides within the definitions that decide, each once. */
-export function shownConjuncts(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
-  return shown(leaves(conjuncts));
-}
-
-/** The conjuncts that decide inside the definitions that decide. */
-function leaves(conjuncts: readonly SpecificationConjunct[]): readonly SpecificationConjunct[] {
-  return conjuncts.flatMap((conjunct) =>
-    conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
-  );
-}
-
-function shown(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
-  const distinct = new Map<string, Conjunct>();
-  for (const { text, place, bindings, note, sides } of conjuncts) {
-    const { file = '', line = 0 } = place;
-    const id = `${file}:${line}:${text}`;
-    if (distinct.has(id)) continue;
-    const bound = Object.entries(bindings).map(([name, value]) => [name, key(value)] as const);
-    distinct.set(id, {
-      text,
-      file,
-      line,
-      bindings: Object.fromEntries(bound),
-      ...(note === undefined ? {} : { note }),
-      ...(sides === undefined ? {} : { sides }),
-    });
-  }
-  return [...distinct.values()].slice(0, most);
 }

@@ -20,7 +20,7 @@ export { checkRefinement, type RefinementCheck, type View, viewsOf } from './che
 export { rateText } from './coverage/thresholds.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/trace-coverage.js';
 export { named, pathTo, stateValues } from './divergence.js';
-export { compiledEngine, type OpenedEngine, openEngine } from './engine/open-engine.js';
+export { openEngine, openModule, openModule as openForeignSpec } from './engine/open-engine.js';
 export {
   graphOfEngine,
   type StepGraph as EngineGraph,
@@ -34,8 +34,6 @@ export {
   explainDivergence,
   explainDivergences,
   lastState,
-  located,
-  shownConjuncts,
 } from './explain-divergence.js';
 export { covers } from './generate/goal.js';
 export { observations } from './generate/trace-texts.js';
@@ -55,17 +53,19 @@ export {
   strictReason,
   strictReasons,
 } from './model/judge-trace.js';
-export { headerConstants, readConfig, refuseOtherConstants } from './model/model-config.js';
+export { headerConstants, refuseOtherConstants } from './model/model-config.js';
+export { graphBytes, standardInput } from './model/open-graph.js';
+export { openModel } from './model/open-model.js';
+export { specModel } from './model/open-specification.js';
 export {
+  admitted,
+  compiledEngine,
+  type OpenedEngine,
   type OpenedModule,
   type OpenedModule as ForeignSpec,
   openedModule,
-  openModule,
-  openModule as openForeignSpec,
-} from './model/module-files.js';
-export { graphBytes, standardInput } from './model/open-graph.js';
-export { admitted, openModel } from './model/open-model.js';
-export { engineModel, modelOf, specModel, specSpace } from './model/spec-model.js';
+} from './model/opened-module.js';
+export { engineModel, modelOf, specSpace } from './model/spec-model.js';
 export { didYouMean, nearest } from './nearest.js';
 export { madeOnce } from './once.js';
 export { pickByReads } from './operators/by-reads.js';
@@ -77,7 +77,13 @@ export {
   type Signature,
 } from './operators/operator-table.js';
 export * from './public.js';
-export { exportSource, readTlcExport, type TlcExport, type TlcExportSource } from './read-export.js';
+export {
+  exportSource,
+  readConfig,
+  readTlcExport,
+  type TlcExport,
+  type TlcExportSource,
+} from './read-export.js';
 export { compareGraphs, type GraphComparison } from './sides/compare-sides.js';
 export {
   type CheckOptions,
@@ -104,7 +110,7 @@ export {
 export { type EngineSpaceOptions, engineSpace } from './trace/engine-space.js';
 export { beyondModel, damagedBefore, nearBound } from './trace/explain/beyond-model.js';
 export { eventReport } from './trace/explain/explain-trace.js';
-export { guardsOf } from './trace/explain/mismatch.js';
+export { guardsOf, located, shownConjuncts } from './trace/explain/mismatch.js';
 export { type GraphSpaceOptions, graphSpace } from './trace/graph-space.js';
 export { streamMappedLog } from './trace/mapping/read-mapped-log.js';
 export { modelSpace } from './trace/model-space.js';

@@ -32,8 +32,11 @@ export type { Model } from './model/model.js';
 export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model/model-vocabulary.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';
 export type { OpenModelOptions } from './model/open-model.js';
-export { openSpecification, type SpecificationSource } from './model/open-specification.js';
-export type { SpecModelOptions } from './model/spec-model.js';
+export {
+  openSpecification,
+  type SpecificationSource,
+  type SpecModelOptions,
+} from './model/open-specification.js';
 export { vocabularyText } from './model/vocabulary-text.js';
 export { explainTrace } from './trace/explain/explain-trace.js';
 export type { ExplainGuards, Guards } from './trace/explain/mismatch.js';

@@ -2,15 +2,18 @@ import { join } from 'node:path';
 import type { StateGraph } from '@synod/spec';
 import {
   type Chunks,
+  type Config,
+  decodeText,
   InputError,
   key,
   PrintedColumn,
+  parseConfig,
   parseValue,
   readPrintedBytes,
   type TlaValue,
   type Understand,
 } from '@synod/tla';
-import { readExportFile, readManifest } from '@synod/tla/node';
+import { readBytes, readExportFile, readManifest } from '@synod/tla/node';
 import { readDotGraph } from './graph/dot-graph.js';
 import type { LabelMeaning } from './graph/exported-graph.js';
 import { type OperatorTable, operatorTable, type Signature } from './operators/operator-table.js';
@@ -272,4 +275,11 @@ function sameBytes(block: DataView, left: number, right: number, most: number): 
   }
   while (count < limit && block.getUint8(left + count) === block.getUint8(right + count)) count++;
   return count;
+}
+
+/** Reads the cfg file that TLC was given. */
+export async function readConfig(file: string): Promise<Config> {
+  const parts: Uint8Array[] = [];
+  for await (const bytes of readBytes(file)) parts.push(bytes);
+  return parseConfig(decodeText(Buffer.concat(parts), { file }), file);
 }

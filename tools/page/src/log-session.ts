@@ -1,22 +1,18 @@
 import { loadModules } from '@synod/compiler';
 import {
   type BehaviourStep,
-  compiledEngine,
   type EventReport,
-  engineModel,
   eventCount,
   eventReport,
   type Judgement,
   joinTraces,
-  judgementOf,
-  openedModule,
+  modulesModel,
   readExecution,
   reportTrace,
   type Trace,
   type TraceEvent,
   type TraceReport,
-  type Validation,
-} from '@synod/conformance/internal';
+} from '@synod/conformance/browser';
 import { visible } from '@synod/conformance/text';
 import { key, parseConfig, type TlaValue } from '@synod/tla';
 import type { JudgedLog, LogStep, ModelSource, StateText } from './page-types.js';
@@ -43,14 +39,17 @@ export async function judgeLog(
     return Promise.resolve(text === undefined ? undefined : { text, file });
   });
   const config = parseConfig(cfg, `${root}.cfg`);
-  const model = engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true));
+  const model = modulesModel(modules, root, config);
   const traces = await Promise.all(
     files.map(({ name, bytes }) => readExecution({ file: name, chunks: [bytes], part: files.length > 1 })),
   );
   const trace = traces.length === 1 ? (traces[0] as Trace) : joinTraces(traces);
   const names = files.map(({ name }) => name);
-  const judgement = judgementOf(trace, { ...model, ...model.searched });
-  const report = reportTrace(trace, { ...model, judge: () => judgement }, names, {
+  let judgement: Judgement | undefined;
+  const report = reportTrace(trace, model, names, {
+    onJudged: (found) => {
+      judgement = found;
+    },
     suggestHidden: eventCount(trace) <= mostSuggested,
   });
   return visible(judgedLog(report, judgement));
@@ -120,7 +119,7 @@ function stepOf({ text, file, line, process }: EventReport): LogStep {
   };
 }
 
-function stateText(space: Validation['space'], state: number): StateText {
+function stateText(space: Judgement['validation']['space'], state: number): StateText {
   const { variables } = space;
   const all = space.values(state);
   return Object.fromEntries(variables.map((name, index) => [name, key(all[index] as TlaValue)]));

@@ -6,7 +6,7 @@ import {
   loadModules,
   type Modules,
 } from '@synod/compiler';
-import { shownConjuncts } from '@synod/conformance/internal';
+import { shownConjuncts } from '@synod/conformance/browser';
 import type { Label } from '@synod/spec';
 import { type Config, key, parseConfig, SynodError, TlaSet, type TlaValue } from '@synod/tla';
 import { actionSentence } from './action-words.js';

@@ -6,6 +6,7 @@ import { readSchedule, replay } from '@synod/simulator';
 import type { Browser } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { browsers, drop, expectText, file, launch, open, press } from './browsers.js';
+import { bundled, expected } from './bundled-packages.js';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -185,6 +186,12 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect(await page.evaluate(() => document.querySelectorAll('.run li').length)).toBeLessThan(100);
     await page.evaluate(() => document.querySelector('.run')?.scrollTo(0, 31 * 50_000));
     await expectText(page, '50000');
+  });
+
+  it("runs the packages in a program of somebody's own", async () => {
+    const { page } = await open(browser, '');
+    await page.addScriptTag({ content: await bundled() });
+    expect(await page.evaluate('answer')).toEqual(expected);
   });
 
   it('asks nobody for anything, in its worker neither', async () => {

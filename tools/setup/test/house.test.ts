@@ -98,6 +98,7 @@ describe('the rooms', () => {
       '@synod/compiler/explore',
       '@synod/conformance/internal',
       '@synod/runtime/internal',
+      '@synod/conformance/browser',
       '@synod/conformance/judge',
       '@synod/mutants/transcriptions',
       '@synod/conformance/text',

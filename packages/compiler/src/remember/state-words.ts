@@ -42,7 +42,7 @@ export class StateWords {
    */
   constructor(met: (variable: number, element: Stored) => void, memory?: SharedArrayBuffer) {
     this.#met = met;
-    this.#log = new Int32Array(memory ?? new SharedArrayBuffer(1 << 16, { maxByteLength: mostBytes }));
+    this.#log = new Int32Array(memory ?? new SharedMemory(1 << 16, { maxByteLength: mostBytes }));
     this.#head = new Int32Array(this.#log.buffer, 0, header);
     Atomics.compareExchange(this.#head, end, 0, header);
   }
@@ -153,6 +153,13 @@ const ELEMENT = 11;
 /** Where in the memory what stands: whether somebody writes, the end of what is written, the first entry. */
 const [lock, end, header] = [0, 1, 2];
 const mostBytes = 2 ** 32;
+
+/** Most pages in a browser may not share memory. They have one thread, and plain memory does. */
+export const SharedMemory: SharedArrayBufferConstructor =
+  (globalThis as Partial<typeof globalThis>).SharedArrayBuffer ??
+  (class extends ArrayBuffer {
+    grow = (this as { resize?: unknown }).resize;
+  } as unknown as SharedArrayBufferConstructor);
 
 /** An entry has its length, a number, a kind, and words. */
 function append(log: Int32Array, entry: readonly number[]): void {

@@ -1,8 +1,8 @@
 import { InputError, type Place } from '@synod/tla';
+import { libraryText } from '#library';
 import { memo } from '../formula/formula.js';
 import { parseModule } from '../parse/parse-module.js';
 import { type Module, placeOf } from '../parse/syntax.js';
-import { libraryText } from './library-text.js';
 
 /** The text of a module, alone or with the name that its file has in places. */
 export type ModuleText =

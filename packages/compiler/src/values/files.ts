@@ -48,12 +48,12 @@ function parseJson(text: string, file: Value, span: Span): Stored {
 
 type FileSystem = typeof import('node:fs');
 
-/** A browser has no `process`. */
-const host: { readonly process?: NodeJS.Process } = globalThis;
+/** The process of Node; a browser has none. Node's modules are asked of it and not imported, so that a bundler need not find them. */
+export const node: NodeJS.Process | undefined =
+  typeof process === 'object' && 'getBuiltinModule' in process ? process : undefined;
 
-/** Not imported, so that the package can be loaded where there are no files. */
 function files(span: Span): FileSystem {
-  const found = host.process?.getBuiltinModule('node:fs');
+  const found = node?.getBuiltinModule('node:fs');
   if (found === undefined) throw unsupportedAt('reading and writing files in a browser', span);
   return found;
 }
@@ -103,7 +103,7 @@ export const fileOperations: Operations = {
     const fields = item.items.map((field, index) => `"${index}":${jsonOf(field, span)}`);
     return stringItem(`{${fields.join(',')}}`);
   }),
-  IOEnv: gives.none(() => fromTla({ ...host.process?.env } as TlaValue)),
+  IOEnv: gives.none(() => fromTla({ ...node?.env } as TlaValue)),
   // What is read is taken not to change while states are explored.
   JsonDeserialize: gives.one((file, span) => parseJson(read('JsonDeserialize', file, span), file, span)),
   ndJsonDeserialize: gives.one((file, span) => {

@@ -1,8 +1,16 @@
-import { basename } from 'node:path';
-import { type AskedOperator, compileModel, type Engine, type Lowered } from '@synod/compiler';
-import { type Config, InputError } from '@synod/tla';
-import { type FileReference, pathOf } from '../model/model-config.js';
-import { type OpenedModule, openModule } from '../model/module-files.js';
+import { basename, dirname, isAbsolute, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type AskedOperator, loadModules } from '@synod/compiler';
+import { InputError } from '@synod/tla';
+import { findModules } from '@synod/tla/node';
+import type { FileReference } from '../model/model-config.js';
+import {
+  compiledEngine,
+  type OpenedEngine,
+  type OpenedModule,
+  openedModule,
+} from '../model/opened-module.js';
+import { readConfig } from '../read-export.js';
 
 /** A specification to be compiled: paths, or URLs of files. */
 export interface EngineFiles {
@@ -20,18 +28,6 @@ export interface EngineFiles {
   readonly operators?: readonly AskedOperator[] | undefined;
   /** Whether the engine can be asked for single steps, as a log has them. */
   readonly asked?: boolean | undefined;
-}
-
-/** A compiled specification, and the text that it was compiled from. */
-export interface OpenedEngine {
-  readonly engine: Engine;
-  readonly lowered: Lowered;
-  readonly spec: OpenedModule;
-  readonly config: Config;
-  /** The file of the module. */
-  readonly file: string;
-  /** Whether the engine can be asked for single steps. */
-  readonly asked: boolean;
 }
 
 /** Who has not named the cfg file may not know what it is for. */
@@ -56,16 +52,40 @@ export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   return compiledEngine(opened, file, asked);
 }
 
-/** Compiles a specification whose files have been read. @param file what it is called in messages */
-export function compiledEngine(spec: OpenedModule, file: string, asked: boolean): OpenedEngine {
-  const { modules, root, config, formulas } = spec;
-  if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file });
-  const { engine, lowered } = compileModel({
-    modules,
+/**
+ * Reads a module, those that it needs from beside it, and its cfg file.
+ *
+ * @param cfg the cfg file; nothing if none is known
+ * @param library where modules lie that are not beside it
+ * @throws InputError if a module cannot be read
+ */
+export async function openModule(
+  file: string,
+  cfg: string | undefined,
+  library?: readonly string[],
+): Promise<OpenedModule> {
+  if (!file.endsWith('.tla'))
+    throw new InputError('spec', '--spec takes a module: a file whose name ends in .tla', { file });
+  const root = basename(file, '.tla');
+  const find = findModules(dirname(file), library);
+  const modules = await loadModules(
     root,
-    config,
-    labels: true,
-    asked: asked ? formulas.actions : undefined,
-  });
-  return { spec, config, file, asked, engine, lowered };
+    async (name) => (await find(name)) ?? missing(file, name === root),
+    find,
+  );
+  return openedModule(root, modules, cfg === undefined ? undefined : await readConfig(cfg));
+}
+
+function missing(file: string, isRoot: boolean): undefined {
+  if (!isRoot) return undefined;
+  throw new InputError('no-module', 'the module cannot be read: there is no such file', { file });
+}
+
+/** The path of a file; of a URL, as it is seen from the working directory if it is there. */
+export function pathOf(file: FileReference): string {
+  const href = typeof file === 'string' ? file : file.href;
+  if (!href.startsWith('file:')) return href;
+  const path = fileURLToPath(href);
+  const here = relative(process.cwd(), path);
+  return here === '' || here.startsWith('..') || isAbsolute(here) ? path : here;
 }

@@ -6,7 +6,7 @@ import type { DriveFailure } from '../drive/drive-report.js';
 import type { Model } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
-import { specModel } from '../model/spec-model.js';
+import { specModel } from '../model/open-specification.js';
 import { divergenceText } from '../trace/text/divergence-text.js';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
 import { checked, ownReport } from './majors.js';

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { refusal } from '../../test/traces.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
 import { judgeTrace } from './judge-trace.js';
-import { specModel } from './spec-model.js';
+import { specModel } from './open-specification.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-bounds-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -7,12 +7,15 @@ export {
   /** @deprecated Use `openSpecification` with `graph`. */
   openModel,
 } from './open-model.js';
-export { openSpecification, type SpecificationSource } from './open-specification.js';
+export {
+  openSpecification,
+  type SpecificationSource,
+  type SpecModelOptions,
+  /** @deprecated Use `openSpecification` with `spec`. */
+  specModel,
+} from './open-specification.js';
 export {
   type ModelOfOptions,
   /** @deprecated Use `openSpecification` with `model` and `constants`. */
   modelOf,
-  type SpecModelOptions,
-  /** @deprecated Use `openSpecification` with `spec`. */
-  specModel,
 } from './spec-model.js';

@@ -1,30 +1,18 @@
-import { isAbsolute, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Constants } from '@synod/spec';
 import {
   type Config,
-  decodeText,
   fromJson,
   InputError,
   type Json,
   key,
   modelValue,
-  parseConfig,
   set,
   TlaSet,
   type TlaValue,
 } from '@synod/tla';
-import { readBytes } from '@synod/tla/node';
 import { didYouMean } from '../nearest.js';
 import { untypedKey } from '../trace/pattern.js';
 import type { Trace } from '../trace/trace.js';
-
-/** Reads the cfg file that TLC was given. */
-export async function readConfig(file: string): Promise<Config> {
-  const parts: Uint8Array[] = [];
-  for await (const bytes of readBytes(file)) parts.push(bytes);
-  return parseConfig(decodeText(Buffer.concat(parts), { file }), file);
-}
 
 /** The names of the model values that a cfg declares. */
 export function modelValuesOf({ constants }: Config): ReadonlySet<string> {
@@ -56,15 +44,6 @@ export function isConstrained({ constraints, actionConstraints }: Config, printe
 
 /** A path, absolute or from the working directory; a `file:` URL; or a `URL` of one. */
 export type FileReference = string | { readonly href: string };
-
-/** The path of a file; of a URL, as it is seen from the working directory if it is there. */
-export function pathOf(file: FileReference): string {
-  const href = typeof file === 'string' ? file : file.href;
-  if (!href.startsWith('file:')) return href;
-  const path = fileURLToPath(href);
-  const here = relative(process.cwd(), path);
-  return here === '' || here.startsWith('..') || isAbsolute(here) ? path : here;
-}
 
 /**
  * The constants of an execution: those that its header gives, as values. Strings are model values, as in the cfg files

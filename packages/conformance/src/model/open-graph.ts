@@ -15,8 +15,8 @@ import { readBytes, utf8Bytes } from '@synod/tla/node';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { readGraphAs, recogniseGraph } from '../graph/read-any-graph.js';
 import { readPrintedTraces } from '../graph/read-printed-traces.js';
-import { exportSource } from '../read-export.js';
-import { isConstrained, modelValuesOf, plainTrace, readConfig } from './model-config.js';
+import { exportSource, readConfig } from '../read-export.js';
+import { isConstrained, modelValuesOf, plainTrace } from './model-config.js';
 
 /** Facts about a file that its content does not tell. */
 export interface OpenGraphOptions {

@@ -4,15 +4,16 @@ import type { StateGraph } from '@synod/spec';
 import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import { readManifest, verifySources } from '@synod/tla/node';
 import { named } from '../divergence.js';
+import { openModule, pathOf } from '../engine/open-engine.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
 import { onceForEach } from '../once.js';
 import { graphSpace } from '../trace/graph-space.js';
 import type { Trace } from '../trace/trace.js';
 import type { Model } from './model.js';
-import { type FileReference, pathOf, refuseOtherConstants } from './model-config.js';
+import type { FileReference } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
-import { namesOf, type OpenedModule, openModule, textGuards } from './module-files.js';
 import { exportFolder, openGraph } from './open-graph.js';
+import { admitted, type OpenedModule, textGuards } from './opened-module.js';
 
 /** The files that {@link openModel} reads: paths, or URLs of files. */
 export interface OpenModelOptions {
@@ -102,12 +103,8 @@ async function specOf(
   return openModule(specFile, cfg, library);
 }
 
-const constantsAdvice = 'check it with the constants that it was recorded with (--cfg, or another --model)';
 const notComplete =
   'the graph may be incomplete: a step that it lacks would be reported as not allowed (name the output of the run with --tlc-output).';
-const noConstants = (isNamed: boolean): string =>
-  `the constants of the trace are not compared: name ${isNamed ? 'the cfg file of the module' : 'the module with --spec and its cfg file'} with --cfg.`;
-
 function otherModule(cfg: string, root: string): string {
   return `${cfg} replaces what ${root} alone does not define, so that nothing of ${root} is evaluated, such as a conjunct that is false: name the module that this cfg file is for with --spec.`;
 }
@@ -212,26 +209,6 @@ function admittedLeniently(
     if (!(error instanceof InputError) || error.code === 'other-spec') throw error;
     return [error.message];
   }
-}
-
-/** Refuses a trace of another module, or with other constants. */
-export function admitted(
-  trace: Pick<Trace, 'header'>,
-  spec: OpenedModule | undefined,
-  name: string,
-): readonly string[] {
-  if (spec !== undefined) refuseOtherModule(trace, spec);
-  if (spec?.constants !== undefined) refuseOtherConstants(trace, spec.constants, name, constantsAdvice);
-  return trace.header.constants.size > 0 && spec?.constants === undefined
-    ? [noConstants(spec !== undefined)]
-    : [];
-}
-
-function refuseOtherModule({ header }: Pick<Trace, 'header'>, { modules, root }: OpenedModule): void {
-  const names = namesOf(modules, root);
-  if (header.spec === undefined || names.includes(header.spec)) return;
-  const message = `spec: this trace is one of ${header.spec}, but is checked against ${root}: name the module of ${header.spec} with --spec.`;
-  throw new InputError('other-spec', message, header.place);
 }
 
 /** Operators as the module's text defines them, each evaluated once in a state. */

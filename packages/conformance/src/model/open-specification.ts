@@ -1,8 +1,10 @@
 import type { Constants, Specification } from '@synod/spec';
+import { type EngineFiles, openEngine } from '../engine/open-engine.js';
 import type { Model } from './model.js';
+import type { FileReference } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
 import { type OpenModelOptions, openModel } from './open-model.js';
-import { type ModelOfOptions, modelOf, type SpecModelOptions, specModel } from './spec-model.js';
+import { engineModel, type ModelOfOptions, modelOf } from './spec-model.js';
 
 /** A specification in TypeScript, with the values of its constants. */
 export interface TypeScriptModel<V extends Vocabulary> extends ModelOfOptions {
@@ -28,4 +30,27 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   if (source.model !== undefined) return modelOf(source.model, source.constants, source);
   if (source.graph !== undefined) return openModel<V>(source);
   return specModel<V>(source);
+}
+
+/** The files and options for {@link specModel}. */
+export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
+  /** The model's name for people: the file of the module, unless given. */
+  readonly name?: string | undefined;
+}
+
+/**
+ * A bounded model of any specification that the compiler takes, for executions to be held against: no export is needed,
+ * and no TLC. Its states are explored when they are first asked for.
+ *
+ * @param model the module, with the cfg file of the same name beside it; or both, and more
+ * @typeParam V the actions and variables of the specification, as `synod types` writes them
+ * @throws InputError if a file cannot be read, or has what the compiler does not support; later, `limit`, if there are
+ *   more states than the limit
+ */
+export async function specModel<V extends Vocabulary = AnyVocabulary>(
+  model: FileReference | SpecModelOptions,
+): Promise<Model<V>> {
+  const options = typeof model === 'object' && 'spec' in model ? model : { spec: model };
+  const { limit, name, ...files }: SpecModelOptions = options;
+  return engineModel(await openEngine({ ...files, asked: true }), { limit, name });
 }

@@ -1,46 +1,36 @@
+import type { Modules } from '@synod/compiler';
 import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
-import { EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
-import { type EngineFiles, type OpenedEngine, openEngine } from '../engine/open-engine.js';
+import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
 import { type StepGraph, stepGraphOf } from '../engine/step-graph.js';
-import { located } from '../explain-divergence.js';
 import { once } from '../once.js';
 import { engineSpace } from '../trace/engine-space.js';
+import { located } from '../trace/explain/mismatch.js';
 import { graphSpace } from '../trace/graph-space.js';
 import { operatorNames, operatorOf } from '../trace/model-space.js';
 import type { StateSpace } from '../trace/space.js';
 import type { Model } from './model.js';
-import { type FileReference, modelValuesOf, refuseOtherConstants } from './model-config.js';
+import { modelValuesOf, refuseOtherConstants } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
-import { textGuards } from './module-files.js';
-import { admitted } from './open-model.js';
-
-/** The files and options for {@link specModel}. */
-export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
-  /** The model's name for people: the file of the module, unless given. */
-  readonly name?: string | undefined;
-}
+import { admitted, compiledEngine, type OpenedEngine, openedModule, textGuards } from './opened-module.js';
 
 /**
- * A bounded model of any specification that the compiler takes, for executions to be held against: no export is needed,
- * and no TLC. Its states are explored when they are first asked for.
+ * A bounded model of modules that have been read, from wherever: see `loadModules`.
  *
- * @param model the module, with the cfg file of the same name beside it; or both, and more
- * @typeParam V the actions and variables of the specification, as `synod types` writes them
- * @throws InputError if a file cannot be read, or has what the compiler does not support; later, `limit`, if there are
- *   more states than the limit
+ * @throws InputError if they have what the compiler does not support
  */
-export async function specModel<V extends Vocabulary = AnyVocabulary>(
-  model: FileReference | SpecModelOptions,
-): Promise<Model<V>> {
-  const options = typeof model === 'object' && 'spec' in model ? model : { spec: model };
-  const { limit, name, ...files }: SpecModelOptions = options;
-  return engineModel(await openEngine({ ...files, asked: true }), { limit, name });
+export function modulesModel<V extends Vocabulary = AnyVocabulary>(
+  modules: Modules,
+  root: string,
+  config: Config,
+  options: ModelOfOptions = {},
+): Model<V> {
+  return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
 }
 
 /** The model of a compiled specification, which can be asked for single steps. */
 export function engineModel<V extends Vocabulary = AnyVocabulary>(
   opened: OpenedEngine,
-  { limit = 1_000_000, name }: Pick<SpecModelOptions, 'limit' | 'name'> = {},
+  { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
 ): Model<V> {
   const { engine, spec, file } = opened;
   const called = name ?? file;

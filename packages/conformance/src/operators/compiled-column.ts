@@ -1,7 +1,7 @@
 import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
 import { InputError, key, type TlaValue } from '@synod/tla';
-import { type OpenedEngine } from '../engine/open-engine.js';
 import { type EngineStates } from '../engine/step-graph.js';
+import { type OpenedEngine } from '../model/opened-module.js';
 import { onceForEach } from '../once.js';
 import { findApplied } from './applications.js';
 import { type OperatorColumn, setsOfArguments } from './operator-table.js';

@@ -1,8 +1,9 @@
 import { type EngineOperator, searching } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { describe, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { pathOf } from '../engine/open-engine.js';
 import { explainDivergences } from '../explain-divergence.js';
-import { type FileReference, pathOf } from '../model/model-config.js';
+import type { FileReference } from '../model/model-config.js';
 import { openModel } from '../model/open-model.js';
 import { tooMany } from '../model/spec-model.js';
 import { didYouMean } from '../nearest.js';

@@ -1,3 +1,4 @@
+import { node } from '../../values/files.js';
 import { type Engine, SearchAgain } from '../engine.js';
 import type { EngineExploration, EngineExploreOptions } from './exploration.js';
 import { type During, inSlices, inTime, warned } from './in-time.js';
@@ -53,12 +54,12 @@ async function search(
   during: During,
   moment: Moment,
 ): Promise<EngineExploration> {
-  const began = process.cpuUsage();
+  const began = node?.cpuUsage();
   const run = new Search(engine, options, moment);
   const before = async (): Promise<void> => {
     const { table, generated, depth, queue } = run;
     if (depth > 0) options.onProgress?.({ distinct: table.rows, generated, depth, queue });
-    run.team ??= await teamFor(run, engine, options, process.cpuUsage(began).user);
+    if (node !== undefined) run.team ??= await teamFor(run, engine, options, node.cpuUsage(began).user);
     if (run.team?.failure !== undefined) throw run.team.failure.error;
   };
   try {

@@ -1,5 +1,5 @@
-import { setImmediate } from 'node:timers/promises';
-import { type Context, createContext, Script } from 'node:vm';
+import type { Context, Script } from 'node:vm';
+import { node } from '../../values/files.js';
 import { type Surroundings, surroundedBy } from '../../values/show.js';
 
 /** When something is to end, though it is in the middle of an evaluation. */
@@ -13,20 +13,23 @@ export interface TimeLimit {
 /** The result of something; undefined if it was ended. */
 export type InTime = <T>(act: () => T) => { readonly value: T } | undefined;
 
-const call = new Script('act()');
+let call: Script | undefined;
 let context: (Context & { act?: (() => unknown) | undefined }) | undefined;
 
 /**
  * Does things as long as there is time. To evaluate a formula may take minutes, and to look at a clock meanwhile would slow all
  * evaluation down. V8 can end what runs, from another thread: no `finally` is run then, so what was at work must not be asked to go
- * on, only for what it has found.
+ * on, only for what it has found. A browser cannot do that: there the time is looked at only before something begins.
  */
 export function inTime({ deadline = Number.POSITIVE_INFINITY, onInterrupt }: TimeLimit): InTime {
   if (deadline === Number.POSITIVE_INFINITY && onInterrupt === undefined) return (act) => ({ value: act() });
   return (act) => {
     const left = deadline - performance.now();
     if (left <= 0) return undefined;
-    context ??= createContext({});
+    const vm = node?.getBuiltinModule('node:vm');
+    if (vm === undefined) return { value: act() };
+    call ??= new vm.Script('act()');
+    context ??= vm.createContext({});
     const outer = context.act;
     context.act = act;
     try {
@@ -84,6 +87,8 @@ export async function inSlices<Result>(
     const done = during(() => inTime(options)(work));
     if (done === undefined) return 'cancelled';
     if (done.value !== undefined) return done.value;
-    await setImmediate();
+    await new Promise((resolve) => {
+      (node === undefined ? setTimeout : setImmediate)(resolve);
+    });
   }
 }

@@ -1,5 +1,4 @@
-import { totalmem } from 'node:os';
-import { getHeapStatistics } from 'node:v8';
+import { node } from '../../values/files.js';
 import type { Engine } from '../engine.js';
 import { checksOf, noChecks, noConstraints } from './checks.js';
 import { type Expander, expander } from './expand.js';
@@ -171,11 +170,18 @@ const atOnce = 256;
 
 /** Whether there is memory for the table to grow, and for what the engine itself keeps: its values. */
 function hasMemory(table: StateTable, most = machineMemory() / 2): boolean {
-  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+  const { used_heap_size: used, heap_size_limit: limit } = node
+    ?.getBuiltinModule('node:v8')
+    .getHeapStatistics() ?? { used_heap_size: 0, heap_size_limit: 1 };
   return table.bytesGrown <= most && used < limit * 0.9;
 }
 
 /** A container may have less than its machine; 0 or a number without meaning says that it has not. */
 function machineMemory(): number {
-  return Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  // A browser does not say how much it has.
+  if (node === undefined) return 2 ** 31;
+  return Math.min(
+    node.getBuiltinModule('node:os').totalmem(),
+    node.constrainedMemory() || Number.POSITIVE_INFINITY,
+  );
 }

@@ -1,4 +1,5 @@
 import { key } from '@synod/tla';
+import { SharedMemory } from '../../remember/state-words.js';
 import type { Engine } from '../engine.js';
 
 /**
@@ -108,9 +109,9 @@ export class StateTable {
   #reserve(slots: number): void {
     // The old one is let go of first: it is made anew from the rows.
     this.#slots = new Int32Array(0);
-    this.#setSlots(new Int32Array(new SharedArrayBuffer(slots * 4)));
+    this.#setSlots(new Int32Array(new SharedMemory(slots * 4)));
     while (this.#segments.length << segmentBits < this.room) {
-      this.#segments.push(new Int32Array(new SharedArrayBuffer((this.layout.stride << segmentBits) * 4)));
+      this.#segments.push(new Int32Array(new SharedMemory((this.layout.stride << segmentBits) * 4)));
     }
   }
 

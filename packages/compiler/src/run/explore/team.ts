@@ -1,5 +1,4 @@
-import { once } from 'node:events';
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
+import type { MessagePort, Worker } from 'node:worker_threads';
 import type { EngineExploreOptions, ThreadOptions } from './exploration.js';
 import type { StateTable, TableMemory } from './state-table.js';
 
@@ -38,9 +37,12 @@ interface Member {
 /** As long as it takes to expand a piece. Milliseconds. */
 const soon = 2;
 
+/** Not imported, so that the package can be bundled for a browser, where no team is made. */
+const threads = (): typeof import('node:worker_threads') => process.getBuiltinModule('node:worker_threads');
+
 /** Whether a thread is still at work on rows that were not waited for. */
 function isLate(member: Member): boolean {
-  while (member.late > 0 && receiveMessageOnPort(member.port) !== undefined) member.late--;
+  while (member.late > 0 && threads().receiveMessageOnPort(member.port) !== undefined) member.late--;
   return member.late > 0;
 }
 
@@ -62,6 +64,7 @@ export class Team {
   #pieces = 0;
 
   constructor(options: ThreadOptions, search: WorkerStart['search'], table: StateTable) {
+    const { MessageChannel, Worker } = threads();
     this.#table = table;
     this.#members = Array.from({ length: options.count - 1 }, () => {
       const { port1, port2 } = new MessageChannel();
@@ -75,7 +78,7 @@ export class Team {
     });
     this.start = Promise.allSettled(
       this.#members.map(async (member) => {
-        await once(member.worker, 'message');
+        await process.getBuiltinModule('node:events').once(member.worker, 'message');
         this.#ready.push(member);
       }),
     );
@@ -118,10 +121,10 @@ export class Team {
   take(): Ahead | undefined {
     const { member } = this.#given.shift() as { readonly member: Member };
     const before = Atomics.load(this.#results, 0);
-    let received = isLate(member) ? undefined : receiveMessageOnPort(member.port);
+    let received = isLate(member) ? undefined : threads().receiveMessageOnPort(member.port);
     if (received === undefined && member.late === 0) {
       Atomics.wait(this.#results, 0, before, soon);
-      received = receiveMessageOnPort(member.port);
+      received = threads().receiveMessageOnPort(member.port);
     }
     if (received === undefined) member.late++;
     return received?.message as Ahead | undefined;

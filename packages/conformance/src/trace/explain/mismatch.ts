@@ -1,8 +1,7 @@
-import type { Evaluator } from '@synod/compiler';
-import { EvaluationError, InputError, type TlaValue } from '@synod/tla';
+import type { Evaluator, Conjunct as SpecificationConjunct } from '@synod/compiler';
+import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../../divergence.js';
 import { named } from '../../divergence.js';
-import { shownConjuncts } from '../../explain-divergence.js';
 import { type EventKind, isAsObserved } from '../bind.js';
 import { differences } from '../pattern.js';
 import type { StateSpace, StepQuestion } from '../space.js';
@@ -184,4 +183,46 @@ export function guardsOf(text: Evaluator, space: StateSpace): ExplainGuards {
       throw error;
     }
   };
+}
+
+/** A conjunct with its file as somebody who stands in the current folder names it. */
+export function located<C extends { readonly file: string }>(conjunct: C): C {
+  // A browser has no current folder.
+  const host: { readonly process?: Partial<NodeJS.Process> } = globalThis;
+  const path = host.process?.getBuiltinModule?.('node:path');
+  return path === undefined ? conjunct : { ...conjunct, file: path.relative('.', conjunct.file) };
+}
+
+/** More conjuncts than this would hide the one that matters. */
+const most = 4;
+
+/** Conjuncts of the module's text as they are shown: what decides within the definitions that decide, each once. */
+export function shownConjuncts(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
+  return shown(leaves(conjuncts));
+}
+
+/** The conjuncts that decide inside the definitions that decide. */
+function leaves(conjuncts: readonly SpecificationConjunct[]): readonly SpecificationConjunct[] {
+  return conjuncts.flatMap((conjunct) =>
+    conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
+  );
+}
+
+function shown(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
+  const distinct = new Map<string, Conjunct>();
+  for (const { text, place, bindings, note, sides } of conjuncts) {
+    const { file = '', line = 0 } = place;
+    const id = `${file}:${line}:${text}`;
+    if (distinct.has(id)) continue;
+    const bound = Object.entries(bindings).map(([name, value]) => [name, key(value)] as const);
+    distinct.set(id, {
+      text,
+      file,
+      line,
+      bindings: Object.fromEntries(bound),
+      ...(note === undefined ? {} : { note }),
+      ...(sides === undefined ? {} : { sides }),
+    });
+  }
+  return [...distinct.values()].slice(0, most);
 }

@@ -41,8 +41,11 @@ interface ValueSchemas {
   readonly observed: z.ZodType;
 }
 
-/** zod, which is loaded where a schema is wanted. */
-type Zod = typeof z;
+/** The parts of zod that are used here. It is loaded where a schema is wanted. */
+export type Zod = Pick<
+  typeof z,
+  'array' | 'enum' | 'int' | 'literal' | 'number' | 'record' | 'strictObject' | 'string' | 'union' | 'unknown'
+>;
 
 /** Makes the parts of the fields of both kinds of lines. */
 function parts(z: Zod) {

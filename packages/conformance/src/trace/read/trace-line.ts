@@ -1,11 +1,11 @@
 import { InputError, type Json, type Place } from '@synod/tla';
+import { zod } from '#zod';
 import { splitTimes } from '../order.js';
 import type { Pattern } from '../pattern.js';
 import { type PatternReader, readWhole } from '../read-pattern.js';
 import type { EventParameters, TraceEvent, TraceHeader } from '../trace.js';
 import { checkFields, fieldText, shown } from './event-object.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
-import { zod } from './zod.js';
 
 // Whether a line is right is decided without its schema, which takes long to load. The schema has the last word, and the
 // words, on all that is not plain; a test holds the two to each other.

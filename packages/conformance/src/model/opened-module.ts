@@ -1,20 +1,19 @@
-import { basename, dirname } from 'node:path';
 import {
+  compileModel,
+  type Engine,
   type Evaluator,
   evaluator,
-  loadModules,
+  type Lowered,
   type Modules,
   type StepFormulas,
   stepFormulas,
 } from '@synod/compiler';
 import type { Constants } from '@synod/spec';
 import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
-import { findModules } from '@synod/tla/node';
-import { located } from '../explain-divergence.js';
-import type { ExplainGuards } from '../trace/explain/mismatch.js';
-import { guardsOf } from '../trace/explain/mismatch.js';
+import { type ExplainGuards, guardsOf, located } from '../trace/explain/mismatch.js';
 import type { StateSpace } from '../trace/space.js';
-import { readConfig } from './model-config.js';
+import type { Trace } from '../trace/trace.js';
+import { refuseOtherConstants } from './model-config.js';
 
 /** A specification of somebody's own: its modules, and with a cfg file its constants. */
 export interface OpenedModule {
@@ -27,30 +26,6 @@ export interface OpenedModule {
   readonly constants: Constants | undefined;
   /** Evaluates its text, where its constants are known. */
   readonly text: Evaluator | undefined;
-}
-
-/**
- * Reads a module, those that it needs from beside it, and its cfg file.
- *
- * @param cfg the cfg file; nothing if none is known
- * @param library where modules lie that are not beside it
- * @throws InputError if a module cannot be read
- */
-export async function openModule(
-  file: string,
-  cfg: string | undefined,
-  library?: readonly string[],
-): Promise<OpenedModule> {
-  if (!file.endsWith('.tla'))
-    throw new InputError('spec', '--spec takes a module: a file whose name ends in .tla', { file });
-  const root = basename(file, '.tla');
-  const find = findModules(dirname(file), library);
-  const modules = await loadModules(
-    root,
-    async (name) => (await find(name)) ?? missing(file, name === root),
-    find,
-  );
-  return openedModule(root, modules, cfg === undefined ? undefined : await readConfig(cfg));
 }
 
 /** A specification whose files have been read, from wherever. @throws InputError if its names are wrong */
@@ -98,11 +73,6 @@ function replacedSets(text: Evaluator, { substitutions }: Config): readonly (rea
   });
 }
 
-function missing(file: string, isRoot: boolean): undefined {
-  if (!isRoot) return undefined;
-  throw new InputError('no-module', 'the module cannot be read: there is no such file', { file });
-}
-
 /** The modules that a trace may claim to follow: the root and those that it extends. */
 export function namesOf(modules: Modules, root: string): readonly string[] {
   const module = modules.get(root);
@@ -117,4 +87,55 @@ export function textGuards({ text }: OpenedModule, space: StateSpace): ExplainGu
     const found = guards(action, parameters, state);
     return found && { ...found, conjuncts: found.conjuncts.map(located) };
   };
+}
+
+/** A compiled specification, and the text that it was compiled from. */
+export interface OpenedEngine {
+  readonly engine: Engine;
+  readonly lowered: Lowered;
+  readonly spec: OpenedModule;
+  readonly config: Config;
+  /** The file of the module. */
+  readonly file: string;
+  /** Whether the engine can be asked for single steps. */
+  readonly asked: boolean;
+}
+
+/** Compiles a specification whose files have been read. @param file what it is called in messages */
+export function compiledEngine(spec: OpenedModule, file: string, asked: boolean): OpenedEngine {
+  const { modules, root, config, formulas } = spec;
+  if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file });
+  const { engine, lowered } = compileModel({
+    modules,
+    root,
+    config,
+    labels: true,
+    asked: asked ? formulas.actions : undefined,
+  });
+  return { spec, config, file, asked, engine, lowered };
+}
+
+const constantsAdvice = 'check it with the constants that it was recorded with (--cfg, or another --model)';
+
+const noConstants = (isNamed: boolean): string =>
+  `the constants of the trace are not compared: name ${isNamed ? 'the cfg file of the module' : 'the module with --spec and its cfg file'} with --cfg.`;
+
+/** Refuses a trace of another module, or with other constants. */
+export function admitted(
+  trace: Pick<Trace, 'header'>,
+  spec: OpenedModule | undefined,
+  name: string,
+): readonly string[] {
+  if (spec !== undefined) refuseOtherModule(trace, spec);
+  if (spec?.constants !== undefined) refuseOtherConstants(trace, spec.constants, name, constantsAdvice);
+  return trace.header.constants.size > 0 && spec?.constants === undefined
+    ? [noConstants(spec !== undefined)]
+    : [];
+}
+
+function refuseOtherModule({ header }: Pick<Trace, 'header'>, { modules, root }: OpenedModule): void {
+  const names = namesOf(modules, root);
+  if (header.spec === undefined || names.includes(header.spec)) return;
+  const message = `spec: this trace is one of ${header.spec}, but is checked against ${root}: name the module of ${header.spec} with --spec.`;
+  throw new InputError('other-spec', message, header.place);
 }

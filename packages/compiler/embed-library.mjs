@@ -1,0 +1,10 @@
+// Writes dist/library.js, which a bundle for a browser has for `#library`: the texts of library/, as it cannot read files.
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const folder = join(import.meta.dirname, 'library');
+const texts = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')]);
+writeFileSync(
+  join(import.meta.dirname, 'dist/library.js'),
+  `const texts = new Map(${JSON.stringify(texts)});\nexport const libraryText = async (file) => texts.get(file);\n`,
+);

@@ -1,0 +1,47 @@
+import { build } from 'esbuild';
+
+/** Somebody's own program. It explores a text that needs a module of the library, and judges a right, a wrong and a bad log. */
+const program = String.raw`
+import { compileModel, exploreEngine, loadModules } from '@synod/compiler';
+import { modulesModel, readExecution, reportTrace } from '@synod/conformance/browser';
+import { parseConfig } from '@synod/tla';
+
+const text = "---- MODULE Sets ----\nEXTENDS Naturals, FiniteSetsExt\nVARIABLE s\nInit == s = {}\n" +
+  "Add(n) == Max(s \\cup {0}) < n /\\ s' = s \\cup {n}\nNext == s' = s \\/ \\E n \\in 1..16 : Add(n)\n====";
+
+globalThis.answer = (async () => {
+  const modules = await loadModules('Sets', async (name) => (name === 'Sets' ? text : undefined));
+  const config = parseConfig('INIT Init NEXT Next');
+  const { engine } = compileModel({ modules, root: 'Sets', config });
+  const { distinct } = await exploreEngine(engine, { deadline: performance.now() + 1e7 });
+  const judged = async (second) => {
+    const chunks = ['{"trace":1,"spec":"Sets"}\n{"action":"Add","params":[2]}\n' + second + '\n'];
+    return reportTrace(await readExecution({ file: 'log', chunks }), modulesModel(modules, 'Sets', config), ['log']);
+  };
+  const right = await judged('{"action":"Add","params":[3]}');
+  const wrong = await judged('{"action":"Add","params":[1]}');
+  const bad = await judged('{"action":5}').catch((error) => error.message);
+  return [distinct, right.verdict, wrong.divergence.prefixes[0].next[0].conjuncts[0].text, bad];
+})();
+`;
+
+/** The `answer` that the program leaves. */
+export const expected: readonly unknown[] = [
+  2 ** 16,
+  'conforms',
+  'Max(s \\cup {0}) < n',
+  'action must be a name, in quotes; it is 5.',
+];
+
+/** Bundles the program, and all that these entry points export, with nothing but the options that say "for a browser". */
+export async function bundled(whole: readonly string[] = []): Promise<string> {
+  const contents = program + whole.map((entry, at) => `export * as all${at} from '${entry}';`).join('\n');
+  const { outputFiles } = await build({
+    stdin: { contents, resolveDir: import.meta.dirname },
+    bundle: true,
+    platform: 'browser',
+    write: false,
+    logLevel: 'silent',
+  });
+  return outputFiles[0]?.text ?? '';
+}
