@@ -55,8 +55,10 @@ export interface ReplicatedLog {
   /**
    * Has another member lead, if this one does. Resolves when that one leads, or none could soon. This member goes on, and passes
    * commands on: a program may send its clients away before it stops.
+   *
+   * @param to the member that is to lead (default: the one that is furthest)
    */
-  handOver(): Promise<void>;
+  handOver(to?: string): Promise<void>;
   /** Has another member lead, if this one does; finishes what has begun, and closes everything. */
   stop(): Promise<void>;
   /** Resolves when the member has stopped. Rejects with the reason if it had to. */
@@ -180,7 +182,7 @@ function logOf(line: Succession, reader: Program, end: ReturnType<typeof ending>
     status: () => line.status,
     standing: () => line.standing,
     changeMembers: (change) => line.changeMembers(change),
-    handOver: () => line.handOver(),
+    handOver: (to) => line.handOver(to),
     stop() {
       stopping ??= end.begun ? end.stop() : line.handOver().then(() => end.stop());
       return stopping;

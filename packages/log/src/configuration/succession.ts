@@ -24,7 +24,7 @@ export interface Succession {
   readonly status: LogStatus;
   readonly standing: LogStanding | undefined;
   /** Has another member lead, if this one does. Resolves when that one leads, or none could soon. */
-  handOver(): Promise<void>;
+  handOver(to?: string): Promise<void>;
   /** Resolves when everybody who waits has an answer of the next leader, or none comes soon; and what was done is durable. */
   idle(): Promise<void>;
   stop(failure?: { readonly error: unknown }): Promise<void>;
@@ -69,10 +69,10 @@ export async function succession(given: SuccessionOptions): Promise<Succession> 
     get standing() {
       return eras.present.member.standing;
     },
-    async handOver() {
+    async handOver(to) {
       const { member } = eras.present;
       const leads = (): boolean => member.replica.role === 'leading';
-      if (!leads() || !member.handOver()) return;
+      if (!leads() || !member.handOver(to)) return;
       await until(() => !leads(), patience.ballot);
       if (!leads()) await until(() => hasOther(member.replica), patience.leader);
     },

@@ -30,8 +30,11 @@ export interface Versions {
   readonly ledger: number;
 }
 
-/** From the second version on, members can change, and a leader can hand over. */
-const ownVersions: Versions = { wire: 2, ledger: 2 };
+/**
+ * From the second version on, members can change, and a leader can hand over. With the third of the records, the services on a
+ * log know commands that earlier programs refuse.
+ */
+const ownVersions: Versions = { wire: 2, ledger: 3 };
 
 /** The first byte of each message, and its numbers in their order. */
 const kinds = {
@@ -161,9 +164,10 @@ export function otherMembers(
     },
     hear: (from, { wire, ledger, isFull }) => void heard.set(from, { wire, ledger, isFull, at: now }),
     ledgerOfAll(members, configuration) {
-      const known = members.flatMap(({ id, isNear }) => {
-        if (isNear) return [versionsOf(id).ledger];
-        return configuration > 1 ? [] : [(heard.get(id) ?? first).ledger];
+      const known = others.map((other) => {
+        const isNear = members.some((member) => member.id === other && member.isNear);
+        const { ledger } = isNear ? versionsOf(other) : (heard.get(other) ?? first);
+        return Math.max(ledger, configuration > 1 ? 2 : 1);
       });
       return Math.min(ownVersions.ledger, ...known);
     },

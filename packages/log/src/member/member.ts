@@ -12,8 +12,8 @@ export interface Member {
   ask(command: Uint8Array | undefined, settle: Settle, ends?: true): void;
   /** Begins a ballot at once: nobody has led yet. */
   lead(): void;
-  /** Has another member lead, if this one does. @returns whether there is one that could */
-  handOver(): boolean;
+  /** Has another member lead, or the given one, if this one does. @returns whether there is one that could */
+  handOver(to?: NodeId): boolean;
   /** Says that those who go on have chosen something. */
   tellGoneOn(): void;
   /** Whether it has a snapshot, so that it needs nothing of the log before. */
@@ -73,7 +73,7 @@ export function startMember(given: MemberOptions): Member {
       else door.give({ type: 'propose', id: request, command, ...(ends && { ends }) });
     },
     lead: () => door.give({ type: 'lead' }),
-    handOver: () => handOver(parts),
+    handOver: (to) => handOver(parts, to),
     tellGoneOn() {
       for (const other of others) parts.peers.send(other, { type: 'gone-on' });
     },
@@ -108,12 +108,14 @@ export function startMember(given: MemberOptions): Member {
   };
 }
 
-function handOver({ replica, versions, core }: Parts): boolean {
+function handOver({ replica, versions, core }: Parts, to?: NodeId): boolean {
   const { disks } = versions;
   const able = replica.status.members.filter(
     ({ id, silence }) => silence < lively && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
   );
-  const [next] = able.toSorted((one, other) => one.silence - other.silence || other.executed - one.executed);
+  const next = able
+    .toSorted((one, other) => one.silence - other.silence || other.executed - one.executed)
+    .find(({ id }) => id === (to ?? id));
   if (next !== undefined) core.take({ type: 'hand-over', to: next.id });
   return next !== undefined;
 }

@@ -1,6 +1,7 @@
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
-import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
+import { writtenLength } from '@synod/roles';
+import { type DiskReader, type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
 import type { SnapshotWriter, StoredSnapshot } from '../log-store.js';
 import type { LogOwner } from './segment.js';
 import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
@@ -53,6 +54,60 @@ export async function createBackup(
   };
 }
 
+/** etcd's tools take a file whose length is a multiple of this, and then a SHA-256. */
+const sector = 512;
+const digestLength = 32;
+
+/**
+ * Gives the bytes of a backup's file to somebody else. After them come zeros and a SHA-256 of all before it, as etcd's tools want
+ * them: `openBackup` passes over both.
+ *
+ * @param write takes the next bytes, which it must not keep
+ */
+export async function streamBackup(
+  head: BackupHead,
+  write: (bytes: Uint8Array) => Promise<void>,
+): Promise<Pick<SnapshotWriter, 'write' | 'commit'>> {
+  const hash = createHash('sha256');
+  let length = 0;
+  const file = {
+    async write(bytes: Uint8Array) {
+      hash.update(bytes);
+      length += bytes.length;
+      await write(bytes);
+      return bytes.length;
+    },
+    truncate: nothing,
+    sync: nothing,
+    close: nothing,
+  };
+  const place = { snapshot: snapshotVersion, members: '', slot: 0, ...head };
+  const writer = await createSnapshotFile({ create: async () => file }, 'the backup', place);
+  return {
+    write: (chunk) => writer.write(chunk),
+    async commit() {
+      await writer.end();
+      await file.write(new Uint8Array(sector - (length % sector)));
+      await write(hash.digest());
+    },
+  };
+}
+
+async function nothing(): Promise<void> {}
+
+/** A file without the end that `streamBackup` adds. A last record never ends with a zero, nor has one where this looks. */
+async function withoutDigest(reader: DiskReader | undefined): Promise<DiskReader | undefined> {
+  if (reader === undefined || reader.size % sector !== digestLength || reader.size < sector) return reader;
+  const from = reader.size - digestLength - sector;
+  const last = await reader.read(from, sector);
+  if (last.at(-1) !== 0) return reader;
+  return {
+    size: from + writtenLength(last),
+    read: (...place) => reader.read(...place),
+    close: () => reader.close(),
+  };
+}
+
 /** A backup to which nothing was written for so many milliseconds is none any more: its process has ended. */
 const longestPause = 86_400_000;
 
@@ -75,7 +130,8 @@ async function removeLeft(file: string, disk: LogDisk): Promise<void> {
  * @throws RuntimeError `no-file`, `not-a-backup`, `damaged-snapshot`, `other-version`, `disk-failed`
  */
 export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promise<Backup> {
-  const found = await openSnapshotFile(disk, file).catch(async (error: unknown) => {
+  const openToRead = async (): Promise<DiskReader | undefined> => withoutDigest(await disk.openToRead(file));
+  const found = await openSnapshotFile({ openToRead }, file).catch(async (error: unknown) => {
     if (await isSnapshot(disk, file)) return inWordsOfBackup(error);
     throw new RuntimeError('not-a-backup', `${file} is no backup: it does not begin as one does.`);
   });

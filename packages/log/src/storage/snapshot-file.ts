@@ -43,7 +43,7 @@ export interface SnapshotFileWriter {
 }
 
 export async function createSnapshotFile(
-  disk: LogDisk,
+  disk: Pick<LogDisk, 'create'>,
   path: string,
   head: SnapshotHead,
 ): Promise<SnapshotFileWriter> {
@@ -126,7 +126,10 @@ export interface SnapshotFile {
  * @returns undefined if there is no such file
  * @throws RuntimeError `damaged-snapshot`, `other-version`
  */
-export async function openSnapshotFile(disk: LogDisk, path: string): Promise<SnapshotFile | undefined> {
+export async function openSnapshotFile(
+  disk: Pick<LogDisk, 'openToRead'>,
+  path: string,
+): Promise<SnapshotFile | undefined> {
   const reader = await attempt(path, 'read', () => disk.openToRead(path));
   if (reader === undefined) return undefined;
   try {

@@ -193,7 +193,9 @@ export type Log = (line: LogLine) => void;
  * Logs events that others can cause as often as they like. Of each kind it logs the first, the second, the
  * fourth, the eighth, … one, with the number `times`.
  */
-export function logSparingly(log: Log): (kind: string, line: LogLine) => void {
+export function logSparingly(
+  log: Log,
+): (kind: string, line: LogLine & { readonly message?: string }) => void {
   const counts = new Map<string, number>();
   return (kind, line) => {
     const times = (counts.get(kind) ?? 0) + 1;

@@ -1,11 +1,10 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer } from 'node:tls';
 import type { Greeting, NodeId } from '@synod/roles';
 import { RuntimeError } from '../../runtime-error.js';
 import { notReady } from '../answer-client.js';
 import { byteSender, sender } from '../sender.js';
-import type { CurrentCredentials } from '../tls/credentials.js';
+import { tlsServer } from '../tls/tls-server.js';
 import {
   type Address,
   addressText,
@@ -13,12 +12,10 @@ import {
   byteChannel,
   type Envelope,
   greetWithOwnLedger,
-  type Limits,
   type NextMembers,
   type Transport,
 } from '../transport.js';
 import { type Counters, newCounters } from '../transport-statistics.js';
-import { tlsBegins } from './connection.js';
 import { type Inbound, inbound } from './inbound.js';
 import { type Peer, peer } from './peer.js';
 import { checkOptions, makeContext, nodesOf, type TcpContext, type TcpOptions } from './tcp-context.js';
@@ -168,51 +165,6 @@ function serverFor(context: TcpContext, { accept, notSecure }: Inbound): Server 
     track(socket);
     take(socket);
   });
-}
-
-interface TlsCalls {
-  /**
-   * Takes a connection. It is a `TLSSocket`, whose certificate must still be checked; or a plain one, if the other side
-   * talks no TLS, so that it can be told.
-   */
-  readonly accept: (socket: Socket) => void;
-  /** Called with the reason for which a connection could not be encrypted. */
-  readonly failed: (detail: string) => void;
-}
-
-/** Takes connections, and encrypts each with the current certificates. */
-function tlsServer(
-  current: CurrentCredentials,
-  { patience }: Pick<Limits, 'patience'>,
-  { accept, failed }: TlsCalls,
-): (socket: Socket) => void {
-  let used = current();
-  const server = createTlsServer({
-    ...used.options,
-    requestCert: true,
-    // Who sends a wrong certificate is told so: see `callerProblem`.
-    rejectUnauthorized: false,
-    handshakeTimeout: patience,
-  });
-  server.on('secureConnection', accept);
-  server.on('tlsClientError', ({ message }) => failed(message));
-  return (socket) => {
-    const now = current();
-    if (now !== used) server.setSecureContext(now.options);
-    used = now;
-    const timer = setTimeout(() => socket.destroy(), patience);
-    const over = (): void => clearTimeout(timer);
-    socket.once('close', over);
-    socket.on('error', () => undefined);
-    socket.once('readable', () => {
-      over();
-      const first: Buffer | null = socket.read();
-      if (first === null) return;
-      socket.unshift(first);
-      if (first[0] === tlsBegins) server.emit('connection', socket);
-      else accept(socket);
-    });
-  };
 }
 
 /**
