@@ -13,6 +13,8 @@ export type ServiceErrorCode =
   | 'new-cluster'
   /** It is larger than a request or an answer may be. */
   | 'too-large'
+  /** A member has an earlier version, which does not know the command. It did not run. */
+  | 'too-old'
   /** Too much is under way. Nothing was begun: try again later. */
   | 'busy';
 
@@ -82,4 +84,9 @@ export class Refusal extends Error {
     super(message);
     this.code = code;
   }
+}
+
+/** Whether it is a refusal with this code, as the application throws it or as a client gets it. */
+export function hasCode(error: unknown, code: string): boolean {
+  return (error instanceof Refusal || error instanceof ServiceError) && error.code === code;
 }

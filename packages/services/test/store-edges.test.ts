@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { list } from '../src/client/store/connect-store.js';
 import { type StoreClient, type Stored, store } from '../src/index.js';
+import type { AskRange } from '../src/store/range-pages.js';
 import { memoryService, passing, storeClientOf } from './memory-service.js';
 
 beforeEach(() => {
@@ -63,7 +64,11 @@ describe('a client of the store', () => {
     const wrong: readonly [string, readonly unknown[], string][] = [
       ['put', ['a', '', { laese: 5 }], 'put does not know "laese"'],
       ['put', ['a', '', { lease: '5' }], `"lease" of put must be a number, the "id" of a lease, and is '5'`],
-      ['put', ['a', '', 60], 'put takes an object with lease, prevKv, and not 60'],
+      [
+        'put',
+        ['a', '', 60],
+        'put takes an object with lease, leaseId, keepLease, keepValue, prevKv, and not 60',
+      ],
       ['get', ['a', { limit: 1 }], 'get does not know "limit"'],
       ['range', ['a', { sorted: 'mod' }], 'range does not know "sorted"'],
       ['delete', [{ from: 'a', too: 'b' }], 'a range does not know "too"'],
@@ -82,7 +87,7 @@ describe('a client of the store', () => {
       ['txn', [{ success: [put, { ...put, laese: 5 }] }], 'success[1]: put does not know "laese"'],
       ['txn', [{ success: [{ type: 'put', key: 'a' }] }], 'success[0]: undefined is not a text'],
       ['txn', [{ failure: [{ type: 'delete', key: 'a' }] }], 'failure[0]: delete does not know "key"'],
-      ['txn', [{ failure: [null] }], 'failure[0]: its type is none of put, delete and range'],
+      ['txn', [{ failure: [null] }], 'failure[0]: its type is none of put, delete, range and txn'],
       ['quota', [{ byte: 5 }], 'quota does not know "byte"'],
     ];
     for (const [call, given, message] of wrong)
@@ -101,11 +106,11 @@ describe('a client of the store', () => {
   it('lists all keys as they were at one revision, also if that is the newest', async () => {
     const asked: unknown[] = [];
     const kvs = [{ key: Buffer.from('k') } as Stored];
-    const range: StoreClient['range'] = async (_, { revision } = {}) => {
+    const range: AskRange<Stored> = async ({ revision }) => {
       asked.push(revision);
       return { revision: 7, kvs, more: asked.length < 3, count: 3 };
     };
-    for await (const _ of list(range, { prefix: 'k' }, { revision: 0 }));
+    for await (const _ of list(() => range, { prefix: 'k' }, { revision: 0 }));
     expect(asked).toEqual([0, 7, 7]);
   });
 

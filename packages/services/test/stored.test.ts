@@ -86,8 +86,8 @@ test('a snapshot of version 1 is read, and its commands go on', async () => {
     answer: { type: 'put', revision: 3 },
   });
   const later = Buffer.from(snapshot, 'base64');
-  later[12] = 2;
-  await expect(restored(later)).rejects.toThrow('the state on disk has format 2');
+  later[12] = 3;
+  await expect(restored(later)).rejects.toThrow('the state on disk has format 3');
 });
 
 test('a state that was restored is written down byte for byte as on the other members', async () => {

@@ -10,6 +10,25 @@ export interface CommandContext {
   readonly session: number;
   /** Whether a session is open: for things that end with one, such as leases. */
   readonly isOpen: (session: number) => boolean;
+  /** True until the members have upgraded: a command must do what it did in earlier versions. See `needsUpgrade`. */
+  readonly isOld?: boolean;
+  /** Missing until the members have upgraded. */
+  readonly sessions?: Unowned | undefined;
+}
+
+/** Sessions that belong to no client: commands open them, keep them alive, and end them. */
+export interface Unowned {
+  /** Opens a session whose number is the index of this command. It ends after `ttl` milliseconds without `renew`. */
+  open(ttl: number): void;
+  renew(session: number): void;
+  /** Ends a session. `ended` of the application is not called: it knows. */
+  close(session: number): void;
+}
+
+/** The member's own knowledge beside the state. It differs between members, so no command gets it. */
+export interface QuestionContext {
+  /** The milliseconds until a session ends if it gives no sign of life, about. Undefined if it is not open. */
+  readonly timeToLive: (session: number) => number | undefined;
 }
 
 /**
@@ -20,7 +39,7 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
   /** Changes the state, and returns the answer for the client. Throws a `Refusal` where it changes nothing. */
   apply(command: Command, context: CommandContext): Answer;
   /** Answers a question, and changes nothing. */
-  query(question: Question): Reply;
+  query(question: Question, context?: QuestionContext): Reply;
   /**
    * Returns the state of this moment, in pieces. They are read later, while new commands are applied: so return copies,
    * or go through something that commands leave alone.
@@ -32,7 +51,12 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
    * Whether a command makes the state no larger. When the disks of the members are nearly full, only such commands run, and
    * the others are refused with the code `no-room`. Without it, none does.
    */
-  needsNoRoom?(command: Command): boolean;
+  needsNoRoom?(command: Command, context?: CommandContext): boolean;
+  /**
+   * Whether a command needs more than earlier versions of synod know, which must refuse it. Before the first such command, the
+   * members agree that all of them have a later version, and none can go back. As long as one has not, it fails with `too-old`.
+   */
+  needsUpgrade?(command: Command): boolean;
   /** A session has ended. All members are told at the same place in the log. */
   ended?(session: number, index: number): void;
   /**

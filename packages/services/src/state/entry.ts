@@ -41,7 +41,9 @@ export type Entry =
       readonly digests: readonly number[];
     }
   /** From here on only commands run that need no room; or all again. */
-  | { readonly type: 'room'; readonly isShort: boolean };
+  | { readonly type: 'room'; readonly isShort: boolean }
+  /** All members know version 3 of the ledger: from here on, commands run that earlier programs refuse. */
+  | { readonly type: 'upgrade' };
 
 /** A session, and the index of its last sign of life that is known. */
 export interface Lapsed {
@@ -89,6 +91,7 @@ const forms: { readonly [Type in Others]: Form<Type> } = {
     ([member = 0, from = 0, ...digests]) => ({ member, from, digests }),
   ],
   room: [10, 1, 1, ({ isShort }) => [Number(isShort)], ([isShort]) => ({ isShort: isShort === 1 })],
+  upgrade: [11, 0, 0, () => [], () => ({})],
 };
 
 /** That of a command, whose bytes stand behind its numbers. */

@@ -20,7 +20,6 @@ export interface FollowOptions {
 
 /** A state that follows the log. */
 export interface Following {
-  readonly timeToLive: (session: number) => number | undefined;
   stop(): Promise<void>;
   /** Rejects if the log has failed, or the state cannot follow it. */
   readonly stopped: Promise<void>;
@@ -50,6 +49,7 @@ export function follow(given: FollowOptions): Following {
     tick,
     ...(remember !== undefined && { remember }),
   });
+  state.timeToLive = (session) => lives.left(session);
   let isTelling = false;
   /** The log decides from where on only room is made: all members must refuse the same commands. */
   const watchRoom = (): void => {
@@ -68,19 +68,8 @@ export function follow(given: FollowOptions): Following {
     compared.tick(status);
   }, tick).unref();
 
-  const apply = async (): Promise<void> => {
-    for await (const entry of log.entries({ skipped: (count) => skip(state, compared, count) })) {
-      if (entry.type === 'command') {
-        state.apply(entry.index, entry.command);
-        compared.take(entry.index, state.digest, entry.command);
-      } else {
-        await takeState(state, entry.chunks, entry.index);
-        compared.restart(entry.index, state.digest);
-      }
-    }
-  };
   let failure: { readonly error: unknown } | undefined;
-  const applying = apply().catch((error: unknown) => {
+  const applying = applyAll(given, compared).catch((error: unknown) => {
     failure = { error };
     return log.stop().catch(() => {});
   });
@@ -96,13 +85,27 @@ export function follow(given: FollowOptions): Following {
   const stopped = end();
   stopped.catch(() => {});
   return {
-    timeToLive: (session) => lives.left(session),
     async stop() {
       await log.stop();
       await applying;
     },
     stopped,
   };
+}
+
+async function applyAll({ state, log }: FollowOptions, compared: Comparison): Promise<void> {
+  for await (const entry of log.entries({ skipped: (count) => skip(state, compared, count) })) {
+    if (entry.type === 'command') {
+      const { isUpgraded } = state;
+      state.apply(entry.index, entry.command);
+      // An earlier program refuses this snapshot. Without it, that program would make something else of the next commands.
+      if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
+      compared.take(entry.index, state.digest, entry.command);
+    } else {
+      await takeState(state, entry.chunks, entry.index);
+      compared.restart(entry.index, state.digest);
+    }
+  }
 }
 
 /** A member has gone on alone: everything counts on from a higher number. */

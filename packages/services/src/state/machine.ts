@@ -6,6 +6,7 @@ import {
   type Application,
   type CommandContext,
   type Outcome,
+  type QuestionContext,
   type Result,
   refusalOf,
 } from './application.js';
@@ -18,6 +19,7 @@ import {
   snapshotOf,
   split,
 } from './service-snapshot.js';
+import { SessionsAt } from './session-changes.js';
 
 /** An application, and the sessions of its clients: the whole replicated state. It does no input or output. */
 export interface Machine extends Sessions {
@@ -27,6 +29,10 @@ export interface Machine extends Sessions {
   skip(count: number): void;
   /** Returns the application's reply. It may throw a `Refusal`. */
   query(question: unknown): unknown;
+  /** Whoever counts the time of the sessions sets it. */
+  timeToLive: QuestionContext['timeToLive'];
+  /** Whether an entry has a command for which the members must upgrade first. */
+  needsUpgrade(entry: Uint8Array): boolean;
   /**
    * Tells a client about changes: see `Application`.
    *
@@ -59,9 +65,6 @@ export interface Observer {
 const mostAnswers = 1024;
 const mostBytes = 16_777_216;
 
-/** The most sessions that have ended whose last commands are remembered. */
-const mostEnded = 100_000;
-
 export function machine(application: Application, observer: Observer = {}): Machine {
   const followers = followersOf(application);
   const made: Machine = {
@@ -69,6 +72,7 @@ export function machine(application: Application, observer: Observer = {}): Mach
     ended: new Map(),
     digest: 0,
     isShort: false,
+    isUpgraded: false,
     index: 0,
     apply(index, entry) {
       applyEntry(index, entry);
@@ -78,7 +82,9 @@ export function machine(application: Application, observer: Observer = {}): Mach
       application.renumber?.(count);
       made.index = (made.index ?? 0) + count;
     },
-    query: (question) => application.query(question),
+    query: (question) => application.query(question, { timeToLive: made.timeToLive }),
+    timeToLive: (session) => made.sessions.get(session)?.ttl,
+    needsUpgrade: (entry) => !made.isUpgraded && needsUpgrade(application, entry),
     follow: followers.follow,
     following: followers.following,
     outcomeOf: (index, entry) => outcomeIn(made, index, decodeEntry(entry)),
@@ -96,24 +102,28 @@ export function machine(application: Application, observer: Observer = {}): Mach
   return made;
 }
 
+function needsUpgrade(application: Application, bytes: Uint8Array): boolean {
+  const entry = application.needsUpgrade && decodeEntry(bytes);
+  try {
+    return entry?.type === 'run' && application.needsUpgrade?.(decodeData(entry.command)) === true;
+  } catch {
+    // It is no command, and `apply` says so.
+    return false;
+  }
+}
+
 /** The one who changes the state: by the commands of the log, and by nothing else. */
 function applierOf(state: Sessions, application: Application, observer: Observer): Machine['apply'] {
   const { sessions, ended } = state;
   const isOpen = (session: number): boolean => sessions.has(session);
+  const at = new SessionsAt(state, (session, index) => observer.ended?.(session, index));
 
   const end = (session: number, index: number): void => {
-    const found = sessions.get(session);
-    if (found === undefined) return;
-    sessions.delete(session);
-    ended.set(session, found.last);
-    const [oldest = 0] = ended.size > mostEnded ? ended.keys() : [];
-    ended.delete(oldest);
     try {
-      application.ended?.(session, index);
+      if (at.close(session)) application.ended?.(session, index);
     } catch (error) {
       observer.threw?.(index, error);
     }
-    observer.ended?.(session, index);
   };
   const run = (index: number, entry: Entry & { readonly type: 'run' }): void => {
     const { session, sequence, forget, command } = entry;
@@ -122,8 +132,9 @@ function applierOf(state: Sessions, application: Application, observer: Observer
     found.activity = index;
     forgetAnswers(found, forget);
     if (sequence !== found.last + 1 || found.answers.size >= mostAnswers || found.bytes >= mostBytes) return;
-    const context = { index, session, isOpen, isShort: state.isShort };
-    const result = resultOf(application, command, context, observer);
+    const { isUpgraded, isShort } = state;
+    const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? at : undefined };
+    const result = resultOf(application, command, { context, isShort }, observer);
     found.last = sequence;
     found.answers.set(sequence, result);
     found.bytes += result.length;
@@ -131,18 +142,16 @@ function applierOf(state: Sessions, application: Application, observer: Observer
   };
   return (index, bytes) => {
     const entry = decodeEntry(bytes);
+    at.index = index;
     switch (entry?.type) {
       case 'open':
-        sessions.set(index, { ttl: entry.ttl, activity: index, last: 0, answers: new Map(), bytes: 0 });
+        at.open(entry.ttl);
         return;
       case 'run':
         run(index, entry);
         return;
       case 'renew':
-        for (const session of entry.sessions) {
-          const found = sessions.get(session);
-          if (found !== undefined) found.activity = index;
-        }
+        for (const session of entry.sessions) at.renew(session);
         return;
       case 'close':
         end(entry.session, index);
@@ -156,6 +165,9 @@ function applierOf(state: Sessions, application: Application, observer: Observer
         return;
       case 'room':
         state.isShort = entry.isShort;
+        return;
+      case 'upgrade':
+        state.isUpgraded = true;
         return;
       // These change nothing: see `comparison`.
       case 'compare':
@@ -221,15 +233,16 @@ function followersOf(
 function resultOf(
   application: Application,
   command: Uint8Array,
-  { index, session, isOpen, isShort }: CommandContext & { readonly isShort: boolean },
+  { context, isShort }: { readonly context: CommandContext; readonly isShort: boolean },
   observer: Observer,
 ): Uint8Array {
+  const { index } = context;
   let result: Result;
   try {
     // Bytes in the command would be those of the log, which other members may still get from here: the application may change them.
     const given = decodeData(Buffer.from(command));
-    if (isShort && application.needsNoRoom?.(given) !== true) throw noRoom();
-    const answer = application.apply(given, { index, session, isOpen });
+    if (isShort && application.needsNoRoom?.(given, context) !== true) throw noRoom();
+    const answer = application.apply(given, context);
     result = answer instanceof Promise ? refusePromise(answer) : { answer };
   } catch (error) {
     if (!(error instanceof Refusal)) observer.threw?.(index, error);

@@ -1,5 +1,11 @@
 import { decodeData, encodeData } from '../data.js';
-import { type Application, type CommandContext, type Result, refusalOf } from './application.js';
+import {
+  type Application,
+  type CommandContext,
+  type Result,
+  refusalOf,
+  type Unowned,
+} from './application.js';
 import { copyState } from './rehearse.js';
 
 export interface RepeatOptions {
@@ -69,9 +75,9 @@ export function repeating({ create, differs, large, failed }: RepeatOptions): Ap
       last = context.index;
       return applyTwice(application, second, [command, context], () => differ(context.index, hasCopy));
     },
-    query(question) {
+    query(question, context) {
       if (!second.isOver) asked.add(question);
-      return application.query(question);
+      return application.query(question, context);
     },
     snapshot: () => application.snapshot(),
     async restore(chunks) {
@@ -91,14 +97,21 @@ export function repeating({ create, differs, large, failed }: RepeatOptions): Ap
         second.later((on) => void answerOf(() => on.ended?.(session, index)));
       }
     },
-    ...(application.needsNoRoom && {
-      needsNoRoom: (command) => application.needsNoRoom?.(command) === true,
-    }),
-    ...(application.follow && {
-      follow: (question, send, end) => application.follow?.(question, send, end) ?? (() => {}),
-    }),
+    ...unrepeated(application),
   };
 }
+
+/** The methods that change no state. */
+function unrepeated(application: Application): Pick<Application, 'needsNoRoom' | 'needsUpgrade' | 'follow'> {
+  return {
+    ...(application.needsNoRoom && { needsNoRoom: application.needsNoRoom.bind(application) }),
+    ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
+    ...(application.follow && { follow: application.follow.bind(application) }),
+  };
+}
+
+/** The first instance has changed the sessions already. */
+const unchanged: Unowned = { open() {}, renew() {}, close() {} };
 
 function applyTwice(
   application: Application,
@@ -116,7 +129,8 @@ function applyTwice(
   };
   const first = answerOf(() => application.apply(command, { ...context, isOpen }));
   second.later((on) => {
-    const known = { ...context, isOpen: (of: number) => open.get(of) === true };
+    const sessions = context.sessions && unchanged;
+    const known = { ...context, sessions, isOpen: (of: number) => open.get(of) === true };
     const again = answerOf(() => on.apply(decodeData(bytes), known));
     if (!isSame(first, again)) differ();
   });

@@ -57,6 +57,21 @@ export async function replicate<Command, Answer, Question, Reply>(
   create: () => Application<Command, Answer, Question, Reply>,
   options: ReplicateOptions,
 ): Promise<Replicated<Command, Answer, Question, Reply>> {
+  return (await openMember(create, options)).member;
+}
+
+/** A member, and the parts of it that a server of another protocol needs. */
+export interface OpenMember<Command, Answer, Question, Reply> {
+  readonly member: Replicated<Command, Answer, Question, Reply>;
+  readonly service: Service;
+  readonly log: Pick<ReplicatedLog, 'handOver'>;
+}
+
+/** Does the work of `replicate`. */
+export async function openMember<Command, Answer, Question, Reply>(
+  create: () => Application<Command, Answer, Question, Reply>,
+  options: ReplicateOptions,
+): Promise<OpenMember<Command, Answer, Question, Reply>> {
   const ofLog = logOptionsIn(options);
   const events = new EventEmitter<ServiceEvents>();
   const told = witness(options, events);
@@ -100,7 +115,7 @@ export async function replicate<Command, Answer, Question, Reply>(
     async (entry) => (end.isOver ? { type: 'ended' } : made.send(entry)),
     { ttl: ownTtl, timeout: options.timeout ?? 30_000, why: () => unmetBy(made.status()) },
   );
-  return {
+  const member: Replicated<Command, Answer, Question, Reply> = {
     async execute(command) {
       if (end.error !== undefined) throw end.error;
       return (await session.current()).execute(command) as Promise<Answer>;
@@ -109,7 +124,7 @@ export async function replicate<Command, Answer, Question, Reply>(
     readStale: (question) => copyData(state.query(question)) as Reply,
     status: made.status,
     events,
-    timeToLive: following.timeToLive,
+    timeToLive: state.timeToLive,
     changeMembers: (change) => log.changeMembers(change),
     takeSnapshot: () => log.takeSnapshot(),
     async stop() {
@@ -120,6 +135,7 @@ export async function replicate<Command, Answer, Question, Reply>(
     },
     stopped: following.stopped,
   };
+  return { member, service: made, log };
 }
 
 interface End {

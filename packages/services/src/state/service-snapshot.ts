@@ -23,11 +23,13 @@ export interface Sessions {
   digest: number;
   /** Whether only commands run that need no room. */
   isShort: boolean;
+  /** Whether commands run that earlier programs refuse. */
+  isUpgraded: boolean;
 }
 
 /** The sessions as they stand at the beginning of a snapshot. */
 interface StoredSessions {
-  readonly format: typeof format;
+  readonly format: number;
   readonly sessions: readonly (readonly [
     id: number,
     ttl: number,
@@ -40,11 +42,12 @@ interface StoredSessions {
   readonly isShort?: true;
 }
 
-const format = 1;
+/** The second one is the same, but keeps earlier programs away from a state that was upgraded. */
+const formats = { first: 1, upgraded: 2 };
 
-export function encodeSessions({ sessions, ended, digest, isShort }: Sessions): Uint8Array {
+export function encodeSessions({ sessions, ended, digest, isShort, isUpgraded }: Sessions): Uint8Array {
   const stored: StoredSessions = {
-    format,
+    format: isUpgraded ? formats.upgraded : formats.first,
     sessions: Array.from(sessions, ([id, { ttl, activity, last, answers }]) => [
       id,
       ttl,
@@ -62,16 +65,17 @@ export function encodeSessions({ sessions, ended, digest, isShort }: Sessions): 
 /** Puts stored sessions in the place of all others. @throws ServiceError if a later version has written them */
 export function decodeSessions(bytes: Uint8Array, to: Sessions): void {
   const stored = decodeData(bytes) as Partial<StoredSessions>;
-  if (stored.format !== format)
+  if (stored.format !== formats.first && stored.format !== formats.upgraded)
     throw new ServiceError(
       'unknown-format',
-      `the state on disk has format ${String(stored.format)}, and this version knows only ${format}: use the version that wrote it.`,
+      `the state on disk has format ${String(stored.format)}, and this version knows only up to ${formats.upgraded}: use the version that wrote it.`,
     );
   const { sessions = [], ended = [], digest = 0, isShort = false } = stored;
   to.sessions.clear();
   to.ended.clear();
   to.digest = digest;
   to.isShort = isShort;
+  to.isUpgraded = stored.format === formats.upgraded;
   for (const [id, ttl, activity, last, answers] of sessions) {
     // They are parts of the bytes of the whole snapshot, which need not stay in memory for them.
     const own = new Map(answers.map(([sequence, answer]) => [sequence, Uint8Array.from(answer)]));

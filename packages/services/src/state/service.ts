@@ -1,7 +1,11 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { LogError, type LogStatus, type ReplicatedLog } from '@synod/log';
+import { decodeData, encodeData } from '../data.js';
 import type { Service } from '../server/answer-clients.js';
 import type { Condition } from '../server/member-condition.js';
+import type { Outcome, Result } from './application.js';
 import type { Difference } from './comparison.js';
+import { encodeEntry } from './entry.js';
 import type { Machine } from './machine.js';
 
 export interface ServiceOptions {
@@ -17,18 +21,19 @@ export function serviceOf(
   { members, different, condition }: ServiceOptions,
 ): Service {
   const first = Array.isArray(members) ? {} : (members as Readonly<Record<string, string>>);
+  const send: Service['send'] = async (entry) => {
+    try {
+      const index = await log.propose(entry);
+      await log.applied(index);
+      return state.outcomeOf(index, entry);
+    } catch (error) {
+      const wasKept = error instanceof LogError && error.code === 'not-executed';
+      return { type: wasKept ? 'not-executed' : 'unknown' };
+    }
+  };
   return {
     machine: state,
-    async send(entry) {
-      try {
-        const index = await log.propose(entry);
-        await log.applied(index);
-        return state.outcomeOf(index, entry);
-      } catch (error) {
-        const wasKept = error instanceof LogError && error.code === 'not-executed';
-        return { type: wasKept ? 'not-executed' : 'unknown' };
-      }
-    },
+    send: upgrading(state, send, () => (log.status().ledger ?? 1) >= 3),
     current: readers(log),
     standing: () => log.standing(),
     glance() {
@@ -50,6 +55,39 @@ export function serviceOf(
       };
     },
   };
+}
+
+/** Members say each second which versions they know. A command that needs a later one waits so long for that, in milliseconds. */
+const versionsHeard = 2000;
+
+const tooOld = encodeData({
+  refused: {
+    code: 'too-old',
+    message:
+      'a member has an earlier version, which does not know this command, or has not said which it has: upgrade or start all members first.',
+  },
+} satisfies Result);
+
+/**
+ * Has the members upgrade before the first command that needs it.
+ *
+ * @param isKnown whether all of them have a program that can
+ */
+function upgrading(state: Machine, send: Service['send'], isKnown: () => boolean): Service['send'] {
+  const upgradeFor = async (entry: Uint8Array): Promise<Outcome> => {
+    const until = performance.now() + versionsHeard;
+    while (!state.isUpgraded && !isKnown() && performance.now() < until) await sleep(20);
+    if (state.isUpgraded) return send(entry);
+    if (isKnown()) {
+      await send(encodeEntry({ type: 'upgrade' }));
+      return state.needsUpgrade(entry) ? { type: 'not-executed' } : send(entry);
+    }
+    // Later commands of the session wait for this one. All members refuse it, in words that don't name the cause.
+    const outcome = await send(entry);
+    const isRefused = outcome.type === 'answered' && 'refused' in (decodeData(outcome.answer) as Result);
+    return isRefused && state.needsUpgrade(entry) ? { type: 'answered', answer: tooOld } : outcome;
+  };
+  return (entry) => (state.needsUpgrade(entry) ? upgradeFor(entry) : send(entry));
 }
 
 /** Where the present members are. Members in one process have no addresses. */

@@ -5,6 +5,7 @@ import {
   isItemWithin,
   itemAt,
   keyOf,
+  leaseIdOf,
   numberOf,
   sizeAt,
   sizeOf,
@@ -28,12 +29,16 @@ export function checkRevision({ revision, compacted }: State, asked: number): vo
 /** The bytes that an answer may still have. More would hold up everything else for long. */
 export interface Room {
   left: number;
+  readonly all: number;
 }
 
-export const largestAnswer: number = 8 * 1024 * 1024;
+/** @param isLarge for a command that writes: its answer cannot be asked for in pieces */
+export function roomFor(isLarge = false): Room {
+  const all = (isLarge ? 60 : 8) * 1024 * 1024;
+  return { left: all, all };
+}
 
-/** So many items have no room, however small they are: no more need be looked for. */
-const mostItems = Math.ceil(largestAnswer / sizeOf({ key: '', value: '' }));
+const smallestItem = sizeOf({ key: '', value: '' });
 
 /** @throws Refusal if there is no room for the item */
 export function takeRoom(room: Room, size: number): void {
@@ -41,7 +46,7 @@ export function takeRoom(room: Room, size: number): void {
   if (room.left >= 0) return;
   throw new Refusal(
     'too-large',
-    `the answer would have more than ${largestAnswer} bytes: set a limit, and go on after the last key.`,
+    `the answer would have more than ${room.all} bytes: set a limit, and go on after the last key.`,
   );
 }
 
@@ -55,14 +60,18 @@ export function answerRange(
   const { revision, limit, countOnly, keysOnly } = range;
   const asked = revision === 0 || revision >= now ? undefined : revision;
   const count = countAt(state, range, asked);
-  const most = Math.min(limit === 0 ? count : limit, count, mostItems);
-  const items = countOnly ? [] : firstItems(state, range, asked, count, most);
+  // So many items have no room, however small they are: no more need be looked for.
+  const most = Math.min(limit === 0 ? count : limit, count, Math.ceil(room.all / smallestItem));
+  const isFiltered = range.bounds.length > 0;
+  const items = countOnly ? [] : firstItems(state, range, asked, count, isFiltered ? most + 1 : most);
+  const more = !countOnly && most < (isFiltered ? items.length : count);
+  if (items.length > most) items.pop();
   const { arrays } = state.slabs;
   const kvs = items.map((place) => {
     takeRoom(room, sizeAt(arrays, place) - (keysOnly ? valueLength(arrays, place) : 0));
     return keyValueOf(arrays, place, keysOnly);
   });
-  return { revision: now, kvs, more: !countOnly && most < count, count };
+  return { revision: now, kvs, more, count };
 }
 
 function firstItems(
@@ -90,7 +99,7 @@ function firstItems(
 /** The first items of a range in the order of their keys, now or at an older revision. */
 function itemsAt(
   { live, gone, slabs }: State,
-  { span }: Range,
+  { span, bounds }: Pick<Range, 'span' | 'bounds'>,
   revision: number | undefined,
   most: number,
   descending = false,
@@ -100,7 +109,7 @@ function itemsAt(
   if (most === 0) return items;
   const add = (latest: number, end: number): void => {
     const item = revision === undefined ? latest : itemAt(arrays, latest, end, revision);
-    if (item !== 0) items.push(item);
+    if (item !== 0 && (bounds.length === 0 || isWithinAll(arrays, item, bounds))) items.push(item);
   };
   visitItems(
     live,
@@ -124,6 +133,10 @@ function itemsAt(
   return items.sort(orderOf(arrays, { sort: 'key', descending })).slice(0, most);
 }
 
+function isWithinAll(arrays: Arrays, item: number, bounds: Range['bounds']): boolean {
+  return bounds.every(({ of, sign, revision }) => sign * (numberOf(arrays, item, of) - revision) >= 0);
+}
+
 /** The number of keys in a range. For an older revision, either the keys or the changes since then are gone through. */
 function countAt(state: State, range: Range, revision: number | undefined): number {
   const { live, gone, history, slabs } = state;
@@ -132,7 +145,7 @@ function countAt(state: State, range: Range, revision: number | undefined): numb
   if (revision === undefined) return now;
   const start = changeFrom(history, revision + 1);
   const most = now + countItems(gone, span);
-  if (most < history.end - start) return itemsAt(state, range, revision, most).length;
+  if (most < history.end - start) return itemsAt(state, { span, bounds: [] }, revision, most).length;
   let count = now;
   for (let at = start; at < history.end; at += 1) {
     const [item, before] = [changedItem(history, at), itemBefore(history, at)];
@@ -155,13 +168,14 @@ function orderOf(
   return (a, b) => sign * (numberOf(arrays, a, sort) - numberOf(arrays, b, sort)) || byKey(a, b);
 }
 
-export function compare<T extends string | number>(a: T, b: T): number {
+export function compare<T extends string | number | bigint>(a: T, b: T): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }
 
 export function keyValueOf(arrays: Arrays, place: number, keysOnly = false): KeyValue {
-  return {
+  const leaseId = leaseIdOf(arrays, place);
+  const kv = {
     key: bytesOf(keyOf(arrays, place)),
     value: bytesOf(keysOnly ? '' : valueOf(arrays, place)),
     createRevision: numberOf(arrays, place, 'create'),
@@ -169,4 +183,5 @@ export function keyValueOf(arrays: Arrays, place: number, keysOnly = false): Key
     version: numberOf(arrays, place, 'version'),
     lease: numberOf(arrays, place, 'lease'),
   };
+  return leaseId === undefined ? kv : { ...kv, leaseId };
 }

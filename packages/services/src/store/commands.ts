@@ -12,6 +12,8 @@ export interface KeyValue {
   readonly version: number;
   /** The session with which it ends; 0 if it stays. */
   readonly lease: number;
+  /** The id of its lease, if that is one that belongs to nobody: see `grant`. */
+  readonly leaseId?: string;
 }
 
 /**
@@ -79,6 +81,14 @@ export type RangeQuestion = KeyRange & {
   readonly sort?: 'key' | 'version' | 'create' | 'mod' | 'value' | undefined;
   readonly descending?: boolean | undefined;
 };
+
+/** Bounds for the revisions that changed a key last, and that created it. They are included; 0 is no bound. */
+export interface RevisionBounds {
+  readonly minModRevision?: number | undefined;
+  readonly maxModRevision?: number | undefined;
+  readonly minCreateRevision?: number | undefined;
+  readonly maxCreateRevision?: number | undefined;
+}
 
 export type StoreQuestion =
   | RangeQuestion

@@ -12,6 +12,8 @@ export interface Item {
   readonly mod: number;
   readonly version: number;
   readonly lease: number;
+  /** The id of its lease, if that was granted. */
+  readonly leaseId?: string | undefined;
 }
 
 /** The bytes of slabs. */
@@ -20,6 +22,7 @@ export type Arrays = readonly Buffer[];
 /**
  * An item begins with the place of its key's item until then, and with the revision that had deleted that one, if any. What
  * follows stands in snapshots, too: a byte for the kind, the lengths of key and value, four numbers, the key, and the value.
+ * Where the highest bit of the kind is set, the id of a granted lease follows in eight bytes.
  */
 const stored = 10;
 const numbers = { create: 9, mod: 15, version: 21, lease: 27 } as const;
@@ -27,6 +30,9 @@ const width = 6;
 
 /** The bytes of a stored item without its key and its value. */
 const fixed = 33;
+
+const withId = 0x80;
+const idLength = 8;
 
 /** @param before the item of the key until then, or 0 @param end the revision that had deleted that, or 0 */
 export function addItem(slabs: Slabs, item: Item, before: number, end: number): number {
@@ -39,14 +45,32 @@ export function addItem(slabs: Slabs, item: Item, before: number, end: number): 
   return place;
 }
 
-export function storedLength({ key, value }: Pick<Item, 'key' | 'value'>): number {
-  return fixed + key.length + value.length;
+export function storedLength({ key, value, leaseId }: Item): number {
+  return fixed + key.length + value.length + (leaseId === undefined ? 0 : idLength);
+}
+
+export function kindAt(bytes: Buffer, start: number): number {
+  return (bytes[start] as number) & ~withId;
+}
+
+function hasId(bytes: Buffer, start: number): boolean {
+  return (bytes[start] as number) >= withId;
+}
+
+function idAt(bytes: Buffer, start: number): string | undefined {
+  if (!hasId(bytes, start)) return undefined;
+  const end = start + fixed + bytes.readUInt32BE(start + 1) + bytes.readUInt32BE(start + 5);
+  return String(bytes.readBigInt64BE(end));
+}
+
+export function leaseIdOf(arrays: Arrays, place: number): string | undefined {
+  return idAt(arrays[slabOf(place)] as Buffer, startOf(place) + stored);
 }
 
 /** Writes an item as it stands in snapshots. */
 export function writeStored(bytes: Buffer, start: number, kind: number, item: Item): void {
-  const { key, value } = item;
-  bytes[start] = kind;
+  const { key, value, leaseId } = item;
+  bytes[start] = leaseId === undefined ? kind : kind | withId;
   bytes.writeUInt32BE(key.length, start + 1);
   bytes.writeUInt32BE(value.length, start + 5);
   bytes.writeUIntBE(item.create, start + numbers.create, width);
@@ -55,6 +79,7 @@ export function writeStored(bytes: Buffer, start: number, kind: number, item: It
   bytes.writeUIntBE(item.lease, start + numbers.lease, width);
   bytes.write(key, start + fixed, 'latin1');
   bytes.write(value, start + fixed + key.length, 'latin1');
+  if (leaseId !== undefined) bytes.writeBigInt64BE(BigInt(leaseId), start + storedLength(item) - idLength);
 }
 
 /** Reads an item as it stands in snapshots. */
@@ -67,19 +92,21 @@ export function readStored(bytes: Buffer, start: number): Item {
     mod: bytes.readUIntBE(start + numbers.mod, width),
     version: bytes.readUIntBE(start + numbers.version, width),
     lease: bytes.readUIntBE(start + numbers.lease, width),
+    leaseId: idAt(bytes, start),
   };
 }
 
 /** The bytes of an item as it stands in snapshots. */
 export function lengthAt(arrays: Arrays, place: number): number {
-  return fixed + keyLength(arrays, place) + valueLength(arrays, place);
+  const id = hasId(arrays[slabOf(place)] as Buffer, startOf(place) + stored) ? idLength : 0;
+  return fixed + keyLength(arrays, place) + valueLength(arrays, place) + id;
 }
 
 /** Copies an item to where a snapshot is written. */
 export function copyStored(arrays: Arrays, place: number, kind: number, to: Buffer, start: number): void {
   const from = startOf(place) + stored;
   (arrays[slabOf(place)] as Buffer).copy(to, start, from, from + lengthAt(arrays, place));
-  to[start] = kind;
+  to[start] = (to[start] as number) | kind;
 }
 
 export function numberOf(arrays: Arrays, place: number, name: keyof typeof numbers): number {

@@ -1,30 +1,15 @@
 import { Refusal } from '../service-errors.js';
-import type { Application, CommandContext } from '../state/application.js';
-import {
-  answerRange,
-  checkRevision,
-  compare,
-  keyValueOf,
-  largestAnswer,
-  type Room,
-  takeRoom,
-} from './answer-range.js';
-import type { KeyValue, StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './commands.js';
-import { numberOf, sizeAt, sizeOf, valueOf } from './items.js';
-import {
-  type Condition,
-  fieldsOf,
-  type Operation,
-  type Request,
-  readCommand,
-  readRange,
-  whole,
-} from './read-command.js';
-import { getItem, visitItems } from './sorted-items.js';
+import type { Application, CommandContext, QuestionContext } from '../state/application.js';
+import { answerRange, checkRevision, roomFor } from './answer-range.js';
+import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './commands.js';
+import type { FullAnswer, FullCommand, FullQuestion, FullReply } from './full-commands.js';
+import { isLater, type Request, readCommand, readRange } from './read-command.js';
+import { bad, type Fields, fieldsOf, flag, leaseId, whole } from './request-fields.js';
+import { noLease, runOperation } from './run-operation.js';
 import { bytesOf } from './store-bytes.js';
 import { historyBytes } from './store-history.js';
 import { readSnapshot, snapshotOf } from './store-snapshot.js';
-import { compact, deleteLeased, deleteSpan, putItem, State, tidy } from './store-state.js';
+import { addGrant, compact, endLease, type Grant, State, tidy } from './store-state.js';
 import { watchers } from './watchers.js';
 
 /**
@@ -32,6 +17,11 @@ import { watchers } from './watchers.js';
  * runs it.
  */
 export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, StoreReply> {
+  return fullStore() as ReturnType<typeof store>;
+}
+
+/** The same, with the types of all that it takes. */
+export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, FullReply> {
   let state = new State();
   const watching = watchers();
   const changed = (before: number): void => {
@@ -41,12 +31,23 @@ export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, S
   return {
     apply(command, context) {
       const { revision } = state;
-      const answer = runCommand(state, readCommand(command), context);
+      const { isOld = false } = context;
+      const request = readCommand(command, isOld);
+      const answer = runCommand(
+        state,
+        request,
+        context,
+        !isOld && 'large' in command && command.large === true,
+      );
       changed(revision);
       return answer;
     },
-    needsNoRoom: (command) => needsNoRoom(fieldsOf(command, 'The command')),
-    query: (question) => answerQuestion(state, question),
+    needsNoRoom: (command, context) =>
+      needsNoRoom(fieldsOf(command, 'The command')) &&
+      // Earlier versions take a command that they don't know for one that needs room.
+      !(context?.isOld === true && isLater({ ...command, large: false })),
+    needsUpgrade: (command) => isLater(command),
+    query: (question, context) => answerQuestion(state, fieldsOf(question, 'The question'), context),
     follow: (question, send, end) => watching.follow(state, question, send, end),
     snapshot: () => snapshotOf(state),
     async restore(chunks) {
@@ -57,35 +58,64 @@ export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, S
       state.revision += by;
       // Whoever remembers an older one may have seen more than is here, and must read anew.
       compact(state, state.revision);
+      // They speak of the members of the old cluster.
+      state.notes.clear();
     },
     ended(session) {
       const { revision } = state;
-      if (deleteLeased(state, revision + 1, session) > 0) state.revision += 1;
+      endLease(state, session);
       changed(revision);
     },
   };
 }
 
-/** Whether a command only forgets things. It may be wrong in other ways: `apply` says so. */
-function needsNoRoom({ type, success = [], failure = [] }: Readonly<Record<string, unknown>>): boolean {
-  if (type !== 'txn') return type === 'delete' || type === 'compact' || type === 'quota';
-  const operations = [success, failure].flat() as readonly ({ readonly type?: unknown } | null)[];
-  return operations.every((operation) => operation?.type === 'delete' || operation?.type === 'range');
+const roomless: ReadonlySet<unknown> = new Set(['delete', 'compact', 'quota', 'renew', 'revoke', 'note']);
+
+/** Whether a command only forgets things, or keeps them. It may be wrong in other ways: `apply` says so. */
+function needsNoRoom(command: Fields): boolean {
+  return command['type'] === 'txn'
+    ? hasOnly(command, ['delete', 'range', 'filtered-range'])
+    : roomless.has(command['type']);
 }
 
-function answerQuestion(state: State, question: unknown): StoreReply {
-  const fields = fieldsOf(question, 'The question');
-  const { revision, compacted, bytes, quota, historyQuota, live, leases } = state;
+/** Whether all operations of a transaction, and of those within it, are of these types. */
+function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown[]): boolean {
+  const operations = [success, failure].flat() as readonly (Fields | null)[];
+  return operations.every((one) =>
+    one?.['type'] === 'txn' ? hasOnly(one, types) : types.includes(one?.['type']),
+  );
+}
+
+function answerQuestion(state: State, fields: Fields, context: QuestionContext | undefined): FullReply {
+  const { revision, compacted, bytes, quota, historyQuota, live, leases, grants } = state;
+  const keysOf = (session: number): Bytes[] => [...(leases.get(session) ?? [])].sort().map(bytesOf);
+  const leftOf = ({ session, ttl }: Grant): number => context?.timeToLive(session) ?? ttl;
   switch (fields['type']) {
-    case 'range': {
+    case 'range':
+    case 'filtered-range': {
       const range = readRange(fields);
       checkRevision(state, range.revision);
-      return answerRange(state, range, { left: largestAnswer });
+      return answerRange(state, range, roomFor());
     }
-    case 'lease': {
-      const keys = leases.get(whole(fields, 'lease', '')) ?? [];
-      return { revision, keys: [...keys].sort().map(bytesOf) };
+    case 'txn': {
+      const request = readCommand(fields);
+      if (request.type !== 'txn' || !hasOnly(fields, ['range', 'filtered-range']))
+        throw bad('A transaction that writes', 'is no question');
+      return runOperation(state, request, roomFor(), () => false) as FullReply;
     }
+    case 'lease':
+      return { revision, keys: keysOf(whole(fields, 'lease', '')) };
+    case 'grant': {
+      const grant = grantOf(state, leaseId(fields, 'id', ''));
+      const keys = flag(fields, 'keys', '') ? keysOf(grant.session) : [];
+      return { revision, ttl: grant.ttl, left: leftOf(grant), keys };
+    }
+    case 'grants': {
+      const all = Array.from(grants, ([id, grant]) => ({ id, left: leftOf(grant) }));
+      return { revision, grants: all.sort((one, other) => one.left - other.left).map(({ id }) => id) };
+    }
+    case 'notes':
+      return { revision, notes: [...state.notes] };
     case 'status':
       return {
         revision,
@@ -103,12 +133,22 @@ function answerQuestion(state: State, question: unknown): StoreReply {
   }
 }
 
+function grantOf({ grants }: State, id: string): Grant {
+  const grant = grants.get(id);
+  if (grant === undefined) throw noLease(id);
+  return grant;
+}
+
+/** The characters that all notes together may have. They count for no quota. */
+const longestNotes = 1_048_576;
+
 /**
  * Runs a command that was read without an objection. It refuses before it changes anything.
  *
  * @throws Refusal, which is an answer: members of different versions compare their answers, so its words never change
  */
-function runCommand(state: State, request: Request, { isOpen }: Pick<CommandContext, 'isOpen'>): StoreAnswer {
+function runCommand(state: State, request: Request, context: CommandContext, isLarge: boolean): FullAnswer {
+  const { index, isOpen, sessions } = context;
   switch (request.type) {
     case 'compact': {
       const { revision } = request;
@@ -122,108 +162,32 @@ function runCommand(state: State, request: Request, { isOpen }: Pick<CommandCont
       state.quota = request.bytes ?? state.quota;
       state.historyQuota = request.history ?? state.historyQuota;
       return { type: 'quota', revision: state.revision };
-    case 'txn': {
-      const succeeded = request.compare.every((condition) => holds(state, condition));
-      const responses = runAll(state, succeeded ? request.success : request.failure, isOpen);
-      return { type: 'txn', revision: state.revision, succeeded, responses };
+    case 'grant': {
+      const { id, ttl } = request;
+      if (state.grants.has(id)) throw new Refusal('lease-exists', `there is a lease ${id} already.`);
+      sessions?.open(ttl);
+      addGrant(state, id, { session: index, ttl });
+      return { type: 'grant', revision: state.revision, ttl };
     }
-    case 'put':
-    case 'delete':
-    case 'range':
-      return runAll(state, [request], isOpen)[0] as StoreAnswer;
-  }
-}
-
-/** A condition on a range holds if it holds for all its keys. */
-function holds(state: State, condition: Condition): boolean {
-  const { span, target } = condition;
-  const { arrays } = state.slabs;
-  let seen = 0;
-  let fitting = 0;
-  visitItems(state.live, span, (place) => {
-    seen += 1;
-    const actual = target === 'value' ? valueOf(arrays, place) : numberOf(arrays, place, target);
-    if (fits(actual, condition)) fitting += 1;
-    return fitting === seen;
-  });
-  // A key that does not exist has no value, and so none that differs from another.
-  return seen === 0 ? target !== 'value' && fits(0, condition) : fitting === seen;
-}
-
-function fits(actual: string | number, { result, value }: Condition): boolean {
-  const order = compare(actual, value);
-  switch (result) {
-    case '=':
-      return order === 0;
-    case '!=':
-      return order !== 0;
-    case '<':
-      return order < 0;
-    case '>':
-      return order > 0;
-  }
-}
-
-/** Runs operations in their order, each of which sees those before it. All changes are one revision. */
-function runAll(
-  state: State,
-  operations: readonly Operation[],
-  isOpen: CommandContext['isOpen'],
-): readonly StoreAnswer[] {
-  check(state, operations, isOpen);
-  const { arrays } = state.slabs;
-  const next = state.revision + 1;
-  let now = state.revision;
-  const answers = operations.map((operation): StoreAnswer => {
-    switch (operation.type) {
-      case 'put': {
-        const old = putItem(state, next, operation);
-        now = next;
-        const answer = { type: 'put', revision: now } as const;
-        return operation.prevKv && old !== 0 ? { ...answer, prevKv: keyValueOf(arrays, old) } : answer;
-      }
-      case 'delete': {
-        const { span, prevKv } = operation;
-        const prevKvs: KeyValue[] = [];
-        if (prevKv) visitItems(state.live, span, (place) => prevKvs.push(keyValueOf(arrays, place)) > 0);
-        const deleted = deleteSpan(state, next, span);
-        if (deleted > 0) now = next;
-        const answer = { type: 'delete', revision: now, deleted } as const;
-        return prevKv ? { ...answer, prevKvs } : answer;
-      }
-      case 'range':
-        return { type: 'range', ...answerRange(state, operation, { left: Infinity }, now) };
+    case 'renew': {
+      const { session, ttl } = grantOf(state, request.id);
+      sessions?.renew(session);
+      return { type: 'renew', revision: state.revision, ttl };
     }
-  });
-  state.revision = now;
-  return answers;
-}
-
-/** Refuses what cannot be done, before anything is changed. @throws Refusal */
-function check(state: State, operations: readonly Operation[], isOpen: CommandContext['isOpen']): void {
-  const { live, bytes, quota, slabs } = state;
-  const { arrays } = slabs;
-  const room: Room = { left: largestAnswer };
-  let growth = 0;
-  for (const operation of operations) {
-    if (operation.type === 'range') {
-      checkRevision(state, operation.revision);
-      answerRange(state, operation, room);
-    } else if (operation.type === 'put') {
-      const { key, lease } = operation;
-      if (lease !== 0 && !isOpen(lease))
-        throw new Refusal('lease-not-found', `there is no lease ${lease}: it has ended, or never began.`);
-      const old = getItem(live, key);
-      const size = old === 0 ? 0 : sizeAt(arrays, old);
-      if (operation.prevKv) takeRoom(room, size);
-      growth += sizeOf(operation) - size;
-    } else if (operation.prevKv) {
-      visitItems(live, operation.span, (place) => {
-        takeRoom(room, sizeAt(arrays, place));
-        return true;
-      });
+    case 'revoke': {
+      const { session } = grantOf(state, request.id);
+      sessions?.close(session);
+      endLease(state, session);
+      return { type: 'revoke', revision: state.revision };
     }
+    case 'note': {
+      const { name, text } = request;
+      if (text === undefined) state.notes.delete(name);
+      else if ([...state.notes, [name, text]].join().length <= longestNotes) state.notes.set(name, text);
+      else throw new Refusal('too-large', `all notes together may have ${longestNotes} characters.`);
+      return { type: 'note', revision: state.revision };
+    }
+    default:
+      return runOperation(state, request, roomFor(isLarge), isOpen);
   }
-  if (growth > 0 && bytes + growth > quota)
-    throw new Refusal('no-space', `the store is full (${quota} bytes): delete keys, or raise its quota.`);
 }

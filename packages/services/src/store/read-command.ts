@@ -1,100 +1,222 @@
 import { Refusal } from '../service-errors.js';
-import type { Comparison, RangeQuestion, StoreCommand } from './commands.js';
-import { isWithin, type Span, spanOf, textOf } from './store-bytes.js';
+import type { RangeQuestion } from './commands.js';
+import type { FullCommand, FullComparison } from './full-commands.js';
+import {
+  bad,
+  bytes,
+  type Fields,
+  fieldsOf,
+  flag,
+  leaseId,
+  oneOf,
+  readKey,
+  readSpan,
+  signed,
+  text,
+  whole,
+} from './request-fields.js';
+import { isWithin, type Span } from './store-bytes.js';
 
 /** A part of a request as it is carried out: every member is there and has its type, and keys are texts. */
 type Whole<Given> = {
-  readonly [Name in Exclude<keyof Given, 'key' | 'rangeEnd' | 'value'>]-?: NonNullable<Given[Name]>;
+  readonly [Name in Exclude<keyof Given, 'key' | 'rangeEnd' | 'value' | 'large'>]-?: NonNullable<Given[Name]>;
 };
 
-export type Put = Whole<Extract<StoreCommand, { type: 'put' }>> & {
+/** Without a value, the key keeps its own. */
+export type Put = Whole<Extract<FullCommand, { type: 'put' }>> & {
   readonly key: string;
-  readonly value: string;
+  readonly value: string | undefined;
 };
-export type Delete = Whole<Extract<StoreCommand, { type: 'delete' }>> & { readonly span: Span };
+export type Delete = Whole<Extract<FullCommand, { type: 'delete' }>> & { readonly span: Span };
 /** A revision of 0 stands for the newest one, and a limit of 0 for none. */
-export type Range = Whole<RangeQuestion> & { readonly span: Span };
-export type Operation = Put | Delete | Range;
-export type Condition = Whole<Comparison> & { readonly span: Span; readonly value: string | number };
+export type Range = Whole<RangeQuestion> & { readonly span: Span; readonly bounds: readonly Bound[] };
+export type Operation = Put | Delete | Range | Transaction;
+/** A `bigint` is the id of a lease. */
+export type Condition = Whole<FullComparison> & {
+  readonly span: Span;
+  readonly value: string | number | bigint;
+};
 
-export type Request =
-  | Operation
-  | {
-      readonly type: 'txn';
-      readonly compare: readonly Condition[];
-      readonly success: readonly Operation[];
-      readonly failure: readonly Operation[];
-    }
-  | Extract<StoreCommand, { type: 'compact' | 'quota' }>;
+/** Keys must have this revision or a later one; with the sign -1, an earlier one. */
+interface Bound {
+  readonly of: 'mod' | 'create';
+  readonly sign: 1 | -1;
+  readonly revision: number;
+}
+
+export interface Transaction {
+  readonly type: 'txn';
+  readonly compare: readonly Condition[];
+  readonly success: readonly Operation[];
+  readonly failure: readonly Operation[];
+}
+
+export type Request = Operation | Exclude<FullCommand, { type: Operation['type'] }>;
 
 /** The limits of etcd: the bytes of a request, and the operations of each part of a transaction. */
 const largestRequest = 1.5 * 1024 * 1024;
 const mostOperations = 128;
 
-type Fields = Readonly<Record<string, unknown>>;
+/** The limits for transactions within others: MessagePack writes nothing much deeper, and more operations hold up all others. */
+const deepestTransaction = 32;
+const mostInAll = 8192;
 
-/** Reads a command, which may be anything that a client sent. It is refused wholly, before anything has changed. @throws Refusal */
-export function readCommand(given: unknown): Request {
-  const command = fieldsOf(given, 'The command');
-  const { type } = command;
-  let request: Request;
-  if (type === 'txn') request = readTransaction(command);
-  else if (type === 'compact') request = { type, revision: whole(command, 'revision', '') };
-  else if (type === 'quota')
-    request = { type, bytes: limit(command, 'bytes'), history: limit(command, 'history') };
-  else if (type === 'put' || type === 'delete') request = readOperation(command, '');
-  else throw bad('type', 'is no command of the store');
+/** The log writes a time in six bytes. */
+const mostTtl = 2 ** 48 - 1;
+
+const laterCommands: ReadonlySet<unknown> = new Set(['grant', 'renew', 'revoke', 'note']);
+
+/**
+ * Whether a command uses anything that earlier versions don't know. All of that is spelt so that they refuse it; only `large`
+ * they overlook, and refuse the answer.
+ */
+export function isLater(given: unknown, depth = 0): boolean {
+  const { type, value, lease, large, compare, success, failure } = Object(given) as Fields;
+  if ((large === true && depth === 0) || type === 'filtered-range' || laterCommands.has(type)) return true;
+  if (type !== 'txn') return type === 'put' && (value === 'keep' || typeof lease === 'string');
+  return (
+    depth > 0 ||
+    [compare].flat().some(isLaterCondition) ||
+    [success, failure].flat().some((one) => isLater(one, 1))
+  );
+}
+
+function isLaterCondition(condition: unknown): boolean {
+  const { value, target } = Object(condition) as Fields;
+  return typeof value === 'string' ? target === 'lease' : typeof value === 'number' && value < 0;
+}
+
+/**
+ * Reads a command, which may be anything that a client sent. It is refused wholly, before anything has changed.
+ *
+ * @param isOld reads it as earlier versions do: some members may have one, or had it when the command came into the log
+ * @throws Refusal
+ */
+export function readCommand(given: unknown, isOld = false): Request {
+  const request = readRequest(fieldsOf(given, 'The command'), isOld);
   if (sizeOf(request) <= largestRequest) return request;
   throw new Refusal('too-large', `a request may have ${largestRequest} bytes: send less at a time.`);
 }
 
-function limit(command: Fields, name: string): number | undefined {
-  return command[name] == null ? undefined : whole(command, name, '');
+function readRequest(command: Fields, isOld: boolean): Request {
+  const type = isOld && laterCommands.has(command['type']) ? undefined : command['type'];
+  const optional = <T>(name: string, read: (fields: Fields, name: string, at: string) => T): T | undefined =>
+    command[name] == null ? undefined : read(command, name, '');
+  switch (type) {
+    case 'txn':
+    case 'put':
+    case 'delete':
+      return readOperation(command, '', { isOld, most: mostOperations, depth: 0, seen: { count: 0 } });
+    case 'compact':
+      return { type, revision: whole(command, 'revision', '') };
+    case 'quota':
+      return { type, bytes: optional('bytes', whole), history: optional('history', whole) };
+    case 'grant': {
+      const ttl = whole(command, 'ttl', '');
+      if (ttl > mostTtl) throw bad('ttl', `may be ${mostTtl} at most`);
+      return { type, id: leaseId(command, 'id', ''), ttl };
+    }
+    case 'renew':
+    case 'revoke':
+      return { type, id: leaseId(command, 'id', '') };
+    case 'note':
+      return { type, name: text(command, 'name'), text: optional('text', text) };
+    default:
+      throw bad('type', 'is no command of the store');
+  }
 }
 
-function readTransaction(command: Fields): Request {
-  const compare = listOf(command, 'compare').map((one, at) => readCondition(one, `compare[${at}]`));
+/** The place of an operation among transactions. */
+interface Level {
+  readonly isOld: boolean;
+  /** The entries that each list of a transaction may have here. */
+  readonly most: number;
+  readonly depth: number;
+  /** The entries of all lists so far. */
+  readonly seen: { count: number };
+}
+
+function readTransaction(command: Fields, at: string, { isOld, most, depth, seen }: Level): Transaction {
+  if (depth >= deepestTransaction || seen.count > mostInAll) {
+    const message = `transactions may be ${deepestTransaction} deep, and have ${mostInAll} entries in all.`;
+    throw new Refusal('too-many-operations', message);
+  }
+  const listOf = (name: string): readonly unknown[] => {
+    const list = command[name] ?? [];
+    if (!Array.isArray(list)) throw bad(at + name, 'is no list');
+    if (list.length <= most) return list;
+    throw new Refusal('too-many-operations', `${at}${name} may have ${most} entries.`);
+  };
+  // As in etcd, the longest list of a transaction counts for those within it.
+  const lengths = ['compare', 'success', 'failure'].map((name) => [command[name] ?? []].flat().length);
+  const inner = { isOld, most: most - Math.max(...lengths), depth: depth + 1, seen };
+  seen.count += lengths.reduce((sum, length) => sum + length);
+  const compare = listOf('compare').map((one, place) => readCondition(one, `${at}compare[${place}]`, isOld));
   const [success, failure] = (['success', 'failure'] as const).map((part) => {
-    const operations = listOf(command, part).map((one, at) =>
-      readOperation(fieldsOf(one, `${part}[${at}]`), `${part}[${at}].`),
+    const operations = listOf(part).map((one, place) =>
+      readOperation(fieldsOf(one, `${at}${part}[${place}]`), `${at}${part}[${place}].`, inner),
     );
-    refuseDoubles(operations);
+    if (depth === 0) writesOf(operations);
     return operations;
   }) as [Operation[], Operation[]];
   return { type: 'txn', compare, success, failure };
 }
 
-/** The order of the writes to one key would be lost in their revision. */
-function refuseDoubles(operations: readonly Operation[]): void {
-  const deleted = operations.flatMap((one) => (one.type === 'delete' ? [one.span] : []));
+/**
+ * Returns the keys that operations may put, and the spans that they may delete.
+ *
+ * @throws Refusal if one run of them may write a key twice: the order would be lost in their revision
+ */
+function writesOf(operations: readonly Operation[]): { readonly put: Set<string>; readonly deleted: Span[] } {
   const put = new Set<string>();
+  const deleted: Span[] = [];
   for (const operation of operations) {
-    if (operation.type !== 'put') continue;
-    const { key } = operation;
-    if (put.has(key) || deleted.some((span) => isWithin(span, key)))
-      throw new Refusal('duplicate-key', 'a transaction may write each key once.');
-    put.add(key);
+    const keys = operation.type === 'put' ? [operation.key] : [];
+    const spans = operation.type === 'delete' ? [operation.span] : [];
+    // Only one of its two parts runs.
+    for (const part of operation.type === 'txn' ? [operation.success, operation.failure] : []) {
+      const inner = writesOf(part);
+      keys.push(...inner.put);
+      spans.push(...inner.deleted);
+    }
+    const isDouble =
+      keys.some((key) => put.has(key) || deleted.some((span) => isWithin(span, key))) ||
+      spans.some((span) => [...put].some((key) => isWithin(span, key)));
+    if (isDouble) throw new Refusal('duplicate-key', 'a transaction may write each key once.');
+    for (const key of keys) put.add(key);
+    deleted.push(...spans);
   }
+  return { put, deleted };
 }
 
-function readOperation(fields: Fields, at: string): Operation {
-  switch (fields['type']) {
-    case 'put':
-      return {
-        type: 'put',
-        key: readKey(fields, at),
-        value: bytes(fields, 'value', at),
-        lease: whole(fields, 'lease', at),
-        prevKv: flag(fields, 'prevKv', at),
-      };
-    case 'delete':
-      return { type: 'delete', span: readSpan(fields, at), prevKv: flag(fields, 'prevKv', at) };
-    case 'range':
-      return readRange(fields, at);
-    default:
-      throw bad(`${at}type`, 'is none of put, delete and range');
+function readOperation(fields: Fields, at: string, level: Level): Operation {
+  const { type, value, lease } = fields;
+  const { isOld, depth } = level;
+  if (type === 'put') {
+    const isSession = isOld || typeof lease !== 'string';
+    return {
+      type,
+      key: readKey(fields, at),
+      value: value === 'keep' && !isOld ? undefined : bytes(fields, 'value', at),
+      lease: isSession ? whole(fields, 'lease', at) : lease === 'keep' ? lease : leaseId(fields, 'lease', at),
+      prevKv: flag(fields, 'prevKv', at),
+    };
   }
+  if (type === 'delete') return { type, span: readSpan(fields, at), prevKv: flag(fields, 'prevKv', at) };
+  if (type === 'range' || (type === 'filtered-range' && !isOld)) return readRange(fields, at);
+  if (type === 'txn' && (depth === 0 || !isOld)) return readTransaction(fields, at, level);
+  throw bad(
+    `${at}type`,
+    isOld ? 'is none of put, delete and range' : 'is none of put, delete, range and txn',
+  );
 }
+
+const boundNames = [
+  ['minModRevision', 'mod', 1],
+  ['maxModRevision', 'mod', -1],
+  ['minCreateRevision', 'create', 1],
+  ['maxCreateRevision', 'create', -1],
+] as const;
 
 export function readRange(fields: Fields, at = ''): Range {
   return {
@@ -106,72 +228,34 @@ export function readRange(fields: Fields, at = ''): Range {
     countOnly: flag(fields, 'countOnly', at),
     sort: oneOf(fields['sort'] ?? 'key', ['key', 'version', 'create', 'mod', 'value'], `${at}sort`),
     descending: flag(fields, 'descending', at),
+    bounds: fields['type'] === 'range' ? [] : boundsOf(fields, at),
   };
 }
 
-function readCondition(given: unknown, at: string): Condition {
+function boundsOf(fields: Fields, at: string): readonly Bound[] {
+  return boundNames
+    .map(([name, of, sign]) => ({ of, sign, revision: signed(fields, name, at) }))
+    .filter(({ revision }) => revision !== 0);
+}
+
+function readCondition(given: unknown, at: string, isOld: boolean): Condition {
   const fields = fieldsOf(given, at);
   const target = oneOf(
     fields['target'],
     ['value', 'version', 'create', 'mod', 'lease'] as const,
     `${at}.target`,
   );
-  return {
-    span: readSpan(fields, `${at}.`),
-    target,
-    result: oneOf(fields['result'], ['=', '!=', '<', '>'] as const, `${at}.result`),
-    value: target === 'value' ? bytes(fields, 'value', `${at}.`) : whole(fields, 'value', `${at}.`),
-  };
-}
-
-export function readSpan(fields: Fields, at = ''): Span {
-  return spanOf(readKey(fields, at), fields['rangeEnd'] == null ? '' : bytes(fields, 'rangeEnd', at));
-}
-
-function readKey(fields: Fields, at: string): string {
-  const key = bytes(fields, 'key', at);
-  if (key === '') throw bad(`${at}key`, 'is empty');
-  return key;
-}
-
-export function fieldsOf(given: unknown, name: string): Fields {
-  if (typeof given === 'object' && given !== null) return given as Fields;
-  throw bad(name, 'is no object');
-}
-
-function listOf(fields: Fields, name: string): readonly unknown[] {
-  const list = fields[name] ?? [];
-  if (!Array.isArray(list)) throw bad(name, 'is no list');
-  if (list.length <= mostOperations) return list;
-  throw new Refusal('too-many-operations', `${name} may have ${mostOperations} entries.`);
-}
-
-function bytes(fields: Fields, name: string, at: string): string {
-  const value = fields[name];
-  if (value instanceof Uint8Array) return textOf(value);
-  throw bad(at + name, 'must be bytes');
-}
-
-/** A whole number from 0 on. What is left out is 0, as in etcd. */
-export function whole(fields: Fields, name: string, at: string): number {
-  const value = fields[name] ?? 0;
-  if (Number.isSafeInteger(value) && (value as number) >= 0) return value as number;
-  throw bad(at + name, 'must be a whole number from 0 on');
-}
-
-export function flag(fields: Fields, name: string, at: string): boolean {
-  const value = fields[name] ?? false;
-  if (typeof value === 'boolean') return value;
-  throw bad(at + name, 'must be true or false');
-}
-
-function oneOf<T>(value: unknown, all: readonly T[], name: string): T {
-  if (all.includes(value as T)) return value as T;
-  throw bad(name, `must be one of ${all.join(' ')}`);
-}
-
-function bad(field: string, problem: string): Refusal {
-  return new Refusal('bad-request', `${field} ${problem}.`);
+  const span = readSpan(fields, `${at}.`);
+  const result = oneOf(fields['result'], ['=', '!=', '<', '>'] as const, `${at}.result`);
+  if (target === 'lease' && typeof fields['value'] === 'string' && !isOld)
+    return {
+      span,
+      target,
+      result,
+      value: fields['value'] === '0' ? 0n : BigInt(leaseId(fields, 'value', `${at}.`)),
+    };
+  const read = target === 'value' ? bytes : isOld ? whole : signed;
+  return { span, target, result, value: read(fields, 'value', `${at}.`) };
 }
 
 function sizeOf(request: Request): number {
@@ -180,6 +264,7 @@ function sizeOf(request: Request): number {
     const texts = compare.flatMap(({ span, value }) => [span.from, span.to ?? '', String(value)]);
     return [...success, ...failure].reduce((sum, one) => sum + sizeOf(one), texts.join('').length);
   }
-  if (request.type === 'put') return request.key.length + request.value.length;
+  if (request.type === 'put') return request.key.length + (request.value?.length ?? 0);
+  if (request.type === 'note') return request.name.length + (request.text?.length ?? 0);
   return 'span' in request ? request.span.from.length + (request.span.to?.length ?? 0) : 0;
 }

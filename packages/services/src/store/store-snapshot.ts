@@ -7,6 +7,7 @@ import {
   copyStored,
   type Item,
   keyOf,
+  kindAt,
   lengthAt,
   numberOf,
   readStored,
@@ -16,7 +17,7 @@ import {
 import { copyArrays } from './slabs.js';
 import { copyItems } from './sorted-items.js';
 import { changedItem, type History, historyNow, itemBefore, revisionOf } from './store-history.js';
-import { changeItem, deleteSpan, layItem, State } from './store-state.js';
+import { addGrant, changeItem, deleteSpan, layItem, State } from './store-state.js';
 
 /**
  * The stored form of a store: blocks, each after its length in four bytes. The first block is the head, as `encodeData`
@@ -29,6 +30,9 @@ interface Head {
   readonly compacted: number;
   readonly quota: number;
   readonly historyQuota: number;
+  /** These are missing where there are none: members of different versions compare their snapshots. */
+  readonly grants?: readonly (readonly [id: string, session: number, ttl: number])[];
+  readonly notes?: readonly (readonly [name: string, text: string])[];
 }
 
 const format = 1;
@@ -45,8 +49,16 @@ export type Pieces = AsyncGenerator<Uint8Array, void, unknown>;
 
 /** Returns the state of this moment in pieces. Commands may go on while they are read: nothing that is read here changes. */
 export function snapshotOf(state: State): Pieces {
-  const { revision, compacted, quota, historyQuota } = state;
-  const head: Head = { format, revision, compacted, quota, historyQuota };
+  const { revision, compacted, quota, historyQuota, grants, notes } = state;
+  const head: Head = {
+    format,
+    revision,
+    compacted,
+    quota,
+    historyQuota,
+    ...(grants.size > 0 && { grants: Array.from(grants, ([id, { session, ttl }]) => [id, session, ttl]) }),
+    ...(notes.size > 0 && { notes: [...notes] }),
+  };
   return blocksOf(encodeData(head), {
     compacted,
     live: copyItems(state.live),
@@ -167,13 +179,21 @@ function lengthOf(length: number): Buffer {
 export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<State> {
   const { read } = readerOf(chunks, 'store');
   const next = async (): Promise<Buffer> => read((await read(4)).readUInt32BE());
-  const { format: written, revision, compacted, quota, historyQuota } = decodeData(await next()) as Head;
+  const head = decodeData(await next()) as Head;
+  const { format: written, revision, compacted, quota, historyQuota, grants = [], notes } = head;
   if (written !== format)
     throw new ServiceError(
       'unknown-format',
       `the store on disk has format ${written}, and this version knows only ${format}: use the version that wrote it.`,
     );
-  const state = Object.assign(new State(), { revision, compacted, quota, historyQuota });
+  const state = Object.assign(new State(), {
+    revision,
+    compacted,
+    quota,
+    historyQuota,
+    notes: new Map(notes),
+  });
+  for (const [id, session, ttl] of grants) addGrant(state, id, { session, ttl });
   for (let block = await next(); block.length > 0; block = await next()) {
     readItems(state, block);
     await turn();
@@ -183,7 +203,7 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
 
 function readItems(state: State, bytes: Buffer): void {
   for (let at = 0; at < bytes.length; ) {
-    const kind = bytes[at];
+    const kind = kindAt(bytes, at);
     const item = readStored(bytes, at);
     if (kind === kinds.key) layItem(state, item);
     else if (kind === kinds.put) changeItem(state, item);

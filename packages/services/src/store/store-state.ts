@@ -43,6 +43,29 @@ export class State {
   gone: SortedItems = noItems(this.slabs);
   leases: Map<number, Set<string>> = new Map();
   history: History = new History();
+  /** The leases that belong to nobody, by their ids; and the ids by their sessions. */
+  grants: Map<string, Grant> = new Map();
+  grantIds: Map<number, string> = new Map();
+  /** Texts that members leave for each other. They are no keys, and have no revisions. */
+  notes: Map<string, string> = new Map();
+}
+
+/** A lease that belongs to nobody. A session counts its time. */
+export interface Grant {
+  readonly session: number;
+  readonly ttl: number;
+}
+
+export function addGrant(state: State, id: string, grant: Grant): void {
+  state.grants.set(id, grant);
+  state.grantIds.set(grant.session, id);
+}
+
+/** Forgets a lease of either kind, and deletes its keys in a revision of their own. */
+export function endLease(state: State, session: number): void {
+  state.grants.delete(state.grantIds.get(session) ?? '');
+  state.grantIds.delete(session);
+  if (deleteLeased(state, state.revision + 1, session) > 0) state.revision += 1;
 }
 
 /** Writes a key in the revision `mod`. @returns the item that it had, or 0 */
@@ -52,7 +75,7 @@ export function putItem(state: State, mod: number, put: Pick<Item, 'key' | 'valu
   const old = getItem(state.live, key);
   const create = old === 0 ? mod : numberOf(arrays, old, 'create');
   const version = old === 0 ? 1 : numberOf(arrays, old, 'version') + 1;
-  changeItem(state, { key, value, create, mod, version, lease });
+  changeItem(state, { key, value, create, mod, version, lease, leaseId: state.grantIds.get(lease) });
   return old;
 }
 
@@ -92,7 +115,7 @@ export function deleteSpan(state: State, revision: number, span: Span): number {
 }
 
 /** Deletes the keys of a lease in a revision. @returns their number */
-export function deleteLeased(state: State, revision: number, lease: number): number {
+function deleteLeased(state: State, revision: number, lease: number): number {
   const { live, leases } = state;
   const keys = leases.get(lease) ?? new Set();
   const { size } = keys;

@@ -1,5 +1,6 @@
 import { keyValueOf } from './answer-range.js';
-import type { Bytes, KeyValue, StoreEvent, WatchReply } from './commands.js';
+import type { Bytes, KeyValue, StoreEvent } from './commands.js';
+import type { FullWatchReply } from './full-commands.js';
 import { type Arrays, isItemWithin, keyOf, numberOf } from './items.js';
 import { endOf, getItem } from './sorted-items.js';
 import { bytesOf, type Span } from './store-bytes.js';
@@ -12,8 +13,10 @@ export interface Watcher {
   /** It wants to hear nothing of revisions before this one. */
   from: number;
   readonly prevKv: boolean;
+  /** It gets the replies themselves, and not their bytes. */
+  readonly inProcess?: boolean;
   /** @returns false if nothing more can be sent */
-  readonly send: (event: WatchReply) => boolean;
+  readonly send: (event: FullWatchReply) => boolean;
   /** Has its client ask again. */
   readonly end: () => void;
 }
@@ -41,7 +44,7 @@ export function tellChanges(
   return sendTo(watcher, { revision, events });
 }
 
-export function sendTo({ send }: Watcher, reply: WatchReply): boolean {
+export function sendTo({ send }: Watcher, reply: FullWatchReply): boolean {
   try {
     return send(reply);
   } catch {

@@ -3,7 +3,7 @@ import { encodeData } from '../data.js';
 import { longestAnswer } from '../server/service-wire.js';
 import { Refusal } from '../service-errors.js';
 import { encodedResults, refusalOf } from '../state/application.js';
-import type { WatchReply } from './commands.js';
+import type { StoreEvent, WatchReply } from './commands.js';
 import { type Arrays, sizeAt } from './items.js';
 import { copyArrays } from './slabs.js';
 import { bytesFrom, changeFrom, type History, historyNow, revisionOf } from './store-history.js';
@@ -133,9 +133,9 @@ function* nextFor(
   from: number,
   told: LatestReply,
 ): Generator<string, Next> {
-  const { span, prevKv } = watcher;
+  const { span, prevKv, inProcess = false } = watcher;
   // Where a snapshot has taken the place of the state, the same place has another revision.
-  const name = JSON.stringify([from, revisionOf(history, from), span, prevKv]);
+  const name = JSON.stringify([from, revisionOf(history, from), span, prevKv, inProcess]);
   if (told.latest?.name === name) return told.latest;
   const changes: Change[] = [];
   let revision = 0;
@@ -148,7 +148,8 @@ function* nextFor(
     }
     if ((end - from) % stepLength === stepLength - 1) yield '';
   }
-  const reply = revision === 0 ? undefined : yield* longReply(arrays, { revision, prevKv, changes });
+  const make = inProcess ? plainReply : longReply;
+  const reply = revision === 0 ? undefined : yield* make(arrays, { revision, prevKv, changes });
   told.latest = { name, reply, end };
   return told.latest;
 }
@@ -171,6 +172,17 @@ interface LongRevision {
   readonly revision: number;
   readonly prevKv: boolean;
   readonly changes: readonly Change[];
+}
+
+/** A reply that is made little by little. */
+function* plainReply(
+  arrays: Arrays,
+  { revision, prevKv, changes }: LongRevision,
+): Generator<string, WatchReply> {
+  const events: StoreEvent[] = [];
+  for (const change of changes)
+    if (events.push(eventOf(arrays, { prevKv }, revision, change)) % stepLength === 0) yield '';
+  return { revision, events };
 }
 
 /** MessagePack's first byte of a list whose length follows in four bytes. An empty list is one byte. */

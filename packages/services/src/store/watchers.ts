@@ -1,7 +1,7 @@
 import { Refusal } from '../service-errors.js';
 import { checkRevision } from './answer-range.js';
 import { itemAt, keyOf } from './items.js';
-import { fieldsOf, flag, readSpan, whole } from './read-command.js';
+import { fieldsOf, flag, readSpan, whole } from './request-fields.js';
 import { getItem } from './sorted-items.js';
 import { changeFrom } from './store-history.js';
 import type { State } from './store-state.js';
@@ -11,6 +11,7 @@ import {
   changeAt,
   isWatched,
   lastChangeOf,
+  sendTo,
   tellChanges,
   type Watcher,
 } from './store-watcher.js';
@@ -126,20 +127,23 @@ function tellSlowly(all: Listeners, state: State, late: Late): void {
   // The store may forget the revision before all have heard of it.
   const copy = copyOf(state);
   const due: (readonly [Watcher, Change])[] = [];
+  const fallBehind = (watcher: Watcher): boolean => {
+    remove(all, watcher);
+    return (
+      watcher.inProcess !== true || sendTo(watcher, { revision: revision - 1, events: [], isBehind: true })
+    );
+  };
   for (const [key, some] of all) {
     const change = key === undefined ? undefined : lastChange(state, key);
     if (change !== undefined) for (const watcher of some) due.push([watcher, change]);
   }
   if (due.length <= mostAtOnce) for (const [watcher, change] of due) tellOne(all, state, watcher, [change]);
   else
-    for (const [watcher, change] of due) {
-      remove(all, watcher);
-      late.ofKey.add(state, watcher, { arrays: copy.arrays, revision, change });
-    }
+    for (const [watcher, change] of due)
+      if (fallBehind(watcher)) late.ofKey.add(state, watcher, { arrays: copy.arrays, revision, change });
   for (const watcher of all.get(undefined) ?? []) {
-    remove(all, watcher);
     watcher.from = Math.max(watcher.from, revision);
-    late.ofRange.add(state, watcher, copy);
+    if (fallBehind(watcher)) late.ofRange.add(state, watcher, copy);
   }
 }
 
@@ -156,7 +160,8 @@ function readWatcher(state: State, question: unknown, send: Watcher['send'], end
   if (fields['type'] !== 'watch')
     throw new Refusal('bad-request', 'only questions of type watch are followed.');
   const revision = whole(fields, 'revision', '');
-  const watcher = { span: readSpan(fields), prevKv: flag(fields, 'prevKv', ''), send, end };
+  const [prevKv, inProcess] = [flag(fields, 'prevKv', ''), flag(fields, 'inProcess', '')];
+  const watcher = { span: readSpan(fields), prevKv, inProcess, send, end };
   // As in etcd, a watch may begin with a revision that is still to come.
   if (revision <= state.revision) checkRevision(state, revision);
   return { ...watcher, from: revision === 0 ? state.revision + 1 : revision };

@@ -1,23 +1,30 @@
 import type { Kinds } from '@synod/runtime/internal';
 import { ServiceError } from '../../service-errors.js';
+import type { StoreSize } from '../../store/commands.js';
 import type {
-  Comparison,
-  Operation,
-  StoreAnswer,
-  StoreCommand,
-  StoreQuestion,
-  StoreReply,
-  StoreSize,
-} from '../../store/commands.js';
+  AnyRange,
+  FullAnswer,
+  FullCommand,
+  FullComparison,
+  FullOperation,
+  FullQuestion,
+  FullReply,
+  FullTransaction,
+} from '../../store/full-commands.js';
+import { type AskRange, pagesOf, wholeRange, withBounds } from '../../store/range-pages.js';
 import type { ClientSession } from '../client-session.js';
 import { connectService, type ServiceClient } from '../connect-service.js';
 import type { ServiceClientOptions } from '../service-client-options.js';
+import { type GrantClient, grantsOver } from './grant-client.js';
 import type { Lock, LockLease, LockStore } from './held-lock.js';
 import { breakLock, type LockPlace, type LockState, locks } from './held-lock.js';
 import type {
   Condition,
   DeleteAnswer,
   KeyValueClient,
+  NestedAnswer,
+  NestedPart,
+  NestedTransaction,
   PutAnswer,
   PutOptions,
   RangeAnswer,
@@ -26,7 +33,6 @@ import type {
   Stored,
   Transaction,
   TransactionAnswer,
-  TransactionPart,
 } from './key-value-client.js';
 import { bytesOf, checkFields, type Data, type Keys, rangeOf } from './keys.js';
 import { type LockOptions, lock, tryLock } from './lock.js';
@@ -35,7 +41,9 @@ import { type Variable, variable } from './variable.js';
 import { watch } from './watch-keys.js';
 
 /** A client of the key-value store, with what is made of keys. */
-export interface StoreClient extends KeyValueClient {
+export interface StoreClient extends KeyValueClient, GrantClient {
+  txn(transaction: Transaction): Promise<TransactionAnswer>;
+  txn(transaction: NestedTransaction): Promise<NestedAnswer>;
   /** Waits until nobody else holds this lock. */
   lock(name: string, options?: LockOptions): Promise<Lock>;
   /** Returns undefined if somebody else holds this lock, and goes on holding it for as long as `wait` says (default 0). */
@@ -49,7 +57,7 @@ export interface StoreClient extends KeyValueClient {
   close(): Promise<void>;
 }
 
-export type StoreService = ServiceClient<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
+export type StoreService = ServiceClient<FullCommand, FullAnswer, FullQuestion, FullReply>;
 
 /**
  * Connects to a key-value store: to members that `synod serve` runs, or programs that replicate `store`.
@@ -71,29 +79,42 @@ const ofRange: Kinds<RangeOptions> = {
   countOnly: 'flag',
   sort: 'any',
   descending: 'flag',
+  minModRevision: 'number',
+  maxModRevision: 'number',
+  minCreateRevision: 'number',
+  maxCreateRevision: 'number',
 };
 
 const ofRead: Kinds<ReadOptions> = { stale: 'flag' };
 
-const ofPut: Kinds<PutOptions> = { lease: 'lease', prevKv: 'flag' };
+const ofPut: Kinds<PutOptions> = {
+  lease: 'lease',
+  leaseId: 'text',
+  keepLease: 'flag',
+  keepValue: 'flag',
+  prevKv: 'flag',
+};
 /** Made once: a read takes so little time that their making would show. */
 const ofWanted: Kinds<RangeOptions & ReadOptions> = { ...ofRange, ...ofRead };
 const ofGet: Kinds<ReadOptions & Pick<RangeOptions, 'revision'>> = { ...ofRead, revision: 'number' };
 
 export function storeOver(service: StoreService): StoreClient {
+  const askWith =
+    ({ stale }: ReadOptions): AskRange<Stored> =>
+    (question) =>
+      (stale === true ? service.readStale(question) : service.read(question)) as Promise<RangeAnswer>;
   const range = async (keys: Keys, wanted: RangeOptions & ReadOptions = {}): Promise<RangeAnswer> => {
     checkFields(wanted, ofWanted, 'range');
     const { stale, ...options } = wanted;
-    const question = { type: 'range', ...rangeOf(keys), ...options } as const;
-    return (await (stale === true ? service.readStale(question) : service.read(question))) as RangeAnswer;
+    return wholeRange(askWith({ stale }), questionOf(keys, options));
   };
   const store: StoreClient & LockStore = {
     range,
-    list: (keys, options) => list(range, keys, options),
+    list: (keys, options) => list(askWith, keys, options),
+    ...grantsOver(service),
     async put(key, value, options) {
       checkFields(options, ofPut, 'put');
-      const command = { type: 'put', key: bytesOf(key), value: bytesOf(value), ...options } as const;
-      return (await service.execute(command)) as PutAnswer;
+      return (await service.execute(putOf(key, value, options))) as PutAnswer;
     },
     async get(key, options) {
       checkFields(options, ofGet, 'get');
@@ -131,8 +152,22 @@ export function storeOver(service: StoreService): StoreClient {
   return store;
 }
 
-function txnOver(runner: { execute(command: StoreCommand): Promise<unknown> }): KeyValueClient['txn'] {
-  return async (transaction) => (await runner.execute(commandOf(transaction))) as TransactionAnswer;
+function putOf(key: Data, value: Data, options: PutOptions = {}): FullOperation & { readonly type: 'put' } {
+  const { lease, leaseId, keepLease, keepValue, prevKv } = options;
+  const [given, ...more] = [keepLease === true ? 'keep' : undefined, leaseId, lease].filter(
+    (one) => one != null,
+  );
+  if (more.length > 0)
+    throw new ServiceError('bad-request', 'a put takes one of lease, leaseId and keepLease.');
+  const bytes = bytesOf(value);
+  if (keepValue === true && bytes.length > 0)
+    throw new ServiceError('bad-request', 'a put with keepValue takes an empty value.');
+  return { type: 'put', key: bytesOf(key), value: keepValue === true ? 'keep' : bytes, lease: given, prevKv };
+}
+
+function txnOver(runner: { execute(command: FullCommand): Promise<unknown> }): StoreClient['txn'] {
+  return async (transaction: NestedTransaction) =>
+    (await runner.execute(commandOf(transaction))) as TransactionAnswer;
 }
 
 function leaseOf(service: StoreService, session: ClientSession, ttl: number): LockLease {
@@ -152,42 +187,26 @@ function leaseOf(service: StoreService, session: ClientSession, ttl: number): Lo
   };
 }
 
-/** The keys that are asked for at once. Where they are too large for one answer, it is fewer. */
-const longestPage = 1000;
-
 /** Goes through keys in pages, all as they were at the revision of the first. */
 export async function* list(
-  range: KeyValueClient['range'],
+  askWith: (options: ReadOptions) => AskRange<Stored>,
   keys: Keys,
   wanted: ReadOptions & Pick<RangeOptions, 'revision' | 'limit' | 'keysOnly'> = {},
 ): AsyncGenerator<Stored, void, undefined> {
   checkFields(wanted, { ...ofRead, revision: 'number', limit: 'number', keysOnly: 'flag' }, 'list');
-  const { limit, ...options } = wanted;
-  const { key: first, rangeEnd: to } = rangeOf(keys);
-  let { revision } = options;
-  let from = first;
-  let page = longestPage;
-  for (let left = limit ?? Infinity; left > 0; ) {
-    const part = to === undefined ? from : { from, to };
-    try {
-      const answer = await range(part, { ...options, revision, limit: Math.min(page, left) });
-      // 0 stands for the newest one, which would be another one on each page.
-      revision ||= answer.revision;
-      yield* answer.kvs;
-      const last = answer.kvs.at(-1);
-      if (!answer.more || last === undefined) return;
-      left -= answer.kvs.length;
-      from = Buffer.concat([last.key, Uint8Array.of(0)]);
-    } catch (error) {
-      if (page === 1 || !(error instanceof ServiceError) || error.code !== 'too-large') throw error;
-      page = Math.ceil(page / 10);
-    }
-  }
+  const { stale, ...options } = wanted;
+  // The store would take 0 for no limit.
+  if (options.limit === 0) return;
+  for await (const { kvs } of pagesOf(askWith({ stale }), questionOf(keys, options))) yield* kvs;
 }
 
-type Part<Type> = TransactionPart & { readonly type: Type };
+function questionOf(keys: Keys, options: RangeOptions): AnyRange {
+  return withBounds({ type: 'range', ...rangeOf(keys), ...options });
+}
 
-const ofTransaction: Kinds<Transaction> = { compare: 'list', success: 'list', failure: 'list' };
+type Part<Type> = NestedPart & { readonly type: Type };
+
+const ofTransaction: Kinds<NestedTransaction> = { compare: 'list', success: 'list', failure: 'list' };
 const ofCondition: Kinds<Condition> = {
   key: 'any',
   rangeEnd: 'any',
@@ -195,14 +214,15 @@ const ofCondition: Kinds<Condition> = {
   result: 'any',
   value: 'any',
 };
-const ofParts: { readonly [Type in TransactionPart['type']]?: Kinds<Part<Type>> } = {
-  put: { type: 'text', key: 'any', value: 'any', lease: 'lease', prevKv: 'flag' },
+const ofParts: { readonly [Type in NestedPart['type']]?: Kinds<Part<Type>> } = {
+  put: { type: 'text', key: 'any', value: 'any', ...ofPut },
   delete: { type: 'text', keys: 'any', prevKv: 'flag' },
   range: { type: 'text', keys: 'any', ...ofRange },
+  txn: { type: 'text', ...ofTransaction },
 };
 
 /** Makes a command of a transaction. The store looks at what stands in its fields. @throws ServiceError with the place of a mistake */
-function commandOf(transaction: Transaction): StoreCommand {
+function commandOf(transaction: NestedTransaction): FullTransaction {
   checkFields(transaction, ofTransaction, 'a transaction');
   if (Object(transaction) !== transaction)
     throw new ServiceError('bad-request', 'a transaction is no object.');
@@ -230,20 +250,23 @@ function eachOf<Given, Made>(
   });
 }
 
-function conditionOf(condition: Condition): Comparison {
+function conditionOf(condition: Condition): FullComparison {
   checkFields(condition, ofCondition, 'a condition');
   const { key, target, value } = condition;
-  // Only the value of a key is no number.
-  const own = typeof value === 'number' && target !== 'value' ? value : bytesOf(value as Data);
+  // Only the value of a key and the id of a lease are no numbers.
+  const isId = typeof value === 'string' && target === 'lease';
+  const own = isId || (typeof value === 'number' && target !== 'value') ? value : bytesOf(value as Data);
   return { ...condition, key: bytesOf(key), value: own };
 }
 
-function operationOf(part: TransactionPart): Operation {
+function operationOf(part: NestedPart): FullOperation {
   const kinds = ofParts[part.type];
   if (kinds === undefined)
-    throw new ServiceError('bad-request', 'its type is none of put, delete and range.');
-  checkFields<TransactionPart>(part, kinds, part.type);
-  if (part.type === 'put') return { ...part, key: bytesOf(part.key), value: bytesOf(part.value) };
+    throw new ServiceError('bad-request', 'its type is none of put, delete, range and txn.');
+  checkFields<NestedPart>(part, kinds, part.type);
+  if (part.type === 'put') return putOf(part.key, part.value, part);
+  if (part.type === 'txn')
+    return commandOf({ compare: part.compare, success: part.success, failure: part.failure });
   const { keys, ...rest } = part;
-  return { ...rest, ...rangeOf(keys) };
+  return rest.type === 'range' ? questionOf(keys, rest) : { ...rest, ...rangeOf(keys) };
 }

@@ -3,6 +3,7 @@ import type {
   KeyValue,
   RangeQuestion,
   RangeReply,
+  RevisionBounds,
   StoreAnswer,
   StoreSize,
   WatchReply,
@@ -18,12 +19,17 @@ export interface Stored extends KeyValue {
 export interface PutOptions {
   /** The key ends with this lease. */
   readonly lease?: number | undefined;
+  /** The same for a lease of `grant`. */
+  readonly leaseId?: string | undefined;
+  /** The key, which must exist, keeps its lease; or its value, and then the given one must be empty. */
+  readonly keepLease?: boolean | undefined;
+  readonly keepValue?: boolean | undefined;
   /** Answers with the key as it was before. */
   readonly prevKv?: boolean | undefined;
 }
 
 /** `revision`: the store as it was then. Keys come in the order of their bytes, unless `sort` says something else. */
-export type RangeOptions = Omit<RangeQuestion, 'type' | 'key' | 'rangeEnd'>;
+export type RangeOptions = Omit<RangeQuestion, 'type' | 'key' | 'rangeEnd'> & RevisionBounds;
 
 export interface ReadOptions {
   /** Takes what one member has, without asking the others: it may be old. */
@@ -37,7 +43,7 @@ export type PutAnswer = AnswerTo<'put'>;
 export type DeleteAnswer = AnswerTo<'delete'>;
 export type RangeAnswer = RangeReply<Stored>;
 
-/** A condition on a key. One that does not exist has the revisions, version and lease 0. */
+/** A condition on a key. One that does not exist has the revisions, version and lease 0. A lease of `grant` is named by its id. */
 export interface Condition extends Omit<Comparison, 'key' | 'value'> {
   readonly key: Data;
   readonly value: Data | number;
@@ -58,6 +64,21 @@ export interface Transaction {
 /** `responses` has the answers to the parts that were done. */
 export interface TransactionAnswer extends Omit<AnswerTo<'txn'>, 'responses'> {
   readonly responses: readonly Extract<StoreAnswer<Stored>, { readonly type: TransactionPart['type'] }>[];
+}
+
+/** A transaction with others in it. Their conditions look at the store as it was before the outermost one. */
+export interface NestedTransaction extends Pick<Transaction, 'compare'> {
+  readonly success?: readonly NestedPart[] | undefined;
+  readonly failure?: readonly NestedPart[] | undefined;
+}
+
+export type NestedPart = TransactionPart | ({ readonly type: 'txn' } & NestedTransaction);
+
+export interface NestedAnswer extends Omit<TransactionAnswer, 'responses'> {
+  readonly responses: readonly (
+    | TransactionAnswer['responses'][number]
+    | ({ readonly type: 'txn' } & NestedAnswer)
+  )[];
 }
 
 export interface WatchOptions {
@@ -98,6 +119,7 @@ export interface KeyValueClient {
   put(key: Data, value: Data, options?: PutOptions): Promise<PutAnswer>;
   /** Returns undefined if there is no such key. */
   get(key: Data, options?: ReadOptions & Pick<RangeOptions, 'revision'>): Promise<Stored | undefined>;
+  /** An answer of any size comes in pieces, and is put together. */
   range(keys: Keys, options?: RangeOptions & ReadOptions): Promise<RangeAnswer>;
   /** Goes through keys in the order of their bytes, however many there are, as they were at one revision. */
   list(

@@ -22,7 +22,7 @@ export class CompactedError extends ServiceError {
   }
 }
 
-type Service = Pick<ServiceClient<unknown, unknown, StoreQuestion, StoreReply>, 'read' | 'follow'>;
+type Service = Pick<ServiceClient<unknown, unknown, StoreQuestion, object>, 'read' | 'follow'>;
 
 const known: Kinds<WatchOptions> = { revision: 'number', prevKv: 'flag', progress: 'flag', signal: 'signal' };
 
@@ -46,7 +46,7 @@ export function watch(
 
 async function* changesFrom(
   service: Service,
-  replies: AsyncIterable<StoreReply>,
+  replies: AsyncIterable<object>,
   place: { next: number },
   begin: number | Promise<number>,
   { progress, signal }: WatchOptions,
