@@ -12,7 +12,7 @@ import {
   tlsSchema,
 } from '@synod/runtime/internal';
 import * as z from 'zod';
-import { type Replicated, replicate } from '../state/replicate.js';
+import { openMember, type Replicated } from '../state/replicate.js';
 import type { ReplicateOptions } from '../state/replicate-options.js';
 import type { StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from '../store/commands.js';
 import { store } from '../store/key-value-store.js';
@@ -20,16 +20,22 @@ import type { Figures } from './http.js';
 
 export type StoreMember = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
 
+/** A member that `serveStore` runs. */
+export interface ServedStore extends StoreMember {
+  /** The URL at which it answers etcd's clients, if it does. */
+  readonly etcd?: string;
+}
+
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
-const names = namesOf<ServeOptions>()('id cluster members data http tls listen program');
+const names = namesOf<ServeOptions>()('id cluster members data http tls listen program etcd etcdProgress');
 
 /**
  * Runs one member of a key-value store, which clients reach over TCP: what `synod serve` does.
  *
  * @throws RuntimeError if the options, the folder or an address cannot be used: one sentence says why
  */
-export async function serveStore(configuration: ServeOptions, log: NodeLog): Promise<StoreMember> {
+export async function serveStore(configuration: ServeOptions, log: NodeLog): Promise<ServedStore> {
   refuseUnknown(configuration, names, 'serveStore');
   let member: StoreMember | undefined;
   const figures = (): Figures => {
@@ -38,10 +44,39 @@ export async function serveStore(configuration: ServeOptions, log: NodeLog): Pro
       ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
       : {};
   };
+  const { etcd, etcdProgress, ...others } = configuration;
+  const { id, members } = configuration;
+  const server =
+    etcd === undefined
+      ? undefined
+      : await (await import('../etcd/serve-etcd.js')).serveEtcd({
+          ...others,
+          etcd,
+          etcdProgress,
+          own: members[id] ?? '',
+          log,
+        });
   // The store is tested for that which `check` looks for, and may be large. An option that is undefined counts as missing.
-  const options = { ...configuration, log, figures, check: false } as ReplicateOptions;
-  member = await replicate(store, options);
-  return member;
+  const options = { ...others, log, figures, check: false } as ReplicateOptions;
+  const opened = await openMember(store, options).catch(async (error: unknown) => {
+    await server?.close();
+    throw error;
+  });
+  member = opened.member;
+  if (server === undefined) return member;
+  server.serve({
+    service: opened.service,
+    handOver: (to) => opened.log.handOver(to),
+    takeSnapshot: () => opened.member.takeSnapshot(),
+  });
+  const stopped = member.stopped.finally(() => server.close());
+  stopped.catch(() => {});
+  return {
+    ...member,
+    etcd: server.url,
+    stopped,
+    stop: () => server.close().then(() => opened.member.stop()),
+  };
 }
 
 /** The configuration of a store that is served: one file, the same on all machines. */
@@ -58,6 +93,10 @@ export interface ServerConfiguration {
   readonly listen?: string | undefined;
   /** The address of health, readiness and metrics. */
   readonly http?: string | undefined;
+  /** The address at which each member answers etcd's clients (default: none). Port 0 takes a free one. */
+  readonly etcd?: string | undefined;
+  /** The seconds after which a quiet watch of etcd's clients hears how far the store is, if it wants to (default 3). */
+  readonly etcdProgress?: number | undefined;
 }
 
 export interface MemberConfiguration extends ServerConfiguration {
@@ -89,6 +128,8 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   tls: tlsSchema.optional(),
   listen: address.optional(),
   http: address.optional(),
+  etcd: address.optional(),
+  etcdProgress: z.number().optional(),
 });
 
 /** Health and metrics are at the port of the member and so many more, where nothing else is said. */

@@ -7,11 +7,14 @@ const help = `
 Runs one member of a replicated key-value store, with locks and variables, until it is told to stop. "synod kv" talks to it. Exit code 2: it cannot start, or cannot go on.
 --config <file>        the members, and their data: a JSON file, the same on every machine
 --id <name>            which member this is (default: the one with an address of this machine)
+--etcd <address>       also answer etcd's clients there, such as 127.0.0.1:2379; with --dev, at the next two ports, too
+--etcd-progress <seconds>  tell quiet watches of etcd's clients so often how far the store is (default: 3)
 --dev                  run three members on this machine, to try things
 --data <folder>        with --dev: keep their data there (default: it is removed at the end)
 --log-level <level>    how much to log (default: info; with --dev only who leads)
 --log-format <format>  text: sentences for people; json: lines for programs (default: text on a terminal, otherwise json)
 synod serve --dev
+synod serve --dev --etcd 127.0.0.1:2379
 synod serve --config synod.json --id a1`;
 
 export function addServe(serve: Command, run: Run): void {
@@ -31,7 +34,13 @@ export type LogFormat = 'text' | 'json';
 
 export const logFormats: readonly LogFormat[] = ['text', 'json'];
 
-export interface ServeCommandOptions {
+/** They stand in the place of what the configuration says. */
+export interface EtcdOptions {
+  readonly etcd?: string;
+  readonly etcdProgress?: number;
+}
+
+export interface ServeCommandOptions extends EtcdOptions {
   readonly config?: string;
   readonly id?: string;
   readonly logLevel?: LogLevel;
@@ -42,7 +51,7 @@ export interface ServeCommandOptions {
 }
 
 /** The options of one member in a process of its own. */
-export interface ServerOptions {
+export interface ServerOptions extends EtcdOptions {
   readonly config: string;
   readonly id?: string;
   readonly logLevel: LogLevel;

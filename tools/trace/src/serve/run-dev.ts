@@ -9,7 +9,7 @@ import { type Child, listen, startProcess, stopChildren, writeCluster } from '..
 import { withUserErrors } from '../node/user-errors.js';
 import type { ServeCommandOptions, ServerOptions } from './add-serve.js';
 
-type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program'> &
+type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program' | 'etcd' | 'etcdProgress'> &
   Pick<ServerOptions, 'logFormat'>;
 
 /** A line of a member's log, as JSON has it. */
@@ -35,7 +35,7 @@ export function runDev(options: DevOptions): Promise<0> {
 
 async function run(
   cluster: DevCluster,
-  { logLevel, logFormat, program }: DevOptions,
+  { logLevel, logFormat, program, etcd, etcdProgress }: DevOptions,
   signal: AbortSignal,
 ): Promise<0> {
   const { config, members } = cluster;
@@ -43,7 +43,8 @@ async function run(
   const shown = (line: Line): string =>
     logFormat === 'json' ? JSON.stringify(line) : runtime.logText(...asLogged(line));
   const told = teller(logLevel === undefined ? undefined : (line) => console.error(shown(line)));
-  const children = Object.keys(members).map((id) => {
+  const etcdAt = etcdAddresses(etcd, runtime);
+  const children = Object.keys(members).map((id, at) => {
     const options: ServerOptions & { readonly id: string } = {
       config,
       id,
@@ -51,6 +52,8 @@ async function run(
       // They are read here.
       logFormat: 'json',
       ...(program !== undefined && { program }),
+      ...(etcdAt[at] !== undefined && { etcd: etcdAt[at] }),
+      ...(etcdProgress !== undefined && { etcdProgress }),
     };
     return startProcess(new URL('./server-process.js', import.meta.url), options, (line) =>
       told(line as Line),
@@ -58,8 +61,13 @@ async function run(
   });
   try {
     await Promise.all(children.map(({ ready }) => ready));
-    for (const line of introduction(cluster, children)) console.log(line);
-    for (const child of children) void tellEnd(child, config, signal);
+    for (const line of introduction(cluster, children, etcdAt)) console.log(line);
+    for (const [at, child] of children.entries())
+      void tellEnd(
+        child,
+        `--config ${config} --id ${child.id}${etcdAt[at] ? ` --etcd ${etcdAt[at]}` : ''}`,
+        signal,
+      );
     await new Promise<void>((resolve) => {
       if (signal.aborted) resolve();
       signal.addEventListener('abort', () => resolve(), { once: true });
@@ -70,12 +78,28 @@ async function run(
   }
 }
 
+/** The addresses of etcd's protocol for all members: the given one, and the next ports. @throws InputError */
+function etcdAddresses(
+  first: string | undefined,
+  { parseAddress, addressText }: typeof import('@synod/runtime'),
+): readonly string[] {
+  if (first === undefined) return [];
+  const address = parseAddress(first);
+  if (address === undefined || address.port + ids.length > 65_536)
+    throw new InputError(
+      'options',
+      `--etcd ${first} is not HOST:PORT with two more ports after it, such as 127.0.0.1:2379.`,
+    );
+  return ids.map((_, at) => addressText({ ...address, port: address.port + at }));
+}
+
 /** Where npx found the program, the shell does not. */
 const synod = process.env['npm_lifecycle_event'] === 'npx' ? 'npx synod' : 'synod';
 
 function introduction(
   { config, members, isDefault }: DevCluster,
   children: readonly Child[],
+  etcdAt: readonly string[],
 ): readonly string[] {
   const where = isDefault ? '' : ` --config ${config}`;
   const [, second] = children;
@@ -85,19 +109,20 @@ function introduction(
     'From another terminal:',
     `  ${synod} kv put greeting hello${where}`,
     `  ${synod} kv get greeting${where}`,
+    ...(etcdAt.length === 0 ? [] : [`  etcdctl --endpoints ${etcdAt.join(',')} get greeting`]),
     `  kill -9 ${second?.pid}`,
     'Ctrl-C stops them.',
   ];
 }
 
 /** Says when a member has ended, and how it can be started again. */
-async function tellEnd(child: Child, config: string, signal: AbortSignal): Promise<void> {
+async function tellEnd(child: Child, options: string, signal: AbortSignal): Promise<void> {
   const { code, signal: by } = await child.exited;
   if (signal.aborted) return;
   const words = child.lastWords().replace(/^synod: /, '');
   const how = by === null ? `exit code ${code}` : by;
   console.log(`${child.id} has ended (${words === '' ? how : words}). To start it again:`);
-  console.log(`  ${synod} serve --config ${config} --id ${child.id}`);
+  console.log(`  ${synod} serve ${options}`);
 }
 
 /** Says who leads, once for all members; and shows their logs, if somebody asked for them. */

@@ -22,6 +22,7 @@ export function runServer({
   logFormat,
   program,
   withParent,
+  ...etcd
 }: ServerOptions): Promise<0> {
   setFlagsFromString(heapGrowth);
   return withUserErrors<0>(async () => {
@@ -32,7 +33,7 @@ export function runServer({
     const configuration = await ownMember(config, id);
     const { cluster, members, http } = configuration;
     const log = await (logFormat === 'text' ? textLog : pinoLog)(configuration.id, logLevel);
-    const own = { ...configuration, ...(program !== undefined && { program }) };
+    const own = { ...configuration, ...etcd, ...(program !== undefined && { program }) };
     const serving = services.serveStore(own, (line) => {
       // Whoever started it has something to do now.
       if (line.event === 'joining') console.log(`${line.message} --config ${config}`);
@@ -40,8 +41,9 @@ export function runServer({
     });
     const member = await started(serving, withParent === true);
     const address = members[configuration.id];
+    const forEtcd = member.etcd === undefined ? '' : `, and for etcd's clients at ${member.etcd}`;
     console.log(
-      `${configuration.id} of ${cluster} is ready at ${address}; http://${http} has /health, /ready and /metrics`,
+      `${configuration.id} of ${cluster} is ready at ${address}${forEtcd}; http://${http} has /health, /ready and /metrics`,
     );
     try {
       await untilStopped(member, withParent === true);

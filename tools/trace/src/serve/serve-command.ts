@@ -3,9 +3,14 @@ import type { ServeCommandOptions } from './add-serve.js';
 
 /** `synod serve`: a member of a key-value store, or with `--dev` three of them. @returns the exit code */
 export async function serveCommand(options: ServeCommandOptions): Promise<0> {
-  const { dev, config, id, data, logLevel, program } = options;
+  const { dev, config, id, data, logLevel, program, etcd, etcdProgress } = options;
   const logFormat = options.logFormat ?? (process.stderr.isTTY ? 'text' : 'json');
-  const common = { logFormat, ...(program !== undefined && { program }) };
+  const common = {
+    logFormat,
+    ...(program !== undefined && { program }),
+    ...(etcd !== undefined && { etcd }),
+    ...(etcdProgress !== undefined && { etcdProgress }),
+  };
   if (dev === true) {
     if (config !== undefined || id !== undefined)
       throw new InputError(

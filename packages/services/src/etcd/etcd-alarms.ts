@@ -1,0 +1,73 @@
+import type { EtcdMember } from './etcd-member.js';
+import { etcdError } from './wire/etcd-errors.js';
+import type { Handlers } from './wire/etcd-methods.js';
+
+export interface Alarm {
+  readonly memberID: number;
+  readonly alarm: 'NOSPACE' | 'CORRUPT';
+}
+
+/** The alarms that are raised. They stand in the notes of the store, and concern etcd's clients only. */
+function raised(member: EtcdMember): readonly Alarm[] {
+  return member.notes('alarm').map(([name]) => {
+    const [alarm, id] = name.split(' ');
+    return { memberID: Number(id), alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
+  });
+}
+
+/** The same, and one for each member whose state differs from that of the others. */
+export function alarmsOf(member: EtcdMember): readonly Alarm[] {
+  const differing = member.status.different?.members ?? [];
+  return [
+    ...raised(member),
+    ...differing.map((name) => ({ memberID: member.idOf(name), alarm: 'CORRUPT' }) as const),
+  ];
+}
+
+function noteFor({ alarm, memberID }: Alarm): string {
+  return `alarm ${alarm} ${memberID}`;
+}
+
+/** @throws EtcdError if an alarm forbids a request @param grows whether it makes the store larger */
+export function checkAlarms(member: EtcdMember, grows = false): void {
+  const { different, member: name } = member.status;
+  const all = raised(member);
+  if (different?.members.includes(name) === true || all.some(({ alarm }) => alarm === 'CORRUPT'))
+    throw etcdError('corrupt');
+  if (grows && all.length > 0) throw etcdError('no-space');
+}
+
+/** The size that etcd's quota is for: older revisions count, too. */
+export function usedBy(member: EtcdMember): number {
+  const { bytes, history } = member.size();
+  return bytes + history;
+}
+
+/**
+ * Refuses so many bytes more where they have no room, and raises the alarm for that.
+ *
+ * @throws EtcdError
+ */
+export async function checkSpace(member: EtcdMember, bytes: number): Promise<void> {
+  checkAlarms(member, true);
+  if (usedBy(member) + bytes <= member.size().quota) return;
+  await member.execute({ type: 'note', name: noteFor({ alarm: 'NOSPACE', memberID: member.id }), text: '' });
+  throw etcdError('no-space');
+}
+
+export function alarmHandlers(member: EtcdMember): Pick<Handlers, 'Alarm'> {
+  return {
+    async Alarm({ action, alarm, memberID }, call) {
+      await member.current(call);
+      if (action === 'GET') {
+        const alarms = alarmsOf(member).filter((one) => alarm === 'NONE' || one.alarm === alarm);
+        return { header: member.header(), alarms };
+      }
+      if (action === undefined || alarm === undefined || alarm === 'NONE') return { header: member.header() };
+      const name = noteFor({ alarm, memberID });
+      const isDone = action === 'ACTIVATE' || raised(member).some((one) => noteFor(one) === name);
+      await member.execute({ type: 'note', name, text: action === 'ACTIVATE' ? '' : undefined }, call);
+      return { header: member.header(), alarms: isDone ? [{ alarm, memberID }] : [] };
+    },
+  };
+}

@@ -1,0 +1,98 @@
+import { hasCode } from '../service-errors.js';
+import type { FullQuestion, GrantReply } from '../store/full-commands.js';
+import { randomLeaseId } from '../store/request-fields.js';
+import { checkAlarms, checkSpace } from './etcd-alarms.js';
+import type { EtcdMember } from './etcd-member.js';
+import type { Call } from './wire/call.js';
+import { etcdError } from './wire/etcd-errors.js';
+import type { Outgoing } from './wire/etcd-messages.js';
+import type { Handlers } from './wire/etcd-methods.js';
+
+/** The limits of etcd for the life of a lease, in seconds. A shorter one could end while a leader is elected. */
+const ttls = { least: 2, most: 9_000_000_000 };
+
+type LeaseHandlers = Pick<
+  Handlers,
+  'LeaseGrant' | 'LeaseRevoke' | 'LeaseTimeToLive' | 'LeaseLeases' | 'LeaseKeepAlive'
+>;
+
+/** etcd's service Lease. Its leases are those of `grant`: no id reaches the session of a client of the store. */
+export function leaseHandlers(member: EtcdMember): LeaseHandlers {
+  return {
+    async LeaseGrant({ ID, TTL }, call) {
+      if (TTL > ttls.most) throw etcdError('ttl-too-large');
+      const [id, ttl] = [ID === '0' ? randomLeaseId() : ID, Math.max(ttls.least, TTL)];
+      await checkSpace(member, 1);
+      const { revision } = await member.execute({ type: 'grant', id, ttl: 1000 * ttl }, call);
+      return { header: member.header(revision), ID: id, TTL: ttl };
+    },
+    async LeaseRevoke({ ID }, call) {
+      checkAlarms(member);
+      if (ID === '0') throw etcdError('lease-not-found');
+      return { header: member.header((await member.execute({ type: 'revoke', id: ID }, call)).revision) };
+    },
+    async LeaseTimeToLive({ ID, keys }, call) {
+      const found = await unlessEnded(ID, () => askLeader(member, { type: 'grant', id: ID, keys }, call));
+      if (found === undefined) return { header: member.header(), ID, TTL: -1 };
+      // etcd cuts the rest of a second, and some of the time is always gone.
+      const TTL = Math.max(0, Math.ceil(found.left / 1000) - 1);
+      return {
+        header: member.header(found.revision),
+        ID,
+        TTL,
+        grantedTTL: secondsOf(found),
+        keys: found.keys,
+      };
+    },
+    async LeaseLeases(_, call) {
+      await member.current(call);
+      const { grants } = member.ask({ type: 'grants' }) as { readonly grants: readonly string[] };
+      return { header: member.header(), leases: grants.map((ID) => ({ ID })) };
+    },
+    LeaseKeepAlive(call) {
+      // All renewals of a client are under way together, and are answered in their order.
+      let answered = Promise.resolve();
+      return {
+        take({ ID }) {
+          const renewed = renew(member, ID, call);
+          renewed.catch((error: unknown) => call.fail(error));
+          answered = answered
+            .then(() => renewed)
+            .then(
+              (answer) => call.send(answer),
+              () => {},
+            );
+        },
+        end: () => void answered.then(() => call.end()),
+      };
+    },
+  };
+}
+
+async function renew(member: EtcdMember, ID: string, call: Call): Promise<Outgoing<'LeaseResponse'>> {
+  const found = await unlessEnded(ID, () => member.execute({ type: 'renew', id: ID }, call));
+  return { header: member.header(found?.revision), ID, TTL: found && secondsOf(found) };
+}
+
+function secondsOf({ ttl }: { readonly ttl: number }): number {
+  return Math.floor(ttl / 1000);
+}
+
+/** @returns undefined if there is no such lease */
+async function unlessEnded<T>(id: string, work: () => Promise<T>): Promise<T | undefined> {
+  try {
+    return id === '0' ? undefined : await work();
+  } catch (error) {
+    if (hasCode(error, 'lease-not-found')) return undefined;
+    throw error;
+  }
+}
+
+/** The leader's clock ends leases. Another member counts from its own start, and could promise more time than there is. */
+async function askLeader(member: EtcdMember, question: FullQuestion, call: Call): Promise<GrantReply> {
+  await member.current(call);
+  const { leader, member: own } = member.look();
+  // It refuses a lease that is not there.
+  const here = member.ask(question) as GrantReply;
+  return leader === own ? here : ((await member.askLeader(question)) as GrantReply);
+}

@@ -1,0 +1,109 @@
+import { asEtcdError, type EtcdError } from './etcd-errors.js';
+import type { Steps } from './etcd-messages.js';
+
+/** The way back to a client: gRPC, or the JSON gateway. */
+export interface Line {
+  encode(message: object): Steps<Uint8Array>;
+  write(bytes: Uint8Array): void;
+  /** Ends the call, after a last answer if there is one. */
+  finish(error: EtcdError | undefined, last?: Uint8Array): void;
+  /** The bytes that the client has not taken yet. */
+  readonly waiting: number;
+}
+
+/** The bytes of answers that may wait for a client. With more, nobody makes new ones. */
+const mostWaiting = 1_048_576;
+
+/** The longest request: 1.5 MiB, and some room for what is around it, as in etcd. */
+export const longestMessage: number = 2 * 1024 * 1024;
+
+/** One call of a client. Its answers go out in their order, also where one is so long that it is written in steps. */
+export class Call<Response extends object = object> {
+  /** Whether the client wants an error where there is no leader, instead of waiting for one. */
+  readonly needsLeader: boolean;
+  /** Nothing more can be sent: it has ended, or its client is gone. */
+  isOver = false;
+  readonly #line: Line;
+  readonly #unwritten: Steps<Uint8Array>[] = [];
+  #ending: { readonly error: EtcdError | undefined } | undefined;
+  readonly #whenOver = new Set<() => void>();
+  readonly #whenFree: (() => void)[] = [];
+
+  constructor(line: Line, needsLeader: boolean) {
+    this.#line = line;
+    this.needsLeader = needsLeader;
+  }
+
+  /** Whether so much waits for the client that nothing more should be sent before `whenFree`. */
+  get isCongested(): boolean {
+    return this.#unwritten.length > 0 || this.#line.waiting > mostWaiting;
+  }
+
+  send(message: Response): void {
+    if (!this.isOver && this.#unwritten.push(this.#line.encode(message)) === 1) this.#write();
+  }
+
+  /** Ends the call, after the answers that were sent, and a last one. */
+  end(last?: Response): void {
+    this.#end(undefined, last);
+  }
+
+  fail(error: unknown): void {
+    this.#end(asEtcdError(error), undefined);
+  }
+
+  /** @returns a function after which the work is not done */
+  whenOver(work: () => void): () => void {
+    if (this.isOver) work();
+    else this.#whenOver.add(work);
+    return () => void this.#whenOver.delete(work);
+  }
+
+  /** Does something once, when the call is not congested any more, or is over. */
+  whenFree(work: () => void): void {
+    if (this.isCongested && !this.isOver) this.#whenFree.push(work);
+    else queueMicrotask(work);
+  }
+
+  /** The line says so when the client has taken everything. */
+  drained(): void {
+    if (this.isCongested && !this.isOver) return;
+    for (const work of this.#whenFree.splice(0)) work();
+  }
+
+  /** The line says so when the client is gone. */
+  closed(): void {
+    this.#unwritten.length = 0;
+    this.#over();
+  }
+
+  #end(error: EtcdError | undefined, last: Response | undefined): void {
+    if (this.isOver) return;
+    this.#ending = { error };
+    const isIdle = this.#unwritten.length === 0;
+    if (last !== undefined) this.#unwritten.push(this.#line.encode(last));
+    if (isIdle && last === undefined) this.#line.finish(error);
+    else if (isIdle) this.#write();
+    this.#over();
+  }
+
+  #over(): void {
+    this.isOver = true;
+    for (const work of this.#whenOver) work();
+    this.#whenOver.clear();
+    this.drained();
+  }
+
+  #write(): void {
+    for (let first = this.#unwritten[0]; first !== undefined; first = this.#unwritten[0]) {
+      const step = first.next();
+      if (step.done !== true) return void setImmediate(() => this.#write());
+      this.#unwritten.shift();
+      if (this.#ending !== undefined && this.#unwritten.length === 0)
+        this.#line.finish(this.#ending.error, step.value);
+      else this.#line.write(step.value);
+    }
+    // Whoever has sent this may be in the middle of a command.
+    if (this.#whenFree.length > 0) queueMicrotask(() => this.drained());
+  }
+}

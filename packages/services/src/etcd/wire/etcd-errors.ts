@@ -1,0 +1,96 @@
+import { RuntimeError } from '@synod/runtime';
+import { Refusal, ServiceError } from '../../service-errors.js';
+
+/** The codes of gRPC that occur here, each with the status of HTTP that the gateway gives it. */
+const codes = {
+  unknown: [2, 500],
+  invalid: [3, 400],
+  notFound: [5, 404],
+  denied: [7, 403],
+  exhausted: [8, 429],
+  precondition: [9, 400],
+  outOfRange: [11, 400],
+  unimplemented: [12, 501],
+  internal: [13, 500],
+  unavailable: [14, 503],
+  dataLoss: [15, 500],
+} as const;
+
+/** The end of a call that has failed. */
+export class EtcdError extends Error {
+  override readonly name = 'EtcdError';
+  readonly code: number;
+  readonly http: number;
+
+  constructor(kind: keyof typeof codes, message: string) {
+    super(message);
+    [this.code, this.http] = codes[kind];
+  }
+}
+
+/** etcd's own errors, in its words: its clients compare them. Those that the store has, too, stand under the store's code. */
+const known = {
+  'no-key': ['invalid', 'key is not provided'],
+  'key-not-found': ['invalid', 'key not found'],
+  'value-provided': ['invalid', 'value is provided'],
+  'lease-provided': ['invalid', 'lease is provided'],
+  'too-many-operations': ['invalid', 'too many operations in txn request'],
+  'duplicate-key': ['invalid', 'duplicate key given in txn request'],
+  'bad-sort': ['invalid', 'invalid sort option'],
+  'request-too-large': ['invalid', 'request is too large'],
+  compacted: ['outOfRange', 'mvcc: required revision has been compacted'],
+  'future-revision': ['outOfRange', 'mvcc: required revision is a future revision'],
+  'no-space': ['exhausted', 'mvcc: database space exceeded'],
+  'no-room': ['exhausted', 'mvcc: database space exceeded'],
+  busy: ['exhausted', 'too many requests'],
+  'lease-not-found': ['notFound', 'requested lease not found'],
+  'lease-exists': ['precondition', 'lease already exists'],
+  'ttl-too-large': ['outOfRange', 'too large lease TTL'],
+  'bad-urls': ['invalid', 'given member URLs are invalid'],
+  'urls-exist': ['precondition', 'Peer URLs already exists'],
+  'member-not-found': ['notFound', 'member not found'],
+  'too-few-members': ['precondition', 're-configuration failed due to not enough started members'],
+  'no-learner': ['precondition', 'can only promote a learner member'],
+  'learner-not-ready': ['precondition', 'can only promote a learner member which is in sync with leader'],
+  'not-leader': ['precondition', 'not leader'],
+  'bad-transferee': ['precondition', 'bad leader transferee'],
+  'no-auth': ['precondition', 'authentication is not enabled'],
+  'no-leader': ['unavailable', 'no leader'],
+  stopped: ['unavailable', 'server stopped'],
+  'timed-out': ['unavailable', 'request timed out'],
+  corrupt: ['dataLoss', 'corrupt cluster'],
+} as const;
+
+export function etcdError(name: keyof typeof known): EtcdError {
+  const [kind, words] = known[name];
+  return new EtcdError(kind, `etcdserver: ${words}`);
+}
+
+/** The error for a method that is not there. */
+export function noMethod(path: string): EtcdError {
+  if (!/^\/(?:etcdserverpb\.Auth|v3\w*\/auth)\//.test(path))
+    return new EtcdError(
+      path.startsWith('/v') || !path.includes('.') ? 'notFound' : 'unimplemented',
+      `synod has no ${path.slice(0, 200)}.`,
+    );
+  return new EtcdError(
+    'unimplemented',
+    'synod has no users and roles: certificates decide who may connect ("tls" in its configuration).',
+  );
+}
+
+/** etcd says the same of a command that may still run, and of one that never will. */
+const unanswered: ReadonlySet<string> = new Set(['not-executed', 'outcome-unknown', 'session-ended']);
+
+/** Any error as a client of etcd gets it. */
+export function asEtcdError(error: unknown): EtcdError {
+  if (error instanceof EtcdError) return error;
+  if (!(error instanceof Refusal || error instanceof ServiceError || error instanceof RuntimeError))
+    return new EtcdError('internal', `synod: ${String(error)}`);
+  const { code, message } = error;
+  if (code in known) return etcdError(code as keyof typeof known);
+  if (unanswered.has(code)) return etcdError('timed-out');
+  if (code === 'too-large' && message.startsWith('a request')) return etcdError('request-too-large');
+  const kind = code === 'too-large' ? 'exhausted' : code.startsWith('bad-') ? 'invalid' : 'precondition';
+  return new EtcdError(kind, `synod: ${message}`);
+}
