@@ -43,7 +43,35 @@ function compare(left: ValueEntry, right: ValueEntry): number {
 /** An entry that knows what it adds to the hash of a set, and where it stands among others, if that is a number. */
 export interface RankedEntry extends ValueEntry {
   readonly hash: number;
-  readonly rank: number;
+  rank: number;
+}
+
+/** Where more are ranked, giving each its place takes longer than comparing a few. */
+const mostRanked = 10_000;
+
+/**
+ * Gives an entry a rank among others, so that sets of them are sorted by comparing numbers.
+ *
+ * @param order all that have a rank, in the order of a set
+ * @returns the entry, or the one of the same value that was there before
+ */
+export function ranked(entry: RankedEntry, order: RankedEntry[]): RankedEntry {
+  if (order.length >= mostRanked) return entry;
+  let [low, high] = [0, order.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (compare(order[middle] as RankedEntry, entry) < 0) low = middle + 1;
+    else high = middle;
+  }
+  const next = order[low];
+  if (next?.key === entry.key) return next;
+  const before = order[low - 1]?.rank ?? 0;
+  const after = next?.rank ?? before + 2;
+  order.splice(low, 0, entry);
+  entry.rank = (before + after) / 2;
+  // There is no number left between its neighbours.
+  if (entry.rank === before || entry.rank === after) for (const [i, one] of order.entries()) one.rank = i + 1;
+  return entry;
 }
 
 /** The set of these values. The array is used up. */

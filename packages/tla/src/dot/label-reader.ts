@@ -1,7 +1,7 @@
 import { ByteMemo, type ByteSpan } from '../bytes/byte-table.js';
 import { strictDecoder, utf8 } from '../decode-text.js';
 import type { Place } from '../error.js';
-import { entryOf, functionOf, type RankedEntry, rankedSetOf } from '../make-values.js';
+import { functionOf, type RankedEntry, ranked, rankedSetOf } from '../make-values.js';
 import { valueCursor, wholeValue } from '../parse-value.js';
 import { parseState, type StateReader, stateReader } from '../state-reader.js';
 import { hashOfKey, key, TlaSet, type TlaValue } from '../tla-value.js';
@@ -162,6 +162,7 @@ class PartReader {
   /** Where the value that was read last ends. */
   end = 0;
   readonly #known = new ByteMemo<RankedEntry>();
+  readonly #order: RankedEntry[] = [];
   readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
 
@@ -245,14 +246,14 @@ class PartReader {
     }
     if (!scanPart(bytes, at, Math.min(limit, at + longest), span)) {
       const value = this.compound(bytes, at, limit, depth + 1);
-      return value === undefined ? undefined : rankedOf(value);
+      return value === undefined ? undefined : unranked(value);
     }
     this.end = span.end;
     const known = this.#known.find(bytes, at, span);
     if (known >= 0) return this.#known.at(known);
     const value = this.#parse(bytes, at, span.end);
     if (value === undefined) return undefined;
-    const entry = rankedOf(value);
+    const entry = ranked(unranked(value), this.#order);
     this.#known.add(bytes, at, span, entry);
     return entry;
   }
@@ -263,7 +264,7 @@ function isClosing(c: number): boolean {
   return c === 93 || c === 125 || c === 41 || c === 62;
 }
 
-function rankedOf(value: TlaValue): RankedEntry {
-  const entry = entryOf(value);
-  return { ...entry, hash: hashOfKey(entry.key), rank: Number.NaN };
+function unranked(value: TlaValue): RankedEntry {
+  const text = key(value);
+  return { value, key: text, hash: hashOfKey(text), rank: Number.NaN };
 }
