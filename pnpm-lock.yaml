@@ -26,9 +26,6 @@ importers:
       acorn-walk:
         specifier: 8.3.5
         version: 8.3.5
-      cli-table3:
-        specifier: 0.6.5
-        version: 0.6.5
       commander:
         specifier: 14.0.3
         version: 14.0.3
@@ -616,9 +613,6 @@ importers:
       acorn-walk:
         specifier: 8.3.5
         version: 8.3.5
-      cli-table3:
-        specifier: 0.6.5
-        version: 0.6.5
       commander:
         specifier: 14.0.3
         version: 14.0.3

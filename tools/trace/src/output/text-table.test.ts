@@ -86,3 +86,13 @@ settles it
 
 short`);
 });
+
+it('gives two columns to the characters that take two, and none to an accent', () => {
+  const names = ['日本語', 'e\u0301te\u0301', 'plain'].map((name) => [name, '1']);
+  expect(plainTable(['lock', 'n'], names, pc.createColors(false), 200).split('\n')).toEqual([
+    'lock    n',
+    '日本語  1',
+    'e\u0301te\u0301     1',
+    'plain   1',
+  ]);
+});

@@ -1,5 +1,4 @@
 import { thousands } from '@synod/tla';
-import Table from 'cli-table3';
 import type { Result } from '../check/check-model.js';
 import { type Colours, columnsHere, wide, width } from './terminal.js';
 
@@ -120,20 +119,19 @@ function alignedTable(
   const numeric = head.map(
     (_, column) => rows.length > 0 && rows.every((row) => /^[\d,.–]+( s)?$/.test(row[column] ?? '')),
   );
-  const borders = ['top', 'bottom'].flatMap((side) => [side, `${side}-mid`, `${side}-left`, `${side}-right`]);
-  const inner = ['left', 'left-mid', 'mid', 'mid-mid', 'right', 'right-mid'];
-  const table = new Table({
-    chars: { ...Object.fromEntries([...borders, ...inner].map((name) => [name, ''])), middle: '  ' },
-    style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
-    colAligns: numeric.map((right) => (right ? 'right' : 'left')),
-  });
-  table.push(
-    head.map((name) => colours.bold(name)),
-    ...rows.map((row) => [...row]),
+  const all = [head.map((name) => colours.bold(name)), ...rows];
+  const widths = head.map((_, column) =>
+    all.reduce((most, row) => Math.max(most, shownWidth(row[column] ?? '')), 0),
   );
-  return table
-    .toString()
-    .split('\n')
-    .map((line) => line.trimEnd())
-    .join('\n');
+  const padded = (cell: string, column: number): string => {
+    const blanks = ' '.repeat((widths[column] ?? 0) - shownWidth(cell));
+    return numeric[column] === true ? blanks + cell : cell + blanks;
+  };
+  return all.map((row) => row.map(padded).join('  ').trimEnd()).join('\n');
 }
+
+/** The scripts of East Asia take two columns a character. So do emoji, whose length is 2. */
+const doubled = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60]/g;
+
+const shownWidth = (cell: string): number =>
+  width(cell.replace(doubled, '  ').replace(/[\u0300-\u036f]/g, ''));
