@@ -66,12 +66,12 @@ export interface Revision {
 
 /** A model whose answers can tell when a part of the state was changed, and how it was at a revision. */
 export interface TellingModel<State = unknown> extends Model<State> {
-  told(f: string, args: unknown, answer: unknown): readonly Told[];
+  told(f: string, args: unknown, answer: unknown): readonly Change[];
   seen(f: string, args: unknown, answer: unknown): readonly Sighting[];
 }
 
 /** A revision that has changed this part. */
-export interface Told {
+export interface Change {
   readonly part: string;
   readonly revision: number;
 }

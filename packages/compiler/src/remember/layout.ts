@@ -51,8 +51,8 @@ export interface SearchLayout {
   readonly meaning: StateWords;
 }
 
-interface Held<Told extends Parted> {
-  readonly told: Told;
+interface Held<Kind extends Parted> {
+  readonly told: Kind;
   readonly hear: (part: Stored) => void;
   readonly read: State<Stored>;
   readonly write: (value: Stored) => void;

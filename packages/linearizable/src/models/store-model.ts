@@ -1,5 +1,5 @@
 import { HistoryError } from '../client-history.js';
-import { canonical, type Model, type Revision, type TellingModel, type Told } from '../history-model.js';
+import { type Change, canonical, type Model, type Revision, type TellingModel } from '../history-model.js';
 import {
   type Action,
   type Comparison,
@@ -73,7 +73,7 @@ export function store(initial: unknown = null): Model<Entries> {
 }
 
 /** The revisions of keys that stand beside their values. */
-function toldBy(request: Request, answer: unknown): readonly Told[] {
+function toldBy(request: Request, answer: unknown): readonly Change[] {
   const branch = isRecord(answer) && answer['succeeded'] === false ? request.failure : request.success;
   return responsesOf(request, answer).flatMap((response, at) => {
     const { kvs, prevKv } = isRecord(response) ? response : {};

@@ -3,12 +3,12 @@ import { stateJson } from '../output/divergence-json.js';
 import { framed } from '../output/json-frame.js';
 import { type Alias, labelledLoop } from './counterexample.js';
 import {
+  type Explanation,
   type Explored,
   exitCodeOf,
   failedAssertion,
   falsePostcondition,
   type Possible,
-  type Told,
   uncheckedOf,
   warningsOf,
 } from './explore-result.js';
@@ -16,7 +16,10 @@ import { checkedNames, insteadOf, outcomeText } from './explore-summary.js';
 import type { LivenessEnding, UnfairLoop } from './liveness.js';
 
 /** An exploration for a program. Values of TLA+ are canonical text. */
-export function exploredJson(explored: Explored, { steps, aliases, conjuncts, closing }: Told): string {
+export function exploredJson(
+  explored: Explored,
+  { steps, aliases, conjuncts, closing }: Explanation,
+): string {
   const { opened, model, found, deadlock, symmetry, seconds, memory, until, walked } = explored;
   const { ending } = found;
   const postcondition = falsePostcondition(explored);

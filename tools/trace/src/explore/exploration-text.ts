@@ -2,13 +2,13 @@ import { changesText, conjunctText, stateText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import { type Colours, colours } from '../output/terminal.js';
 import { type Alias, labelledLoop, type NamedState, unmatchedText } from './counterexample.js';
-import { type Explored, falsePostcondition, type Possible, type Told } from './explore-result.js';
+import { type Explanation, type Explored, falsePostcondition, type Possible } from './explore-result.js';
 import type { LivenessEnding, ToldEnding, UnfairLoop } from './liveness.js';
 
 /** All that is told before the figures of an exploration, and after them. @param told what is wrong, if anything is */
 export function detailsText(
   explored: Explored,
-  told: Told | undefined,
+  told: Explanation | undefined,
   color: boolean,
 ): { readonly before: string; readonly after: string } {
   const paint = colours(color);
@@ -26,7 +26,7 @@ export function detailsText(
 /** Describes a violation and the shortest way there. Of each state, only the changes are shown. */
 function counterexampleText(
   explored: Explored,
-  { steps, aliases, conjuncts, closing, unmatched }: Told,
+  { steps, aliases, conjuncts, closing, unmatched }: Explanation,
   paint: Colours,
 ): string {
   const { ending } = explored.found;

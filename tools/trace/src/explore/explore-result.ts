@@ -47,7 +47,7 @@ export interface Explored {
 }
 
 /** The way to what is wrong, and why it is wrong. */
-export interface Told {
+export interface Explanation {
   readonly steps: readonly PathStep[];
   readonly aliases: readonly Alias[] | undefined;
   readonly conjuncts: readonly Conjunct[];

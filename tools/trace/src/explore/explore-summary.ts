@@ -4,6 +4,7 @@ import { describe, thousands } from '@synod/tla';
 import { quoted } from '../output/quoted.js';
 import { fitted } from '../output/terminal.js';
 import {
+  type Explanation,
   type Explored,
   type ExploreOptions,
   exitCodeOf,
@@ -11,7 +12,6 @@ import {
   falsePostcondition,
   isOfAssumptions,
   otherFigures,
-  type Told,
   uncheckedOf,
   warningsOf,
 } from './explore-result.js';
@@ -214,7 +214,7 @@ export async function print(
     console.error(`synod: ${otherFigures(explored) ?? outcomeText(explored)}`);
 }
 
-async function explained(explored: Explored, deadline: number | undefined): Promise<Told> {
+async function explained(explored: Explored, deadline: number | undefined): Promise<Explanation> {
   const { opened, model, found } = explored;
   const postcondition = falsePostcondition(explored);
   const { ending } = found;
@@ -222,7 +222,7 @@ async function explained(explored: Explored, deadline: number | undefined): Prom
   const { aliasesOf, falseConjuncts, labelledLoop, labelledPath, plainPath, toldConjuncts, unmatchedLine } =
     await import('./counterexample.js');
   const until = deadline === undefined ? undefined : Math.max(deadline, performance.now() + grace);
-  const done = inTime({ deadline: until })((): Told => {
+  const done = inTime({ deadline: until })((): Explanation => {
     const { steps, closing } =
       'reasons' in ending
         ? labelledLoop(opened, model, ending)
