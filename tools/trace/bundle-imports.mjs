@@ -1,4 +1,4 @@
-// Imports from @synod/conformance go directly to the files that define the names. Its entry point exports
+// Imports from @synod/conformance and @synod/tlc go directly to the files that define the names. An entry point exports
 // everything, so a command that used it would load parts, such as zod, that only others need.
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -35,7 +35,7 @@ export function withoutEntryPoint({ onResolve, onLoad, find }) {
       /const \{([^}]*)\} = await import\('(@synod\/conformance(?:\/internal)?)'\)/g,
       (_, names, specifier) => `const {${names}} = await import('names:${split(names)} of ${specifier}')`,
     );
-    const imports = text.matchAll(/^import \{([^}]*)\} from '(@synod\/conformance(?:\/.*)?)';$/gm);
+    const imports = text.matchAll(/^import \{([^}]*)\} from '(@synod\/(?:conformance(?:\/.*)?|tlc))';$/gm);
     for (const [statement, names, specifier] of imports) {
       replaced = replaced.replace(statement, await each('import', names, specifier, dirname(path)));
     }

@@ -1,3 +1,4 @@
+export { load as loadEngine } from './code/load-program.js';
 export type { EmitOptions } from './code/program-code.js';
 export {
   /** @deprecated Use `asked` of `compileModel`. */

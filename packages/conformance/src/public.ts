@@ -28,7 +28,7 @@ export { readGraph } from './graph/read-any-graph.js';
 export type * from './graph/state-graph-format.js';
 export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/write-graph.js';
 export { type JudgedTrace, judgeTrace, type ReportOptions, reportTrace } from './model/judge-trace.js';
-export type { Model } from './model/model.js';
+export type { Keep, Model } from './model/model.js';
 export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model/model-vocabulary.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';
 export type { OpenModelOptions } from './model/open-model.js';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Model } from '@synod/conformance';
+import type { Keep, Model } from '@synod/conformance';
 import { nearest, refuseOtherConstants } from '@synod/conformance/judge';
 import { InputError } from '@synod/tla';
 import { readManifest } from '@synod/tla/node';
-import { verifyFreshness } from './compare-texts.js';
+import { keeper } from './kept-files.js';
 import { folderOf, type ModelEntry, type Project } from './open-project.js';
 
 /** A specification, as options name it. */
@@ -18,6 +18,8 @@ export interface SpecificationOptions {
   readonly library?: readonly string[];
   readonly log?: string;
   readonly variables?: string;
+  /** Whether nothing of a bundled model is taken over from earlier runs. */
+  readonly fresh?: boolean;
 }
 
 /**
@@ -31,7 +33,8 @@ export async function openNamed(
   options: SpecificationOptions,
 ): Promise<Model> {
   const { model, graph, spec, library, log, variables } = options;
-  if (model !== undefined) return openBundled(await openProject(), model);
+  if (model !== undefined)
+    return openBundled(await openProject(), model, keeper(model, options.fresh === true));
   const cfg = cfgOf(options);
   const { openSpecification } = await import('@synod/conformance');
   if (graph !== undefined) {
@@ -49,17 +52,18 @@ export function nothingNamed(which: string, file?: string): InputError {
 }
 
 /** A bundled model with the states that TLC exported. @throws InputError if there is none, or its export is not there or is another one's */
-export async function openBundled(project: Project, name: string): Promise<Model> {
+export async function openBundled(project: Project, name: string, keep?: Keep): Promise<Model> {
   const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
   const graph = join(project.traces, name);
   if (!existsSync(join(graph, 'manifest.json'))) {
     const message = `the export of ${name} does not come with synod: let TLC write it with "synod export ${name} --out DIR", then give --graph DIR/${name} instead of --model`;
     throw new InputError('no-export', message);
   }
+  const { verifyFreshness } = await import('./compare-texts.js');
   await verifyFreshness(await readManifest(graph), project);
   const { openSpecification } = await import('@synod/conformance');
   const file = (ending: string): string => join(folderOf(project, entry), `${name}.${ending}`);
-  const model = await openSpecification({ graph, spec: file('tla'), cfg: file('cfg'), name });
+  const model = await openSpecification({ graph, spec: file('tla'), cfg: file('cfg'), name, keep });
   return bundled(model, entry);
 }
 

@@ -49,12 +49,11 @@ export interface StepFormulas {
   readonly constants: readonly string[];
   readonly init: string;
   readonly next: string;
+  /** The name that Next has among `actions`; nothing if it is a formula without one. */
+  readonly nextName?: string | undefined;
   /** The parameters of each action that Next is made of, and of Next, which may be taken for one. */
   readonly actions: ReadonlyMap<string, readonly string[]>;
-  /**
-   * The operators without parameters that say something of a state, by the names that reach them, `V!chosen` for one of an
-   * instance; the nearest first.
-   */
+  /** The operators of a state without parameters, the nearest first, by the names that reach them, such as `V!chosen`. */
   readonly operators: readonly string[];
   /**
    * The ways in which Next takes an action; nothing if it is none of `actions`.
@@ -92,6 +91,7 @@ export function stepFormulas(
     get next() {
       return text();
     },
+    nextName: whole,
     actions,
     operators: [...lowering.names].flatMap(([entity, name]) =>
       entity.type === 'definition' && isOfState(definitionOf(entity, lowering)) ? [name] : [],

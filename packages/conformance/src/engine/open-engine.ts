@@ -1,8 +1,9 @@
 import { basename, dirname, isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type AskedOperator, loadModules } from '@synod/compiler';
-import { InputError } from '@synod/tla';
+import { type AskedOperator, loadEngine, loadModules, type Modules } from '@synod/compiler';
+import { type Config, InputError, key, parseValue } from '@synod/tla';
 import { findModules } from '@synod/tla/node';
+import type { Keep } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import {
   compiledEngine,
@@ -10,6 +11,7 @@ import {
   type OpenedModule,
   openedModule,
 } from '../model/opened-module.js';
+import { once } from '../once.js';
 import { readConfig } from '../read-export.js';
 
 /** A specification to be compiled: paths, or URLs of files. */
@@ -28,6 +30,8 @@ export interface EngineFiles {
   readonly operators?: readonly AskedOperator[] | undefined;
   /** Whether the engine can be asked for single steps, as a log has them. */
   readonly asked?: boolean | undefined;
+  /** Keeps the compiled module for later runs. */
+  readonly keep?: Keep | undefined;
 }
 
 /** Who has not named the cfg file may not know what it is for. */
@@ -42,14 +46,26 @@ function withoutCfg(file: string, error: InputError): InputError {
  * @throws InputError if a file cannot be read, or has what the compiler does not support
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
-  const { spec, cfg: alias, config = alias, asked = false, library } = files;
+  const { spec, cfg: alias, config = alias, asked = false, library, keep } = files;
   const file = pathOf(spec);
   const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
-  const opened = await openModule(file, cfg, library).catch((error: unknown) => {
+  const opened = await openModule(file, cfg, library, keep).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
     throw config === undefined && isMissing && error.place.file === cfg ? withoutCfg(file, error) : error;
   });
-  return compiledEngine(opened, file, asked);
+  const compiled = once(() => compiledEngine(opened, file, asked));
+  if (keep === undefined || opened.config === undefined || readsMore(opened.modules)) return compiled();
+  const programs = await keep([`program ${asked}`, inputOf(opened)], () => compiled().programs);
+  return {
+    spec: opened,
+    config: opened.config,
+    file,
+    asked,
+    engine: loadEngine(programs),
+    get lowered() {
+      return compiled().lowered;
+    },
+  };
 }
 
 /**
@@ -63,6 +79,7 @@ export async function openModule(
   file: string,
   cfg: string | undefined,
   library?: readonly string[],
+  keep?: Keep,
 ): Promise<OpenedModule> {
   if (!file.endsWith('.tla'))
     throw new InputError('spec', '--spec takes a module: a file whose name ends in .tla', { file });
@@ -73,7 +90,58 @@ export async function openModule(
     async (name) => (await find(name)) ?? missing(file, name === root),
     find,
   );
-  return openedModule(root, modules, cfg === undefined ? undefined : await readConfig(cfg));
+  const config = cfg === undefined ? undefined : await readConfig(cfg);
+  return keep === undefined || readsMore(modules)
+    ? openedModule(root, modules, config)
+    : keptModule(root, modules, config, keep);
+}
+
+/** With these modules, a value may come from a file or from the environment: nothing is kept then. */
+function readsMore(modules: Modules): boolean {
+  return [...modules.values()].some(({ name }) => ['IOUtils', 'Json', 'CSV'].includes(name));
+}
+
+/** A module whose names and constants are kept. It is taken apart when more is asked of it, such as why a step is none. */
+async function keptModule(
+  root: string,
+  modules: Modules,
+  config: Config | undefined,
+  keep: Keep,
+): Promise<OpenedModule> {
+  const whole = once(() => openedModule(root, modules, config));
+  const { values, ...names } = await keep(['names', inputOf({ root, modules, config })], () => {
+    const { variables, constants, nextName, actions, operators } = whole().formulas;
+    return { variables, constants, nextName, actions, operators, values: keysOf(whole()) };
+  });
+  return {
+    root,
+    modules,
+    config,
+    formulas: {
+      ...names,
+      get init() {
+        return whole().formulas.init;
+      },
+      get next() {
+        return whole().formulas.next;
+      },
+      occurrences: (action) => whole().formulas.occurrences(action),
+    },
+    constants: values && Object.fromEntries(values.map(([name, text]) => [name, parseValue(text)])),
+    get text() {
+      return whole().text;
+    },
+  };
+}
+
+function keysOf({ constants }: Pick<OpenedModule, 'constants'>): (readonly [string, string])[] | undefined {
+  return constants && Object.entries(constants).map(([name, value]) => [name, key(value)]);
+}
+
+/** All that was read of a specification, with the names of its files and the places in them. */
+function inputOf({ root, modules, config }: Pick<OpenedModule, 'root' | 'modules' | 'config'>): string {
+  const cfg = config && { ...config, constants: keysOf(config), places: [...config.places] };
+  return JSON.stringify([root, [...modules], cfg]);
 }
 
 function missing(file: string, isRoot: boolean): undefined {

@@ -1,5 +1,5 @@
 // The ways into a specification, for the entry points that tests import.
-export type { Model } from './model.js';
+export type { Keep, Model } from './model.js';
 export type { FileReference } from './model-config.js';
 export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model-vocabulary.js';
 export {

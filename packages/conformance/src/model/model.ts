@@ -40,3 +40,9 @@ export interface Model<V extends Vocabulary = AnyVocabulary> {
   /** Never there: a place for the type. */
   readonly vocabulary?: V;
 }
+
+/**
+ * Gives the plain data that `make` gives: perhaps from an earlier run of the same program, if the inputs were the same. They are all that
+ * the data depend on.
+ */
+export type Keep = <T>(inputs: readonly (string | Uint8Array)[], make: () => T | Promise<T>) => Promise<T>;

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
@@ -16,6 +16,8 @@ import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/
 import { readGraphAs, recogniseGraph } from '../graph/read-any-graph.js';
 import { readPrintedTraces } from '../graph/read-printed-traces.js';
 import { exportSource, readConfig } from '../read-export.js';
+import { packGraph, unpackGraph } from '../sides/packed-sides.js';
+import type { Keep } from './model.js';
 import { isConstrained, modelValuesOf, plainTrace } from './model-config.js';
 
 /** Facts about a file that its content does not tell. */
@@ -28,6 +30,8 @@ export interface OpenGraphOptions {
   readonly sharedCfg?: boolean | undefined;
   /** The variables, in their order. */
   readonly variables?: readonly string[] | undefined;
+  /** Keeps the graph of a folder of `synod export` for later runs. */
+  readonly keep?: Keep | undefined;
 }
 
 /**
@@ -84,7 +88,23 @@ async function openExport(
   if (config !== undefined) exactExport(config);
   refuse('--tlc-output', options.log, 'its manifest has the counts of the run', path);
   const variables = options.variables ?? source.variables;
-  return readGraphAs('dot', { ...source, ...source.steps, variables });
+  const read = (): Promise<ExportedGraph> => readGraphAs('dot', { ...source, ...source.steps, variables });
+  const inputs = options.keep && exportBytes(folder);
+  if (options.keep === undefined || inputs === undefined) return read();
+  const kept = await options.keep(['graph', variables.join(), ...inputs], async () => {
+    const { kind, graph, known, formals, behaviours, warnings } = await read();
+    return { kind, graph: packGraph(graph), known, formals, behaviours, warnings };
+  });
+  return { ...kept, graph: unpackGraph(kept.graph) };
+}
+
+/** The files that an export's graph is read from; undefined if it is not packed, or cannot be read: the reader says why. */
+function exportBytes(folder: string): readonly Uint8Array[] | undefined {
+  try {
+    return ['manifest.json', 'steps.dot.gz'].map((name) => readFileSync(join(folder, name)));
+  } catch {
+    return undefined;
+  }
 }
 
 async function openOutput(

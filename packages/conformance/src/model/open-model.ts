@@ -9,7 +9,7 @@ import type { ExportedGraph } from '../graph/exported-graph.js';
 import { onceForEach } from '../once.js';
 import { graphSpace } from '../trace/graph-space.js';
 import type { Trace } from '../trace/trace.js';
-import type { Model } from './model.js';
+import type { Keep, Model } from './model.js';
 import type { FileReference } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
 import { exportFolder, openGraph } from './open-graph.js';
@@ -34,6 +34,8 @@ export interface OpenModelOptions {
   readonly variables?: readonly string[] | undefined;
   /** The model's name for people: the file of the graph, unless given. */
   readonly name?: string | undefined;
+  /** Keeps the graph of an export, and what is found in the module, for later runs. */
+  readonly keep?: Keep | undefined;
 }
 
 /**
@@ -47,18 +49,18 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
   options: OpenModelOptions,
 ): Promise<Model<V>> {
   const file = pathOf(options.graph);
-  const { name = file } = options;
+  const { name = file, keep, variables } = options;
   const [specFile, cfg, log] = [options.spec, options.cfg, options.log].map((path) => path && pathOf(path));
   const madeWith = specFile === undefined ? undefined : await refuseStale(file, specFile);
   const sharedCfg = specFile !== undefined;
-  const exported = await openGraph(file, { cfg, sharedCfg, log, variables: options.variables });
+  const exported = await openGraph(file, { cfg, sharedCfg, log, variables, keep });
   refuseUseless(exported, file);
-  const spec = specFile === undefined ? undefined : await specOf(specFile, cfg, madeWith, options.library);
+  const spec = specFile === undefined ? undefined : await specOf(specFile, cfg, madeWith, options);
   if (spec !== undefined) refuseOtherVariables(exported, spec, file);
   if (specFile !== undefined && madeWith !== undefined && cfg !== undefined)
     await refuseOtherCfg(specFile, cfg, spec?.constants, madeWith, options.library);
   const { graph, known } = exported;
-  const operators = spec?.text && operatorsOf(spec, graph.variables, (state) => graph.values(state));
+  const operators = spec?.constants && operatorsOf(spec, graph.variables, (state) => graph.values(state));
   // Which modules a trace may be one of is known better where the module is there: see `admit`.
   const space = graphSpace(spec === undefined ? graph : { ...graph, name: '' }, {
     parameters: known.parameters,
@@ -89,18 +91,18 @@ async function specOf(
   specFile: string,
   cfg: string | undefined,
   madeWith: string | undefined,
-  library: readonly string[] | undefined,
+  { library, keep }: OpenModelOptions,
 ): Promise<OpenedModule> {
   if (cfg === undefined && madeWith !== undefined && existsSync(madeWith)) {
     try {
-      const spec = await openModule(specFile, madeWith, library);
+      const spec = await openModule(specFile, madeWith, library, keep);
       if (spec.constants !== undefined) return spec;
     } catch (error) {
       // It may be the cfg file of a module that extends this one.
       if (!(error instanceof InputError)) throw error;
     }
   }
-  return openModule(specFile, cfg, library);
+  return openModule(specFile, cfg, library, keep);
 }
 
 const notComplete =
@@ -147,7 +149,7 @@ async function refuseOtherCfg(
 
 /** The actions of a module that steps may be of: in an export of its own, none is labelled with the Next that has parts. */
 function actionsOf(
-  { formulas: { actions, next } }: OpenedModule,
+  { formulas: { actions, nextName: next } }: OpenedModule,
   { labels }: StateGraph,
   file: string,
 ): readonly (readonly [string, readonly string[]])[] {
@@ -164,7 +166,7 @@ function coarseNames({ labels }: StateGraph, spec: OpenedModule | undefined): Re
   const isCoarse = (name: string): boolean => {
     if (name === '' || name === 'UnnamedAction') return true;
     if (spec === undefined) return name === 'Next';
-    const { actions, next } = spec.formulas;
+    const { actions, nextName: next } = spec.formulas;
     const isKnown = actions.has(name) || [...actions.keys()].some((action) => action.endsWith(`!${name}`));
     return !isKnown || (name === next && actions.size > 1);
   };
@@ -213,13 +215,13 @@ function admittedLeniently(
 
 /** Operators as the module's text defines them, each evaluated once in a state. */
 function operatorsOf(
-  { text, formulas }: OpenedModule,
+  spec: OpenedModule,
   variables: readonly string[],
   values: (state: number) => readonly TlaValue[],
 ): ReadonlyMap<string, (state: number) => TlaValue> {
   const evaluate = (name: string, state: number): TlaValue => {
     try {
-      return (text as NonNullable<typeof text>).evaluate(name, named(variables, values(state)));
+      return (spec.text as NonNullable<typeof spec.text>).evaluate(name, named(variables, values(state)));
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
       throw new InputError('derived', `derived.${name} cannot be evaluated: ${error.message}`, error.place, {
@@ -228,6 +230,6 @@ function operatorsOf(
     }
   };
   return new Map(
-    formulas.operators.map((name) => [name, onceForEach((state: number) => evaluate(name, state))]),
+    spec.formulas.operators.map((name) => [name, onceForEach((state: number) => evaluate(name, state))]),
   );
 }

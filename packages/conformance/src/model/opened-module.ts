@@ -1,4 +1,5 @@
 import {
+  type CompiledModel,
   compileModel,
   type Engine,
   type Evaluator,
@@ -10,6 +11,7 @@ import {
 } from '@synod/compiler';
 import type { Constants } from '@synod/spec';
 import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
+import { once } from '../once.js';
 import { type ExplainGuards, guardsOf, located } from '../trace/explain/mismatch.js';
 import type { StateSpace } from '../trace/space.js';
 import type { Trace } from '../trace/trace.js';
@@ -80,11 +82,11 @@ export function namesOf(modules: Modules, root: string): readonly string[] {
 }
 
 /** Evaluates guards in the text of the module, if its constants are known. */
-export function textGuards({ text }: OpenedModule, space: StateSpace): ExplainGuards | undefined {
-  if (text === undefined) return undefined;
-  const guards = guardsOf(text, space);
+export function textGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
+  if (spec.constants === undefined) return undefined;
+  const guards = once(() => guardsOf(spec.text as Evaluator, space));
   return (action, parameters, state) => {
-    const found = guards(action, parameters, state);
+    const found = guards()(action, parameters, state);
     return found && { ...found, conjuncts: found.conjuncts.map(located) };
   };
 }
@@ -102,17 +104,21 @@ export interface OpenedEngine {
 }
 
 /** Compiles a specification whose files have been read. @param file what it is called in messages */
-export function compiledEngine(spec: OpenedModule, file: string, asked: boolean): OpenedEngine {
+export function compiledEngine(
+  spec: OpenedModule,
+  file: string,
+  asked: boolean,
+): OpenedEngine & Pick<CompiledModel, 'programs'> {
   const { modules, root, config, formulas } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file });
-  const { engine, lowered } = compileModel({
+  const { engine, lowered, programs } = compileModel({
     modules,
     root,
     config,
     labels: true,
     asked: asked ? formulas.actions : undefined,
   });
-  return { spec, config, file, asked, engine, lowered };
+  return { spec, config, file, asked, engine, lowered, programs };
 }
 
 const constantsAdvice = 'check it with the constants that it was recorded with (--cfg, or another --model)';

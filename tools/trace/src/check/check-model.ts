@@ -22,11 +22,11 @@ import { differenceText, type ExplainedDivergence, type SideNames } from '@synod
 import { isTranscribed, transcriptionOf } from '@synod/mutants/transcriptions';
 import { describe, InputError, SynodError } from '@synod/tla';
 import { openModel } from '../bundled-model.js';
+import { type KnownSide, keep, placeOf, readKept } from '../kept-files.js';
 import { folderOf, type ModelEntry, type Project } from '../open-project.js';
 import { divergenceJson } from '../output/divergence-json.js';
 import { colours } from '../output/terminal.js';
 import { assertFigures, committedSource, liveExport } from '../tlc-export.js';
-import { type KnownSide, keep, placeOf, readKept } from './kept-sides.js';
 
 /** The result of checking one model. It is plain data, which can be sent between threads. */
 export interface Result {

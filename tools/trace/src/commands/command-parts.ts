@@ -96,6 +96,7 @@ function optionOf(flags: string, about: string): Option {
 const specification = `
 --spec <file>        a specification of your own: its TLA+ module, NAME.tla
 --model <name>       one that comes with synod: "synod models" lists them
+--fresh              with --model: read it again, even if it has not changed since the last time
 --cfg <file>         the constants of --spec, as TLC reads them (default: NAME.cfg beside NAME.tla; for a dump of TLC, name it)
 --library <path>     a folder or jar with modules that are not beside the specification; may be given several times
 --graph <file>       the states and steps that TLC has exported: a dump, a folder or a state graph

@@ -25,7 +25,7 @@ export interface ValidateOptions {
   readonly map?: string;
   readonly together?: boolean;
   readonly follow?: boolean;
-  /** Changes nothing: exports are always read. */
+  /** Whether nothing of a bundled model is taken over from earlier runs. */
   readonly fresh?: boolean;
   readonly strict?: boolean;
   readonly ballots?: number;
@@ -48,7 +48,6 @@ Checks what a program did: each step in its log (a trace) must be one that the s
 --map <file>         for logs in another format: a mapping file, which says which lines are which steps
 --together           all files are logs of one run, such as one for each process
 --follow             go on while the log is written, until it diverges or you press Ctrl-C
---fresh              changes nothing: exports are always read (hidden)
 --strict             exit code 2 if something was left out or could not be compared
 --ballots <n>        with --engine model: the highest ballot (round of voting) that is allowed
 --max-frontier <n>   give up when more than n states are possible at once

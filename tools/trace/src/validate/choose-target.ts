@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { headerConstants, type Judging, type Model, madeOnce, type Trace } from '@synod/conformance/internal';
-import { isTranscribed, transcribedModules, transcriptionOf } from '@synod/mutants/transcriptions';
 import { InputError, key } from '@synod/tla';
-import { openModel } from '../bundled-model.js';
+import { keeper } from '../kept-files.js';
 import { bundled, chooseModels, nothingNamed, openBundled, openNamed } from '../named-specification.js';
 import { folderOf, type ModelEntry, type Project } from '../open-project.js';
 import type { ValidateOptions } from './add-validate.js';
@@ -52,23 +51,30 @@ export function chooser(
     const name = options.model ?? trace.header.model;
     const byTypeScript = async (module: string, of?: ModelEntry): Promise<Target> => {
       const { typeScriptTarget } = await import('./typescript-target.js');
+      const { openModel } = await import('../bundled-model.js');
       return typeScriptTarget(project, module, of && (await openModel(project, of)), options.ballots);
     };
     if (name === undefined) {
       const module = trace.header.spec;
-      if (engine !== 'model' || module === undefined || !transcribedModules.includes(module))
+      if (
+        engine !== 'model' ||
+        module === undefined ||
+        !(await transcriptions()).transcribedModules.includes(module)
+      )
         throw nothingNamed('this trace is for', trace.header.place.file);
       return { engine, target: await once(module, () => byTypeScript(module)) };
     }
     const [entry] = chooseModels(project, [name], () => false) as [ModelEntry];
-    const byGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name));
+    const keep = keeper(name, options.fresh === true);
+    const byGraph = (): Promise<Target> => once(`graph ${name}`, () => openBundled(project, name, keep));
     const hasExport = existsSync(join(project.traces, name, 'manifest.json'));
     if (engine === 'tlc') {
-      const model = bundledModel(project, entry, trace);
+      const model = await bundledModel(project, entry, trace);
       return { engine, model, target: hasExport ? await byGraph() : undefined };
     }
     // Without an export, a model is too large to be checked whole: it lends its constants to traces that give none.
-    const isBounded = options.ballots === undefined && (hasExport || !isTranscribed(entry));
+    const isBounded =
+      options.ballots === undefined && (hasExport || !(await transcriptions()).isTranscribed(entry));
     const chosen = engine ?? (isBounded ? 'spec' : 'model');
     if (chosen === 'graph') return { engine: chosen, target: await byGraph() };
     if (chosen === 'model')
@@ -76,7 +82,7 @@ export function chooser(
     const file = join(folderOf(project, entry), `${name}.tla`);
     const { openSpecification } = await import('@synod/conformance');
     const target = await once(`spec ${name}`, () =>
-      openSpecification({ spec: file, name }).then((model) => bundled(model, entry)),
+      openSpecification({ spec: file, name, keep }).then((model) => bundled(model, entry)),
     );
     return { engine: chosen, target: named(target, chosen) };
   };
@@ -87,8 +93,11 @@ function named(target: Target, engine: Choice['engine']): Target {
   return engine === 'spec' ? { ...target, name: `${target.name}, compiled` } : target;
 }
 
-function bundledModel(project: Project, entry: ModelEntry, trace: Trace): TlcModel {
-  const { constantNames } = transcriptionOf(entry.module).specification;
+/** Most traces are judged without the specifications in TypeScript, which are not loaded for them. */
+const transcriptions = () => import('@synod/mutants/transcriptions');
+
+async function bundledModel(project: Project, entry: ModelEntry, trace: Trace): Promise<TlcModel> {
+  const { constantNames } = (await transcriptions()).transcriptionOf(entry.module).specification;
   const constants = Object.entries(headerConstants(trace, constantNames)).map(
     ([name, value]) => [name, key(value)] as const,
   );

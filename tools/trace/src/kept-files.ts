@@ -5,9 +5,9 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
-import type { Side } from '@synod/conformance/internal';
+import type { Keep, Side } from '@synod/conformance/internal';
 import { cacheFolder } from '@synod/tlc';
-import type { ModelEntry, Project } from '../open-project.js';
+import type { ModelEntry, Project } from './open-project.js';
 
 /** A side that is a function of files and of this program. The TypeScript is not: it is run whenever it is asked. */
 export type KnownSide = Exclude<Side, 'actual'>;
@@ -32,13 +32,35 @@ export function placeOf(
   asked?: unknown,
 ): string | undefined {
   try {
-    const hash = createHash('sha256')
-      .update(programDigest())
-      .update(JSON.stringify([side, entry, asked]));
+    const hash = createHash('sha256').update(JSON.stringify([side, entry, asked]));
     if (side === 'expected') addFiles(hash, join(traces, entry.name), /./);
     else addFiles(hash, specs, /\.(tla|cfg)$/);
-    return join(cacheFolder(process.env), 'sides', `${entry.name}-${side}-${hash.digest('hex')}`);
+    return fileOf(`${entry.name}-${side}`, hash);
   } catch {
+    return undefined;
+  }
+}
+
+/** Keeps what is worked out when a bundled model is opened. @param fresh whether nothing is taken over from earlier runs */
+export function keeper(model: string, fresh: boolean): Keep {
+  return async <T>(inputs: Parameters<Keep>[0], make: () => T | Promise<T>): Promise<T> => {
+    const hash = createHash('sha256');
+    for (const input of inputs) hash.update(`\n${input.length}\n`).update(input);
+    const file = fileOf(model, hash);
+    if (file === undefined) return make();
+    const kept = fresh ? undefined : await readKept(file);
+    if (kept !== undefined) return kept as T;
+    const made = await make();
+    await keep(file, made);
+    return made;
+  };
+}
+
+function fileOf(name: string, inputs: Hash): string | undefined {
+  try {
+    return join(cacheFolder(process.env), 'sides', `${name}-${inputs.update(programDigest()).digest('hex')}`);
+  } catch {
+    // Nothing is kept for a program whose own files cannot be read.
     return undefined;
   }
 }
@@ -53,14 +75,14 @@ function programDigest(): string {
   if (program !== undefined) return program;
   const hash = createHash('sha256').update(process.version);
   // It has the versions of what is imported.
-  hash.update(readFileSync(fileURLToPath(new URL('../../package.json', import.meta.url))));
-  const folder = dirname(fileURLToPath(new URL('../main.js', import.meta.url)));
+  hash.update(readFileSync(fileURLToPath(new URL('../package.json', import.meta.url))));
+  const folder = dirname(fileURLToPath(new URL('./main.js', import.meta.url)));
   const { resolve } = createRequire(import.meta.url);
-  const folders =
-    basename(folder) === 'bundle'
-      ? [folder]
-      : packages.map((name) => join(dirname(resolve(`@synod/${name}/package.json`)), 'dist'));
-  for (const one of folders) addFiles(hash, one, /\.js$/);
+  // The entry points of the bundle name all of its other files, each by a digest of its content.
+  if (basename(folder) === 'bundle') addFiles(hash, folder, /^[a-z-]+\.js$/);
+  else
+    for (const name of packages)
+      addFiles(hash, join(dirname(resolve(`@synod/${name}/package.json`)), 'dist'), /\.js$/);
   program = hash.digest('hex');
   return program;
 }
@@ -90,9 +112,9 @@ export async function readKept(file: string): Promise<unknown> {
 
 /** Keeps plain data in a file, whole or not at all. Where nothing can be written, it is made again the next time. */
 export async function keep(file: string, data: unknown): Promise<void> {
-  const bytes = serialize(data);
   const written = `${file}.${process.pid}.tmp`;
   try {
+    const bytes = serialize(data);
     await mkdir(dirname(file), { recursive: true });
     await writeFile(written, Buffer.concat([digestOf(bytes), bytes]));
     await rename(written, file);

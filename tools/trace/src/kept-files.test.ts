@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ModelEntry, openProject, type Project } from '../open-project.js';
-import { forgetOldest, type KnownSide, keep, placeOf, readKept } from './kept-sides.js';
+import { forgetOldest, type KnownSide, keep, placeOf, readKept } from './kept-files.js';
+import { type ModelEntry, openProject, type Project } from './open-project.js';
 
 let folder = '';
 beforeEach(() => {
