@@ -84,12 +84,14 @@ export function withTime(place: LogPlace): LogPlace {
   return next;
 }
 
-/** Delivers what is on its way, and what is sent because of it. */
-export function withAllDelivered(place: LogPlace): LogPlace {
+/** Delivers what is on its way, and what is sent because of it. Messages from and to those that are cut off wait. */
+export function withAllDelivered(place: LogPlace, cut: readonly NodeId[] = []): LogPlace {
   let next = place;
   for (let count = 0; count < 200; count++) {
     const world = playLog(next);
-    const flight = world.network.flights.find(({ to }) => world.node(to).up);
+    const flight = world.network.flights.find(
+      ({ from, to }) => world.node(to).up && !cut.includes(from) && !cut.includes(to),
+    );
     if (flight === undefined) return next;
     next = withLogSyncs(next, { move: 'deliver', ...world.network.nameOf(flight) });
   }
