@@ -32,11 +32,15 @@ export class PageWorker {
     });
   }
 
-  /** Ends what is at work. The next question starts it again. */
+  /** Whether a question has no answer yet. */
+  get isBusy(): boolean {
+    return this.#waiting.size > 0;
+  }
+
+  /** Ends what is at work: it gets no answer any more. The next question starts it again. */
   stop(): void {
     this.#worker?.terminate();
     this.#worker = undefined;
-    for (const { reject } of this.#waiting.values()) reject(new FaultError({ message: 'it was stopped' }));
     this.#waiting.clear();
   }
 

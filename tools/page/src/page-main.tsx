@@ -1,6 +1,6 @@
 import { readLogSchedule, readSchedule } from '@synod/simulator';
 import { type JSX, render } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { Bundled, type BundledFiles } from './bundled-files.js';
 import { type ClusterPlace, ClusterView, newCluster } from './cluster-view.js';
 import { CodeView } from './code-view.js';
@@ -45,16 +45,30 @@ const firstView: ViewName =
         ? 'specification'
         : 'start';
 
+const firstLogs: LogsPlace =
+  given.judged !== undefined ? { judged: given.judged } : { files: [bundled.log], judged: [bundled.judged] };
+
 /** The view that the address names, and the place in it. */
 function placeOf(hash: string): readonly [ViewName, readonly string[]] {
-  const [view = '', ...place] = hash.replace(/^#/, '').split('/').map(decodeURIComponent);
-  return [view in views ? (view as ViewName) : firstView, place];
+  try {
+    const [view = '', ...place] = hash.replace(/^#/, '').split('/').map(decodeURIComponent);
+    return [Object.hasOwn(views, view) ? (view as ViewName) : firstView, place];
+  } catch {
+    // A link may have been cut in the middle of a sign.
+    return [firstView, []];
+  }
 }
 
 /** The specification that a command has given, or that an address names. */
 function firstSpecification(view: ViewName, place: readonly string[]): SpecificationPlace {
   const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? place : [];
   return given.specification ?? { source: bundled.source(root), path };
+}
+
+/** The place that a link leads to in a page that is open. No address holds a text of one's own, or an edited one: these stay. */
+function linked(now: SpecificationPlace, [root = '', ...path]: readonly string[]): SpecificationPlace {
+  const source = root === now.source.root ? now.source : bundled.source(root);
+  return source.cfg === '' ? now : { source, path };
 }
 
 interface Plays {
@@ -87,11 +101,7 @@ function Page(): JSX.Element {
   const [[view, place], setPlace] = useState(() => placeOf(location.hash));
   const plays = usePlays();
   const [specification, setSpecification] = useState(() => firstSpecification(view, place));
-  const [logs, setLogs] = useState<LogsPlace>(
-    given.judged !== undefined
-      ? { judged: given.judged }
-      : { files: [bundled.log], judged: [bundled.judged] },
-  );
+  const [logs, setLogs] = useState(firstLogs);
   const [wrong, setWrong] = useState<string>();
   const keep = (next: readonly string[]): void => {
     history.replaceState(null, '', `#${[view, ...next].map(encodeURIComponent).join('/')}`);
@@ -122,7 +132,11 @@ function Page(): JSX.Element {
       setWrong(`${files[0]?.name}: ${(error as Error).message}`);
     }
   };
-  useWindow(() => setPlace(placeOf(location.hash)), open);
+  useWindow(({ newURL }) => {
+    const next = placeOf(new URL(newURL).hash);
+    setPlace(next);
+    if (next[0] === 'specification') setSpecification((now) => linked(now, next[1]));
+  }, open);
   const fail = (root: string): void => specify({ source: bundled.source(root), path: [], find: true });
   return (
     <>
@@ -187,8 +201,12 @@ function followIn(
 }
 
 /** Follows the address, the keys, and the files that are dropped anywhere. */
-function useWindow(follow: () => void, open: (files: readonly GivenFile[]) => void): void {
-  useEffect(() => {
+function useWindow(
+  follow: (event: HashChangeEvent) => void,
+  open: (files: readonly GivenFile[]) => void,
+): void {
+  // At once: a key or a file that comes before the first picture is not lost.
+  useLayoutEffect(() => {
     addEventListener('hashchange', follow);
     addEventListener('keydown', (event) => {
       if (pressed(event)) event.preventDefault();
@@ -218,7 +236,7 @@ function KeysDialog(): JSX.Element {
         <dt>↑ ↓</dt>
         <dd>within a list</dd>
         <dt>Enter</dt>
-        <dd>take the step, or deliver the message</dd>
+        <dd>take the step, deliver the message, or open the fold</dd>
         <dt>Delete</dt>
         <dd>lose the message</dd>
         <dt>Tab</dt>

@@ -20,13 +20,16 @@ const pause = 500;
 export function TextEditor({ file, text, fault, change }: EditorProps): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
+  // The editor outlives the function that it began with, which knows nothing of later changes to other files.
+  const changed = useRef(change);
+  changed.current = change;
   useEffect(() => {
     if (place.current === null) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const told = EditorView.updateListener.of(({ docChanged, state }) => {
       if (!docChanged) return;
       clearTimeout(timer);
-      timer = setTimeout(() => change(state.doc.toString()), pause);
+      timer = setTimeout(() => changed.current(state.doc.toString()), pause);
     });
     const extensions = [
       lineNumbers(),

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FaultError, PageWorker } from './ask-worker.js';
 import type {
   Choice,
@@ -45,7 +45,6 @@ export function useSpecification(
   const [opened, setOpened] = useState<OpenedModel>();
   const [fault, setFault] = useState<Fault>();
   const [{ run, at }, setRun] = useState<{ run: readonly Choice[]; at: number }>({ run: [], at: 0 });
-  const [around, setAround] = useState<Surroundings>({});
   const [found, setFound] = useState<FoundRun>();
   const { ask, tried } = useTried(worker.current, setFault);
   const follow = async (model: OpenedModel, way: Way): Promise<void> => {
@@ -59,26 +58,24 @@ export function useSpecification(
   };
   useEffect(() => {
     setFound(undefined);
+    // The last model may be one that never answers.
+    const { isBusy } = worker.current;
+    if (isBusy) worker.current.stop();
     tried(async () => {
-      const model = await ask('open', place.source);
+      const model = await ask('open', place.source).catch((error: unknown) => {
+        if (isBusy) setRun({ run: [], at: 0 });
+        throw error;
+      });
       setOpened(model);
       setFault(undefined);
       await (place.find === true ? search(model) : follow(model, place));
     });
   }, [place]);
+  useEffect(() => () => worker.current.stop(), []);
   const state = run[at];
-  useEffect(() => {
-    if (state === undefined) return;
-    setAround({});
-    const add = (more: Surroundings): void => setAround((now) => ({ ...now, ...more }));
-    tried(async () => {
-      const moment = await ask('moment', state.to);
-      add(moment);
-      add({ refused: await ask('refused', state.to) });
-      add({ decidable: await ask('decidable', [state.to, ...moment.next.map(({ to }) => to)]) });
-      add({ reach: await ask('reach', state.to) });
-    });
-    keep({ source: place.source, path: pathOf(run.slice(0, at + 1)) });
+  const around = useSurroundings(state, { ask, tried });
+  useLayoutEffect(() => {
+    if (state !== undefined) keep({ source: place.source, path: pathOf(run.slice(0, at + 1)) });
   }, [state]);
   return {
     opened,
@@ -92,6 +89,30 @@ export function useSpecification(
     follow: (path) => opened && tried(() => follow(opened, { path })),
     search: () => opened && tried(() => search(opened)),
   };
+}
+
+/** The answers about a state. Those about another one are never shown with it, however late they come. */
+function useSurroundings(state: Choice | undefined, { ask, tried }: Tried): Surroundings {
+  const [known, setKnown] = useState<Surroundings & { readonly of?: Choice }>({});
+  useLayoutEffect(() => {
+    if (state === undefined) return undefined;
+    let isLeft = false;
+    setKnown({ of: state });
+    const add = (more: Surroundings): boolean => {
+      if (!isLeft) setKnown((now) => ({ ...now, ...more }));
+      return !isLeft;
+    };
+    tried(async () => {
+      const moment = await ask('moment', state.to);
+      if (!add(moment) || !add({ refused: await ask('refused', state.to) })) return;
+      const decidable = await ask('decidable', [state.to, ...moment.next.map(({ to }) => to)]);
+      if (add({ decidable })) add({ reach: await ask('reach', state.to) });
+    });
+    return () => {
+      isLeft = true;
+    };
+  }, [state]);
+  return known.of === state ? known : {};
 }
 
 interface Tried {
