@@ -3,6 +3,8 @@ import type { BallotBoard, BoardVote } from './ballot-board.js';
 
 /** The colour of a value: values are told apart by it, and by their names. */
 export function colourOf(value: string, values: readonly string[]): string {
+  // The simpler algorithms have the values red and blue: where red is alone, it is not to be drawn in blue.
+  if (value === 'red' && values.length === 1) return 'value-1';
   const place = values.indexOf(value);
   return `value-${(place < 0 ? values.length : place) % 3}`;
 }

@@ -1,5 +1,5 @@
 /** Lists within which the arrows up and down go from one button to the next. */
-const lists = '.run, .choices, .story, .refusals, .board, .elsewhere';
+const lists = '.run, .choices, .story, .refusals, .board, .elsewhere, .reach';
 
 /** Answers a key: arrows take a step in whatever view, or go through a list. Says whether it was one of these. */
 export function pressed({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
@@ -19,7 +19,9 @@ export function pressed({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent
       return true;
     case 'ArrowUp':
     case 'ArrowDown': {
-      const all = [...(at?.closest(lists)?.querySelectorAll<HTMLElement>('button, summary') ?? [])];
+      const all = [
+        ...(at?.closest(lists)?.querySelectorAll<HTMLElement>('button:enabled, summary, a') ?? []),
+      ];
       const next = all[all.indexOf(at as HTMLElement) + (key === 'ArrowDown' ? 1 : -1)];
       next?.focus();
       return next !== undefined;

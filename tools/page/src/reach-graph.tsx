@@ -8,7 +8,7 @@ interface ReachProps {
   readonly go: (node: ReachNode) => void;
 }
 
-const [columnWidth, rowHeight] = [125, 26];
+const [columnWidth, rowHeight] = [118, 26];
 
 /** The states that come next, and those after them. Each has the colours of the values that can still be decided there. */
 export function ReachGraph({ levels, values, go }: ReachProps): JSX.Element {
@@ -24,7 +24,7 @@ export function ReachGraph({ levels, values, go }: ReachProps): JSX.Element {
     <div class="scroll">
       <svg
         class="reach"
-        width={40 + (levels.length - 1) * columnWidth}
+        width={80 + (levels.length - 1) * columnWidth}
         height={rows * rowHeight}
         role="group"
         aria-label="states that can be reached"
@@ -43,6 +43,8 @@ export function ReachGraph({ levels, values, go }: ReachProps): JSX.Element {
             <a
               key={node.to}
               href="#"
+              // One stop for the tab key: the arrows lead to the others.
+              tabindex={node === levels[0]?.[0] ? 0 : -1}
               aria-label={text}
               onClick={(event) => (event.preventDefault(), go(node))}
             >
@@ -55,6 +57,11 @@ export function ReachGraph({ levels, values, go }: ReachProps): JSX.Element {
                   d={slice(x, y, index / node.may.length, (index + 1) / node.may.length)}
                 />
               ))}
+              {node.may.length < values.length && (
+                <text x={x + radius + 3} y={y + 4}>
+                  {node.may.join(' ')}
+                </text>
+              )}
             </a>
           );
         })}
