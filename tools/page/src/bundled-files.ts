@@ -102,7 +102,7 @@ function headerOf(log: string): Header {
 /** The cfg file of a model, with the constants that a log names, and as many ballots as it has. */
 function cfgFor(standing: string, constants: NonNullable<Header['constants']>, log: string): string {
   const ballots = [...log.matchAll(/"(?:b|bal)"\s*:\s*(\d{1,4})\b/g)].map(([, ballot]) => Number(ballot));
-  const highest = Math.max(1, ...ballots);
+  const highest = ballots.reduce((one, other) => Math.max(one, other), 1);
   const given = { Ballot: Array.from({ length: highest + 1 }, (_, ballot) => ballot), ...constants };
   return Object.entries(given).reduce(
     (cfg, [name, value]) =>

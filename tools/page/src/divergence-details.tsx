@@ -1,16 +1,83 @@
 import type {
   DivergenceReport,
+  EventReport,
   MismatchReport,
   PrefixReport,
   TraceReport,
 } from '@synod/conformance/internal';
-import { cutText, kinds, placeText, shrunkTitle, traceText } from '@synod/conformance/text';
+import { cutText, kinds, placeText, shrunkTitle, suggestionText, traceText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
-import { ConditionLine } from './page-parts.js';
+import { ConditionLine, Part } from './page-parts.js';
+import type { RunRow } from './run-list.js';
+
+interface FaultProps {
+  readonly report: TraceReport;
+  readonly divergence: DivergenceReport;
+  readonly rows: readonly RunRow[];
+  /** The row that the step has made wrong. */
+  readonly breaker: number | undefined;
+  readonly causes: readonly number[];
+  readonly go: (at: number) => void;
+}
+
+/** The ways to find out about the step that is not allowed. */
+export function FaultParts({ report, divergence, rows, breaker, causes, go }: FaultProps): JSX.Element {
+  const { first, suggestions = [], prefixes } = divergence;
+  const enabled = prefixes[0]?.enabled ?? [];
+  return (
+    <div class="then">
+      <Part title="What to look at">
+        <ol class="todo">
+          {breaker !== undefined && (
+            <li>
+              <button type="button" class="link" onClick={() => go(breaker + 1)}>
+                Line {rows[breaker]?.number}
+              </button>
+              , where {rows[breaker]?.says}. What did the program keep of that? It must be on the disk before
+              anybody hears of it, or a restart forgets it.
+            </li>
+          )}
+          {breaker === undefined &&
+            causes.map((place) => (
+              <li key={place}>
+                <button type="button" class="link" onClick={() => go(place + 1)}>
+                  Line {rows[place]?.number}
+                </button>{' '}
+                was the last to change something that this step depends on: {rows[place]?.says}.
+              </li>
+            ))}
+          <li>
+            {first.line === undefined ? 'The step' : `Line ${first.line}`}, as it was logged:
+            <code class="raw">{loggedText(first)}</code>
+          </li>
+          {suggestions.map((one, index) => (
+            <li key={index}>Is a line missing? {suggestionText(one, divergence, report.events)}.</li>
+          ))}
+        </ol>
+      </Part>
+      <Part title={`Allowed instead of ${first.line === undefined ? 'it' : `line ${first.line}`}`}>
+        <ul class="labels">
+          {enabled.map((label) => (
+            <li key={label}>
+              <code>{label}</code>
+            </li>
+          ))}
+        </ul>
+        {enabled.length === 0 && <p class="quiet">Nothing.</p>}
+      </Part>
+      <DivergenceDetails report={report} />
+    </div>
+  );
+}
+
+/** The fields of an event, as they were logged. */
+function loggedText({ action, params, state, derived }: EventReport): string {
+  return JSON.stringify({ action, params, state, derived });
+}
 
 /** All that is known of why a log is not allowed, for who wants more than the first sentence. */
-export function DivergenceDetails({ report }: { report: TraceReport }): JSX.Element | null {
+function DivergenceDetails({ report }: { report: TraceReport }): JSX.Element | null {
   const { divergence, events } = report;
   if (divergence === undefined) return null;
   const { prefixes, prefixCount, shrunk, bound } = divergence;

@@ -14,7 +14,8 @@ import {
   type TraceReport,
 } from '@synod/conformance/browser';
 import { visible } from '@synod/conformance/text';
-import { key, parseConfig, type TlaValue } from '@synod/tla';
+import { InputError, key, parseConfig, type TlaValue } from '@synod/tla';
+import { causesOf } from './log-causes.js';
 import type { JudgedLog, LogStep, ModelSource, StateText } from './page-types.js';
 
 /** A file that was dropped: its bytes, since logs may be long. */
@@ -26,7 +27,7 @@ export interface GivenBytes {
 /** Whether a line is missing is asked of logs up to this length: it takes a search for each step that may be. */
 const mostSuggested = 1000;
 
-/** The states of so many events before the end are sent along; the others are not looked at from there. */
+/** The states of so many events before the end are sent along, and those around the steps that a fault depends on. */
 const nearby = 500;
 
 /** Holds logs of one execution against a specification. @throws InputError if they or the specification cannot be read */
@@ -62,24 +63,28 @@ export function judgedLog(report: TraceReport, judgement: Judgement | undefined)
     return { report, start: undefined, steps: listedSteps(report), allowed: matched };
   const { order, outcome, search, space } = judgement.validation;
   const cut = outcome.maximal[0]?.cut ?? order.counts;
-  const { start, steps: near = [] } = search.walk(cut, nearby) ?? {};
+  const walk = (divergence && wholeWalk(search, cut)) ?? search.walk(cut, nearby);
+  const { start, steps: walked = [] } = walk ?? {};
+  const causes =
+    divergence && walk && causesOf(divergence, space, [walk.start, ...walked.map(({ state }) => state)]);
   const taken = cut.map(() => 0);
   const steps: LogStep[] = [];
-  const add = (process: number, state?: number): void => {
+  const add = (process: number, more?: Partial<LogStep>): void => {
     const index = taken[process] as number;
     taken[process] = index + 1;
-    const step = stepOf(eventReport(order.event(process, index) as TraceEvent, index, space));
-    steps.push(state === undefined ? step : { ...step, state: stateText(space, state) });
+    steps.push({ ...stepOf(eventReport(order.event(process, index) as TraceEvent, index, space)), ...more });
   };
-  const ofProcess = (process: number): number => near.filter((step) => step.process === process).length;
+  const ofProcess = (process: number): number => walked.filter((step) => step.process === process).length;
   const addUpTo = (counts: readonly number[]): void => {
     for (const [process, count] of counts.entries()) while ((taken[process] as number) < count) add(process);
   };
   addUpTo(cut.map((count, process) => count - ofProcess(process)));
-  const hidden = hiddenBefore(divergence?.prefixes[0]?.behaviour ?? [], near.length);
-  for (const [index, { process, state }] of near.entries()) {
-    for (const text of hidden[index] ?? []) steps.push({ text, isHidden: true });
-    add(process, state);
+  const hidden = hiddenBefore(divergence?.prefixes[0]?.behaviour ?? []);
+  for (const [index, { process, state }] of walked.entries()) {
+    for (const text of hidden.at(index - walked.length) ?? []) steps.push({ text, isHidden: true });
+    const isCause = causes?.has(index) === true;
+    const isSent = isCause || causes?.has(index + 1) === true || index >= walked.length - nearby;
+    add(process, { ...(isSent && { state: stateText(space, state) }), ...(isCause && { isCause }) });
   }
   const allowed = steps.length;
   // The first event that is not allowed comes next, whoever logged it.
@@ -88,8 +93,20 @@ export function judgedLog(report: TraceReport, judgement: Judgement | undefined)
   return { report, start: start === undefined ? undefined : stateText(space, start), steps, allowed };
 }
 
+type Validation = Judgement['validation'];
+
+/** A behaviour from its beginning; undefined if a limit of the search does not allow to find it. */
+function wholeWalk(search: Validation['search'], cut: readonly number[]): ReturnType<typeof search.walk> {
+  try {
+    return search.walk(cut);
+  } catch (error) {
+    if (error instanceof InputError && error.code === 'limit') return undefined;
+    throw error;
+  }
+}
+
 /** For each of the last events of a behaviour, the steps before it that nobody has logged. */
-function hiddenBefore(behaviour: readonly BehaviourStep[], events: number): readonly (readonly string[])[] {
+function hiddenBefore(behaviour: readonly BehaviourStep[]): readonly (readonly string[])[] {
   const before: string[][] = [];
   let hidden: string[] = [];
   for (const { label, event } of behaviour) {
@@ -99,7 +116,7 @@ function hiddenBefore(behaviour: readonly BehaviourStep[], events: number): read
       hidden = [];
     }
   }
-  return before.slice(Math.max(0, before.length - events));
+  return before;
 }
 
 /** The events that a report lists, where nothing else is known of them. */
@@ -119,7 +136,7 @@ function stepOf({ text, file, line, process }: EventReport): LogStep {
   };
 }
 
-function stateText(space: Judgement['validation']['space'], state: number): StateText {
+function stateText(space: Validation['space'], state: number): StateText {
   const { variables } = space;
   const all = space.values(state);
   return Object.fromEntries(variables.map((name, index) => [name, key(all[index] as TlaValue)]));

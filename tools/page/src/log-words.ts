@@ -3,6 +3,7 @@ import { firstMismatch } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import type { BallotBoard, BoardVote } from './ballot-board.js';
 import type { JudgedLog, LogStep, StateText } from './page-types.js';
+import { type Fold, foldsBetween } from './run-folds.js';
 import type { RunRow } from './run-list.js';
 import { readsOf, tellStep } from './step-words.js';
 
@@ -121,8 +122,14 @@ export function logRows(
     const brokenBy =
       broken &&
       told.slice(0, allowed).findLastIndex((one) => one.lane === row.lane && one.ballot === broken.ballot);
+    // A vote has read the proposal of its ballot.
+    const { ballot } = fault?.tried ?? {};
+    const proposal = told
+      .slice(0, allowed)
+      .findLastIndex((one) => one.sign === 'proposes' && one.ballot === ballot);
     return {
       ...row,
+      reads: proposal < 0 ? [] : [proposal],
       says: fault?.row ?? row.says,
       sign: 'refused',
       brokenBy: brokenBy === -1 ? undefined : brokenBy,
@@ -134,7 +141,30 @@ function lineOf(step: LogStep | undefined, index: number): number {
   return step?.line ?? index + 1;
 }
 
-/** The state after so many steps of a log; after one that nobody logged, the last that is known. */
-export function stateAfter({ start, steps }: JudgedLog, at: number): StateText | undefined {
-  return steps.slice(0, at).findLast(({ state }) => state !== undefined)?.state ?? start;
+/** The places of the steps that have last changed what forbids the one that is not allowed. */
+export function causesIn({ steps }: JudgedLog): readonly number[] {
+  return steps.flatMap(({ isCause }, place) => (isCause === true ? [place] : []));
+}
+
+/** So many steps before the one that is not allowed, and so many after it, are never folded. */
+const [nearBefore, nearAfter] = [6, 2];
+
+/** The steps far from the one that is not allowed, but for those that it depends on: its causes, and what these have read. */
+export function logFolds(judged: JudgedLog, rows: readonly RunRow[]): readonly Fold[] {
+  const { allowed } = judged;
+  if (rows[allowed]?.sign !== 'refused') return [];
+  const kept = new Set([allowed, rows[allowed].brokenBy ?? allowed, ...causesIn(judged)]);
+  for (const place of kept) for (const read of rows[place]?.reads ?? []) kept.add(read);
+  for (let place = allowed - nearBefore; place <= allowed + nearAfter; place++) kept.add(place);
+  return foldsBetween(kept, rows.length);
+}
+
+const isLogged = ({ isHidden }: LogStep): boolean => isHidden !== true;
+
+/** The state after so many steps of a log, if it was kept; after one that nobody logged, that of the last line. */
+export function stateAfter({ start, steps, allowed }: JudgedLog, at: number): StateText | undefined {
+  const last = steps.slice(0, at).findLast(isLogged);
+  if (last !== undefined) return last.state;
+  // Of a long log, `start` may be the state before its last steps.
+  return allowed === 0 || steps.find(isLogged)?.state !== undefined ? start : undefined;
 }

@@ -1,5 +1,4 @@
-import type { DivergenceReport, EventReport, TraceReport } from '@synod/conformance/internal';
-import { suggestionText } from '@synod/conformance/text';
+import type { TraceReport } from '@synod/conformance/internal';
 import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -7,12 +6,21 @@ import { FaultError, PageWorker } from './ask-worker.js';
 import { boardOf, extentOf } from './ballot-board.js';
 import { BoardLegend, BoardPicture } from './board-picture.js';
 import type { Bundled } from './bundled-files.js';
-import { DivergenceDetails } from './divergence-details.js';
+import { FaultParts } from './divergence-details.js';
 import type { GivenBytes } from './log-session.js';
-import { falseIn, logRows, stateAfter, type ToldFault, tellFault, verdictText } from './log-words.js';
+import {
+  causesIn,
+  falseIn,
+  logFolds,
+  logRows,
+  stateAfter,
+  type ToldFault,
+  tellFault,
+  verdictText,
+} from './log-words.js';
 import { ConditionLine, FaultText, Head, Part, Stepper } from './page-parts.js';
 import type { Fault, GivenFile, JudgedLog, SpecificationPlace } from './page-types.js';
-import { RunList, type RunRow } from './run-list.js';
+import { longest, RunList, type RunRow } from './run-list.js';
 import { StateTables } from './state-tables.js';
 
 /** Logs to be looked at; judged, if a command has done so. */
@@ -40,7 +48,7 @@ export function LogsView({ bundled, place, specify }: LogsProps): JSX.Element {
     setFound(undefined);
     setFault(undefined);
     choose(undefined);
-    if (place.judged !== undefined) return;
+    if (place.judged !== undefined) return undefined;
     void (async () => {
       const bytes = logs.map(
         ({ name, text }): GivenBytes => ({ name, bytes: new TextEncoder().encode(text) }),
@@ -50,6 +58,7 @@ export function LogsView({ bundled, place, specify }: LogsProps): JSX.Element {
       if (!(error instanceof FaultError)) throw error;
       setFault(error.fault);
     });
+    return () => worker.current.stop();
   }, [place]);
   const judged = place.judged ?? found;
   if (judged === undefined) {
@@ -128,15 +137,17 @@ function JudgedLogView({ judged, goOn }: JudgedProps): JSX.Element {
   const known = useMemo(() => {
     const last = stateAfter(judged, allowed);
     const told = divergence && tellFault(divergence, last && boardOf(last));
-    return { told, rows: logRows(judged, told), ...extentOf(last === undefined ? [] : [last]) };
+    const rows = logRows(judged, told);
+    const folds = rows.length > longest ? logFolds(judged, rows) : [];
+    return { told, rows, folds, causes: causesIn(judged), ...extentOf(last === undefined ? [] : [last]) };
   }, [judged]);
-  const { told, rows, values } = known;
-  const path = steps.slice(0, Math.min(at, allowed)).map(({ text }) => text);
+  const { told, rows, folds, causes, values } = known;
+  const path = (): string[] => steps.slice(0, Math.min(at, allowed)).map(({ text }) => text);
   return (
     <>
       <Head says={told?.says ?? verdictText(report)} about={<AboutLog report={report} harm={told?.harm} />}>
         {start !== undefined && (
-          <button type="button" class="do" onClick={() => goOn(['0', ...path])}>
+          <button type="button" class="do" onClick={() => goOn(['0', ...path()])}>
             Try other steps from here
           </button>
         )}
@@ -148,12 +159,16 @@ function JudgedLogView({ judged, goOn }: JudgedProps): JSX.Element {
       ))}
       <div class="three">
         <Part title="The log" aside={<Stepper at={at} of={end} says={saysLine(rows, at)} go={setAt} />}>
-          <RunList {...{ rows, at, values }} go={(next) => setAt(Math.min(next, end))} />
+          <RunList {...{ rows, folds, at, values }} go={(next) => setAt(Math.min(next, end))} />
           {steps.length > end && <p class="quiet small">What comes after it was not looked at.</p>}
         </Part>
         <NowInLog {...{ judged, at }} {...known} />
         {divergence !== undefined && (
-          <FaultParts {...{ report, divergence, rows }} breaker={rows[allowed]?.brokenBy} go={setAt} />
+          <FaultParts
+            {...{ report, divergence, rows, causes }}
+            breaker={rows[allowed]?.brokenBy}
+            go={setAt}
+          />
         )}
       </div>
     </>
@@ -210,6 +225,13 @@ function NowInLog({ judged, at, told, rows, values, ballots }: LogMoment): JSX.E
           )}
         </Part>
       )}
+      {state === undefined && judged.start !== undefined && (
+        <Part title={when}>
+          <p class="quiet">
+            This state was not kept. Those of the last 500 steps are, and those that a fault depends on.
+          </p>
+        </Part>
+      )}
       {state !== undefined && (
         <Part title="The same in the specification" aside={spec}>
           <StateTables
@@ -220,59 +242,4 @@ function NowInLog({ judged, at, told, rows, values, ballots }: LogMoment): JSX.E
       )}
     </div>
   );
-}
-
-interface FaultProps {
-  readonly report: TraceReport;
-  readonly divergence: DivergenceReport;
-  readonly rows: readonly RunRow[];
-  /** The row that the step has made wrong. */
-  readonly breaker: number | undefined;
-  readonly go: (at: number) => void;
-}
-
-/** The ways to find out about the step that is not allowed. */
-function FaultParts({ report, divergence, rows, breaker, go }: FaultProps): JSX.Element {
-  const { first, suggestions = [], prefixes } = divergence;
-  const enabled = prefixes[0]?.enabled ?? [];
-  return (
-    <div class="then">
-      <Part title="What to look at">
-        <ol class="todo">
-          {breaker !== undefined && (
-            <li>
-              <button type="button" class="link" onClick={() => go(breaker + 1)}>
-                Line {rows[breaker]?.number}
-              </button>
-              , where {rows[breaker]?.says}. What did the program keep of that? It must be on the disk before
-              anybody hears of it, or a restart forgets it.
-            </li>
-          )}
-          <li>
-            {first.line === undefined ? 'The step' : `Line ${first.line}`}, as it was logged:
-            <code class="raw">{loggedText(first)}</code>
-          </li>
-          {suggestions.map((one, index) => (
-            <li key={index}>Is a line missing? {suggestionText(one, divergence, report.events)}.</li>
-          ))}
-        </ol>
-      </Part>
-      <Part title={`Allowed instead of ${first.line === undefined ? 'it' : `line ${first.line}`}`}>
-        <ul class="labels">
-          {enabled.map((label) => (
-            <li key={label}>
-              <code>{label}</code>
-            </li>
-          ))}
-        </ul>
-        {enabled.length === 0 && <p class="quiet">Nothing.</p>}
-      </Part>
-      <DivergenceDetails report={report} />
-    </div>
-  );
-}
-
-/** The fields of an event, as they were logged. */
-function loggedText({ action, params, state, derived }: EventReport): string {
-  return JSON.stringify({ action, params, state, derived });
 }

@@ -103,6 +103,8 @@ export interface LogStep {
   readonly process?: string;
   /** Whether nobody has logged it: it must have happened for the others to be allowed. */
   readonly isHidden?: true;
+  /** Whether it is the last that changed something which forbids the step that is not allowed. */
+  readonly isCause?: true;
   /** The state after it, where one is known. */
   readonly state?: StateText;
 }

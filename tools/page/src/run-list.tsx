@@ -1,6 +1,8 @@
+import { thousands } from '@synod/tla';
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { colourOf } from './board-picture.js';
+import { type Fold, foldedRun } from './run-folds.js';
 import type { Sign } from './step-words.js';
 
 /** A row of the run. */
@@ -25,6 +27,7 @@ interface RunProps {
   readonly values: readonly string[];
   /** The processes in the order of their lanes; by name, unless given. */
   readonly order?: readonly string[] | undefined;
+  readonly folds?: readonly Fold[];
   readonly go: (at: number) => void;
 }
 
@@ -33,62 +36,68 @@ const laneWidth = 22;
 /** Rows above and below what is seen, so that scrolling shows no gap. */
 const spare = 12;
 /** A run longer than this scrolls within itself. */
-const longest = 40;
+export const longest = 40;
+const noFolds: readonly Fold[] = [];
 
 /** The steps of a run, one below the other, with a lane for each process. Only rows that can be seen are drawn. */
-export function RunList({ rows, at, values, order, go }: RunProps): JSX.Element {
-  const lanes = order ?? lanesOf(rows);
+export function RunList({ rows, at, values, order, folds = noFolds, go }: RunProps): JSX.Element {
+  const lanes = useMemo(() => order ?? lanesOf(rows), [order, rows]);
   const [top, setTop] = useState(0);
+  const [opened, setOpened] = useState(noFolds);
+  const { items, itemOf } = useMemo(
+    () => foldedRun(rows.length, folds, opened, at - 1),
+    [rows, folds, opened, at],
+  );
   const box = useRef<HTMLDivElement>(null);
   const isLong = rows.length > longest;
   const first = isLong ? Math.max(0, Math.floor(top / rowHeight) - spare) : 0;
-  const last = isLong ? Math.min(rows.length, first + longest + 2 * spare) : rows.length;
-  const shown = rows.slice(first, last);
+  const shown = items.slice(first, first + longest + 2 * spare);
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null || !isLong) return;
-    const y = (at - 1) * rowHeight;
-    if (y < element.scrollTop || y > element.scrollTop + element.clientHeight - 2 * rowHeight)
+    const y = (itemOf[at - 1] ?? 0) * rowHeight;
+    const room = element.clientHeight - (element.firstElementChild?.clientHeight ?? 0) - rowHeight;
+    if (y < element.scrollTop || y > element.scrollTop + room)
       element.scrollTop = y - element.clientHeight / 2;
   }, [at, isLong]);
-  const width = lanes.length * laneWidth;
-  const [y, height] = [first * rowHeight, shown.length * rowHeight];
+  const toggle = (fold: Fold): void =>
+    setOpened(opened.includes(fold) ? opened.filter((one) => one !== fold) : [...opened, fold]);
+  const digits = Math.max(4, String(rows.at(-1)?.number ?? 0).length);
   return (
     <div
       class={isLong ? 'run long' : 'run'}
       ref={box}
-      style={`--lanes: ${width}px; --row: ${rowHeight}px`}
+      style={`--lanes: ${lanes.length * laneWidth}px; --row: ${rowHeight}px; --number: ${digits / 2}rem`}
       onScroll={(event) => setTop(event.currentTarget.scrollTop)}
     >
-      <div class="lanes" aria-hidden="true">
+      <div class={lanes.some((lane) => lane.length > 2) ? 'lanes upright' : 'lanes'} aria-hidden="true">
         {lanes.map((lane) => (
           <span key={lane} style={`width: ${laneWidth}px`}>
             {lane}
           </span>
         ))}
       </div>
-      <ol style={`height: ${rows.length * rowHeight}px`}>
-        <svg
-          aria-hidden="true"
-          {...{ width, height }}
-          style={`top: ${y}px`}
-          viewBox={`0 ${y} ${width} ${height}`}
-        >
-          {lanes.map((lane, index) => (
-            <path key={lane} class="lane" d={`M${xOf(index)} ${y}v${height}`} />
-          ))}
-          {shown.map((_, index) => (
-            <RowSigns
-              key={first + index}
-              {...{ rows, lanes, values }}
-              place={first + index}
-              isNow={first + index === at - 1}
+      <ol style={`height: ${items.length * rowHeight}px`}>
+        <RunLanes {...{ rows, itemOf, lanes, values, shown, first, at }} />
+        {shown.map((item, index) =>
+          typeof item === 'number' ? (
+            <RunItem
+              key={item}
+              {...{ at, go }}
+              row={rows[item] as RunRow}
+              place={item}
+              item={first + index}
             />
-          ))}
-        </svg>
-        {shown.map((row, index) => (
-          <RunItem key={first + index} {...{ row, at, go }} place={first + index} />
-        ))}
+          ) : (
+            <FoldItem
+              key={`fold ${item.first}`}
+              {...{ rows, toggle }}
+              fold={item}
+              isOpen={opened.includes(item)}
+              item={first + index}
+            />
+          ),
+        )}
       </ol>
     </div>
   );
@@ -97,15 +106,16 @@ export function RunList({ rows, at, values, order, go }: RunProps): JSX.Element 
 interface ItemProps extends Pick<RunProps, 'at' | 'go'> {
   readonly row: RunRow;
   readonly place: number;
+  readonly item: number;
 }
 
-function RunItem({ row, place, at, go }: ItemProps): JSX.Element {
+function RunItem({ row, place, item, at, go }: ItemProps): JSX.Element {
   const { sign, number, says, label } = row;
   const kind = sign === 'refused' ? 'no' : place >= at || sign === 'unread' ? 'later' : '';
   return (
     <li
       class={kind}
-      style={`top: ${place * rowHeight}px`}
+      style={`top: ${item * rowHeight}px`}
       aria-current={place === at - 1 ? 'step' : undefined}
     >
       <button type="button" onClick={() => go(place + 1)}>
@@ -114,6 +124,30 @@ function RunItem({ row, place, at, go }: ItemProps): JSX.Element {
           {says}
         </span>
         {label !== says && <code>{label.replace(/\(.*/, '')}</code>}
+      </button>
+    </li>
+  );
+}
+
+interface FoldProps extends Pick<RunProps, 'rows'> {
+  readonly fold: Fold;
+  readonly item: number;
+  readonly isOpen: boolean;
+  readonly toggle: (fold: Fold) => void;
+}
+
+function FoldItem({ rows, fold, item, isOpen, toggle }: FoldProps): JSX.Element {
+  const { first, last } = fold;
+  return (
+    <li class="fold later" style={`top: ${item * rowHeight}px`}>
+      <button type="button" aria-expanded={isOpen} onClick={() => toggle(fold)}>
+        <span class="number" aria-hidden="true">
+          {isOpen ? '–' : '+'}
+        </span>
+        <span class="says">
+          {isOpen ? 'fold' : 'show'} {thousands(last - first + 1)}{' '}
+          {rows[first]?.sign === 'unread' && 'later '}steps
+        </span>
       </button>
     </li>
   );
@@ -128,21 +162,46 @@ function lanesOf(rows: readonly RunRow[]): readonly string[] {
 }
 
 const xOf = (lane: number): number => (lane + 0.5) * laneWidth;
-const yOf = (place: number): number => (place + 0.5) * rowHeight;
 
-interface SignsProps {
-  readonly rows: readonly RunRow[];
-  readonly place: number;
+interface LanesProps extends Pick<RunProps, 'rows' | 'at' | 'values'> {
+  readonly itemOf: Int32Array;
   readonly lanes: readonly string[];
-  readonly values: readonly string[];
-  readonly isNow: boolean;
+  /** The items that are drawn, and the number of the first. */
+  readonly shown: readonly (number | Fold)[];
+  readonly first: number;
+}
+
+function RunLanes(props: LanesProps): JSX.Element {
+  const { lanes, shown, first } = props;
+  const [width, y, height] = [lanes.length * laneWidth, first * rowHeight, shown.length * rowHeight];
+  return (
+    <svg
+      aria-hidden="true"
+      {...{ width, height }}
+      style={`top: ${y}px`}
+      viewBox={`0 ${y} ${width} ${height}`}
+    >
+      {lanes.map((lane, index) => (
+        <path key={lane} class="lane" d={`M${xOf(index)} ${y}v${height}`} />
+      ))}
+      {shown.map((place) => typeof place === 'number' && <RowSigns key={place} {...props} place={place} />)}
+    </svg>
+  );
 }
 
 /** The sign of a step, and lines from the messages that it read. */
-function RowSigns({ rows, place, lanes, values, isNow }: SignsProps): JSX.Element | null {
+function RowSigns({
+  rows,
+  itemOf,
+  place,
+  lanes,
+  values,
+  at,
+}: LanesProps & { place: number }): JSX.Element | null {
   const row = rows[place] as RunRow;
   const lane = lanes.indexOf(row.lane);
   if (lane < 0) return null;
+  const yOf = (one: number): number => ((itemOf[one] as number) + 0.5) * rowHeight;
   const [x, y] = [xOf(lane), yOf(place)];
   const from = (other: number): string => {
     const start = lanes.indexOf((rows[other] as RunRow).lane);
@@ -152,7 +211,7 @@ function RowSigns({ rows, place, lanes, values, isNow }: SignsProps): JSX.Elemen
   return (
     <g class={`sign ${row.sign}${colour}`}>
       {row.reads.map((other) => (
-        <path key={other} class={isNow ? 'read now' : 'read'} d={from(other)} />
+        <path key={other} class={place === at - 1 ? 'read now' : 'read'} d={from(other)} />
       ))}
       {row.brokenBy !== undefined && <path class="broken" d={from(row.brokenBy)} />}
       <path class="form" d={forms[row.sign](x, y)} />

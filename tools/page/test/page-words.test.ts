@@ -8,11 +8,13 @@ import { actionSentence } from '../src/action-words.js';
 import { boardOf } from '../src/ballot-board.js';
 import { play, withSyncs } from '../src/cluster-play.js';
 import { judgeLog } from '../src/log-session.js';
-import { logRows, stateAfter, tellFault, verdictText } from '../src/log-words.js';
+import { logFolds, logRows, stateAfter, tellFault, verdictText } from '../src/log-words.js';
 import { ModelSession } from '../src/model-session.js';
 import { refusalWords } from '../src/refusal-words.js';
+import { foldedRun } from '../src/run-folds.js';
 import { tellStep } from '../src/step-words.js';
 import { branchesOf, itemsOf } from '../src/told-story.js';
+import { doors, longPromise } from './long-logs.js';
 
 const root = join(import.meta.dirname, '../../..');
 const textsIn = (folder: string) =>
@@ -42,6 +44,35 @@ it('tells the forgotten promise, the line where it was made, and the vote that b
     8,
   ]);
   expect(rows.slice(log.allowed + 1).map(({ sign }) => sign)).toEqual(['unread', 'unread']);
+});
+
+/** A log with its folds closed: the lines that are seen, and for a fold minus the number of its steps. */
+async function folded(text: string, from: Parameters<typeof judgeLog>[1]) {
+  const log = await judgeLog([{ name: 'log', bytes: Buffer.from(text) }], from);
+  const { divergence } = log.report;
+  const rows = logRows(log, divergence && tellFault(divergence, boardOf(stateAfter(log, log.allowed) ?? {})));
+  const { items } = foldedRun(rows.length, logFolds(log, rows), [], log.allowed);
+  return {
+    log,
+    rows,
+    seen: items.map((one) => (typeof one === 'number' ? rows[one]?.number : one.first - one.last - 1)),
+  };
+}
+
+it('folds a long log, but for the proposal that the vote has read and the promise that it breaks', async () => {
+  const { rows, seen } = await folded(longPromise(), source('MCPaxosTiny'));
+  expect(seen).toEqual([
+    -1803, 1805, -1802, 3608, -1195, 4804, 4805, 4806, 4807, 4808, 4809, 4810, 4811, 4812, -1800,
+  ]);
+  expect([rows[1803]?.says, rows[3606]?.says]).toEqual(['ballot 0 proposes v1', 'a2 promises ballot 1']);
+  expect([rows[4808]?.reads, rows[4808]?.brokenBy]).toEqual([[1803], 3606]);
+});
+
+it('keeps the step that forbids the fault in any specification, and shows no state that is not known', async () => {
+  const { 'log.ndjson': text = '', ...own } = doors(2000);
+  const { log, seen } = await folded(text, { root: 'Doors', files: own, cfg: own['Doors.cfg'] ?? '' });
+  expect(seen.slice(0, 4)).toEqual([-20, 22, -1963, 1986]);
+  expect([21, 1000, 1990].map((at) => stateAfter(log, at)?.['x'])).toEqual(['20', undefined, '1988']);
 });
 
 it('says that a log is allowed only if it is', async () => {
