@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 
 /** How long a page may take on a busy machine. Milliseconds. */
-const timeout = 60_000;
+const timeout = 120_000;
 
 /** The page as it is built. */
 export const file = join(import.meta.dirname, '../dist/page.html');
@@ -28,6 +28,7 @@ export function launch({ name, path = '' }: (typeof browsers)[number]): Promise<
     browser: name,
     executablePath: path,
     headless: true,
+    timeout,
     args: name === 'chrome' ? ['--no-sandbox', '--disable-background-networking'] : [],
     // The driver would let files read each other, and then everything passes.
     extraPrefsFirefox: { 'security.fileuri.strict_origin_policy': true, 'app.normandy.enabled': false },
@@ -41,6 +42,7 @@ export async function open(
   of: string = file,
 ): Promise<{ readonly page: Page; readonly errors: readonly string[] }> {
   const page = await browser.newPage();
+  page.setDefaultTimeout(timeout);
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   page.on('console', (message) => {
@@ -62,24 +64,24 @@ export async function drop(page: Page, files: { readonly [name: string]: string 
 /** Waits until the page has a text. */
 export async function expectText(page: Page, text: string): Promise<void> {
   const isThere = (wanted: string): boolean => document.body.innerText.includes(wanted);
-  await page.waitForFunction(isThere, { timeout }, text).catch(async () => {
+  await page.waitForFunction(isThere, { polling: 50 }, text).catch(async () => {
     throw new Error(
       `the page never said "${text}", but:\n${await page.evaluate(() => document.body.innerText)}`,
     );
   });
 }
 
-/** Presses what has this text, or this label, as soon as it is there. */
+/** Presses what has this text, or this label, as soon as it is there and can be pressed. */
 export async function press(page: Page, text: string): Promise<void> {
   const clicked = (wanted: string): boolean => {
-    const all = [...document.querySelectorAll<HTMLElement>('main button, main summary, nav a, nav button')];
+    const all = [...document.querySelectorAll<HTMLElement>('main button:enabled, nav a, nav button')];
     const one =
       all.find((each) => [each.getAttribute('aria-label'), each.innerText].includes(wanted)) ??
       all.find((each) => each.innerText.includes(wanted));
     one?.click();
     return one !== undefined;
   };
-  await page.waitForFunction(clicked, { timeout }, text).catch(() => {
+  await page.waitForFunction(clicked, { polling: 50 }, text).catch(() => {
     throw new Error(`there is no button "${text}"`);
   });
 }

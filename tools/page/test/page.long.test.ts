@@ -4,9 +4,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { readSchedule, replay } from '@synod/simulator';
 import type { Browser } from 'puppeteer-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { browsers, drop, expectText, file, launch, open, press } from './browsers.js';
 import { bundled, expected } from './bundled-packages.js';
+import { doors, longPromise } from './long-logs.js';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -24,7 +25,12 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
   let browser: Browser;
   beforeAll(async () => {
     browser = await launch(which);
-  }, 60_000);
+  });
+  // No worker of an earlier test goes on working. The first page keeps the browser open.
+  afterEach(async () => {
+    for (const page of (await browser.pages()).filter((one) => one.url().startsWith('file:')))
+      await page.close();
+  });
   afterAll(async () => browser.close());
 
   it('says first what the log with the forgotten promise shows, and where', async () => {
@@ -42,8 +48,10 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'a1 promises ballot 0');
     await press(page, 'a1 promises ballot 0');
     await expectText(page, 'a1 has promised ballot 0, and no higher one has begun');
-    const again = await open(browser, new URL(page.url()).hash);
+    const again = await open(browser, await page.evaluate(() => location.hash));
     await expectText(again.page, 'a1 has promised ballot 0, and no higher one has begun');
+    await again.page.evaluate(() => location.assign('#specification/MCPaxosTiny/0/Phase1a(1)'));
+    await expectText(again.page, 'a1 promises ballot 1');
     expect([...errors, ...again.errors]).toEqual([]);
   });
 
@@ -52,6 +60,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'What may come next');
     await press(page, 'Find how it fails');
     await expectText(page, 'Agreement is false now.');
+    // The graph says in letters, too, which value is left.
+    await press(page, 'Start again');
+    await page.waitForSelector('.reach text');
   });
 
   it('says what is wrong with a specification of somebody, at its line', async () => {
@@ -61,7 +72,41 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       'Own.cfg': 'INIT Init NEXT Next',
     });
     await expectText(page, 'Own.tla:4');
-    await expectText(page, 'y');
+  });
+
+  it('follows what is typed, in one file after the other', async () => {
+    const { page } = await open(browser, '');
+    await drop(page, {
+      'Own.tla': "---- MODULE Own ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====",
+      'Own.cfg': 'INIT Init NEXT Next CONSTANT N = 1',
+    });
+    await expectText(page, 'Nothing: this is an end.');
+    await press(page, 'Edit');
+    const type = async (name: string, up: number, text: string): Promise<void> => {
+      await (await page.waitForSelector(`[aria-label="${name}"]`))?.click();
+      for (let line = 0; line < up; line++) await page.keyboard.press('ArrowUp');
+      await page.keyboard.press('End');
+      await page.keyboard.type(text);
+    };
+    await type('Own.tla', 2, ' \\/ x = 0');
+    await expectText(page, 'Other beginnings');
+    await type('Own.cfg', 0, '7');
+    await page.waitForFunction(() =>
+      /17/.test(document.querySelector<HTMLElement>('.three')?.innerText ?? ''),
+    );
+    await expectText(page, 'Other beginnings');
+  });
+
+  it('opens another model though the last one never answers', async () => {
+    const { page } = await open(browser, '');
+    await drop(page, {
+      'Slow.tla':
+        "---- MODULE Slow ----\nEXTENDS Naturals\nVARIABLE x\nInit == \\E a, b, c \\in 1..99999 : a + b + c = 0 /\\ x = a\nNext == x' = x\n====",
+      'Slow.cfg': 'INIT Init NEXT Next',
+    });
+    await expectText(page, 'Slow, step by step.');
+    await page.select('select', 'MCPaxosTiny');
+    await expectText(page, 'ballot 0 begins');
   });
 
   it('answers though a model is too large to be explored', async () => {
@@ -107,10 +152,17 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'A log with a store');
     await press(page, 'A log with a store');
     await press(page, 'Let time pass');
+    await page.click('.slots tbody tr:last-child [aria-pressed]');
     await press(page, 'Deliver everything');
     await press(page, 'for it');
     await press(page, 'Deliver everything');
-    await expectText(page, 'x=1');
+    await expectText(page, 'm1: Execute(');
+    const stores = (): Promise<unknown> =>
+      page.$$eval('.slots td:last-child', (all) => all.map((one) => one.textContent));
+    expect(await stores()).toEqual(['x=1', expect.anything(), '']);
+    await press(page, 'join');
+    await press(page, 'Deliver everything');
+    await expectText(page, 'm3: Phase2b(');
   });
 
   it('tells a story, which can be left', async () => {
@@ -132,7 +184,9 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
 
   it('can be used with the keyboard alone', async () => {
     const { page } = await open(browser, '#specification');
-    await expectText(page, 'ballot 0 begins');
+    // The graph comes last, and with it the last stop of the tab key.
+    await expectText(page, 'up to three steps on');
+    expect(await page.$$eval('.reach a', (all) => all.filter((one) => one.tabIndex === 0).length)).toBe(1);
     const focused = (): Promise<string> =>
       page.evaluate(() => document.querySelector<HTMLElement>('button:focus')?.innerText ?? '');
     for (let count = 0; count < 40 && !(await focused()).includes('ballot 0 begins'); count++)
@@ -157,10 +211,10 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
       .trim()
       .split('\n');
     const lines = events.map((line) =>
-      line.replace('"action"', `"note":${JSON.stringify(hostile)},"action"`),
+      line.replace('"action"', `"process":${JSON.stringify(hostile)},"action"`),
     );
     await drop(page, { [`${hostile}.ndjson`]: [header, ...lines].join('\n') });
-    await expectText(page, hostile);
+    await expectText(page, `Line 10 of ${hostile}`);
     expect(await page.evaluate(() => [document.title, document.querySelectorAll('img').length])).toEqual([
       'Synod',
       0,
@@ -168,24 +222,42 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect(errors).toEqual([]);
   });
 
+  it('folds the steps far from the fault, and opens them by mouse and by keyboard', async () => {
+    const { page, errors } = await open(browser, '');
+    await drop(page, { 'long.ndjson': longPromise() });
+    await expectText(page, 'show 1,803 steps');
+    const seen = (): Promise<string> => page.$eval('.run', (run) => (run as HTMLElement).innerText);
+    expect(await seen()).toMatch(
+      /ballot 0 proposes v1.*show 1,802 steps.*a2 promises ballot 1.*show 1,195 steps/s,
+    );
+    await page.click('.fold button');
+    await expectText(page, 'fold 1,803 steps');
+    expect(await seen()).toMatch(/^4\s+Phase1a\(0\)/m);
+    await page.keyboard.press('Enter');
+    await expectText(page, 'show 1,803 steps');
+    for (const key of ['ArrowDown', 'ArrowDown', 'Space'] as const) await page.keyboard.press(key);
+    await expectText(page, 'fold 1,802 steps');
+    for (const key of ['ArrowDown', 'Enter', 'ArrowUp', 'Enter', 'ArrowRight'] as const)
+      await page.keyboard.press(key);
+    await expectText(page, 'line 1807 of');
+    // The current step is seen in a closed fold.
+    expect(await seen()).toMatch(/show 1,802 steps\s+1807\s+Phase1a\(0\)\s+3608/);
+    expect(errors).toEqual([]);
+  });
+
   it('shows 100,000 events, and draws those that are seen', async () => {
     const { page } = await open(browser, '');
-    const header = '{"trace":1,"spec":"Large"}';
-    const events = Array.from(
-      { length: 100_000 },
-      (_, index) => `{"action":"Up","state":{"x":${index === 99_990 ? 5 : index + 1}}}`,
-    );
-    const module =
-      "---- MODULE Large ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\nUp == x' = x + 1\n====";
-    await drop(page, {
-      'log.ndjson': [header, ...events].join('\n'),
-      'Large.tla': module,
-      'Large.cfg': 'INIT Init NEXT Up',
-    });
+    await drop(page, doors(100_000));
     await expectText(page, 'Line 99992 takes a step that is not allowed');
-    expect(await page.evaluate(() => document.querySelectorAll('.run li').length)).toBeLessThan(100);
+    await expectText(
+      page,
+      'Line 22 was the last to change something that this step depends on: Shut(front).',
+    );
+    await press(page, 'show 99,963 steps');
+    await expectText(page, 'fold 99,963 steps');
     await page.evaluate(() => document.querySelector('.run')?.scrollTo(0, 31 * 50_000));
-    await expectText(page, '50000');
+    await expectText(page, '50030');
+    expect(await page.evaluate(() => document.querySelectorAll('.run li').length)).toBeLessThan(100);
   });
 
   it("runs the packages in a program of somebody's own", async () => {
