@@ -39,3 +39,11 @@ test('nothing new is used as long as a member may come back with a program that 
   versions.hear('a2', { type: 'versions', wire: 2, ledger: 2, isFull: false });
   expect(versions.ledgerOfAll(members, 1)).toBe(2);
 });
+
+test('one that is away holds back the third version in any configuration, also on a member that does not lead', () => {
+  const versions = otherMembers(['a2', 'a3'], () => {});
+  versions.hear('a2', { type: 'versions', wire: 2, ledger: 3, isFull: false });
+  expect([1, 2].map((configuration) => versions.ledgerOfAll([], configuration))).toEqual([1, 2]);
+  versions.hear('a3', { type: 'versions', wire: 2, ledger: 3, isFull: false });
+  expect(versions.ledgerOfAll([], 2)).toBe(3);
+});

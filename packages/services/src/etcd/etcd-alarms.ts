@@ -9,9 +9,9 @@ export interface Alarm {
 
 /** The alarms that are raised. They stand in the notes of the store, and concern etcd's clients only. */
 function raised(member: EtcdMember): readonly Alarm[] {
-  return member.notes('alarm').map(([name]) => {
+  return Array.from(member.notes().of('alarm').keys(), (name) => {
     const [alarm, id] = name.split(' ');
-    return { memberID: Number(id), alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
+    return { memberID: Number(id) || 0, alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
   });
 }
 
@@ -51,7 +51,11 @@ export function usedBy(member: EtcdMember): number {
 export async function checkSpace(member: EtcdMember, bytes: number): Promise<void> {
   checkAlarms(member, true);
   if (usedBy(member) + bytes <= member.size().quota) return;
-  await member.execute({ type: 'note', name: noteFor({ alarm: 'NOSPACE', memberID: member.id }), text: '' });
+  await member.execute({
+    type: 'note',
+    name: noteFor({ alarm: 'NOSPACE', memberID: member.idOf(member.status.member) }),
+    text: '',
+  });
   throw etcdError('no-space');
 }
 

@@ -116,7 +116,7 @@ function keyOf({ key }: { readonly key: Uint8Array }): Uint8Array {
 
 const sorts = { KEY: 'key', VERSION: 'version', CREATE: 'create', MOD: 'mod', VALUE: 'value' } as const;
 
-function rangeOf(request: Incoming<'RangeRequest'>): AnyRange {
+export function rangeOf(request: Incoming<'RangeRequest'>): AnyRange {
   const key = keyOf(request);
   const { sort_order: order, sort_target: target } = request;
   if (order === undefined || target === undefined) throw etcdError('bad-sort');
@@ -159,6 +159,8 @@ function txnOf({ compare, success, failure }: Incoming<'TxnRequest'>, depth = 0)
   // The store refuses less than this. So deep a one could not be sent to it.
   if (depth > 40) throw etcdError('too-many-operations');
   const operationOf = (one: Incoming<'RequestOp'>): FullOperation => {
+    if (Object.values(one).filter((request) => request !== undefined).length > 1)
+      throw new EtcdError('invalid', 'synod: an operation of a transaction may have one request.');
     if (one.request_range !== undefined) return rangeOf(one.request_range);
     if (one.request_put !== undefined) return putOf(one.request_put);
     if (one.request_delete_range !== undefined) return deleteOf(one.request_delete_range);
@@ -193,7 +195,7 @@ function conditionOf(compare: Incoming<'Compare'>): FullComparison {
 
 type Header = Outgoing<'Header'>;
 
-function rangeResponse({ kvs, more, count }: RangeReply, header: Header): Outgoing<'RangeResponse'> {
+export function rangeResponse({ kvs, more, count }: RangeReply, header: Header): Outgoing<'RangeResponse'> {
   return { header, kvs: kvs.map(keyValueOf), more, count };
 }
 

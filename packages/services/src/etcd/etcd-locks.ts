@@ -6,7 +6,7 @@ import { prefixEnd } from '../store/store-bytes.js';
 import { write } from './etcd-kv.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
 import type { Call } from './wire/call.js';
-import { EtcdError, etcdError } from './wire/etcd-errors.js';
+import { asEtcdError, EtcdError, etcdError } from './wire/etcd-errors.js';
 import type { Incoming, Outgoing } from './wire/etcd-messages.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
@@ -20,7 +20,7 @@ type LockHandlers = Pick<
  * each who waits has a key `NAME/LEASE`, and the oldest one holds the lock, or leads.
  */
 export function lockHandlers(member: EtcdMember): LockHandlers {
-  return {
+  const handlers: LockHandlers = {
     async Lock(request, call) {
       const { key } = await waitInLine(member, request, call);
       return { header: member.header(), key };
@@ -59,6 +59,24 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
         void observe(member, lineOf(name), call).catch((error: unknown) => call.fail(error)),
     }),
   };
+  const { Lock, Unlock, Campaign, Proclaim, Resign } = handlers;
+  return {
+    ...handlers,
+    Lock: plain(Lock),
+    Unlock: plain(Unlock),
+    Campaign: plain(Campaign),
+    Proclaim: plain(Proclaim),
+    Resign: plain(Resign),
+  };
+}
+
+/** In these services, etcd's errors have their words and no code. Those after which a client may ask another member keep theirs. */
+function plain<Request, Response>(work: (request: Request, call: Call) => Promise<Response>): typeof work {
+  return (request, call) =>
+    work(request, call).catch((error: unknown) => {
+      const found = asEtcdError(error);
+      throw found.http === 503 ? found : new EtcdError('unknown', found.message);
+    });
 }
 
 function needLeader(leader: Incoming<'LeaderKey'> | undefined): Incoming<'LeaderKey'> {

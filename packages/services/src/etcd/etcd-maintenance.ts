@@ -8,13 +8,14 @@ import type { RangeReply } from '../store/commands.js';
 import { pagesOf } from '../store/range-pages.js';
 import { alarmsOf, usedBy } from './etcd-alarms.js';
 import type { EtcdMember } from './etcd-member.js';
+import { termOf } from './member-notes.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
 import type { Outgoing } from './wire/etcd-messages.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
 /** The version of etcd whose protocol this is. Clients choose by it what they use. */
-const version = '3.6.0';
+export const version = '3.6.0';
 
 type MaintenanceHandlers = Pick<
   Handlers,
@@ -39,7 +40,7 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     async Defragment() {
       // The disk keeps what was deleted until the next snapshot.
       member.parts.takeSnapshot();
-      return { header: member.header() };
+      return {};
     },
     Hash: async () => ({ header: member.header(), hash: (await hashOf(member, 0)).hash }),
     async HashKV({ revision }) {
@@ -79,7 +80,7 @@ function statusOf(member: EtcdMember): Outgoing<'StatusResponse'> {
     leader: leader === undefined ? 0 : member.idOf(leader),
     raftIndex: index,
     raftAppliedIndex: applied,
-    raftTerm: member.term,
+    raftTerm: termOf(member.status),
     errors: leader === undefined ? [etcdError('no-leader').message, ...alarms] : alarms,
     downgradeInfo: {},
   };

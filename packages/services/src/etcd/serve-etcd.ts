@@ -1,25 +1,19 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { addressText, type NodeLog, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
 import { logSparingly } from '@synod/runtime/internal';
-import { alarmHandlers } from './etcd-alarms.js';
-import { clusterHandlers, tend } from './etcd-cluster.js';
-import { kvHandlers } from './etcd-kv.js';
-import { leaseHandlers } from './etcd-leases.js';
-import { lockHandlers } from './etcd-locks.js';
-import { maintenanceHandlers, pageOf } from './etcd-maintenance.js';
+import { oneAtATime } from '../server/member-condition.js';
+import { Calls } from './etcd-calls.js';
+import { Learner } from './etcd-learner.js';
+import { pageOf } from './etcd-maintenance.js';
 import { EtcdMember, type MemberParts } from './etcd-member.js';
-import { WatchStream } from './etcd-watch.js';
-import type { Call } from './wire/call.js';
-import { EtcdError, etcdError } from './wire/etcd-errors.js';
-import type { Handlers, Listener, Method } from './wire/etcd-methods.js';
+import { tend } from './member-changes.js';
 import { openPort } from './wire/etcd-port.js';
 
 export interface EtcdOptions {
   readonly id: string;
   readonly cluster: string;
-  /** `HOST:PORT` of etcd's protocol, and that at which the others reach the member. */
+  readonly members: Readonly<Record<string, string>>;
+  /** `HOST:PORT` */
   readonly etcd: string;
-  readonly own: string;
   /** The seconds after which a quiet watch hears how far the store is, if it wants to. */
   readonly etcdProgress?: number | undefined;
   readonly tls?: TlsFiles | undefined;
@@ -29,6 +23,8 @@ export interface EtcdOptions {
 /** etcd's protocol on a port of its own. It listens before the member is there, which may wait long to be added. */
 export interface EtcdServer {
   readonly url: string;
+  /** Says that the member waits to be added: it may be a learner. */
+  wait(): void;
   /** Answers for this member from now on. */
   serve(parts: Pick<MemberParts, 'service' | 'handOver' | 'takeSnapshot'>): void;
   /** Sends clients away, and gives their requests a moment to end. */
@@ -42,24 +38,19 @@ const tending = 4;
 /** Streams that need a leader end after so many looks without one: an election takes fewer. */
 const leaderless = 20;
 
-/** The time that requests have to end when the member stops, in milliseconds. */
-const lastAnswers = 500;
-
 /** @throws RuntimeError if the address or the certificates cannot be used */
 export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
-  const { id, cluster, etcd, own, etcdProgress = 3, tls, log } = options;
+  const { id, cluster, members, etcd, etcdProgress = 3, tls, log } = options;
   // Nobody can call port 0, but one can listen there.
   const address = parseAddress(etcd.replace(/:0$/, ':1'));
-  if (address === undefined)
-    throw new RuntimeError(
-      'bad-address',
-      `The address "${etcd}" of etcd's protocol is not HOST:PORT, such as 127.0.0.1:2379.`,
-    );
-  if (!(etcdProgress >= 0.01 && etcdProgress <= 86_400))
-    throw new RuntimeError(
-      'bad-option',
-      `The time between notes of progress must be from 0.01 to 86400 seconds, and is ${etcdProgress}.`,
-    );
+  if (address === undefined) {
+    const message = `The address "${etcd}" of etcd's protocol is not HOST:PORT, such as 127.0.0.1:2379.`;
+    throw new RuntimeError('bad-address', message);
+  }
+  if (!(etcdProgress >= 0.01 && etcdProgress <= 86_400)) {
+    const message = `etcdProgress must be from 0.01 to 86400 seconds, and is ${etcdProgress}.`;
+    throw new RuntimeError('bad-option', message);
+  }
   const calls = new Calls();
   const port = await openPort({
     id,
@@ -70,8 +61,9 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     pages: (path, query) => pageOf(calls.member, path, query),
   });
   const isAnywhere = address.host === '0.0.0.0' || address.host === '::';
-  const host = (isAnywhere ? parseAddress(own)?.host : undefined) ?? address.host;
+  const host = (isAnywhere ? parseAddress(members[id] ?? '')?.host : undefined) ?? address.host;
   const url = `${tls === undefined ? 'http' : 'https'}://${addressText({ host, port: port.port })}`;
+  const others = { cluster, ...(tls && { tls }) };
   let timer: NodeJS.Timeout | undefined;
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
@@ -79,13 +71,24 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     port.sendAway();
     await calls.stop();
     port.close();
-    await calls.member?.close();
+    await Promise.all([calls.member?.close(), calls.learner?.close()]);
   };
   return {
     url,
+    wait() {
+      if (calls.member !== undefined || calls.learner !== undefined) return;
+      const learner = new Learner({ id, members, url, others });
+      calls.learner = learner;
+      timer = setInterval(
+        oneAtATime(() => learner.look().catch(() => {})),
+        tending * tick,
+      );
+    },
     serve(parts) {
-      const member = new EtcdMember({ ...parts, log, url, others: { cluster, ...(tls && { tls }) } });
+      const member = new EtcdMember({ ...parts, log, url, others });
       calls.serve(member, 1000 * etcdProgress);
+      void calls.learner?.close();
+      clearInterval(timer);
       timer = setInterval(watchOver(member, calls), tick);
     },
     close: () => (closing ??= close()),
@@ -94,8 +97,9 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
 
 /** Makes the work of each tick. */
 function watchOver(member: EtcdMember, calls: Calls): () => void {
-  const sparingly = logSparingly(member.parts.log);
-  let [ticks, alone, isTending] = [0, 0, false];
+  const { service, log } = member.parts;
+  const sparingly = logSparingly(log);
+  let [ticks, alone] = [0, 0];
   const failed = (error: unknown): void => {
     // All else passes, and is tried again.
     if (!(error instanceof RuntimeError) || error.code !== 'members') return;
@@ -107,88 +111,22 @@ function watchOver(member: EtcdMember, calls: Calls): () => void {
       message,
     });
   };
+  const tendNotes = oneAtATime(() => tend(member).catch(failed));
+  const getState = oneAtATime(async () => {
+    member.hasState ||= await service.current().then(
+      () => true,
+      () => member.hasState,
+    );
+  });
   return () => {
-    alone = member.look().leader === undefined ? alone + 1 : 0;
-    if (alone >= leaderless) calls.endLeaderless();
+    const { leader, joining, applied, index } = member.look();
+    alone = leader === undefined ? alone + 1 : 0;
+    if (!member.hasState && leader !== undefined) getState();
+    if (alone >= leaderless) {
+      member.hasState ||= joining === undefined && applied >= index;
+      calls.endLeaderless();
+    }
     ticks += 1;
-    if (isTending || ticks % tending !== 1) return;
-    isTending = true;
-    void tend(member)
-      .catch(failed)
-      .finally(() => {
-        isTending = false;
-      });
+    if (member.hasState && ticks % tending === 0) tendNotes();
   };
-}
-
-type Unary = (request: object, call: Call) => Promise<object>;
-type Stream = (call: Call) => Listener<object>;
-
-/** The calls that are under way. */
-class Calls {
-  member: EtcdMember | undefined;
-  #handlers: Handlers | undefined;
-  readonly #all = new Map<Call, Method>();
-
-  serve(member: EtcdMember, progress: number): void {
-    this.member = member;
-    this.#handlers = {
-      ...kvHandlers(member),
-      ...leaseHandlers(member),
-      ...lockHandlers(member),
-      ...clusterHandlers(member),
-      ...alarmHandlers(member),
-      ...maintenanceHandlers(member),
-      Watch: (call) => new WatchStream(member, call, progress),
-    };
-  }
-
-  begin(method: Method, call: Call): Listener<object> {
-    const { member } = this;
-    const handler = this.#handlers?.[method.name];
-    if (member === undefined)
-      call.fail(new EtcdError('unavailable', 'synod: this member is starting, or waits to be added.'));
-    else if (member.isStopping) call.fail(etcdError('stopped'));
-    else if (call.needsLeader && (member.status.leader ?? member.look().leader) === undefined)
-      call.fail(etcdError('no-leader'));
-    if (call.isOver) return { take() {} };
-    this.#all.set(call, method);
-    call.whenOver(() => this.#all.delete(call));
-    const isMany = method.name === 'Watch' || method.name === 'LeaseKeepAlive';
-    if (isMany) return (handler as Stream)(call);
-    let isAsked = false;
-    return {
-      take(request) {
-        if (isAsked) return;
-        isAsked = true;
-        if (method.isStream) return (handler as Stream)(call).take(request);
-        (handler as Unary)(request, call).then(
-          (response) => call.end(response),
-          (error: unknown) => call.fail(error),
-        );
-      },
-      end() {
-        if (!isAsked) call.fail(new EtcdError('internal', 'grpc: the call has no request.'));
-      },
-    };
-  }
-
-  /** A client that wants a leader goes to another member, and does not wait here for changes that never come. */
-  endLeaderless(): void {
-    for (const [call, { isStream }] of this.#all)
-      if (isStream && call.needsLeader) call.fail(etcdError('no-leader'));
-  }
-
-  async stop(): Promise<void> {
-    if (this.member !== undefined) this.member.isStopping = true;
-    const end = (isDue: (method: Method) => boolean): void => {
-      for (const [call, method] of this.#all) if (isDue(method)) call.fail(etcdError('stopped'));
-    };
-    end(({ isStream, name }) => isStream || name === 'Lock' || name === 'Campaign');
-    for (const until = performance.now() + lastAnswers; this.#all.size > 0 && performance.now() < until; )
-      await sleep(5);
-    end(() => true);
-    // The last answers go out.
-    await sleep(10);
-  }
 }

@@ -168,7 +168,7 @@ const sentences: Readonly<Record<Trouble, Readonly<Record<'begun' | 'over', (id:
 };
 
 /** Begins some work unless it is still under way. */
-function oneAtATime(work: () => Promise<void>): () => void {
+export function oneAtATime(work: () => Promise<void>): () => void {
   let isUnderWay = false;
   return () => {
     if (isUnderWay) return;

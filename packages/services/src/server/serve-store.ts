@@ -45,19 +45,21 @@ export async function serveStore(configuration: ServeOptions, log: NodeLog): Pro
       : {};
   };
   const { etcd, etcdProgress, ...others } = configuration;
-  const { id, members } = configuration;
   const server =
     etcd === undefined
       ? undefined
-      : await (await import('../etcd/serve-etcd.js')).serveEtcd({
-          ...others,
-          etcd,
-          etcdProgress,
-          own: members[id] ?? '',
-          log,
-        });
+      : await (await import('../etcd/serve-etcd.js')).serveEtcd({ ...others, etcd, etcdProgress, log });
+  const hear: NodeLog = (line) => {
+    if (line.event === 'joining') server?.wait();
+    log(line);
+  };
   // The store is tested for that which `check` looks for, and may be large. An option that is undefined counts as missing.
-  const options = { ...others, log, figures, check: false } as ReplicateOptions;
+  const options = {
+    ...others,
+    log: server === undefined ? log : hear,
+    figures,
+    check: false,
+  } as ReplicateOptions;
   const opened = await openMember(store, options).catch(async (error: unknown) => {
     await server?.close();
     throw error;

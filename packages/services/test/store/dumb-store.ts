@@ -1,13 +1,12 @@
+import type { KeyRange, KeyValue, RevisionBounds, StoreAnswer, StoreEvent } from '@synod/services';
 import type {
-  Comparison,
-  KeyRange,
-  KeyValue,
-  Operation,
-  RangeQuestion,
-  StoreAnswer,
-  StoreCommand,
-  StoreEvent,
-} from '@synod/services';
+  AnyRange,
+  FullAnswer,
+  FullCommand,
+  FullComparison,
+  FullOperation,
+  FullTransaction,
+} from '../../src/store/full-commands.js';
 
 interface Change {
   readonly revision: number;
@@ -15,7 +14,10 @@ interface Change {
   /** Undefined for a deletion. */
   readonly value: Uint8Array | undefined;
   readonly lease: number;
+  readonly leaseId?: string;
 }
+
+type Plain = Exclude<FullOperation, FullTransaction>;
 
 /** A store that keeps a list of all changes, and goes through it for every question. It is slow, and easy to believe. */
 export class DumbStore {
@@ -24,6 +26,8 @@ export class DumbStore {
   compacted = 0;
   quota = Number.POSITIVE_INFINITY;
   readonly open: ReadonlySet<number>;
+  /** The sessions of the leases that were granted. */
+  readonly grants: Map<string, number> = new Map();
 
   constructor(open: ReadonlySet<number>) {
     this.open = open;
@@ -34,10 +38,10 @@ export class DumbStore {
     let found: KeyValue | undefined;
     for (const change of this.changes) {
       if (change.revision > revision || !equal(change.key, key)) continue;
-      const { value, lease, revision: modRevision } = change;
+      const { value, revision: modRevision, ...rest } = change;
       const createRevision = found?.createRevision ?? modRevision;
       const version = (found?.version ?? 0) + 1;
-      found = value === undefined ? undefined : { key, value, createRevision, modRevision, version, lease };
+      found = value === undefined ? undefined : { ...rest, value, createRevision, modRevision, version };
     }
     return found;
   }
@@ -51,10 +55,17 @@ export class DumbStore {
       .flatMap((key) => this.at(key, revision) ?? []);
   }
 
-  range(question: RangeQuestion, now: number): StoreAnswer {
+  range(question: AnyRange & RevisionBounds, now: number): StoreAnswer {
     const { revision = 0, limit = 0, sort = 'key', descending = false, keysOnly, countOnly } = question;
-    const found = this.all(question, revision === 0 ? now : revision);
-    const count = found.length;
+    const within = this.all(question, revision === 0 ? now : revision);
+    const count = within.length;
+    const found = within.filter(
+      ({ modRevision: mod, createRevision: create }) =>
+        mod >= (question.minModRevision ?? 0) &&
+        mod <= (question.maxModRevision || Infinity) &&
+        create >= (question.minCreateRevision ?? 0) &&
+        create <= (question.maxCreateRevision || Infinity),
+    );
     const member = {
       key: 'key',
       value: 'value',
@@ -70,21 +81,21 @@ export class DumbStore {
       type: 'range',
       revision: now,
       kvs: keysOnly === true ? kvs.map((kv) => ({ ...kv, value: Buffer.alloc(0) })) : kvs,
-      more: countOnly !== true && count > most,
+      more: countOnly !== true && found.length > most,
       count,
     };
   }
 
   /** Answers a question, or returns the code of the refusal. */
-  ask(question: RangeQuestion): unknown {
-    const [answer] = this.run([question]);
+  ask(question: AnyRange): unknown {
+    const answer = this.run(question);
     if (typeof answer !== 'object') return answer;
     const { type: _, ...reply } = answer;
     return reply;
   }
 
-  holds({ target, result, value, ...range }: Comparison): boolean {
-    const found = this.all(range, this.revision);
+  holds({ target, result, value, ...range }: FullComparison, revision: number): boolean {
+    const found = this.all(range, revision);
     if (found.length === 0 && target === 'value') return false;
     const member = {
       value: 'value',
@@ -93,70 +104,103 @@ export class DumbStore {
       mod: 'modRevision',
       lease: 'lease',
     } as const;
-    const actual = found.length === 0 ? [0] : found.map((kv) => kv[member[target]]);
+    const actual =
+      found.length === 0
+        ? [0]
+        : found.map((kv) =>
+            typeof value === 'string' ? Number(kv.leaseId ?? kv.lease) : kv[member[target]],
+          );
     return actual.every((one) => {
-      const order = compare(one, value);
+      const order = compare(one, typeof value === 'string' ? Number(value) : value);
       return { '=': order === 0, '!=': order !== 0, '<': order < 0, '>': order > 0 }[result];
     });
   }
 
-  /** @returns the answer, or the code of the refusal */
-  apply(command: StoreCommand): StoreAnswer | string {
+  /** @param index the place of the command in the log @returns the answer, or the code of the refusal */
+  apply(command: FullCommand, index: number): FullAnswer | string {
     const { revision, compacted } = this;
-    if (command.type === 'quota') {
-      this.quota = command.bytes ?? this.quota;
-      return { type: 'quota', revision };
+    switch (command.type) {
+      case 'quota':
+        this.quota = command.bytes ?? this.quota;
+        return { type: 'quota', revision };
+      case 'compact':
+        if (command.revision <= compacted) return 'compacted';
+        if (command.revision > revision) return 'future-revision';
+        this.compacted = command.revision;
+        return { type: 'compact', revision };
+      case 'grant':
+        if (this.grants.has(command.id)) return 'lease-exists';
+        this.grants.set(command.id, index);
+        return { type: 'grant', revision, ttl: command.ttl };
+      case 'revoke':
+        if (!this.grants.has(command.id)) return 'lease-not-found';
+        this.end(this.grants.get(command.id) ?? 0);
+        this.grants.delete(command.id);
+        return { type: 'revoke', revision: this.revision };
+      default:
+        return runsOf(command as FullOperation).some(writesTwice)
+          ? 'duplicate-key'
+          : this.run(command as FullOperation);
     }
-    if (command.type === 'compact') {
-      if (command.revision <= compacted) return 'compacted';
-      if (command.revision > revision) return 'future-revision';
-      this.compacted = command.revision;
-      return { type: 'compact', revision };
-    }
-    if (command.type !== 'txn') return this.run([command])?.[0] as StoreAnswer | string;
-    const { compare: conditions, success, failure = [] } = command;
-    if ([success, failure].some(writesTwice)) return 'duplicate-key';
-    const succeeded = conditions.every((condition) => this.holds(condition));
-    const responses = this.run(succeeded ? success : failure);
-    if (typeof responses[0] === 'string') return responses[0];
-    return { type: 'txn', revision: this.revision, succeeded, responses: responses as StoreAnswer[] };
   }
 
-  private run(operations: readonly Operation[]): (StoreAnswer | string)[] {
-    const refusal = this.refusal(operations);
-    if (refusal !== undefined) return [refusal];
-    const next = this.revision + 1;
-    return operations.map((operation): StoreAnswer => {
-      if (operation.type === 'range') return this.range(operation, this.revision);
+  private run(outermost: FullOperation): StoreAnswer | string {
+    const before = this.revision;
+    const next = before + 1;
+    const succeeds = ({ compare: all }: FullTransaction): boolean =>
+      all.every((one) => this.holds(one, before));
+    const partOf = (txn: FullTransaction) => (succeeds(txn) ? txn.success : (txn.failure ?? []));
+    const plain = (one: FullOperation): Plain[] => (one.type === 'txn' ? partOf(one).flatMap(plain) : [one]);
+    const take = (operation: FullOperation): StoreAnswer => {
+      if (operation.type === 'txn') {
+        const responses = partOf(operation).map(take);
+        return { type: 'txn', revision: this.revision, succeeded: succeeds(operation), responses };
+      }
       if (operation.type === 'put') {
-        const { key, value, lease = 0 } = operation;
-        const prevKv = operation.prevKv === true ? this.at(key, next) : undefined;
-        this.changes.push({ revision: next, key, value, lease });
+        const prevKv = operation.prevKv === true ? this.at(operation.key, next) : undefined;
+        this.changes.push({ revision: next, ...this.put(operation) });
         this.revision = next;
         return { type: 'put', revision: next, prevKv };
       }
+      if (operation.type !== 'delete') return this.range(operation, this.revision);
       const prevKvs = this.all(operation, next);
       for (const { key } of prevKvs) this.changes.push({ revision: next, key, value: undefined, lease: 0 });
       if (prevKvs.length > 0) this.revision = next;
       const answer = { type: 'delete', revision: this.revision, deleted: prevKvs.length } as const;
       return operation.prevKv === true ? { ...answer, prevKvs } : answer;
-    });
+    };
+    return this.refusal(plain(outermost)) ?? take(outermost);
   }
 
-  private refusal(operations: readonly Operation[]): string | undefined {
+  private put({
+    key,
+    value,
+    lease = 0,
+  }: Plain & { type: 'put' }): Pick<KeyValue, 'key' | 'value' | 'lease' | 'leaseId'> {
+    const old = this.at(key, this.revision) as KeyValue;
+    const session =
+      typeof lease === 'number' ? lease : lease === 'keep' ? old.lease : (this.grants.get(lease) ?? -1);
+    const [leaseId] = [...this.grants].find(([, own]) => own === session) ?? [];
+    return { key, value: value === 'keep' ? old.value : value, lease: session, ...(leaseId && { leaseId }) };
+  }
+
+  private refusal(operations: readonly Plain[]): string | undefined {
     const size = (kv: Pick<KeyValue, 'key' | 'value'> | undefined): number =>
       kv === undefined ? 0 : kv.key.length + kv.value.length + 200;
     let growth = 0;
     for (const operation of operations) {
-      if (operation.type === 'range') {
+      if (operation.type === 'delete') continue;
+      if (operation.type !== 'put') {
         const { revision = 0 } = operation;
         if (revision > this.revision) return 'future-revision';
         if (revision > 0 && revision < this.compacted) return 'compacted';
+        continue;
       }
-      if (operation.type !== 'put') continue;
-      const { lease = 0 } = operation;
-      if (lease !== 0 && !this.open.has(lease)) return 'lease-not-found';
-      growth += size(operation) - size(this.at(operation.key, this.revision));
+      const old = this.at(operation.key, this.revision);
+      if (old === undefined && [operation.value, operation.lease].includes('keep')) return 'key-not-found';
+      const put = this.put(operation);
+      if (put.lease !== 0 && put.leaseId === undefined && !this.open.has(put.lease)) return 'lease-not-found';
+      growth += size(put) - size(old);
     }
     const everything = this.all(all, this.revision).reduce((sum, kv) => sum + size(kv), 0);
     return growth > 0 && everything + growth > this.quota ? 'no-space' : undefined;
@@ -189,7 +233,18 @@ export class DumbStore {
 
 const all: KeyRange = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
-function writesTwice(operations: readonly Operation[]): boolean {
+/** All lists of plain operations that may run, whatever the conditions say. */
+function runsOf(operation: FullOperation): Plain[][] {
+  if (operation.type !== 'txn') return [[operation]];
+  return [operation.success, operation.failure ?? []].flatMap((part) =>
+    part.reduce<Plain[][]>(
+      (runs, one) => runs.flatMap((run) => runsOf(one).map((rest) => run.concat(rest))),
+      [[]],
+    ),
+  );
+}
+
+function writesTwice(operations: readonly Plain[]): boolean {
   const puts = operations.flatMap((operation) => (operation.type === 'put' ? [operation.key] : []));
   const deletions = operations.filter((operation) => operation.type === 'delete');
   return puts.some(

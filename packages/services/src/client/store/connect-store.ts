@@ -159,6 +159,8 @@ function putOf(key: Data, value: Data, options: PutOptions = {}): FullOperation 
   );
   if (more.length > 0)
     throw new ServiceError('bad-request', 'a put takes one of lease, leaseId and keepLease.');
+  if (leaseId === 'keep')
+    throw new ServiceError('bad-request', 'leaseId must be the id of a lease: give keepLease.');
   const bytes = bytesOf(value);
   if (keepValue === true && bytes.length > 0)
     throw new ServiceError('bad-request', 'a put with keepValue takes an empty value.');

@@ -52,6 +52,8 @@ const known = {
   'too-few-members': ['precondition', 're-configuration failed due to not enough started members'],
   'no-learner': ['precondition', 'can only promote a learner member'],
   'learner-not-ready': ['precondition', 'can only promote a learner member which is in sync with leader'],
+  learner: ['precondition', 'rpc not supported for learner'],
+  unhealthy: ['unavailable', 'unhealthy cluster'],
   'not-leader': ['precondition', 'not leader'],
   'bad-transferee': ['precondition', 'bad leader transferee'],
   'no-auth': ['precondition', 'authentication is not enabled'],

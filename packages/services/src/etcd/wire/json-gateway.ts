@@ -61,6 +61,7 @@ export function answerJson(exchange: Exchange, begin: Begin, pages: Pages): void
 
 function decode(name: MessageName, text: string): object {
   try {
+    if (text.includes('\0')) throw new RangeError('it is in UTF-16, and must be in UTF-8');
     return messageFromJson(name, text);
   } catch (error) {
     throw new EtcdError('invalid', `synod: the request cannot be read: ${(error as Error).message}.`);

@@ -67,8 +67,11 @@ function readValue({ kind, type, name, names }: Field, value: unknown, depth: nu
     default: {
       const digits = typeof value === 'number' || typeof value === 'string' ? String(value) : '';
       const whole = /^-?\d{1,20}$/.test(digits) ? BigInt(digits) : refuse('a whole number');
-      if (kind !== 'id') return safe(Number(whole));
-      return BigInt.asIntN(64, whole) === whole ? String(whole) : refuse('a whole number of 64 bits');
+      // The ids of members have no sign.
+      const fitted =
+        kind !== 'id' && name.endsWith('ID') ? BigInt.asUintN(64, whole) : BigInt.asIntN(64, whole);
+      if (fitted !== whole) refuse('a whole number of 64 bits');
+      return kind === 'id' ? String(whole) : safe(Number(whole));
     }
   }
 }

@@ -1,0 +1,123 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { alarmHandlers } from './etcd-alarms.js';
+import { clusterHandlers } from './etcd-cluster.js';
+import { kvHandlers } from './etcd-kv.js';
+import type { Learner } from './etcd-learner.js';
+import { leaseHandlers } from './etcd-leases.js';
+import { lockHandlers } from './etcd-locks.js';
+import { maintenanceHandlers } from './etcd-maintenance.js';
+import { type EtcdMember, requestTime } from './etcd-member.js';
+import { WatchStream } from './etcd-watch.js';
+import type { Call } from './wire/call.js';
+import { EtcdError, etcdError } from './wire/etcd-errors.js';
+import type { Handlers, Listener, Method } from './wire/etcd-methods.js';
+
+type Unary = (request: object, call: Call) => Promise<object>;
+type Stream = (call: Call) => Listener<object>;
+
+/** The time that requests have to end when the member stops, in milliseconds. */
+const lastAnswers = 500;
+
+/** The requests of one call that may wait until the member has its state. */
+const mostHeld = 1000;
+
+/** The calls that are under way, and who answers them. */
+export class Calls {
+  member: EtcdMember | undefined;
+  learner: Learner | undefined;
+  #handlers: Partial<Handlers> | undefined;
+  readonly #all = new Map<Call, Method>();
+
+  /** @param progress the milliseconds after which a quiet watch hears how far the store is */
+  serve(member: EtcdMember, progress: number): void {
+    this.member = member;
+    this.#handlers = {
+      ...kvHandlers(member),
+      ...leaseHandlers(member),
+      ...lockHandlers(member),
+      ...clusterHandlers(member),
+      ...alarmHandlers(member),
+      ...maintenanceHandlers(member),
+      Watch: (call) => new WatchStream(member, call, progress),
+    } satisfies Handlers;
+  }
+
+  begin(method: Method, call: Call): Listener<object> {
+    const { member } = this;
+    const handlers: Partial<Handlers> | undefined = this.#handlers ?? this.learner?.handlers;
+    const handler = handlers?.[method.name];
+    const isLeaderless =
+      call.needsLeader &&
+      member !== undefined &&
+      (member.status.leader ?? member.look().leader) === undefined;
+    if (handlers === undefined)
+      call.fail(new EtcdError('unavailable', 'synod: this member is starting, or waits to be added.'));
+    else if (handler === undefined) call.fail(etcdError('learner'));
+    else if (member?.isStopping === true) call.fail(etcdError('stopped'));
+    else if (isLeaderless) call.fail(etcdError('no-leader'));
+    if (call.isOver) return { take() {} };
+    this.#all.set(call, method);
+    call.whenOver(() => this.#all.delete(call));
+    const begin = (): Listener<object> => listenerOf(method, handler, call);
+    return member?.hasState === false && method.name !== 'Status' ? held(member, call, begin) : begin();
+  }
+
+  /** A client that wants a leader goes to another member, and does not wait here for changes that never come. */
+  endLeaderless(): void {
+    for (const [call, { isStream }] of this.#all)
+      if (isStream && call.needsLeader) call.fail(etcdError('no-leader'));
+  }
+
+  async stop(): Promise<void> {
+    if (this.member !== undefined) this.member.isStopping = true;
+    const end = (isDue: (method: Method) => boolean): void => {
+      for (const [call, method] of this.#all) if (isDue(method)) call.fail(etcdError('stopped'));
+    };
+    end(({ isStream, name }) => isStream || name === 'Lock' || name === 'Campaign');
+    for (const until = performance.now() + lastAnswers; this.#all.size > 0 && performance.now() < until; )
+      await sleep(5);
+    end(() => true);
+    // The last answers go out.
+    await sleep(10);
+  }
+}
+
+function listenerOf({ name, isStream }: Method, handler: unknown, call: Call): Listener<object> {
+  if (name === 'Watch' || name === 'LeaseKeepAlive') return (handler as Stream)(call);
+  let isAsked = false;
+  return {
+    take(request) {
+      if (isAsked) return;
+      isAsked = true;
+      if (isStream) return (handler as Stream)(call).take(request);
+      (handler as Unary)(request, call).then(
+        (response) => call.end(response),
+        (error: unknown) => call.fail(error),
+      );
+    },
+    end() {
+      if (!isAsked) call.fail(new EtcdError('internal', 'grpc: the call has no request.'));
+    },
+  };
+}
+
+/**
+ * Keeps the requests of a call until the member has its state. Before that, a read would find an empty store, and a watch from now
+ * on would take old changes for new ones.
+ */
+function held(member: EtcdMember, call: Call, begin: () => Listener<object>): Listener<object> {
+  const waiting: ((to: Listener<object>) => void)[] = [];
+  let listener: Listener<object> | undefined;
+  const pass = (work: (to: Listener<object>) => void): void => {
+    if (listener !== undefined) work(listener);
+    else if (waiting.push(work) > mostHeld) call.fail(etcdError('busy'));
+  };
+  const wait = async (): Promise<void> => {
+    for (const until = performance.now() + requestTime; !member.hasState; ) await member.rest(call, until);
+    if (call.isOver) return;
+    listener = begin();
+    for (const work of waiting.splice(0)) work(listener);
+  };
+  wait().catch((error: unknown) => call.fail(error));
+  return { take: (request) => pass((to) => to.take(request)), end: () => pass((to) => to.end?.()) };
+}

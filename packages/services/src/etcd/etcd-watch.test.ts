@@ -1,0 +1,153 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import fc from 'fast-check';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { run } from '../../test/applications.js';
+import { memoryService } from '../../test/memory-service.js';
+import { encodeEntry } from '../state/entry.js';
+import { store } from '../store/key-value-store.js';
+import { EtcdMember, type MemberParts } from './etcd-member.js';
+import { WatchStream } from './etcd-watch.js';
+import { Call } from './wire/call.js';
+import { emptyMessage, type Incoming, type Outgoing } from './wire/etcd-messages.js';
+
+/** A stream of watches on a store without a log. Its client takes answers only while it is not `slow`. */
+function watched(every = 2 ** 30) {
+  const { machine } = memoryService(store);
+  const status = () => ({ member: 'a1', cluster: 'log', addresses: {}, configuration: 1, ballot: 0 });
+  const member = new EtcdMember({ service: { machine, status } } as unknown as MemberParts);
+  const heard: Outgoing<'WatchResponse'>[] = [];
+  const line = {
+    waiting: 0,
+    // oxlint-disable-next-line require-yield
+    *encode(message: object) {
+      heard.push(message);
+      return new Uint8Array();
+    },
+    write() {},
+    finish() {},
+  };
+  const call = new Call(line, false);
+  const stream = new WatchStream(member, call, every);
+  onTestFinished(() => call.closed());
+  machine.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));
+  let sequence = 0;
+  const send = (request: object) => stream.take(request as Incoming<'WatchRequest'>);
+  return {
+    machine,
+    member,
+    call,
+    heard,
+    send,
+    watch: (options: object) => send({ create_request: { ...emptyMessage('WatchCreate'), ...options } }),
+    execute(command: object) {
+      sequence += 1;
+      machine.apply(sequence + 1, run(1, sequence, command, sequence - 1));
+    },
+    slow(is: boolean) {
+      line.waiting = is ? Infinity : 0;
+      call.drained();
+    },
+    async settled() {
+      while (stream.behind.size > 0) await turn();
+      await turn();
+    },
+  };
+}
+
+const everything = { key: Buffer.of(0), range_end: Buffer.of(0) };
+const put = (key: string) => ({ type: 'put', key: Buffer.from(key), value: Buffer.from('v') });
+
+/** So many changes at once that the store tells ten watchers or more of them later. */
+const many = { type: 'txn', success: Array.from({ length: 120 }, (_, at) => put(`k${at}`)) };
+
+const step = fc.constantFrom(
+  'put',
+  'many',
+  'watch',
+  'watch old',
+  'progress',
+  'progress',
+  'slow',
+  'quick',
+  'turn',
+  'timer',
+  'restore',
+);
+
+it('never says how far the store is before the changes up to there, and sends each change once', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  let notes = 0;
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 20, size: 'max' }), async (steps) => {
+      const own = watched(1000);
+      /** The number of changes in each revision, and the first revision of each watch. */
+      const changes = [0, 0];
+      const starts: number[] = [];
+      const watch = (start: number) => {
+        starts.push(start || changes.length);
+        own.watch({ ...everything, start_revision: start, progress_notify: true });
+      };
+      for (let count = 0; count < 10; count += 1) watch(0);
+      for (const one of [...steps, 'quick']) {
+        if (one === 'put' || one === 'many') {
+          own.execute(one === 'put' ? put('a') : many);
+          changes.push(one === 'put' ? 1 : 120);
+        } else if (one.startsWith('watch')) watch(one === 'watch' ? 0 : 1);
+        else if (one === 'progress') own.send({ progress_request: {} });
+        else if (one === 'slow' || one === 'quick') own.slow(one === 'slow');
+        else if (one === 'timer') vi.advanceTimersByTime(2000);
+        else if (one === 'restore') await own.machine.restore(own.machine.snapshot() as never);
+        else await turn();
+      }
+      await own.settled();
+      own.call.closed();
+      const due = (id: number, until: number) =>
+        changes.slice(starts[id], until + 1).reduce((sum, count) => sum + count, 0);
+      const got = new Map<number, number>();
+      for (const { watch_id: watchId, created, events, header } of own.heard) {
+        const id = Number(watchId);
+        got.set(id, (got.get(id) ?? 0) + (events?.length ?? 0));
+        got.delete(-1);
+        if (created === true) continue;
+        if (events === undefined) notes += 1;
+        // Clients go on after the revision of a header, with changes or without.
+        for (const each of id === -1 ? got.keys() : [id])
+          expect(got.get(each)).toBe(due(each, header?.revision ?? 0));
+      }
+      expect([...got.values()]).toEqual(starts.map((_, id) => due(id, Infinity)));
+    }),
+    { numRuns: 40, endOnFailure: true },
+  );
+  expect(notes).toBeGreaterThan(100);
+});
+
+it('keeps nothing for a slow client, which hears "compacted" if the store has forgotten it by then', async () => {
+  const { watch, slow, execute, heard, settled, machine } = watched();
+  watch(everything);
+  slow(true);
+  for (const command of [put('a'), put('b'), put('c'), { type: 'compact', revision: 4 }]) execute(command);
+  expect(heard).toHaveLength(1);
+  slow(false);
+  await settled();
+  expect(heard.slice(1)).toMatchObject([{ watch_id: '0', canceled: true, compact_revision: 4 }]);
+  expect(machine.following()).toBe(0);
+});
+
+it('says "compacted" for the revisions that a restore has cut off, also for those that the backup never had', () => {
+  const { watch, execute, heard, machine } = watched();
+  execute(put('a'));
+  machine.skip(1_000_000_000);
+  for (const start of [2, 3, 500]) watch({ ...everything, start_revision: start });
+  expect(heard.filter(({ canceled }) => canceled).map(({ compact_revision: oldest }) => oldest)).toEqual(
+    Array(3).fill(1_000_000_002),
+  );
+});
+
+it('sends old changes a thousand revisions at a time', async () => {
+  const { watch, execute, heard, settled } = watched();
+  for (let count = 0; count < 2500; count += 1) execute(put('a'));
+  watch({ ...everything, start_revision: 1 });
+  await settled();
+  expect(heard.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 500]);
+});

@@ -1,0 +1,95 @@
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { connect } from 'node:http2';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type ServedStore, serveStore } from '@synod/services';
+import { onTestFinished, vi } from 'vitest';
+import { grpcMethods } from '../../src/etcd/wire/etcd-methods.js';
+import { decodeMessage, encodeMessage } from '../../src/etcd/wire/protobuf.js';
+
+export async function freeAddress(): Promise<string> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return `127.0.0.1:${port}`;
+}
+
+/** Members of a store in this process, with disks and sockets. `start` runs one, also again, or one that is new. */
+export async function servedMembers(...ids: readonly string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
+  const members: Record<string, string> = {};
+  for (const id of ids) members[id] = await freeAddress();
+  const running: ServedStore[] = [];
+  onTestFinished(async () => {
+    await Promise.allSettled(running.map((member) => member.stop()));
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const start = async (id: string, more: object = {}) => {
+    const options = {
+      id,
+      cluster: 'test',
+      members: { ...members },
+      data: join(folder, id),
+      etcd: '127.0.0.1:0',
+    };
+    const member = await serveStore({ ...options, http: await freeAddress(), ...more }, () => {});
+    running.push(member);
+    return Object.assign(member, { call: caller(member.etcd ?? '') });
+  };
+  const first = await Promise.all(ids.map((id) => start(id)));
+  await eventually(() => Promise.all(first.map(({ call }) => call('MemberList', { linearizable: true }))));
+  return { folder, members, start, first };
+}
+
+/** Tries until it succeeds: how fast the machine is decides nothing. */
+export function eventually<T>(work: () => Promise<T>): Promise<T> {
+  return vi.waitFor(work, { timeout: 120_000, interval: 20 });
+}
+
+export function framed(name: Parameters<typeof encodeMessage>[0], message: object): Buffer {
+  const steps = encodeMessage(name, message, 5);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  step.value.writeUIntBE(step.value.length - 5, 0, 5);
+  return step.value;
+}
+
+export interface Calling {
+  readonly headers?: object;
+  readonly signal?: AbortSignal;
+}
+
+/** Makes calls of gRPC, each over a connection of its own. A call resolves with all answers, or rejects with `CODE: words`. */
+export function caller(url: string) {
+  // oxlint-disable-next-line typescript/no-explicit-any
+  return async (
+    name: string,
+    request: object | Buffer[] = {},
+    { headers, signal }: Calling = {},
+  ): Promise<any[]> => {
+    const [path = name, method] = [...grpcMethods].find(([, one]) => one.name === name) ?? [];
+    const session = connect(url).on('error', () => {});
+    try {
+      const stream = session.request(
+        { ':method': 'POST', ':path': path, 'content-type': 'application/grpc', ...headers },
+        signal && { signal },
+      );
+      const status: Record<string, unknown> = {};
+      for (const event of ['response', 'trailers']) stream.on(event, (more) => Object.assign(status, more));
+      const pieces = Array.isArray(request) ? request : [framed(method?.request ?? 'Empty', request)];
+      for (const piece of pieces) await new Promise((resolve) => stream.write(piece, resolve));
+      let rest = Buffer.concat(await stream.end().toArray());
+      if (status['grpc-status'] !== '0')
+        throw new Error(`${String(status['grpc-status'])}: ${String(status['grpc-message'])}`);
+      const answers = [];
+      for (; rest.length > 0; rest = rest.subarray(5 + rest.readUInt32BE(1)))
+        answers.push(decodeMessage(method?.response ?? 'Empty', rest.subarray(5, 5 + rest.readUInt32BE(1))));
+      return answers;
+    } finally {
+      session.destroy();
+    }
+  };
+}
