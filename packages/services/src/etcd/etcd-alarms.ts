@@ -28,13 +28,11 @@ function noteFor({ alarm, memberID }: Alarm): string {
   return `alarm ${alarm} ${memberID}`;
 }
 
-/** @throws EtcdError if an alarm forbids a request @param grows whether it makes the store larger */
-export function checkAlarms(member: EtcdMember, grows = false): void {
+/** @throws EtcdError if an alarm forbids all requests for keys and leases */
+export function checkAlarms(member: EtcdMember): void {
   const { different, member: name } = member.status;
-  const all = raised(member);
-  if (different?.members.includes(name) === true || all.some(({ alarm }) => alarm === 'CORRUPT'))
+  if (different?.members.includes(name) === true || raised(member).some(({ alarm }) => alarm === 'CORRUPT'))
     throw etcdError('corrupt');
-  if (grows && all.length > 0) throw etcdError('no-space');
 }
 
 /** The size that etcd's quota is for: older revisions count, too. */
@@ -49,8 +47,13 @@ export function usedBy(member: EtcdMember): number {
  * @throws EtcdError
  */
 export async function checkSpace(member: EtcdMember, bytes: number): Promise<void> {
-  checkAlarms(member, true);
-  if (usedBy(member) + bytes <= member.size().quota) return;
+  const hasRoom = (): boolean => raised(member).length === 0 && usedBy(member) + bytes <= member.size().quota;
+  checkAlarms(member);
+  if (hasRoom()) return;
+  // Room may have been made through another member just now.
+  await member.current();
+  if (hasRoom()) return;
+  if (raised(member).length > 0) throw etcdError('no-space');
   await member.execute({
     type: 'note',
     name: noteFor({ alarm: 'NOSPACE', memberID: member.idOf(member.status.member) }),

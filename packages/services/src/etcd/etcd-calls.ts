@@ -26,6 +26,7 @@ export class Calls {
   member: EtcdMember | undefined;
   learner: Learner | undefined;
   #handlers: Partial<Handlers> | undefined;
+  #isStopping = false;
   readonly #all = new Map<Call, Method>();
 
   /** @param progress the milliseconds after which a quiet watch hears how far the store is */
@@ -43,23 +44,34 @@ export class Calls {
   }
 
   begin(method: Method, call: Call): Listener<object> {
+    this.#all.set(call, method);
+    call.whenOver(() => this.#all.delete(call));
+    const start = (): Listener<object> => this.#start(method, call);
+    return this.#isStarting() ? held(call, () => this.#isStarting(), start) : start();
+  }
+
+  /** Before the member has its state, a read would find an empty store, and a watch from now on take old changes for new ones. */
+  #isStarting(): boolean {
+    return (
+      !this.#isStopping && (this.member === undefined ? this.learner === undefined : !this.member.hasState)
+    );
+  }
+
+  #start(method: Method, call: Call): Listener<object> {
     const { member } = this;
     const handlers: Partial<Handlers> | undefined = this.#handlers ?? this.learner?.handlers;
     const handler = handlers?.[method.name];
-    const isLeaderless =
+    if (this.#isStopping) call.fail(etcdError('stopped'));
+    else if (handlers === undefined)
+      call.fail(new EtcdError('unavailable', 'synod: this server waits to be added.'));
+    else if (handler === undefined) call.fail(etcdError('learner'));
+    else if (
       call.needsLeader &&
       member !== undefined &&
-      (member.status.leader ?? member.look().leader) === undefined;
-    if (handlers === undefined)
-      call.fail(new EtcdError('unavailable', 'synod: this member is starting, or waits to be added.'));
-    else if (handler === undefined) call.fail(etcdError('learner'));
-    else if (member?.isStopping === true) call.fail(etcdError('stopped'));
-    else if (isLeaderless) call.fail(etcdError('no-leader'));
-    if (call.isOver) return { take() {} };
-    this.#all.set(call, method);
-    call.whenOver(() => this.#all.delete(call));
-    const begin = (): Listener<object> => listenerOf(method, handler, call);
-    return member?.hasState === false && method.name !== 'Status' ? held(member, call, begin) : begin();
+      (member.status.leader ?? member.look().leader) === undefined
+    )
+      call.fail(etcdError('no-leader'));
+    return call.isOver ? { take() {} } : listenerOf(method, handler, call);
   }
 
   /** A client that wants a leader goes to another member, and does not wait here for changes that never come. */
@@ -69,6 +81,7 @@ export class Calls {
   }
 
   async stop(): Promise<void> {
+    this.#isStopping = true;
     if (this.member !== undefined) this.member.isStopping = true;
     const end = (isDue: (method: Method) => boolean): void => {
       for (const [call, method] of this.#all) if (isDue(method)) call.fail(etcdError('stopped'));
@@ -101,11 +114,8 @@ function listenerOf({ name, isStream }: Method, handler: unknown, call: Call): L
   };
 }
 
-/**
- * Keeps the requests of a call until the member has its state. Before that, a read would find an empty store, and a watch from now
- * on would take old changes for new ones.
- */
-function held(member: EtcdMember, call: Call, begin: () => Listener<object>): Listener<object> {
+/** Keeps the requests of a call as long as something holds. */
+function held(call: Call, isHeld: () => boolean, begin: () => Listener<object>): Listener<object> {
   const waiting: ((to: Listener<object>) => void)[] = [];
   let listener: Listener<object> | undefined;
   const pass = (work: (to: Listener<object>) => void): void => {
@@ -113,7 +123,8 @@ function held(member: EtcdMember, call: Call, begin: () => Listener<object>): Li
     else if (waiting.push(work) > mostHeld) call.fail(etcdError('busy'));
   };
   const wait = async (): Promise<void> => {
-    for (const until = performance.now() + requestTime; !member.hasState; ) await member.rest(call, until);
+    for (const until = performance.now() + requestTime; isHeld() && !call.isOver; await sleep(10))
+      if (performance.now() > until) throw etcdError('timed-out');
     if (call.isOver) return;
     listener = begin();
     for (const work of waiting.splice(0)) work(listener);

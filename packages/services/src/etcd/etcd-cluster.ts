@@ -126,14 +126,19 @@ function listOf(member: EtcdMember): readonly Listed[] {
   return [...present, ...expected].sort((one, other) => one.ID - other.ID);
 }
 
+/** As in etcd, a URL may name a socket of Unix, although no server of synod ever answers there. */
+function placeIn(url: string): string | undefined {
+  return addressIn(url) ?? (addressIn(url.replace(/^unix/, 'http')) && url);
+}
+
 function checkUrls(urls: readonly string[]): void {
-  if (urls.length === 0 || urls.length > 8 || urls.some((url) => addressIn(url) === undefined))
+  if (urls.length === 0 || urls.length > 8 || urls.some((url) => placeIn(url) === undefined))
     throw etcdError('bad-urls');
 }
 
 function checkUnused(member: EtcdMember, urls: readonly string[], id: number): void {
   const used = new Set(
-    listOf(member).flatMap(({ ID, peerURLs }) => (ID === id ? [] : peerURLs.map(addressIn))),
+    listOf(member).flatMap(({ ID, peerURLs }) => (ID === id ? [] : peerURLs.map(placeIn))),
   );
-  if (urls.some((url) => used.has(addressIn(url)))) throw etcdError('urls-exist');
+  if (urls.some((url) => used.has(placeIn(url)))) throw etcdError('urls-exist');
 }

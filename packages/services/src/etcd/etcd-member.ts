@@ -95,7 +95,7 @@ export class EtcdMember {
       try {
         return await this.parts.service.current();
       } catch {
-        await this.rest(call, until);
+        await this.#rest(call, until);
       }
     }
   }
@@ -137,12 +137,12 @@ export class EtcdMember {
       const { leader } = this.look();
       if (leader !== undefined) return leader;
       if (call?.needsLeader === true) throw etcdError('no-leader');
-      await this.rest(call, until);
+      await this.#rest(call, until);
     }
   }
 
   /** Waits a little before the next try. @throws EtcdError if there is none */
-  async rest(call: Call | undefined, until: number): Promise<void> {
+  async #rest(call: Call | undefined, until: number): Promise<void> {
     if (this.isStopping) throw etcdError('stopped');
     if (call?.isOver === true || performance.now() > until) throw etcdError('timed-out');
     await sleep(pause);

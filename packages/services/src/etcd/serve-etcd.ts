@@ -113,10 +113,14 @@ function watchOver(member: EtcdMember, calls: Calls): () => void {
   };
   const tendNotes = oneAtATime(() => tend(member).catch(failed));
   const getState = oneAtATime(async () => {
-    member.hasState ||= await service.current().then(
-      () => true,
-      () => member.hasState,
-    );
+    try {
+      await service.current();
+      // Its id may stand in the notes.
+      member.look();
+      member.hasState = true;
+    } catch {
+      // The next tick tries again.
+    }
   });
   return () => {
     const { leader, joining, applied, index } = member.look();

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { decodeServiceAnswer } from '../server/service-wire.js';
-import { guests } from './replicate.js';
+import { connectedClients } from './replicate.js';
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
@@ -10,7 +10,7 @@ afterEach(() => {
 });
 
 it('tells each client once that another member leads, and waits until all have gone there', async () => {
-  const clients = guests();
+  const clients = connectedClients();
   const told: unknown[] = [];
   const [one, other] = [new AbortController(), new AbortController()];
   for (const { signal } of [one, other, one])
@@ -32,7 +32,7 @@ it('tells each client once that another member leads, and waits until all have g
 });
 
 it('does not wait for long for a client that stays', async () => {
-  const clients = guests();
+  const clients = connectedClients();
   clients.seen(() => {}, new AbortController().signal);
   const gone = clients.gone().then(() => 'over');
   vi.advanceTimersByTime(1000);

@@ -79,7 +79,7 @@ export async function openMember<Command, Answer, Question, Reply>(
   let service: Service | undefined;
   const observed = await observe(options);
   const watch = watchOver(options);
-  const clients = guests();
+  const clients = connectedClients();
   const log = await openLog({
     log: tellWaiting,
     ...ofLog,
@@ -158,7 +158,7 @@ function endOf(stopped: Promise<void>, told: Witness, close: () => void): End {
 }
 
 /** Has another member lead, if this one does, and lets clients go there. Until then it passes on what they ask. */
-async function handOver(log: ReplicatedLog, clients: Guests): Promise<void> {
+async function handOver(log: ReplicatedLog, clients: ConnectedClients): Promise<void> {
   if (log.status().role !== 'leading') return;
   await log.handOver();
   const { role, leader } = log.status();
@@ -217,7 +217,7 @@ function readerOf(
 }
 
 /** The clients that are connected to a member. */
-interface Guests {
+interface ConnectedClients {
   /** Call it with each request. */
   seen(answer: (bytes: Uint8Array) => void, gone: AbortSignal): void;
   /** Tells them that the member follows another leader. They ask it who that is, and go there. */
@@ -229,7 +229,7 @@ interface Guests {
 /** The time that clients have to go to the next leader, in milliseconds. What they ask meanwhile is passed on. */
 const patience = 500;
 
-export function guests(): Guests {
+export function connectedClients(): ConnectedClients {
   const all = new Map<AbortSignal, (bytes: Uint8Array) => void>();
   let left: (() => void) | undefined;
   return {
