@@ -64,3 +64,26 @@ export function requests(count: number): readonly Request[] {
   };
   return Array.from({ length: count }, () => request);
 }
+
+const errors = {
+  compacted: /has been compacted/,
+  'future-revision': /is a future revision/,
+  'duplicate-key': /duplicate key/,
+};
+
+const numbers = new Set(['count', 'deleted', 'create_revision', 'mod_revision', 'version', 'lease']);
+
+/** An answer of etcd without what says nothing of the store. It writes numbers as texts, and leaves out what is 0 or empty. */
+export function plainAnswer(answer: unknown): unknown {
+  if (Array.isArray(answer)) return answer.map(plainAnswer);
+  if (typeof answer !== 'object' || answer === null) return answer;
+  const { header, message, ...rest } = answer as Json;
+  if (typeof message === 'string')
+    return Object.entries(errors).find(([, pattern]) => pattern.test(message))?.[0] ?? message;
+  const fields = Object.entries(rest).map(([name, value]) => [
+    name,
+    numbers.has(name) ? Number(value) : plainAnswer(value),
+  ]);
+  const revision = header === undefined ? {} : { revision: Number((header as Json)['revision']) };
+  return { ...revision, ...Object.fromEntries(fields) };
+}

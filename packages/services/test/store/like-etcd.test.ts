@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Refusal, type StoreCommand, type StoreQuestion, store } from '@synod/services';
 import { expect, it } from 'vitest';
-import { type Json, requests } from './etcd-requests.js';
+import { type Json, plainAnswer, requests } from './etcd-requests.js';
 
 /**
  * Requests, each with the answer of etcd 3.6.17. To record them anew, start an empty etcd, and run this test with its address:
@@ -12,36 +12,13 @@ const etcd = process.env['ETCD'];
 
 type Step = readonly [path: string, body: Json, answer: unknown];
 
-const errors = {
-  compacted: /has been compacted/,
-  'future-revision': /is a future revision/,
-  'duplicate-key': /duplicate key/,
-};
-
-const numbers = new Set(['count', 'deleted', 'create_revision', 'mod_revision', 'version', 'lease']);
-
-/** An answer of etcd without what says nothing of the store. It writes numbers as texts, and leaves out what is 0 or empty. */
-function plain(answer: unknown): unknown {
-  if (Array.isArray(answer)) return answer.map(plain);
-  if (typeof answer !== 'object' || answer === null) return answer;
-  const { header, message, ...rest } = answer as Json;
-  if (typeof message === 'string')
-    return Object.entries(errors).find(([, pattern]) => pattern.test(message))?.[0] ?? message;
-  const fields = Object.entries(rest).map(([name, value]) => [
-    name,
-    numbers.has(name) ? Number(value) : plain(value),
-  ]);
-  const revision = header === undefined ? {} : { revision: Number((header as Json)['revision']) };
-  return { ...revision, ...Object.fromEntries(fields) };
-}
-
 async function record(address: string): Promise<void> {
   const steps: Step[] = [];
   let revision = 1;
   for (const request of requests(800)) {
     const [path, body] = request(revision);
     const response = await fetch(`${address}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(body) });
-    const answer = plain(await response.json());
+    const answer = plainAnswer(await response.json());
     if (path !== 'compaction') revision = (answer as { revision?: number }).revision ?? revision;
     steps.push([path, body, answer]);
   }
