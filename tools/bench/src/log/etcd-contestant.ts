@@ -1,15 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
-import { cacheFolder } from '@synod/tlc';
 import { type Contestant, freePorts, type Server, startServer } from './contestant.js';
-
-const sources = fileURLToPath(new URL('../../etcd', import.meta.url));
+import { goProgram } from './go-program.js';
 
 /**
  * Builds etcd from its Go module, unless that was done before.
@@ -19,29 +14,12 @@ const sources = fileURLToPath(new URL('../../etcd', import.meta.url));
  * @returns none where it cannot be built, and then says why
  */
 export function findEtcd(tell: (text: string) => void, certificates?: string): readonly Contestant[] {
-  const hash = createHash('sha256');
-  for (const name of readdirSync(sources).toSorted()) hash.update(readFileSync(join(sources, name)));
-  const folder = cacheFolder(process.env);
-  const program = join(folder, `etcd-${hash.digest('hex').slice(0, 16)}`);
-  if (existsSync(program)) return [contestant(program, certificates)];
-  // Go's installer puts it there, and leaves PATH to the user.
-  const go = ['go', '/usr/local/go/bin/go'].find((command) => spawnSync(command, ['version']).status === 0);
-  if (go === undefined) {
-    tell('etcd cannot be built here, because there is no Go: Synod is measured alone.');
+  try {
+    return [contestant(goProgram('etcd', tell), certificates)];
+  } catch (error) {
+    tell(`${(error as Error).message}: Synod is measured alone.`);
     return [];
   }
-  tell('building etcd from its Go module, which takes some minutes the first time …');
-  mkdirSync(folder, { recursive: true });
-  const building = `${program}.${process.pid}`;
-  const args = ['build', '-trimpath', '-buildvcs=false', '-o', building, '.'];
-  const { status, stderr } = spawnSync(go, args, { cwd: sources, encoding: 'utf8' });
-  if (status !== 0) {
-    const reason = stderr.split('\n').find((line) => !/^(?:go: downloading|#|$)/.test(line));
-    tell(`etcd could not be built (${reason?.trim() ?? 'Go does not say why'}): Synod is measured alone.`);
-    return [];
-  }
-  renameSync(building, program);
-  return [contestant(program, certificates)];
 }
 
 function contestant(program: string, certificates: string | undefined): Contestant {

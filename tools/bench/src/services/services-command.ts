@@ -86,7 +86,7 @@ extendedKeyUsage=serverAuth,clientAuth
  *
  * @throws Error if there is no openssl
  */
-function makeCertificates(folder: string): string {
+export function makeCertificates(folder: string): string {
   const openssl = (...args: readonly string[]): void => {
     const { status, error, stderr } = spawnSync('openssl', [...args], { cwd: folder, encoding: 'utf8' });
     if (error !== undefined)

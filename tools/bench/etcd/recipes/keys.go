@@ -1,0 +1,165 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/mvccpb"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
+	"go.etcd.io/etcd/client/v3/leasing"
+	"go.etcd.io/etcd/client/v3/mirror"
+	"go.etcd.io/etcd/client/v3/ordering"
+)
+
+// The mirrors end when they have seen this key.
+const lastKey = "keys/last"
+
+func anyKey(prefix string) string { return fmt.Sprint(prefix, rand.IntN(3)) }
+
+func described(kvs ...*mvccpb.KeyValue) []object {
+	all := []object{}
+	for _, kv := range kvs {
+		all = append(all, object{
+			"key": string(kv.Key), "value": string(kv.Value),
+			"createRevision": kv.CreateRevision, "modRevision": kv.ModRevision, "version": kv.Version,
+		})
+	}
+	return all
+}
+
+// keys puts a key and reads one. The mirrors and the ordered reads are about these keys.
+func (w *worker) keys() {
+	key, value := anyKey("keys/"), w.unique()
+	w.call("keys", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
+		put, err := w.Put(ctx, key, value)
+		if err != nil {
+			return nil, err
+		}
+		return object{"revision": put.Header.Revision}, nil
+	})
+	key = anyKey("keys/")
+	w.call("keys", "get", key, "fail", func(ctx context.Context) (any, error) {
+		return found(w.Get(ctx, key))
+	})
+}
+
+func found(got *clientv3.GetResponse, err error) (any, error) {
+	if err != nil {
+		return nil, err
+	}
+	return object{"revision": got.Header.Revision, "kvs": described(got.Kvs...)}, nil
+}
+
+// ordering reads what one member after the other has, and trusts the revisions in their answers.
+func (w *worker) ordering() {
+	kv := ordering.NewKV(w.KV, ordering.NewOrderViolationSwitchEndpointClosure(w.Client))
+	for range 10 {
+		w.call("ordering", "range", nil, "fail", func(ctx context.Context) (any, error) {
+			return found(kv.Get(ctx, "keys/", clientv3.WithPrefix(), clientv3.WithSerializable()))
+		})
+		pause()
+	}
+}
+
+// mirror copies the keys. The function that it returns follows their changes, and asks for progress all the while.
+func (w *worker) mirror() func() {
+	var syncer mirror.Syncer
+	insist(func(ctx context.Context) error {
+		syncer = mirror.NewSyncer(w.Client, "keys/", 0)
+		pages, errs := syncer.SyncBase(ctx)
+		for page := range pages {
+			w.tell("mirror", "ok", "change", described(page.Kvs...))
+		}
+		return <-errs
+	})
+	return func() {
+		ctx := context.Background()
+		changes := syncer.SyncUpdates(ctx)
+		go func() {
+			for ; ; pause() {
+				_ = w.RequestProgress(ctx)
+			}
+		}()
+		for change := range changes {
+			must(change.Err())
+			if change.IsProgressNotify() {
+				w.tell("mirror", "ok", "progress", change.Header.Revision)
+			}
+			for _, event := range change.Events {
+				w.tell("mirror", "ok", "change", described(event.Kv))
+				if string(event.Kv.Key) == lastKey {
+					return
+				}
+			}
+		}
+		must(errors.New("a watch has ended"))
+	}
+}
+
+// stm moves an amount from one of three accounts to the next, and answers with what both had.
+func (w *worker) stm() {
+	from, amount, receipt := rand.IntN(3), 1+rand.IntN(1000), "receipts/"+w.unique()
+	accounts := []int{from, (from + 1) % 3}
+	w.call("stm", "move", append(accounts, amount), "fail", func(ctx context.Context) (any, error) {
+		had := make([]int, 2)
+		_, err := concurrency.NewSTM(w.Client, func(stm concurrency.STM) error {
+			for at, change := range []int{-amount, amount} {
+				key := fmt.Sprint("stm/", accounts[at])
+				had[at], _ = strconv.Atoi(stm.Get(key))
+				stm.Put(key, strconv.Itoa(had[at]+change))
+			}
+			stm.Put(receipt, stm.Get(receipt)+"moved")
+			return nil
+		}, concurrency.WithAbortContext(ctx))
+		if err != nil && !w.hasMoved(receipt) {
+			return nil, err
+		}
+		return had, nil
+	})
+}
+
+// hasMoved finds out what came of a move whose answer was lost: too many of unknown outcome cannot be judged.
+// It writes the receipt if there is none, so that a move which is still on its way meets a conflict.
+func (w *worker) hasMoved(receipt string) (has bool) {
+	insist(func(ctx context.Context) error {
+		moved := clientv3.Compare(clientv3.Value(receipt), "=", "moved")
+		answer, err := w.Txn(ctx).If(moved).Else(clientv3.OpPut(receipt, "given up")).Commit()
+		has = err == nil && answer.Succeeded
+		return err
+	})
+	return has
+}
+
+// leasing reads from a cache that other writers must have emptied first. Its own writes are transactions in transactions.
+//
+// The package itself is wrong in three cases, which are avoided: its Put repeats a write whose answer was lost; a write that failed
+// may come after the key is cached anew; and so may the release of a key, which it asks for again after two seconds.
+func (w *worker) leasing() {
+	w.withSession(func(session *concurrency.Session) {
+		kv, end, err := leasing.NewKV(w.Client, "owners/", concurrency.WithLease(session.Lease()))
+		must(err)
+		defer end()
+		for begun, isWell := time.Now(), true; isWell && time.Since(begun) < time.Second; pause() {
+			key, value := anyKey("leasing/"), w.unique()
+			if rand.IntN(3) == 0 {
+				isWell = w.call("leasing", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
+					_, err := kv.Txn(ctx).Then(clientv3.OpPut(key, value)).Commit()
+					return nil, err
+				})
+				continue
+			}
+			isWell = w.call("leasing", "get", key, "fail", func(ctx context.Context) (any, error) {
+				got, err := kv.Get(ctx, key)
+				if err != nil || len(got.Kvs) == 0 {
+					return nil, err
+				}
+				return string(got.Kvs[0].Value), nil
+			})
+		}
+	})
+}
