@@ -12,11 +12,12 @@ export const hasGo: boolean = findGo() !== undefined;
 /** The end of the name of a test that needs Go. */
 export const unlessGo: string = hasGo ? '' : ' (left out: there is no Go here)';
 
-/** A member: the address for the other members, and that for etcd's clients. */
+/** A member: its addresses for the other members, for etcd's clients, and for its metrics. */
 export interface Place {
   readonly id: string;
   readonly address: string;
   readonly etcd: string;
+  readonly http: string;
 }
 
 /** Members of a store that answer etcd's protocol, each a process of `synod serve`. */
@@ -24,8 +25,8 @@ export interface EtcdMembers {
   /** It has `ca.pem`, `cert.pem` and `key.pem`, if the members want certificates. */
   readonly folder: string;
   readonly places: readonly Place[];
-  /** The place of one more, which is no member and does not run. */
-  readonly spare: Place;
+  /** The places of three more, which are no members and do not run. */
+  readonly spares: readonly Place[];
   /** Writes the configuration of a member, which names the first members and itself. @returns the file */
   configure(place: Place, change?: object): string;
   /** Resolves when it listens. */
@@ -39,24 +40,23 @@ export async function etcdMembers(count: number, { isSecure = false } = {}): Pro
   const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
   if (isSecure) makeCertificates(folder);
   const tls = isSecure ? { ca: 'ca.pem', cert: 'cert.pem', key: 'key.pem' } : undefined;
-  const free = (await freePorts(3 * (count + 1))).map((port) => `127.0.0.1:${port}`);
-  const all = Array.from({ length: count + 1 }, (_, at) => {
-    const [address = '', etcd = '', http] = free.slice(3 * at);
+  const free = (await freePorts(3 * (count + 3))).map((port) => `127.0.0.1:${port}`);
+  const all = Array.from({ length: count + 3 }, (_, at) => {
+    const [address = '', etcd = '', http = ''] = free.slice(3 * at);
     return { id: `a${at + 1}`, address, etcd, http };
   });
   const places = all.slice(0, count);
-  const running = new Map<Place, Started>();
+  const running = new Map<string, Started>();
   const members: EtcdMembers = {
     folder,
     places,
-    spare: all[count] as Place,
+    spares: all.slice(count),
     configure(place, change) {
       const file = join(folder, `${place.id}.json`);
       const named = Object.fromEntries([...places, place].map(({ id, address }) => [id, address]));
-      const http = all.find((one) => one === place)?.http;
       writeFileSync(
         file,
-        JSON.stringify({ cluster: 'shop', members: named, data: '{id}', http, tls, ...change }),
+        JSON.stringify({ cluster: 'shop', members: named, data: '{id}', http: place.http, tls, ...change }),
       );
       return file;
     },
@@ -73,12 +73,12 @@ export async function etcdMembers(count: number, { isSecure = false } = {}): Pro
         '--log-level',
         'error',
       ]);
-      running.set(place, member);
+      running.set(place.id, member);
       if ((await member.said) === '') throw new Error((await member.ended).stderr);
     },
     async kill(place) {
-      const member = running.get(place);
-      running.delete(place);
+      const member = running.get(place.id);
+      running.delete(place.id);
       member?.child.kill('SIGKILL');
       const ended = await member?.ended;
       if (ended?.status) throw new Error(`${place.id} has ended by itself: ${ended.stderr}`);
