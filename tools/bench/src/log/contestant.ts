@@ -20,7 +20,8 @@ export interface RunningCluster {
 
 /** A program that keeps a replicated log, and one that puts load on it. */
 export interface Contestant {
-  readonly name: 'synod' | 'etcd';
+  /** `synod-etcd` is the store through etcd's protocol. */
+  readonly name: 'synod' | 'etcd' | 'synod-etcd';
   /** Starts three servers with their disks in this folder. */
   start(folder: string): readonly Server[] | Promise<readonly Server[]>;
   /** Whether this server leads. */

@@ -3,7 +3,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import { logMarks, type Marks } from '../output/performance-page.js';
 import type { Contestant } from './contestant.js';
 import { findEtcd } from './etcd-contestant.js';
-import { type Finding, type Goals, loadHeads, loadRow, outageText } from './log-table.js';
+import { type Finding, type Goals, loadHeads, loadRow, outageText, protocolRow } from './log-table.js';
 import { inFolder, report, tell } from './print-report.js';
 import { runLog, type Work } from './run-log.js';
 import { synod } from './synod-contestant.js';
@@ -42,6 +42,7 @@ export function serverCommand(name: string, description: string, warmUp: number)
     .option('--seconds <n>', 'the time that counts, of each measurement', number, 4)
     .option('--warm-up <n>', 'the seconds before it, in which Node compiles code', number, warmUp)
     .option('--folder <folder>', 'a folder on the disk to measure with', tmpdir())
+    .option('--etcd', 'beside etcd, where Go can build it', true)
     .option('--no-etcd', 'Synod alone')
     .option('--json <file>', 'also as JSON, with every run')
     .option('--write', 'put the table into docs/performance.md', false)
@@ -84,6 +85,8 @@ interface ServerTable {
 interface OwnServers {
   readonly synod: Contestant;
   readonly certificates?: string | undefined;
+  /** The same servers for the clients of etcd. */
+  readonly forClientsOf?: (etcd: Contestant) => Contestant;
   readonly alone?: () => Promise<{ readonly findings: readonly Finding[]; readonly more: object }>;
 }
 
@@ -95,15 +98,18 @@ export async function benchServers(
   start: (folder: string, signal: AbortSignal) => OwnServers | Promise<OwnServers>,
 ): Promise<number> {
   const [results, measured] = await inFolder(parent, async (folder, signal) => {
-    const { synod: ours, certificates, alone } = await start(folder, signal);
-    const contestants = [ours, ...(beside ? findEtcd(tell, certificates) : [])];
+    const { synod: ours, certificates, forClientsOf, alone } = await start(folder, signal);
+    const etcd = beside ? findEtcd(tell, certificates) : [];
+    const contestants = [ours, ...etcd, ...etcd.flatMap((one) => forClientsOf?.(one) ?? [])];
     const runs = await runLog(contestants, { ...plan, works, folder, signal }, tell);
     return [runs, await alone?.()] as const;
   });
   const own = results.find(({ name }) => name === 'synod') as (typeof results)[number];
   const other = results.find(({ name }) => name === 'etcd');
   const rows = works.map((work) => loadRow(work, goals, own, other));
-  const findings = [outageText(own, other, goals), ...(measured?.findings ?? [])];
+  const through = results.find(({ name }) => name === 'synod-etcd');
+  if (through !== undefined) rows.push(...works.map((work) => protocolRow(work, through, other)));
+  const findings = [outageText(own, other, goals, through), ...(measured?.findings ?? [])];
   const text = findings.map((finding) => finding.text).join('\n\n');
   await report({ heads, rows, text, results, more: measured?.more ?? {} }, { json, write, root, marks });
   return [...findings, ...rows].every(({ met }) => met !== false) ? 0 : 1;

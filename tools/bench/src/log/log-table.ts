@@ -15,6 +15,8 @@ export interface Goals {
   readonly loads: Readonly<Record<'put' | 'get', readonly (readonly [clients: number, times: number])[]>>;
   /** The longest time without writes after the death of the leader, in seconds. */
   readonly outage: number;
+  /** Whether they may need more processor time than etcd. */
+  readonly mayCostMore?: boolean;
 }
 
 /** The heads of a table: what is counted a second, and what the processor time is for. */
@@ -30,22 +32,23 @@ export function loadHeads(
 /** A line of a table: medians of the runs of one load. */
 export function loadRow(
   { name, clients, operation = 'put' }: Work,
-  { loads }: Pick<Goals, 'loads'>,
+  { loads, mayCostMore = false }: Omit<Goals, 'outage'>,
   synod: LogRuns,
   etcd: LogRuns | undefined,
 ): LogRow {
-  const least = loads[operation].find(([from]) => clients >= from)?.[1] ?? 0;
+  const least = loads[operation].find(([from]) => clients >= from)?.[1];
   const own = middle(synod.loads.get(name) ?? []);
   const runs = etcd?.loads.get(name);
   const other = runs && middle(runs);
   const times = other && own.commandsASecond / other.commandsASecond;
-  const met = other && times !== undefined ? times >= least && !(own.servers > other.servers) : undefined;
+  const isTooDear = !mayCostMore && other !== undefined && own.servers > other.servers;
+  const met = times === undefined || least === undefined ? undefined : times >= least && !isTooDear;
   const cells = [
     name,
     thousands(Math.round(own.commandsASecond)),
     other === undefined ? '' : thousands(Math.round(other.commandsASecond)),
     times?.toFixed(2) ?? '',
-    String(least),
+    String(least ?? ''),
     latency(own),
     other === undefined ? '' : latency(other),
     processor(own),
@@ -53,6 +56,17 @@ export function loadRow(
     met === undefined ? '' : verdict(met),
   ];
   return { cells, met };
+}
+
+/** The line for the store through etcd's protocol. With 16 clients and more it should do as much as etcd. */
+export function protocolRow(work: Work, synod: LogRuns, etcd: LogRuns | undefined): LogRow {
+  const { cells, met } = loadRow(
+    work,
+    { loads: { put: [[16, 1]], get: [[16, 1]] }, mayCostMore: true },
+    synod,
+    etcd,
+  );
+  return { cells: cells.with(0, `${work.name}, etcd's protocol`), met };
 }
 
 /** A sentence about something that was measured, and whether that is as it should be. */
@@ -66,13 +80,16 @@ export function outageText(
   synod: LogRuns,
   etcd: LogRuns | undefined,
   { outage: longest }: Pick<Goals, 'outage'>,
+  through?: LogRuns,
 ): Finding {
   const own = summary(synod.outages);
   const met = own.median < longest;
   const other = etcd === undefined ? '' : `; of etcd, ${seconds(summary(etcd.outages))}`;
+  const protocol =
+    through === undefined ? '' : `; through etcd's protocol, ${seconds(summary(through.outages))}`;
   return {
     met,
-    text: `Without writes after the leader is killed: ${seconds(own)}${other}. Wanted: under ${longest} s, ${verdict(met)}.`,
+    text: `Without writes after the leader is killed: ${seconds(own)}${protocol}${other}. Wanted: under ${longest} s, ${verdict(met)}.`,
   };
 }
 

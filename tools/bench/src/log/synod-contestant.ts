@@ -12,6 +12,33 @@ const heapGrowth = '--heap-growing-percent=300';
 /** Members of a log with a map of keys and values, as `sides/log-member.ts` has it. */
 export const synod: Contestant = synodWith('log');
 
+/** Members of the store that answer etcd's protocol. They get the load of etcd, and are asked who leads as it is. */
+export function synodAs(etcd: Contestant, certificates: string | undefined): Contestant {
+  return {
+    ...etcd,
+    name: 'synod-etcd',
+    async start(folder): Promise<readonly Server[]> {
+      const free = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
+      const members = { a1: free[0], a2: free[1], a3: free[2] };
+      return Object.keys(members).map((id, at) => {
+        const own = { id, data: join(folder, id), http: free[3 + at], etcd: free[6 + at] };
+        const configuration = JSON.stringify({
+          cluster: 'bench',
+          members,
+          ...own,
+          ...tlsOptions(certificates),
+        });
+        const log = join(folder, `${id}.log`);
+        return {
+          address: `${certificates === undefined ? 'http' : 'https'}://${own.etcd}`,
+          log,
+          process: startServer(log, process.execPath, heapGrowth, program('served-member'), configuration),
+        };
+      });
+    },
+  };
+}
+
 /**
  * Members of a log, and load on them.
  *

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadRow } from '../log/log-table.js';
+import { loadRow, protocolRow } from '../log/log-table.js';
 import type { LoadFigures } from '../log/measure-load.js';
 import { changesText, longestAt } from './measure-changes.js';
 import { longestWithin, snapshotText } from './measure-snapshot.js';
@@ -22,6 +22,16 @@ test('puts and reads have goals of their own, and a snapshot may stop nobody for
   const met = (during: Partial<typeof before>): boolean =>
     snapshotText({ keys: 1000, seconds: 2, before, during: { ...before, ...during } }).met;
   expect([met({ get: 50, put: 50 }), met({ get: 51 }), met({ put: 51 })]).toEqual([true, false, false]);
+});
+
+test("through etcd's protocol, 16 clients and more should get as much as from etcd, whatever it costs", () => {
+  const of = (commandsASecond: number, servers: number) => {
+    const loads = new Map([['x', [{ commandsASecond, median: 1, late: 2, servers, clients: 5 }]]]);
+    return { name: 'etcd', outages: [], loads } as const;
+  };
+  const row = (clients: number, own: number) => protocolRow({ name: 'x', clients }, of(own, 20), of(100, 10));
+  expect([row(16, 100).met, row(16, 99).met, row(1, 50).met]).toEqual([true, false, undefined]);
+  expect(row(16, 100).cells.slice(0, 5)).toEqual(["x, etcd's protocol", '100', '100', '1.00', '1']);
 });
 
 test('stops are told apart from the work in them, and from those before the snapshot', () => {

@@ -6,7 +6,7 @@ import { benchServers, type ServerOptions, serverCommand } from '../log/log-comm
 import { type Finding, type Goals, loadHeads } from '../log/log-table.js';
 import { tell } from '../log/print-report.js';
 import type { Work } from '../log/run-log.js';
-import { synodWith } from '../log/synod-contestant.js';
+import { synodAs, synodWith } from '../log/synod-contestant.js';
 import { servicesMarks } from '../output/performance-page.js';
 import { changesText, measureChanges } from './measure-changes.js';
 import { measureSnapshot, snapshotText } from './measure-snapshot.js';
@@ -61,6 +61,7 @@ function benchServices(
     return {
       synod,
       certificates,
+      forClientsOf: (etcd) => synodAs(etcd, certificates),
       async alone() {
         const changes =
           stops === 0 ? undefined : await measureChanges(synod, { times: stops, folder, signal }, tell);
