@@ -1,15 +1,12 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
-import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished } from 'vitest';
-import { serveStore } from '../../src/index.js';
 import { type Json, plainAnswer } from '../store/etcd-requests.js';
 import { compactionEdges, type Edge, keyEdges, spellingEdges, transactionEdges } from './edges-of-keys.js';
 import { electionEdges, leaseEdges, lockEdges, watchEdges } from './edges-of-leases.js';
+import { servedMembers } from './served-members.js';
 
 /**
  * The name of each edge case, with the answers of etcd 3.6.17. To record them anew, start an empty etcd, and run this test with its address:
@@ -38,26 +35,8 @@ const linesOf = (from: URL): readonly (readonly [string, ...Json[]])[] =>
     .split('\n')
     .map((line) => JSON.parse(line));
 
-async function freeAddress(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `127.0.0.1:${port}`;
-}
-
 /** Serves an empty store until the test ends. @returns the URL of etcd's protocol */
-async function served(): Promise<string> {
-  const data = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
-  onTestFinished(() => rmSync(data, { recursive: true, force: true }));
-  const [a1, http] = await Promise.all([freeAddress(), freeAddress()]);
-  const member = await serveStore(
-    { id: 'a1', cluster: 'shop', members: { a1 }, data, http, etcd: '127.0.0.1:0' },
-    () => {},
-  );
-  onTestFinished(() => member.stop());
-  return String(member.etcd);
-}
+const served = async (): Promise<string> => String((await servedMembers('a1')).first[0]?.etcd);
 
 /** An answer without what differs from run to run, or from server to server. */
 function steady(name: string, value: unknown): unknown {
