@@ -62,6 +62,9 @@ it('keys are written, read, changed under conditions and deleted from the comman
   await expect(synod('kv', 'get', 'pears', '--revision', '1000000004')).rejects.toThrow(
     'there is no 1000000004 yet',
   );
+  const inner = { type: 'txn', success: [{ type: 'range', keys: 'pears' }] };
+  writeFileSync(file, JSON.stringify({ success: [inner] }));
+  expect(await synod('kv', 'txn', file)).toEqual([0, 'the conditions hold\npears\t2']);
   await expect(synod('kv', 'txn', join(place, 'none.json'))).rejects.toThrow('There is no such file.');
   const [, json] = await synod('kv', 'range', '--json', 'b');
   expect(JSON.parse(json)).toMatchObject({

@@ -39,15 +39,15 @@ function watched(every = 2 ** 30) {
     heard,
     send,
     watch: (options: object) => send({ create_request: { ...emptyMessage('WatchCreate'), ...options } }),
-    execute(command: object) {
+    execute: (command: object) => {
       sequence += 1;
       machine.apply(sequence + 1, run(1, sequence, command, sequence - 1));
     },
-    slow(is: boolean) {
+    slow: (is: boolean) => {
       line.waiting = is ? Infinity : 0;
       call.drained();
     },
-    async settled() {
+    settled: async () => {
       while (stream.behind.size > 0) await turn();
       await turn();
     },
@@ -144,10 +144,11 @@ it('says "compacted" for the revisions that a restore has cut off, also for thos
   );
 });
 
-it('sends old changes a thousand revisions at a time', async () => {
+it('sends old changes a thousand revisions at a time, or more if they are small', async () => {
   const { watch, execute, heard, settled } = watched();
-  for (let count = 0; count < 2500; count += 1) execute(put('a'));
+  for (let count = 0; count < 3500; count += 1)
+    execute({ ...put('a'), value: Buffer.alloc(count < 2000 ? 2000 : 1) });
   watch({ ...everything, start_revision: 1 });
   await settled();
-  expect(heard.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 500]);
+  expect(heard.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 1500]);
 });

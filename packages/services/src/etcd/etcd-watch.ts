@@ -9,8 +9,11 @@ import type { Listener } from './wire/etcd-methods.js';
 
 type Response = Outgoing<'WatchResponse'>;
 
-/** As in etcd, old changes come so many revisions at a time. The bytes keep memory small where values are large. */
-const batch = { revisions: 1000, bytes: 16_777_216 };
+/**
+ * Old changes come together, as from etcd: a thousand revisions, or more where they have less than `least` bytes, and fewer where
+ * they have more than `most`. New ones of the same turn come together as long as they have less than `fresh`.
+ */
+const batch = { revisions: 1000, least: 1_048_576, most: 16_777_216, fresh: 16_384 };
 
 /** The bytes of a fragment, for those who ask for fragments: the longest request. */
 const longestFragment = 1.5 * 1024 * 1024;
@@ -78,6 +81,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
     const { revision } = this.member.size();
     // A client would go on from there, before the revision that it has asked for.
     if (watches.length === 0 || watches.some(({ request }) => request.start_revision > revision)) return;
+    for (const watch of watches) watch.send();
     this.call.send({ header: this.member.header(revision), watch_id: id });
   }
 
@@ -179,6 +183,7 @@ class Watch {
   }
 
   cancel(response: Response): void {
+    this.send();
     this.stop();
     this.#stream.call.send({ ...response, watch_id: this.#id, canceled: true });
     this.#stream.settle();
@@ -199,7 +204,11 @@ class Watch {
     const hasCaughtUp = events.length === 0 && isBehind !== true && behind.delete(this);
     this.#hold(events, revision);
     const { revisions, bytes } = this.#held;
-    if (!behind.has(this) || revisions >= batch.revisions || bytes >= batch.bytes) this.#send(revision);
+    const isFull = behind.has(this)
+      ? bytes >= (revisions >= batch.revisions ? batch.least : batch.most)
+      : bytes >= batch.fresh;
+    if (isFull || hasCaughtUp) this.send();
+    else if (revisions === 1 && events.length > 0 && !behind.has(this)) setImmediate(() => this.send());
     // Other watches of the stream may still have to hear of the command that runs.
     if (hasCaughtUp) queueMicrotask(() => stream.settle());
     return true;
@@ -208,7 +217,7 @@ class Watch {
   #comeAgain(): void {
     const { behind, call } = this.#stream;
     behind.add(this);
-    this.#send(this.#next - 1);
+    this.send();
     if (this.#isComing) return;
     this.#isComing = true;
     call.whenFree(() => {
@@ -235,14 +244,14 @@ class Watch {
     this.#held.revisions += 1;
   }
 
-  /** @param revision the watch has everything up to it: some clients go on after the one in the header */
-  #send(revision: number): void {
+  /** Sends the changes that it holds. It has everything up to the revision in the header: some clients go on after that. */
+  send(): void {
     const events = this.#unsent;
     this.#unsent = [];
     this.#held = { revisions: 0, bytes: 0 };
     if (events.length === 0) return;
     const { member, call } = this.#stream;
-    const header = member.header(revision);
+    const header = member.header(this.#next - 1);
     const parts = this.request.fragment ? fragmentsOf(events) : [events];
     for (const [at, part] of parts.entries())
       call.send({ header, watch_id: this.#id, events: part, fragment: at < parts.length - 1 });

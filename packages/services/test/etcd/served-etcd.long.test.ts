@@ -3,23 +3,23 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectStore, restoreBackup, store } from '@synod/services';
 import { expect, it, onTestFinished } from 'vitest';
-import { caller, eventually, framed, freeAddress, servedMembers } from './served-members.js';
+import { caller, eventually, framed, freeAddress, type Served, servedMembers } from './served-members.js';
 
 const b = (text: string) => Buffer.from(text);
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
 
 async function alone() {
   const served = await servedMembers('a1');
-  return { ...served, ...(served.first[0] as (typeof served.first)[number]) };
+  return { ...served, ...served.first[0] };
 }
 
 it('keeps a lease through any member and over a restart of all, and ends one that nobody keeps', async () => {
   const { first, start } = await servedMembers('a1', 'a2', 'a3');
   const ID = '-7587869134694332167';
-  await first[0]?.call('LeaseGrant', { ID, TTL: 3000 });
+  await first[0].call('LeaseGrant', { ID, TTL: 3000 });
   await first[1]?.call('Put', { key: b('a'), lease: ID });
   expect(await first[2]?.call('LeaseKeepAlive', { ID })).toMatchObject([{ ID, TTL: 3000 }]);
-  await first[0]?.call('Defragment');
+  await first[0].call('Defragment');
   await Promise.all(first.map((member) => member.stop()));
   const again = await Promise.all(['a1', 'a2', 'a3'].map((id) => start(id)));
   for (const { call } of again) {
@@ -29,14 +29,14 @@ it('keeps a lease through any member and over a restart of all, and ends one tha
       { grantedTTL: 3000, keys: [b('a')] },
     ]);
   }
-  const { call } = again[0] ?? expect.unreachable();
+  const { call } = again[0] as Served;
   await call('LeaseGrant', { ID: '5', TTL: 1 });
   await eventually(async () => expect(await call('LeaseLeases')).toMatchObject([{ leases: [{ ID }] }]));
 });
 
 it('says at once that nobody leads to a client that asks for that, and still gives what it has', async () => {
   const { first } = await servedMembers('a1', 'a2');
-  const { call, etcd } = first[0] ?? expect.unreachable();
+  const { call, etcd } = first[0];
   const headers = { hasleader: 'true' };
   await call('Put', { key: b('a') });
   const watching = call('Watch', { create_request: all }, { headers }).catch(String);
@@ -164,13 +164,14 @@ it('takes a request that is cut anywhere, and refuses what is none by name', asy
   for (const [name, hex, words] of wrong)
     await expect(call(name, [Buffer.from(hex, 'hex')])).rejects.toThrow(words);
 
-  const post = async (body: string | Buffer, headers = {}) => {
+  const post = async (text: string, headers = {}, encoding: 'utf8' | 'utf16le' = 'utf8') => {
+    const body = Uint8Array.from(Buffer.from(text, encoding));
     const response = await fetch(`${etcd}/v3/kv/range`, { method: 'POST', body, headers });
     return `${response.status} ${await response.text()}`;
   };
   const body = '{\r\n\t"key": "YQ==", "note": "}\\"}"\r\n}\r\n';
   expect(await post(`\uFEFF${body}`)).toMatch(/^200 .*"count":"1"/);
-  expect(await post(Buffer.from(`\uFEFF${body}`, 'utf16le'))).toMatch(/^400 .*UTF-16/);
+  expect(await post(`\uFEFF${body}`, {}, 'utf16le')).toMatch(/^400 .*UTF-16/);
   expect(await post('{"key": "a b"}')).toMatch(/^400 .*key must be base64/);
   expect(await post('{"key": ')).toMatch(/^400 .*cannot be read/);
   expect(await post(body, { origin: 'https://elsewhere.example' })).toMatch(/^403 .*web pages/);

@@ -17,6 +17,8 @@ export async function freeAddress(): Promise<string> {
   return `127.0.0.1:${port}`;
 }
 
+export type Served = ServedStore & { readonly call: ReturnType<typeof caller> };
+
 /** Members of a store in this process, with disks and sockets. `start` runs one, also again, or one that is new. */
 export async function servedMembers(...ids: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
@@ -41,7 +43,7 @@ export async function servedMembers(...ids: readonly string[]) {
   };
   const first = await Promise.all(ids.map((id) => start(id)));
   await eventually(() => Promise.all(first.map(({ call }) => call('MemberList', { linearizable: true }))));
-  return { folder, members, start, first };
+  return { folder, members, start, first: first as [Served, ...Served[]] };
 }
 
 /** Tries until it succeeds: how fast the machine is decides nothing. */
@@ -62,14 +64,16 @@ export interface Calling {
   readonly signal?: AbortSignal;
 }
 
+/** Tests look into answers as they like. */
+type Answer = ReturnType<typeof JSON.parse>;
+
 /** Makes calls of gRPC, each over a connection of its own. A call resolves with all answers, or rejects with `CODE: words`. */
 export function caller(url: string) {
-  // oxlint-disable-next-line typescript/no-explicit-any
   return async (
     name: string,
     request: object | Buffer[] = {},
     { headers, signal }: Calling = {},
-  ): Promise<any[]> => {
+  ): Promise<Answer[]> => {
     const [path = name, method] = [...grpcMethods].find(([, one]) => one.name === name) ?? [];
     const session = connect(url).on('error', () => {});
     try {

@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers';
-import type { Changes, Keys, Stored } from '@synod/services';
+import type { Changes, Keys, NestedAnswer, Stored } from '@synod/services';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 import { untilInterrupted } from '@synod/tlc';
@@ -122,10 +122,16 @@ export async function txn(options: KvOptions, file = '-'): Promise<0 | 1> {
       return exitCode;
     }
     console.log(succeeded ? 'the conditions hold' : 'a condition is false');
-    for (const response of responses)
-      if (response.type === 'range') for (const one of response.kvs) console.log(lineOf(one, options.base64));
+    for (const one of foundIn(responses)) console.log(lineOf(one, options.base64));
     return exitCode;
   });
+}
+
+/** The keys that the ranges of a transaction have found, also those of the transactions within it. */
+function foundIn(responses: NestedAnswer['responses']): readonly Stored[] {
+  return responses.flatMap((one) =>
+    one.type === 'range' ? one.kvs : one.type === 'txn' ? foundIn(one.responses) : [],
+  );
 }
 
 export function compact(options: KvOptions, revision: string): Promise<0> {

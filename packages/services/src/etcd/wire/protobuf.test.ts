@@ -53,7 +53,7 @@ it.each<[MessageName, string, object]>([
   ['Lease', '089601', { ID: '150' }],
   ['Lease', '08ffffffffffffffffff01', { ID: '-1' }],
   ['Lease', '08ffffffffffffffff7f', { ID: '9223372036854775807' }],
-  ['Compare', '1a0161820401' + '62', { key: Buffer.from('a'), range_end: Buffer.from('b') }],
+  ['Compare', '1a016182040162', { key: Buffer.from('a'), range_end: Buffer.from('b') }],
   ['WatchResponse', '5a020801', { events: [{ type: 'DELETE' }] }],
 ])('%s has the bytes %s', (name, hex, message) => {
   expect(all(encodeMessage(name, message)).bytes.toString('hex')).toBe(hex);
@@ -61,7 +61,7 @@ it.each<[MessageName, string, object]>([
 });
 
 it('takes packed lists, and passes over fields that it does not know', () => {
-  const unknown = '7801' + '7a026162' + '7d00000000' + '790000000000000000';
+  const unknown = ['7801', '7a026162', '7d00000000', '790000000000000000'].join('');
   expect(decodeMessage('WatchCreate', Buffer.from(`${unknown}2a020001`, 'hex')).filters).toEqual([
     'NOPUT',
     'NODELETE',
