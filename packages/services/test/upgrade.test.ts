@@ -8,6 +8,7 @@ import { serviceOf } from '../src/state/service.js';
 import { fullStore } from '../src/store/key-value-store.js';
 import { run } from './applications.js';
 import { passing } from './memory-service.js';
+import { anyCommands } from './store/any-commands.js';
 
 const key = Buffer.from('k');
 const put = { type: 'put', key, value: key };
@@ -65,6 +66,16 @@ it('answers as earlier versions do until the log says that all members have upgr
     expect(state.needsUpgrade(run(1, 0, command))).toBe(false);
   propose(encodeEntry({ type: 'upgrade' }));
   for (const [command] of later) expect(execute(command)).toHaveProperty('answer');
+});
+
+it('gives all answers that the version before gave, byte for byte: members of both compare them', () => {
+  const { state, propose } = logged();
+  for (const [at, command] of [...anyCommands(6000)].entries()) {
+    if (at === 4000) propose(encodeEntry({ type: 'room', isShort: true }));
+    propose(run(1, at + 1, command, at));
+  }
+  // The store of commit 7b32222d has this checksum of its answers, and this revision.
+  expect([state.digest, state.query({ type: 'status' })]).toMatchObject([561_596_269, { revision: 799 }]);
 });
 
 it('takes such a command for one that needs room, as earlier versions do', () => {

@@ -26,7 +26,7 @@ export function kvHandlers(
     async Range(request, call) {
       const range = rangeOf(request);
       checkAlarms(member);
-      if (!request.serializable) await member.current(call);
+      if (!request.serializable) await member.currentToRead(call);
       const reply = await readRange(member, range);
       return rangeResponse(reply, member.header(reply.revision));
     },
@@ -47,7 +47,7 @@ export function kvHandlers(
         onlyReads &&
         (operations.length === 0 || operations.some((one) => one.request_range?.serializable !== true))
       )
-        await member.current(call);
+        await member.currentToRead(call);
       const answer = await (onlyReads ? readTxn(member, txn) : write(member, txn, call));
       return txnResponse(answer, member.header(answer.revision));
     },

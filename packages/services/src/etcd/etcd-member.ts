@@ -100,6 +100,19 @@ export class EtcdMember {
     }
   }
 
+  /** The same for a read of keys. As in etcd, one that was lost with its leader says so, and its client asks again. */
+  async currentToRead(call: Call): Promise<void> {
+    const { leader } = this.status;
+    if (leader === undefined) return this.current(call);
+    try {
+      await this.parts.service.current();
+    } catch {
+      if ((await this.led(call, performance.now() + requestTime)) !== leader)
+        throw etcdError('leader-changed');
+      await this.current(call);
+    }
+  }
+
   /** Asks the leader, as a client of the store does. @throws ServiceError or EtcdError */
   async askLeader(question: FullQuestion): Promise<unknown> {
     this.#client ??= connectService(Object.values(this.status.addresses), {

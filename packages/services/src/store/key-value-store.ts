@@ -42,10 +42,7 @@ export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, 
       changed(revision);
       return answer;
     },
-    needsNoRoom: (command, context) =>
-      needsNoRoom(fieldsOf(command, 'The command')) &&
-      // Earlier versions take a command that they don't know for one that needs room.
-      !(context?.isOld === true && isLater({ ...command, large: false })),
+    needsNoRoom: (command, context) => needsNoRoom(fieldsOf(command, 'The command'), context?.isOld === true),
     needsUpgrade: (command) => isLater(command),
     query: (question, context) => answerQuestion(state, fieldsOf(question, 'The question'), context),
     follow: (question, send, end) => watching.follow(state, question, send, end),
@@ -69,20 +66,24 @@ export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, 
   };
 }
 
-const roomless: ReadonlySet<unknown> = new Set(['delete', 'compact', 'quota', 'renew', 'revoke', 'note']);
-
-/** Whether a command only forgets things, or keeps them. It may be wrong in other ways: `apply` says so. */
-function needsNoRoom(command: Fields): boolean {
-  return command['type'] === 'txn'
-    ? hasOnly(command, ['delete', 'range', 'filtered-range'])
-    : roomless.has(command['type']);
+/**
+ * Whether a command only forgets things, or keeps them. It may be wrong in other ways: `apply` says so.
+ *
+ * @param isOld earlier versions take a type that they don't know for one that needs room
+ */
+function needsNoRoom(command: Fields, isOld: boolean): boolean {
+  const { type } = command;
+  if (type === 'txn')
+    return hasOnly(command, ['delete', 'range', ...(isOld ? [] : ['filtered-range', 'txn'])]);
+  if (type === 'delete' || type === 'compact' || type === 'quota') return true;
+  return !isOld && (type === 'renew' || type === 'revoke' || type === 'note');
 }
 
 /** Whether all operations of a transaction, and of those within it, are of these types. */
 function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown[]): boolean {
   const operations = [success, failure].flat() as readonly (Fields | null)[];
-  return operations.every((one) =>
-    one?.['type'] === 'txn' ? hasOnly(one, types) : types.includes(one?.['type']),
+  return operations.every(
+    (one) => types.includes(one?.['type']) && (one?.['type'] !== 'txn' || hasOnly(one, types)),
   );
 }
 
@@ -99,7 +100,7 @@ function answerQuestion(state: State, fields: Fields, context: QuestionContext |
     }
     case 'txn': {
       const request = readCommand(fields);
-      if (request.type !== 'txn' || !hasOnly(fields, ['range', 'filtered-range']))
+      if (request.type !== 'txn' || !hasOnly(fields, ['range', 'filtered-range', 'txn']))
         throw bad('A transaction that writes', 'is no question');
       return runOperation(state, request, roomFor(), () => false) as FullReply;
     }

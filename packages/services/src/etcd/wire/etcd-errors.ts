@@ -58,6 +58,7 @@ const known = {
   'bad-transferee': ['precondition', 'bad leader transferee'],
   'no-auth': ['precondition', 'authentication is not enabled'],
   'no-leader': ['unavailable', 'no leader'],
+  'leader-changed': ['unavailable', 'leader changed'],
   stopped: ['unavailable', 'server stopped'],
   'timed-out': ['unavailable', 'request timed out'],
   corrupt: ['dataLoss', 'corrupt cluster'],
