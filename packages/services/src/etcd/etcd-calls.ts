@@ -8,9 +8,9 @@ import { lockHandlers } from './etcd-locks.js';
 import { maintenanceHandlers } from './etcd-maintenance.js';
 import { type EtcdMember, requestTime } from './etcd-member.js';
 import { WatchStream } from './etcd-watch.js';
-import type { Call } from './wire/call.js';
+import type { Call, Listener } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
-import type { Handlers, Listener, Method } from './wire/etcd-methods.js';
+import type { Handlers, Method } from './wire/etcd-methods.js';
 
 type Unary = (request: object, call: Call) => Promise<object>;
 type Stream = (call: Call) => Listener<object>;
@@ -104,7 +104,10 @@ function listenerOf({ name, isStream }: Method, handler: unknown, call: Call): L
       isAsked = true;
       if (isStream) return (handler as Stream)(call).take(request);
       (handler as Unary)(request, call).then(
-        (response) => call.end(response),
+        (response) => {
+          call.send(response);
+          call.end();
+        },
         (error: unknown) => call.fail(error),
       );
     },

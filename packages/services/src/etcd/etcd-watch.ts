@@ -2,10 +2,9 @@ import { hasCode } from '../service-errors.js';
 import type { StoreEvent } from '../store/commands.js';
 import type { FullWatchReply } from '../store/full-commands.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
-import type { Call } from './wire/call.js';
+import type { Call, Listener } from './wire/call.js';
 import { asEtcdError, etcdError } from './wire/etcd-errors.js';
 import type { Incoming, Outgoing } from './wire/etcd-messages.js';
-import type { Listener } from './wire/etcd-methods.js';
 
 type Response = Outgoing<'WatchResponse'>;
 

@@ -1,12 +1,12 @@
 import { asEtcdError, type EtcdError } from './etcd-errors.js';
 import type { Steps } from './etcd-messages.js';
+import type { Exchange, Receiver } from './exchange.js';
 
 /** The way back to a client: gRPC, or the JSON gateway. */
 export interface Line {
   encode(message: object): Steps<Uint8Array>;
   write(bytes: Uint8Array): void;
-  /** Ends the call, after a last answer if there is one. */
-  finish(error: EtcdError | undefined, last?: Uint8Array): void;
+  finish(error: EtcdError | undefined): void;
   /** The bytes that the client has not taken yet. */
   readonly waiting: number;
 }
@@ -43,13 +43,16 @@ export class Call<Response extends object = object> {
     if (!this.isOver && this.#unwritten.push(this.#line.encode(message)) === 1) this.#write();
   }
 
-  /** Ends the call, after the answers that were sent, and a last one. */
-  end(last?: Response): void {
-    this.#end(undefined, last);
+  /** Ends the call, after the answers that were sent. */
+  end(error?: EtcdError): void {
+    if (this.isOver) return;
+    this.#ending = { error };
+    if (this.#unwritten.length === 0) this.#line.finish(error);
+    this.#over();
   }
 
   fail(error: unknown): void {
-    this.#end(asEtcdError(error), undefined);
+    this.end(asEtcdError(error));
   }
 
   /** @returns a function after which the work is not done */
@@ -77,16 +80,6 @@ export class Call<Response extends object = object> {
     this.#over();
   }
 
-  #end(error: EtcdError | undefined, last: Response | undefined): void {
-    if (this.isOver) return;
-    this.#ending = { error };
-    const isIdle = this.#unwritten.length === 0;
-    if (last !== undefined) this.#unwritten.push(this.#line.encode(last));
-    if (isIdle && last === undefined) this.#line.finish(error);
-    else if (isIdle) this.#write();
-    this.#over();
-  }
-
   #over(): void {
     this.isOver = true;
     for (const work of this.#whenOver) work();
@@ -99,11 +92,53 @@ export class Call<Response extends object = object> {
       const step = first.next();
       if (step.done !== true) return void setImmediate(() => this.#write());
       this.#unwritten.shift();
-      if (this.#ending !== undefined && this.#unwritten.length === 0)
-        this.#line.finish(this.#ending.error, step.value);
-      else this.#line.write(step.value);
+      this.#line.write(step.value);
+      if (this.#ending !== undefined && this.#unwritten.length === 0) this.#line.finish(this.#ending.error);
     }
     // Whoever has sent this may be in the middle of a command.
     if (this.#whenFree.length > 0) queueMicrotask(() => this.drained());
   }
+}
+
+/** Takes the requests of a call. */
+export interface Listener<Request> {
+  take(request: Request): void;
+  /** The client sends no more. */
+  end?(): void;
+}
+
+/** Passes the requests of a call on. @param requestsIn finds those that are whole with the next bytes, or at the end */
+export function receiverOf(
+  exchange: Exchange,
+  call: Call,
+  listener: Listener<object>,
+  requestsIn: (data: Buffer | undefined) => readonly object[],
+): Receiver {
+  let isPaused = false;
+  const take = (data?: Buffer): void => {
+    try {
+      for (const request of call.isOver ? [] : requestsIn(data)) if (!call.isOver) listener.take(request);
+    } catch (error) {
+      call.fail(error);
+    }
+  };
+  return {
+    data(bytes) {
+      take(bytes);
+      if (isPaused || !call.isCongested) return;
+      // Who takes no answers gets no more of them.
+      isPaused = true;
+      exchange.pause(true);
+      call.whenFree(() => {
+        isPaused = false;
+        exchange.pause(false);
+      });
+    },
+    end() {
+      take();
+      listener.end?.();
+    },
+    drained: () => call.drained(),
+    closed: () => call.closed(),
+  };
 }

@@ -1,4 +1,4 @@
-import type { Call } from './call.js';
+import type { Call, Listener } from './call.js';
 import type { Incoming, MessageName, Outgoing } from './etcd-messages.js';
 
 /** The methods with one request and one answer: the service, the path of the JSON gateway, and both messages. */
@@ -46,13 +46,6 @@ const streams = {
 
 type Unary = typeof unary;
 type Streams = typeof streams;
-
-/** Takes the requests of a call with many answers. */
-export interface Listener<Request> {
-  take(request: Request): void;
-  /** The client sends no more. */
-  end?(): void;
-}
 
 /** The work of all methods. Each may throw, and its call ends with that. */
 export type Handlers = {

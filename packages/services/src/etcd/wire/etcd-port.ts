@@ -1,12 +1,14 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
-import { createServer as createHttp2Server, type Http2Server, type Http2Session } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type Address, addressText, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
 import { callerProblem, credentials, logSparingly, tlsServer } from '@synod/runtime/internal';
 import type { Begin } from './etcd-methods.js';
+import { type Answer, answerHttp1 } from './exchange.js';
 import { answerGrpc } from './grpc.js';
+import { Http2Connection, preface } from './http2-connection.js';
+import { Http2Error } from './http2-frames.js';
 import { answerJson, type Pages } from './json-gateway.js';
 
 export interface PortOptions {
@@ -36,15 +38,17 @@ const patience = 10_000;
  */
 export async function openPort(options: PortOptions): Promise<Port> {
   const { id, address, tls, log, begin, pages } = options;
-  const sessions = new Set<Http2Session>();
+  const connections = new Set<Http2Connection>();
   const sockets = new Set<Socket>();
-  const http2 = http2Server(options, sessions);
-  const http1 = createHttpServer({ requestTimeout: 0 }, (request, response) => {
-    const { method = '', url = '', headers } = request;
-    const respond = (status: number, type: string): void =>
-      void response.writeHead(status, { 'content-type': type });
-    answerJson({ method, url, headers, request, response, respond }, begin, pages);
-  });
+  const asJson: Answer = (exchange) => answerJson(exchange, begin, pages);
+  const answer: Answer = (exchange) =>
+    exchange.headers['content-type']?.startsWith('application/grpc') === true
+      ? answerGrpc(exchange, begin)
+      : asJson(exchange);
+  // The request of a watch has no end.
+  const http1 = createHttpServer({ requestTimeout: 0 }, (request, response) =>
+    answerHttp1(request, response, asJson),
+  );
   const sparingly = logSparingly(log);
   const refused = (detail: string): void =>
     sparingly('etcd', {
@@ -56,9 +60,14 @@ export async function openPort(options: PortOptions): Promise<Port> {
   const accept = (socket: Socket): void =>
     whenKnown(socket, (isHttp2) => {
       const problem = tls === undefined ? undefined : problemOf(socket);
-      if (problem === undefined) return void (isHttp2 ? http2 : http1).emit('connection', socket);
-      refused(problem);
-      turnAway(socket, isHttp2, `synod: ${problem}.`);
+      if (problem !== undefined) {
+        refused(problem);
+        turnAway(socket, isHttp2, `synod: ${problem}.`);
+      } else if (isHttp2) {
+        const connection = new Http2Connection(socket, answer);
+        connections.add(connection);
+        socket.once('close', () => connections.delete(connection));
+      } else http1.emit('connection', socket);
     });
   const calls = { accept, failed: refused, protocols: ['h2', 'http/1.1'] };
   const take = tls === undefined ? accept : tlsServer(credentials(tls, { member: id }), { patience }, calls);
@@ -81,7 +90,7 @@ export async function openPort(options: PortOptions): Promise<Port> {
     port: (server.address() as AddressInfo).port,
     sendAway() {
       server.close();
-      for (const session of sessions) session.close();
+      for (const connection of connections) connection.sendAway();
     },
     close() {
       for (const socket of sockets) socket.destroy();
@@ -89,30 +98,8 @@ export async function openPort(options: PortOptions): Promise<Port> {
   };
 }
 
-function http2Server({ begin, pages }: PortOptions, sessions: Set<Http2Session>): Http2Server {
-  // Node's own limits are for browsers: one connection of a Go client has thousands of streams, and cancels many.
-  const limits = { maxSessionMemory: 4096, streamResetBurst: 1_000_000, streamResetRate: 1_000_000 };
-  const settings = { initialWindowSize: 1_048_576, maxConcurrentStreams: 65_536 };
-  const server = createHttp2Server({ ...limits, settings });
-  server.on('session', (session) => {
-    sessions.add(session);
-    session.once('close', () => sessions.delete(session));
-    session.setLocalWindowSize(16_777_216);
-  });
-  server.on('stream', (stream, headers) => {
-    stream.on('error', () => {});
-    if (headers['content-type']?.startsWith('application/grpc') === true)
-      return answerGrpc(stream, headers, begin);
-    const { ':method': method = '', ':path': url = '' } = headers;
-    const respond = (status: number, type: string): void =>
-      stream.respond({ ':status': status, 'content-type': type });
-    answerJson({ method, url, headers, request: stream, response: stream, respond }, begin, pages);
-  });
-  return server;
-}
-
-/** HTTP/2 begins so, and no request of HTTP/1. */
-const preface = 'PRI';
+/** So many bytes tell HTTP/2 from any request of HTTP/1. */
+const telling = 3;
 
 /** Tells by the first bytes which version a caller talks. They stay there to be read. */
 function whenKnown(socket: Socket, known: (isHttp2: boolean) => void): void {
@@ -120,12 +107,12 @@ function whenKnown(socket: Socket, known: (isHttp2: boolean) => void): void {
   socket.once('close', () => clearTimeout(timer));
   socket.on('error', () => {});
   const look = (): void => {
-    const first = socket.read(preface.length) as Buffer | null;
+    const first = socket.read(telling) as Buffer | null;
     if (first === null) return;
     clearTimeout(timer);
     socket.off('readable', look);
     socket.unshift(first);
-    known(first.toString('latin1') === preface);
+    known(first.equals(preface.subarray(0, telling)));
   };
   socket.on('readable', look);
 }
@@ -138,14 +125,7 @@ function problemOf(socket: Socket): string | undefined {
 
 /** Says why, and reads nothing of what the caller has sent. */
 function turnAway(socket: Socket, isHttp2: boolean, reason: string): void {
-  // Empty settings, with which a server must begin; then GOAWAY, with the code for too little security, and the reason.
-  const frames = Buffer.from(
-    `000000040000000000 000000070000000000 00000000 0000000c`.replaceAll(' ', ''),
-    'hex',
-  );
-  frames.writeUIntBE(8 + Buffer.byteLength(reason), 9, 3);
-  socket.write(isHttp2 ? frames : 'HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n');
-  socket.end(reason);
-  socket.resume();
+  if (isHttp2) return new Http2Connection(socket, () => undefined).fail(new Http2Error('security', reason));
+  socket.end(`HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n${reason}\n`).resume();
   setTimeout(() => socket.destroy(), 1000).unref();
 }

@@ -1,38 +1,26 @@
-import type { IncomingHttpHeaders, OutgoingHttpHeaders, ServerHttp2Stream } from 'node:http2';
-import { Call, type Line, longestMessage } from './call.js';
+import { Call, type Line, longestMessage, receiverOf } from './call.js';
 import { EtcdError, noMethod } from './etcd-errors.js';
 import type { MessageName, Steps } from './etcd-messages.js';
 import { type Begin, grpcMethods } from './etcd-methods.js';
+import type { Exchange, Head, Receiver } from './exchange.js';
 import { decodeMessage, encodeMessage } from './protobuf.js';
 
 /** Before each message stand a byte that says whether it is compressed, and its length in four. */
 const prefix = 5;
 
 /** Answers a call of gRPC, which is a stream of HTTP/2. */
-export function answerGrpc(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, begin: Begin): void {
-  const path = headers[':path'] ?? '';
+export function answerGrpc(exchange: Exchange, begin: Begin): Receiver | undefined {
+  const { ':path': path = '', hasleader } = exchange.headers;
   const method = grpcMethods.get(path);
-  const line = new GrpcLine(stream, method?.response ?? 'Empty');
-  if (method === undefined) return line.finish(noMethod(path));
-  const call = new Call(line, headers['hasleader'] === 'true');
-  stream.on('close', () => call.closed());
-  stream.on('drain', () => call.drained());
+  const line = new GrpcLine(exchange, method?.response ?? 'Empty');
+  if (method === undefined) return void line.finish(noMethod(path));
   // A client may wait for the head before it sends anything.
   if (method.isStream) line.open();
-  const listener = begin(method, call);
-  const requests = new Messages();
-  stream.on('data', (data: Buffer) => {
-    try {
-      if (!call.isOver) for (const bytes of requests.add(data)) listener.take(decode(method.request, bytes));
-    } catch (error) {
-      call.fail(error);
-    }
-    if (!call.isCongested) return;
-    // Who takes no answers gets no more of them.
-    stream.pause();
-    call.whenFree(() => stream.resume());
-  });
-  stream.on('end', () => listener.end?.());
+  const call = new Call(line, hasleader === 'true');
+  const messages = new Messages();
+  return receiverOf(exchange, call, begin(method, call), (data) =>
+    data === undefined ? [] : messages.add(data).map((bytes) => decode(method.request, bytes)),
+  );
 }
 
 function decode(name: MessageName, bytes: Buffer): object {
@@ -79,20 +67,21 @@ function endIn(bytes: Buffer): number {
   );
 }
 
-const head = { ':status': 200, 'content-type': 'application/grpc' };
+const head: Head = { ':status': '200', 'content-type': 'application/grpc' };
+const done: Head = { 'grpc-status': '0' };
 
 class GrpcLine implements Line {
-  readonly #stream: ServerHttp2Stream;
+  readonly #exchange: Exchange;
   readonly #response: MessageName;
-  #error: EtcdError | undefined;
+  #isOpen = false;
 
-  constructor(stream: ServerHttp2Stream, response: MessageName) {
-    this.#stream = stream;
+  constructor(exchange: Exchange, response: MessageName) {
+    this.#exchange = exchange;
     this.#response = response;
   }
 
   get waiting(): number {
-    return this.#stream.writableLength;
+    return this.#exchange.waiting;
   }
 
   *encode(message: object): Steps<Uint8Array> {
@@ -103,30 +92,27 @@ class GrpcLine implements Line {
   }
 
   open(): void {
-    const stream = this.#stream;
-    stream.respond(head, { waitForTrailers: true });
-    stream.on('wantTrailers', () => stream.sendTrailers(trailersOf(this.#error)));
+    if (!this.#isOpen) this.#exchange.respond(head);
+    this.#isOpen = true;
   }
 
   write(bytes: Uint8Array): void {
-    if (!this.#stream.closed) this.#stream.write(bytes);
+    this.open();
+    this.#exchange.write(bytes);
   }
 
-  finish(error: EtcdError | undefined, last?: Uint8Array): void {
-    const stream = this.#stream;
-    if (stream.closed || stream.destroyed) return;
-    this.#error = error;
-    if (!stream.headersSent && last === undefined)
-      return stream.respond({ ...head, ...trailersOf(error) }, { endStream: true });
-    if (!stream.headersSent) this.open();
-    stream.end(last);
+  finish(error: EtcdError | undefined): void {
+    const trailers = error === undefined ? done : trailersOf(error);
+    this.#exchange.end(this.#isOpen ? trailers : { ...head, ...trailers });
   }
 }
 
-function trailersOf(error: EtcdError | undefined): OutgoingHttpHeaders {
-  if (error === undefined) return { 'grpc-status': '0' };
-  const message = Buffer.from(error.message)
+/** The characters of an error that are sent: all headers must fit into one frame. */
+const longestError = 1000;
+
+function trailersOf({ code, message }: EtcdError): Head {
+  const escaped = Buffer.from(message.slice(0, longestError))
     .toString('latin1')
     .replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0').toUpperCase()}`);
-  return { 'grpc-status': String(error.code), 'grpc-message': message };
+  return { 'grpc-status': String(code), 'grpc-message': escaped };
 }

@@ -1,21 +1,9 @@
-import type { IncomingHttpHeaders } from 'node:http';
-import type { Readable, Writable } from 'node:stream';
-import { Call, type Line, longestMessage } from './call.js';
+import { Call, type Line, longestMessage, receiverOf } from './call.js';
 import { EtcdError, noMethod } from './etcd-errors.js';
 import type { MessageName } from './etcd-messages.js';
 import { type Begin, gatewayMethods, type Method } from './etcd-methods.js';
+import type { Exchange, Receiver } from './exchange.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
-
-/** A request over HTTP of either version, and the way back. */
-export interface Exchange {
-  readonly method: string;
-  readonly url: string;
-  readonly headers: IncomingHttpHeaders;
-  readonly request: Readable;
-  readonly response: Writable;
-  /** Sends the head of the answer. */
-  readonly respond: (status: number, type: string) => void;
-}
 
 /** Answers a GET such as `/health` with a status and a body; undefined for any other path. */
 export type Pages = (
@@ -24,39 +12,26 @@ export type Pages = (
 ) => Promise<readonly [number, object | string] | undefined>;
 
 /** Does what etcd's gateway does: the methods of gRPC as JSON, for curl and for clients without gRPC. */
-export function answerJson(exchange: Exchange, begin: Begin, pages: Pages): void {
-  const { url, headers, request, response } = exchange;
+export function answerJson(exchange: Exchange, begin: Begin, pages: Pages): Receiver | undefined {
+  const {
+    ':path': url = '',
+    ':method': verb,
+    origin,
+    'grpc-metadata-hasleader': hasLeader,
+  } = exchange.headers;
   const [path = '', query] = url.split('?', 2);
   const method = gatewayMethods.get(path.replace(/^\/v3(?:beta)?\//, ''));
-  request.on('error', () => {});
   // A browser lets any page send a POST to 127.0.0.1, and says with this that it does.
-  if (headers.origin !== undefined)
-    return refuse(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
+  if (origin !== undefined)
+    return void refuse(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
   if (method === undefined) return void answerPage(exchange, path, pages(path, new URLSearchParams(query)));
-  if (exchange.method !== 'POST')
-    return refuse(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
-  const call = new Call(lineOf(exchange, method), headers['grpc-metadata-hasleader'] === 'true');
-  response.on('close', () => call.closed());
-  response.on('drain', () => call.drained());
-  const listener = begin(method, call);
+  if (verb !== 'POST')
+    return void refuse(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
+  const call = new Call(lineOf(exchange, method), hasLeader === 'true');
   const objects = new JsonObjects();
-  const take = (find: () => readonly string[]): void => {
-    try {
-      if (!call.isOver) for (const text of find()) listener.take(decode(method.request, text));
-    } catch (error) {
-      call.fail(error);
-    }
-  };
-  request.on('data', (data: Buffer) => {
-    take(() => objects.add(data));
-    if (!call.isCongested) return;
-    request.pause();
-    call.whenFree(() => request.resume());
-  });
-  request.on('end', () => {
-    take(() => objects.rest());
-    listener.end?.();
-  });
+  return receiverOf(exchange, call, begin(method, call), (data) =>
+    (data === undefined ? objects.rest() : objects.add(data)).map((text) => decode(method.request, text)),
+  );
 }
 
 function decode(name: MessageName, text: string): object {
@@ -78,35 +53,39 @@ function refuse(exchange: Exchange, { http, code, message }: EtcdError): void {
   answerWith(exchange, http, { code, message });
 }
 
-function answerWith({ request, response, respond }: Exchange, status: number, body: object | string): void {
-  if (response.destroyed) return;
-  request.resume();
-  respond(status, typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json');
-  if (!response.writableEnded) response.end(typeof body === 'string' ? body : JSON.stringify(body));
+function answerWith(exchange: Exchange, status: number, body: object | string): void {
+  const isText = typeof body === 'string';
+  exchange.respond({
+    ':status': String(status),
+    'content-type': isText ? 'text/plain; charset=utf-8' : 'application/json',
+  });
+  if (exchange.headers[':method'] !== 'HEAD')
+    exchange.write(Buffer.from(isText ? body : JSON.stringify(body)));
+  exchange.end();
 }
+
+const head = { ':status': '200', 'content-type': 'application/json' };
 
 /** Where there are many answers, each is a line. */
 function lineOf(exchange: Exchange, { response: name, isStream }: Method): Line {
-  const { response, respond } = exchange;
   let hasBegun = false;
-  const write = (bytes: Uint8Array | string): void => {
-    if (response.destroyed) return;
-    if (!hasBegun) respond(200, 'application/json');
+  const write = (bytes: Uint8Array): void => {
+    if (!hasBegun) exchange.respond(head);
     hasBegun = true;
-    response.write(bytes);
+    exchange.write(bytes);
   };
   return {
     get waiting() {
-      return response.writableLength;
+      return exchange.waiting;
     },
     encode: (message) => messageToJson(name, message, isStream ? ['{"result":', '}\n'] : ['', '']),
     write,
-    finish(error, last) {
+    finish(error) {
       const problem = error && { code: error.code, message: error.message };
-      if (error !== undefined && !hasBegun && last === undefined)
+      if (error !== undefined && !hasBegun)
         return answerWith(exchange, error.http, isStream ? { error: problem } : { ...problem });
-      write(last ?? '');
-      response.end(problem && `${JSON.stringify({ error: problem })}\n`);
+      write(Buffer.from(problem === undefined ? '' : `${JSON.stringify({ error: problem })}\n`));
+      exchange.end();
     },
   };
 }
