@@ -147,7 +147,8 @@ export class ByteTable {
       this.#seen = bytes;
       this.#seenView = viewOf(bytes);
     }
-    const [own, seen] = [this.#view, this.#seenView];
+    const own = this.#view;
+    const seen = this.#seenView;
     let i = 0;
     for (; i + 4 <= length; i += 4) {
       if (seen.getInt32(at + i, true) !== own.getInt32(from + i, true)) return false;

@@ -36,7 +36,8 @@ export class EventBytes {
   read(bytes: Uint8Array, start: number, end: number): number {
     if (!this.#fields.find(bytes, start, end, this.#guess)) return -1;
     const { starts } = this.#fields;
-    const [action, params] = [this.#find(fieldAt.action, bytes), this.#find(fieldAt.params, bytes)];
+    const action = this.#find(fieldAt.action, bytes);
+    const params = this.#find(fieldAt.params, bytes);
     const process = this.#find(fieldAt.process, bytes);
     if (action < -1 || params < -1 || process < -1 || (params >= 0 && action < 0)) return -1;
     this.seq = -1;
@@ -102,8 +103,13 @@ export class EventBytes {
     field > fieldAt.derived ? -1 : this.#table(field).again(bytes, start, span);
 
   #number(action: number, params: number, state: number, derived: number): number {
-    this.#tuple.set([action, params, state, derived]);
-    const number = this.#tuples.add(this.#tuple);
+    // `set` and `fill` are calls out of optimised code, which this would make for each line.
+    const tuple = this.#tuple;
+    tuple[0] = action;
+    tuple[1] = params;
+    tuple[2] = state;
+    tuple[3] = derived;
+    const number = this.#tuples.add(tuple);
     if (number < this.said.length) return number;
     this.said.push({
       action: action < 0 ? undefined : this.#texts.at(action),
@@ -212,7 +218,7 @@ class EventFields {
    * @returns whether it is an object of these fields, each at most once, as far as that shows without parsing values
    */
   find(bytes: Uint8Array, start: number, end: number, guess: Guess): boolean {
-    this.starts.fill(-1);
+    for (let field = 0; field < fieldNames.length; field++) this.starts[field] = -1;
     let at = skipBlanks(bytes, start);
     if (bytes[at] !== 123) return false;
     at = skipBlanks(bytes, at + 1);
