@@ -42,6 +42,7 @@ export { readPrintedTraces } from './graph/read-printed-traces.js';
 export { type Numbering, numberStates } from './graph/state-numbering.js';
 export type { GuardTask } from './guards/deciding-guard.js';
 export { decidingGuard } from './guards/deciding-guard.js';
+export { graphBytes, standardInput } from './model/input-bytes.js';
 export {
   divergenceOf,
   headOf,
@@ -54,7 +55,6 @@ export {
   strictReasons,
 } from './model/judge-trace.js';
 export { headerConstants, refuseOtherConstants } from './model/model-config.js';
-export { graphBytes, standardInput } from './model/open-graph.js';
 export { openModel } from './model/open-model.js';
 export { specModel } from './model/open-specification.js';
 export {

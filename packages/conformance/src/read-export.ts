@@ -13,7 +13,7 @@ import {
   type TlaValue,
   type Understand,
 } from '@synod/tla';
-import { readBytes, readExportFile, readManifest } from '@synod/tla/node';
+import { readBytesSync, readExportFile, readManifest } from '@synod/tla/node';
 import { readDotGraph } from './graph/dot-graph.js';
 import type { LabelMeaning } from './graph/exported-graph.js';
 import { type OperatorTable, operatorTable, type Signature } from './operators/operator-table.js';
@@ -279,7 +279,5 @@ function sameBytes(block: DataView, left: number, right: number, most: number): 
 
 /** Reads the cfg file that TLC was given. */
 export async function readConfig(file: string): Promise<Config> {
-  const parts: Uint8Array[] = [];
-  for await (const bytes of readBytes(file)) parts.push(bytes);
-  return parseConfig(decodeText(Buffer.concat(parts), { file }), file);
+  return parseConfig(decodeText(readBytesSync(file), { file }), file);
 }

@@ -3,8 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { transcribedModules, transcriptionOf } from '@synod/mutants/transcriptions';
 import type { Comparison, Problem } from '@synod/specrefs';
 import { InputError } from '@synod/tla';
-import { type Manifest, verifySources } from '@synod/tla/node';
-import { folderOf, type Project } from './open-project.js';
+import type { Project } from './open-project.js';
 
 /**
  * Holds the text of a project's specifications and the packages that transcribe them against each other. Files are
@@ -30,24 +29,12 @@ export function shown(path: string): string {
   return seen.startsWith('..') || isAbsolute(seen) ? path : seen;
 }
 
-/**
- * Holds an export to the specifications as they are now. Of a module that is transcribed, the definition and the
- * conjunct that changed are named too: the code's comments say what they were.
- *
- * @throws InputError `stale-export`
- */
-export async function verifyFreshness(manifest: Manifest, project: Project): Promise<void> {
-  try {
-    const entry = project.models.find(({ name }) => name === manifest.model) ?? {};
-    await verifySources(manifest, folderOf(project, entry));
-  } catch (error) {
-    if (!(error instanceof InputError) || error.code !== 'stale-export') throw error;
-    const what = await whatChanged(error, project);
-    if (what === undefined) throw error;
-    const message = `has changed since ${manifest.model} was exported: ${what}: run "synod export ${manifest.model}", or undo the change`;
-    const file = shown(error.place.file ?? '');
-    throw new InputError('stale-export', message, { file }, { cause: error });
-  }
+/** Says of an export that is stale what has changed, where that is known: the code's comments say what the module was. */
+export async function withChange(error: InputError, model: string, project: Project): Promise<InputError> {
+  const what = await whatChanged(error, project);
+  if (what === undefined) return error;
+  const message = `has changed since ${model} was exported: ${what}: run "synod export ${model}", or undo the change`;
+  return new InputError('stale-export', message, { file: shown(error.place.file ?? '') }, { cause: error });
 }
 
 /**

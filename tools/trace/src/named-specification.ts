@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Keep, Model } from '@synod/conformance';
 import { nearest, refuseOtherConstants } from '@synod/conformance/judge';
 import { InputError } from '@synod/tla';
-import { readManifest } from '@synod/tla/node';
+import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
 import { keeper } from './kept-files.js';
 import { folderOf, type ModelEntry, type Project } from './open-project.js';
 
@@ -59,12 +59,28 @@ export async function openBundled(project: Project, name: string, keep?: Keep): 
     const message = `the export of ${name} does not come with synod: let TLC write it with "synod export ${name} --out DIR", then give --graph DIR/${name} instead of --model`;
     throw new InputError('no-export', message);
   }
-  const { verifyFreshness } = await import('./compare-texts.js');
   await verifyFreshness(await readManifest(graph), project);
   const { openSpecification } = await import('@synod/conformance');
   const file = (ending: string): string => join(folderOf(project, entry), `${name}.${ending}`);
   const model = await openSpecification({ graph, spec: file('tla'), cfg: file('cfg'), name, keep });
   return bundled(model, entry);
+}
+
+/**
+ * Holds an export to the specifications as they are now.
+ *
+ * @throws InputError `stale-export`
+ */
+export async function verifyFreshness(manifest: Manifest, project: Project): Promise<void> {
+  try {
+    const entry = project.models.find(({ name }) => name === manifest.model) ?? {};
+    await verifySources(manifest, folderOf(project, entry));
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'stale-export') throw error;
+    // This loads all specifications in TypeScript.
+    const { withChange } = await import('./compare-texts.js');
+    throw await withChange(error, manifest.model, project);
+  }
 }
 
 /** A bundled model, which takes the traces of its module alone, and with its own constants. */

@@ -11,8 +11,8 @@ import {
 import { InputError } from '@synod/tla';
 import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
-import { verifyFreshness } from './compare-texts.js';
 import { planOf } from './export/export-plan.js';
+import { verifyFreshness } from './named-specification.js';
 import type { ModelEntry, Project } from './open-project.js';
 import { withScratch } from './scratch.js';
 

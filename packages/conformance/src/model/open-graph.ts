@@ -1,7 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { Readable } from 'node:stream';
-import { createGunzip } from 'node:zlib';
 import {
   type Chunks,
   type Config,
@@ -11,12 +9,13 @@ import {
   outcomeReader,
   type TlcOutcome,
 } from '@synod/tla';
-import { readBytes, utf8Bytes } from '@synod/tla/node';
+import { readBytes } from '@synod/tla/node';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { readGraphAs, recogniseGraph } from '../graph/read-any-graph.js';
 import { readPrintedTraces } from '../graph/read-printed-traces.js';
 import { exportSource, readConfig } from '../read-export.js';
 import { packGraph, unpackGraph } from '../sides/packed-sides.js';
+import { graphBytes, standardInput } from './input-bytes.js';
 import type { Keep } from './model.js';
 import { isConstrained, modelValuesOf, plainTrace } from './model-config.js';
 
@@ -185,43 +184,6 @@ function reason({ version, counts, errors, success }: TlcOutcome): string {
 /** The first line of a message, without the point at its end. */
 function firstLine(message: string): string {
   return message.split('\n', 1)[0]?.replace(/[.:]\s*$/, '') ?? '';
-}
-
-/** How messages name standard input. */
-export const standardInput = 'standard input';
-
-/** The bytes of a file, or of standard input if it is called `-`: unpacked if it is gzip, in UTF-8 if it is UTF-16. */
-export function graphBytes(path: string): AsyncIterable<Uint8Array> {
-  return path === '-' ? utf8Bytes(unpacked(process.stdin), standardInput) : readBytes(path);
-}
-
-async function* unpacked(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const iterator = input[Symbol.asyncIterator]();
-  let head: Uint8Array = new Uint8Array();
-  while (head.length < 2) {
-    const next = await iterator.next();
-    if (next.done === true) break;
-    head = Buffer.concat([head, next.value]);
-  }
-  async function* whole(): AsyncGenerator<Uint8Array> {
-    yield head;
-    for (let next = await iterator.next(); next.done !== true; next = await iterator.next()) yield next.value;
-  }
-  if (head[0] !== 0x1f || head[1] !== 0x8b) {
-    yield* whole();
-    return;
-  }
-  const source = Readable.from(whole());
-  const content = createGunzip();
-  source.on('error', (error) => content.destroy(error));
-  try {
-    for await (const chunk of source.pipe(content)) yield chunk as Uint8Array;
-  } catch (cause) {
-    const { code } = cause as NodeJS.ErrnoException;
-    if (code?.startsWith('Z_') !== true) throw cause;
-    const what = code === 'Z_BUF_ERROR' ? 'ends too early: it was cut' : 'is corrupted';
-    throw new InputError('gzip', `The gzip file ${what}.`, { file: standardInput }, { cause });
-  }
 }
 
 /** The text of bytes, whole lines at a time. */

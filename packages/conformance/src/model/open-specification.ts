@@ -3,7 +3,7 @@ import { type EngineFiles, openEngine } from '../engine/open-engine.js';
 import type { Model } from './model.js';
 import type { FileReference } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
-import { type OpenModelOptions, openModel } from './open-model.js';
+import type { OpenModelOptions } from './open-model.js';
 import { engineModel, type ModelOfOptions, modelOf } from './spec-model.js';
 
 /** A specification in TypeScript, with the values of its constants. */
@@ -28,7 +28,7 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   source: SpecificationSource<V>,
 ): Promise<Model<V>> {
   if (source.model !== undefined) return modelOf(source.model, source.constants, source);
-  if (source.graph !== undefined) return openModel<V>(source);
+  if (source.graph !== undefined) return (await import('./open-model.js')).openModel<V>(source);
   return specModel<V>(source);
 }
 

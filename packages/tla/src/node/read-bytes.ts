@@ -236,7 +236,7 @@ export function specFile(folder: string, name: string): string {
  */
 export async function readModuleText(file: string): Promise<string | undefined> {
   try {
-    return await readText(file);
+    return readTextSync(file);
   } catch (cause) {
     if (cause instanceof InputError) throw cause;
     if ((cause as { readonly code?: unknown }).code === 'ENOENT') return undefined;

@@ -1,0 +1,41 @@
+import { Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { InputError } from '@synod/tla';
+import { readBytes, utf8Bytes } from '@synod/tla/node';
+
+/** How messages name standard input. */
+export const standardInput = 'standard input';
+
+/** The bytes of a file, or of standard input if it is called `-`: unpacked if it is gzip, in UTF-8 if it is UTF-16. */
+export function graphBytes(path: string): AsyncIterable<Uint8Array> {
+  return path === '-' ? utf8Bytes(unpacked(process.stdin), standardInput) : readBytes(path);
+}
+
+async function* unpacked(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const iterator = input[Symbol.asyncIterator]();
+  let head: Uint8Array = new Uint8Array();
+  while (head.length < 2) {
+    const next = await iterator.next();
+    if (next.done === true) break;
+    head = Buffer.concat([head, next.value]);
+  }
+  async function* whole(): AsyncGenerator<Uint8Array> {
+    yield head;
+    for (let next = await iterator.next(); next.done !== true; next = await iterator.next()) yield next.value;
+  }
+  if (head[0] !== 0x1f || head[1] !== 0x8b) {
+    yield* whole();
+    return;
+  }
+  const source = Readable.from(whole());
+  const content = createGunzip();
+  source.on('error', (error) => content.destroy(error));
+  try {
+    for await (const chunk of source.pipe(content)) yield chunk as Uint8Array;
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    if (code?.startsWith('Z_') !== true) throw cause;
+    const what = code === 'Z_BUF_ERROR' ? 'ends too early: it was cut' : 'is corrupted';
+    throw new InputError('gzip', `The gzip file ${what}.`, { file: standardInput }, { cause });
+  }
+}
