@@ -26,29 +26,29 @@ const data = { texts: ['TRUE', '{1}'], numbers: Int32Array.of(0, 1, -1), missing
 describe('what is kept', () => {
   it('is read again as it was, from a folder that is made', async () => {
     const file = join(folder, 'sides', 'one');
-    await keep(file, data);
-    expect(await readKept(file)).toEqual(data);
+    keep(file, data);
+    expect(readKept(file)).toEqual(data);
     expect(readdirSync(join(folder, 'sides'))).toEqual(['one']);
   });
 
   it('is not read if any byte of it has changed, or its end is missing', async () => {
     const file = join(folder, 'one');
-    await keep(file, data);
+    keep(file, data);
     const whole = readFileSync(file);
     for (let at = 0; at < whole.length; at++) {
       const changed = Buffer.from(whole);
       changed[at] = (changed[at] as number) ^ 1;
       writeFileSync(file, changed);
-      expect(await readKept(file), `byte ${at}`).toBeUndefined();
+      expect(readKept(file), `byte ${at}`).toBeUndefined();
       writeFileSync(file, whole.subarray(0, at));
-      expect(await readKept(file), `${at} bytes`).toBeUndefined();
+      expect(readKept(file), `${at} bytes`).toBeUndefined();
     }
   });
 
   it('is nothing where there is no file, and where none can be written', async () => {
-    expect(await readKept(join(folder, 'none'))).toBeUndefined();
+    expect(readKept(join(folder, 'none'))).toBeUndefined();
     writeFileSync(join(folder, 'file'), '');
-    await keep(join(folder, 'file', 'one'), data);
+    keep(join(folder, 'file', 'one'), data);
     expect(readdirSync(folder)).toEqual(['file']);
   });
 
@@ -62,7 +62,7 @@ describe('what is kept', () => {
       const time = new Date(Date.UTC(2026, 0, 1) - age * 1000);
       utimesSync(join(folder, name), time, time);
     }
-    await forgetOldest(folder, 29);
+    forgetOldest(folder, 29);
     expect(['old', 'middle', 'new'].map((name) => existsSync(join(folder, name)))).toEqual([
       false,
       true,

@@ -1,6 +1,15 @@
 import { createHash, type Hash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
-import { mkdir, readdir, readFile, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  unlink,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -48,10 +57,10 @@ export function keeper(model: string, fresh: boolean): Keep {
     for (const input of inputs) hash.update(`\n${input.length}\n`).update(input);
     const file = fileOf(model, hash);
     if (file === undefined) return make();
-    const kept = fresh ? undefined : await readKept(file);
+    const kept = fresh ? undefined : readKept(file);
     if (kept !== undefined) return kept as T;
     const made = await make();
-    await keep(file, made);
+    keep(file, made);
     return made;
   };
 }
@@ -79,7 +88,7 @@ function programDigest(): string {
   const folder = dirname(fileURLToPath(new URL('./main.js', import.meta.url)));
   const { resolve } = createRequire(import.meta.url);
   // The entry points of the bundle name all of its other files, each by a digest of its content.
-  if (basename(folder) === 'bundle') addFiles(hash, folder, /^[a-z-]+\.js$/);
+  if (basename(folder) === 'bundle') addFiles(hash, folder, /^[a-z-]+\.js$/, false);
   else
     for (const name of packages)
       addFiles(hash, join(dirname(resolve(`@synod/${name}/package.json`)), 'dist'), /\.js$/);
@@ -88,8 +97,8 @@ function programDigest(): string {
 }
 
 /** Adds the names and the contents of the files of a folder, and of those in it, that end so. */
-function addFiles(hash: Hash, folder: string, ending: RegExp): void {
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+function addFiles(hash: Hash, folder: string, ending: RegExp, recursive = true): void {
+  const names = readdirSync(folder, { recursive, encoding: 'utf8' });
   for (const name of names.filter((one) => ending.test(one)).toSorted()) {
     const bytes = readFileSync(join(folder, name));
     hash.update(`\n${name} ${bytes.length}\n`).update(bytes);
@@ -97,13 +106,13 @@ function addFiles(hash: Hash, folder: string, ending: RegExp): void {
 }
 
 /** Reads the kept content of a file; undefined if it is missing or damaged. */
-export async function readKept(file: string): Promise<unknown> {
+export function readKept(file: string): unknown {
   try {
-    const bytes = await readFile(file);
+    const bytes = readFileSync(file);
     const kept = bytes.subarray(digestLength);
     if (!digestOf(kept).equals(bytes.subarray(0, digestLength))) return undefined;
     const now = new Date();
-    await utimes(file, now, now);
+    utimesSync(file, now, now);
     return deserialize(kept);
   } catch {
     return undefined;
@@ -111,16 +120,16 @@ export async function readKept(file: string): Promise<unknown> {
 }
 
 /** Keeps plain data in a file, whole or not at all. Where nothing can be written, it is made again the next time. */
-export async function keep(file: string, data: unknown): Promise<void> {
+export function keep(file: string, data: unknown): void {
   const written = `${file}.${process.pid}.tmp`;
   try {
     const bytes = serialize(data);
-    await mkdir(dirname(file), { recursive: true });
-    await writeFile(written, Buffer.concat([digestOf(bytes), bytes]));
-    await rename(written, file);
-    await forgetOldest(dirname(file), mostKept);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(written, Buffer.concat([digestOf(bytes), bytes]));
+    renameSync(written, file);
+    forgetOldest(dirname(file), mostKept);
   } catch {
-    await rm(written, { force: true }).catch(() => undefined);
+    unlink(written, () => undefined);
   }
 }
 
@@ -133,18 +142,15 @@ function digestOf(bytes: Uint8Array): Buffer {
  *
  * @param most how many bytes may stay
  */
-export async function forgetOldest(folder: string, most: number): Promise<void> {
-  const names = await readdir(folder);
-  const files = await Promise.all(
-    names.map(async (name) => {
-      const file = join(folder, name);
-      const { size, mtimeMs } = await stat(file);
-      return { file, size, mtimeMs };
-    }),
-  );
+export function forgetOldest(folder: string, most: number): void {
+  const files = readdirSync(folder).map((name) => {
+    const file = join(folder, name);
+    const { size, mtimeMs } = statSync(file);
+    return { file, size, mtimeMs };
+  });
   let kept = 0;
   for (const { file, size } of files.toSorted((one, other) => other.mtimeMs - one.mtimeMs)) {
     kept += size;
-    if (kept > most) await rm(file, { force: true });
+    if (kept > most) rmSync(file, { force: true });
   }
 }

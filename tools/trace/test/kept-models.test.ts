@@ -42,7 +42,8 @@ it.each(Object.entries(calls))('says the same with what is kept, whole or damage
   withOwn(async ({ said, kept }) => {
     const first = await said(args);
     expect(first).toMatch(/^[01]\n/);
-    expect(kept()).toHaveLength(2);
+    // The syntax of two modules, their names, and the program or the graph.
+    expect(kept()).toHaveLength(4);
     expect(await said(args)).toBe(first);
     for (const file of kept())
       writeFileSync(file, readFileSync(file, 'latin1').replaceAll('Next', 'Nixt'), 'latin1');
@@ -57,7 +58,7 @@ it.each(Object.entries(calls))('takes over what is kept, unless --fresh is given
     for (const file of kept()) {
       const data = deserialize(readFileSync(file).subarray(32)) as { graph?: object; values?: object };
       if (data.graph !== undefined) data.graph = { ...data.graph, initial: [], labels: [] };
-      else if (!('variables' in data)) data.values = { ...data.values, code: 'throw new Error("kept")' };
+      else if ('packed' in data) data.values = { ...data.values, code: 'throw new Error("kept")' };
       const bytes = serialize(data);
       writeFileSync(file, Buffer.concat([createHash('sha256').update(bytes).digest(), bytes]));
     }

@@ -83,6 +83,7 @@ class ModuleReader extends Reader {
       units,
       recursive: this.recursive,
       nested,
+      text: source.text,
       lines: source.text.split(lineEnd),
       code: source.code.split(lineEnd),
     };

@@ -205,6 +205,8 @@ export interface Module {
   readonly needs: readonly Placed[];
   /** The modules within it, each with the number of units that stand before it. */
   readonly nested: readonly { readonly module: Module; readonly before: number }[];
+  /** The text that it was parsed from. */
+  readonly text?: string;
   readonly lines: readonly string[];
   /** The same lines with blanks in place of comments. */
   readonly code: readonly string[];

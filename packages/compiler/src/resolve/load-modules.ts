@@ -30,12 +30,14 @@ export type Modules = ReadonlyMap<string, Module>;
  * @param read gives the text of a module by its name, undefined if there is none; places name the file `<name>.tla` unless it
  *   gives another name with the text
  * @param readStandard the same for the standard modules: Naturals, Integers, Reals, FiniteSets, Sequences, Bags and TLC
+ * @param parse takes the place of `parseModule` for the texts that these two give: a module is plain data, which can be kept
  * @throws InputError `tla-unknown-module`, `tla-module-name`, `tla-cycle`, and what `parseModule` throws
  */
 export async function loadModules(
   root: string,
   read: ReadModule,
   readStandard: ReadModule = () => Promise.resolve(undefined),
+  parse: (text: string, file: string) => Promise<Module> = parseModule,
 ): Promise<Modules> {
   const modules = new Map<string, Module>();
   let rootText: TextOfFile | undefined;
@@ -45,11 +47,11 @@ export async function loadModules(
     const given = await (isStandard ? readStandard : read)(name);
     const found = typeof given === 'string' ? { text: given, file: `${name}.tla` } : given;
     if (name === root) rootText = found;
-    if (found !== undefined && found.hasJava !== true) return parsed(found, name);
+    if (found !== undefined && found.hasJava !== true) return parsed(found, name, parse);
     const builtIn = await libraryModule(name);
     if (builtIn !== undefined || isStandard) return builtIn;
     const text = found ?? (rootText && withinFile(rootText, name));
-    return text === undefined ? undefined : parsed(text, name);
+    return text === undefined ? undefined : parsed(text, name, parse);
   };
   const loading = new Set<string>();
   const load = async (name: string, place: Place): Promise<void> => {
@@ -83,10 +85,10 @@ function withinFile({ text, file }: TextOfFile, name: string): TextOfFile | unde
 const known = new Map<string, Promise<Module>>();
 
 /** A module, parsed. Models of one specification share theirs: the same text of the same file is parsed once a process. */
-async function parsed({ text, file }: TextOfFile, name: string): Promise<Module> {
+async function parsed({ text, file }: TextOfFile, name: string, parse: typeof parseModule): Promise<Module> {
   // So many are not asked for again soon.
   if (known.size === 100) known.clear();
-  const module = await memo(known, `${file}\n${text}`, () => parseModule(text, file));
+  const module = await memo(known, `${file}\n${text}`, () => parse(text, file));
   if (module.name === name) return module;
   const message = `the file holds module ${module.name}, not ${name}`;
   throw new InputError('tla-module-name', message, { file, line: 1 });

@@ -31,11 +31,19 @@ it('takes nothing over from another module or other constants', async () => {
   expect(await counter('Naturals', '4', 'N <- Most')).toEqual([4, 5]);
 });
 
-it('keeps nothing of a module that reads a file', async () => {
+it('keeps no value of a module that reads a file', async () => {
   const file = join(folder, 'most.json');
   for (const most of [2, 3]) {
     writeFileSync(file, `{"most": ${most}}`);
     const read = `JsonDeserialize(${JSON.stringify(file)}).most`;
     expect(await counter('Naturals, Json', read, 'N <- Most')).toEqual([most, most + 1]);
   }
+});
+
+it('parses no module whose syntax is kept', async () => {
+  await counter('Naturals', '5', 'N <- Most');
+  // A process parses a text once by itself: this one is new to it, and only what is kept has the 5.
+  const [inputs, syntax] = [...kept].findLast(([name]) => name.startsWith('module,')) as [string, unknown];
+  kept.set(inputs.replace('Most == 5', 'Most == 6'), syntax);
+  expect(await counter('Naturals', '6', 'N <- Most')).toEqual([5, 6]);
 });

@@ -1,6 +1,6 @@
 import { basename, dirname, isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type AskedOperator, loadEngine, loadModules, type Modules } from '@synod/compiler';
+import { type AskedOperator, loadEngine, loadModules, type Modules, parseModule } from '@synod/compiler';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import { findModules } from '@synod/tla/node';
 import type { Keep } from '../model/model.js';
@@ -30,7 +30,7 @@ export interface EngineFiles {
   readonly operators?: readonly AskedOperator[] | undefined;
   /** Whether the engine can be asked for single steps, as a log has them. */
   readonly asked?: boolean | undefined;
-  /** Keeps the compiled module for later runs. */
+  /** Keeps the parsed and the compiled module for later runs. */
   readonly keep?: Keep | undefined;
 }
 
@@ -89,6 +89,7 @@ export async function openModule(
     root,
     async (name) => (await find(name)) ?? missing(file, name === root),
     find,
+    keep && ((text, path) => keep(['module', path, text], () => parseModule(text, path))),
   );
   const config = cfg === undefined ? undefined : await readConfig(cfg);
   return keep === undefined || readsMore(modules)
@@ -96,7 +97,7 @@ export async function openModule(
     : keptModule(root, modules, config, keep);
 }
 
-/** With these modules, a value may come from a file or from the environment: nothing is kept then. */
+/** With these modules, a value may come from a file or from the environment: only their syntax is kept then. */
 function readsMore(modules: Modules): boolean {
   return [...modules.values()].some(({ name }) => ['IOUtils', 'Json', 'CSV'].includes(name));
 }
@@ -138,10 +139,11 @@ function keysOf({ constants }: Pick<OpenedModule, 'constants'>): (readonly [stri
   return constants && Object.entries(constants).map(([name, value]) => [name, key(value)]);
 }
 
-/** All that was read of a specification, with the names of its files and the places in them. */
+/** All that was read of a specification, with the names of its files. */
 function inputOf({ root, modules, config }: Pick<OpenedModule, 'root' | 'modules' | 'config'>): string {
   const cfg = config && { ...config, constants: keysOf(config), places: [...config.places] };
-  return JSON.stringify([root, [...modules], cfg]);
+  const texts = [...modules].map(([name, { file, isBuiltIn, text }]) => [name, file, isBuiltIn, text]);
+  return JSON.stringify([root, texts, cfg]);
 }
 
 function missing(file: string, isRoot: boolean): undefined {

@@ -129,13 +129,13 @@ async function known<F, P extends PackedFound>(
   say: (word: CheckWord) => void,
 ): Promise<F> {
   const place = live || entry.distinct < fewStates ? undefined : placeOf(project, entry, side, asked);
-  const kept = place === undefined || fresh ? undefined : await readKept(place);
+  const kept = place === undefined || fresh ? undefined : readKept(place);
   if (kept !== undefined) {
     say({ known: side });
     return unpack(kept as P);
   }
   const found = await look();
-  if (place !== undefined) await keep(place, pack(found));
+  if (place !== undefined) keep(place, pack(found));
   return found;
 }
 
