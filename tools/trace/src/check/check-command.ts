@@ -1,14 +1,23 @@
+import { availableParallelism } from 'node:os';
 import type { Side } from '@synod/conformance';
 import { InputError } from '@synod/tla';
+import { jobPool } from '@synod/tla/node';
 import { writeToFile } from '../graph/write-output.js';
 import { chooseModels } from '../named-specification.js';
-import { type Project } from '../open-project.js';
+import type { ModelEntry, Project } from '../open-project.js';
 import { framed } from '../output/json-frame.js';
 import { junitXml } from '../output/junit-xml.js';
 import { colours, fitted, terminalProgress } from '../output/terminal.js';
 import { resultTable } from '../output/text-table.js';
-import type { Result } from './check-model.js';
-import { checkModels } from './check-models.js';
+import { optimiseLate } from '../run-in-thread.js';
+import {
+  type CheckJob,
+  type CheckModelOptions,
+  type CheckWord,
+  checkModel,
+  fewStates,
+  type Result,
+} from './check-model.js';
 
 /** The options of `synod check`. */
 export interface CheckOptions {
@@ -54,6 +63,43 @@ export async function checkCommand(
   print(results, options);
   if (options.junit !== undefined) await writeToFile(options.junit, [junit(results)]);
   return exitCode(results);
+}
+
+/**
+ * Checks models, on as many cores as there are and the longest first. TLC uses the cores itself: with it, one model after the
+ * other.
+ *
+ * @returns the results in the order of the models
+ */
+async function checkModels(
+  project: Project,
+  models: readonly ModelEntry[],
+  options: CheckModelOptions,
+  say: (model: string, word: CheckWord) => void,
+): Promise<readonly Result[]> {
+  const results = new Map<ModelEntry, Result>();
+  const check = async (entry: ModelEntry, run: typeof checkModel): Promise<void> => {
+    results.set(entry, await run({ ...options, project, entry }, (word) => say(entry.name, word)));
+  };
+  optimiseLate();
+  if (options.live || models.every(({ distinct }) => distinct < fewStates)) {
+    for (const entry of models) await check(entry, checkModel);
+  } else {
+    const pool = jobPool<CheckJob, Result, CheckWord>({
+      worker: new URL('./check-worker.js', import.meta.url),
+      // More would gain nothing: there is one large model among those committed.
+      most: Math.min(availableParallelism(), 4),
+      // It saves a third of the time.
+      nursery: 128,
+    });
+    try {
+      const longestFirst = models.toSorted((one, other) => other.distinct - one.distinct);
+      await Promise.all(longestFirst.map((entry) => check(entry, pool.run)));
+    } finally {
+      await pool.end();
+    }
+  }
+  return models.map((entry) => results.get(entry) as Result);
 }
 
 /** The exit code of a check: 1 if a model diverges, else 2 if one could not be judged, else 0. */

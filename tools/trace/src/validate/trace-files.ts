@@ -96,6 +96,11 @@ function entriesOf(folder: string): readonly Dirent[] {
   }
 }
 
+/** Whether these are files of less than a megabyte together. */
+export function areShort(files: readonly string[]): boolean {
+  return files.reduce((sum, file) => sum + (statOf(file)?.size ?? Infinity), 0) < 1_000_000;
+}
+
 function statOf(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });

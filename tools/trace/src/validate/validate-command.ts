@@ -6,12 +6,13 @@ import { InputError } from '@synod/tla';
 import { cfgOf } from '../named-specification.js';
 import type { Project } from '../open-project.js';
 import { colours, terminalProgress } from '../output/terminal.js';
+import { optimiseLate } from '../run-in-thread.js';
 import type { Engine, ValidateOptions } from './add-validate.js';
 import { type Choice, chooser } from './choose-target.js';
 import { type Reading, readExecutions, searchOptions, separateLogs } from './executions.js';
 import { printReports } from './print-reports.js';
 import type { JudgeContext, TlcCase } from './tlc-engine.js';
-import { othersOf, traceFiles, withoutOthers } from './trace-files.js';
+import { areShort, othersOf, traceFiles, withoutOthers } from './trace-files.js';
 
 /**
  * `synod validate TRACE…`: whether executions are behaviours of a specification.
@@ -34,6 +35,8 @@ export async function validateCommand(
     const { followCommand } = await import('./follow-trace.js');
     return followCommand(openProject, files[0] as string, options);
   }
+  // Reading much is one hot loop, which gains by being optimised early.
+  if (areShort(files)) optimiseLate();
   const progress = terminalProgress();
   const search = searchOptions(options);
   try {
@@ -51,6 +54,7 @@ export async function validateCommand(
       separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, perhaps });
     const { executions, others } = withoutOthers(readings);
     const logs: JudgedLog[] = [];
+    optimiseLate();
     const reports = await judgeAll(openProject, executions, { options, search, progress }, logs);
     progress.done();
     const left = [...othersOf(found), ...separated.others, ...others];
