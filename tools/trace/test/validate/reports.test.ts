@@ -1,3 +1,5 @@
+import type { TraceReport } from '@synod/conformance';
+import { divergenceText } from '@synod/conformance/text';
 import type { PageContent } from '@synod/page';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Run } from '../synod.js';
@@ -155,4 +157,15 @@ describe('for people', () => {
     expect(stderr).toMatch(/^synod: no\/such\/folder\/report\.xml: the report cannot be written: .*\n$/);
     expect(status).toBe(2);
   });
+});
+
+it('tells a report that was read from JSON as the command tells it', slow, async () => {
+  const file = write('forgotten.ndjson', linesOf('paxos-forgotten-promise.ndjson'));
+  const { executions } = JSON.parse((await validate([file, '--json'])).stdout) as {
+    executions: [TraceReport];
+  };
+  const text = divergenceText(executions[0]);
+  // The report has this set as one text.
+  expect(text).toMatch(/\/\\ msgs = \{\[.*\],\n +\[/);
+  expect((await validate([file])).stdout).toContain(text);
 });

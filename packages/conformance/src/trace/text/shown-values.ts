@@ -16,6 +16,9 @@ import type { Conjunct, StateValues } from '../../divergence.js';
 import type { Difference } from '../pattern.js';
 import type { StateReport } from '../trace-report.js';
 
+// A report is plain data whose values are texts, and one that was read from the output of `--json` is told like any other. So values are
+// parsed here, where a set is laid out or compared.
+
 /** The value that a text stands for; undefined if it cannot be read, as a text too long to be a value. */
 function readText(text: string): TlaValue | undefined {
   return unlessBad(() => parseValue(text));
