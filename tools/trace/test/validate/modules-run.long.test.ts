@@ -10,7 +10,7 @@ function modulesRun(args: readonly string[], folder: string, run: string): reado
   const coverage = join(folder, run);
   const env = { ...process.env, SYNOD_CACHE: folder, NODE_V8_COVERAGE: coverage };
   const { status } = spawnSync(process.execPath, ['tools/trace/dist/main.js', ...args], { cwd: root, env });
-  expect(status).toBe(0);
+  expect(status).toBe(1);
   const ran = ({ functionName, ranges }: Profiler.FunctionCoverage): boolean =>
     /^[^<]/.test(functionName) && ranges[0]?.count !== 0;
   const urls = readdirSync(coverage)
@@ -24,7 +24,7 @@ function modulesRun(args: readonly string[], folder: string, run: string): reado
 
 it('validates with fewer than 120 modules, and the second time without the parser of TLA+', () =>
   withFolder(async (folder) => {
-    const args = ['validate', 'traces/executions/paxos.ndjson', '--model', 'MCPaxosTiny'];
+    const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
     const parser = expect.stringContaining('/parse-module.js');
     const first = modulesRun(args, folder, 'first');
     expect(first.length).toBeLessThan(120);
