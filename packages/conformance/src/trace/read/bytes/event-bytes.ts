@@ -1,5 +1,5 @@
 import { TupleTable } from '@synod/spec';
-import { ByteMemo, type ByteSpan, type Json } from '@synod/tla';
+import { ByteMemo, type ByteSpan, hashBytes, type Json } from '@synod/tla';
 import type { Pattern } from '../../pattern.js';
 import { readPattern } from '../../read-pattern.js';
 import type { EventParameters, Observation, Said, TraceEvent } from '../../trace.js';
@@ -7,6 +7,9 @@ import { nameEnd, scanValue, skipBlanks, wholeNumber } from './json-bytes.js';
 
 /** How many bytes are kept of parameters, of observations and of values each. */
 const mostBytes = 48 * 1024 * 1024;
+
+/** Lines of up to so many bytes are looked up whole: a trace that says little has few different ones. */
+const shortLine = 64;
 
 const nothing: Observation = new Map();
 
@@ -26,6 +29,7 @@ export class EventBytes {
   readonly #parameters = new ByteMemo<EventParameters>(mostBytes);
   readonly #observations = new ByteMemo<Observation>(mostBytes);
   readonly #values = new ByteMemo<Pattern>(mostBytes);
+  readonly #lines = new ByteMemo<{ readonly said: number; readonly process: string | undefined }>(100_000);
   readonly #tuples = new TupleTable(4);
   readonly #tuple = new Int32Array(4);
   readonly #span: ByteSpan = { end: 0, hash: 0 };
@@ -34,6 +38,20 @@ export class EventBytes {
 
   /** The number of what the event in the line from `start` to `end` says; -1 if the line is to be parsed. */
   read(bytes: Uint8Array, start: number, end: number): number {
+    // After a line with `seq`, the next is hardly one that was there before.
+    if (end - start > shortLine || this.seq >= 0) return this.#byFields(bytes, start, end);
+    const span = { end, hash: hashBytes(bytes, start, end) };
+    const known = this.#lines.find(bytes, start, span);
+    if (known >= 0) {
+      this.process = this.#lines.at(known).process;
+      return this.#lines.at(known).said;
+    }
+    const said = this.#byFields(bytes, start, end);
+    if (said >= 0 && this.seq < 0) this.#lines.add(bytes, start, span, { said, process: this.process });
+    return said;
+  }
+
+  #byFields(bytes: Uint8Array, start: number, end: number): number {
     if (!this.#fields.find(bytes, start, end, this.#guess)) return -1;
     const { starts } = this.#fields;
     const action = this.#find(fieldAt.action, bytes);

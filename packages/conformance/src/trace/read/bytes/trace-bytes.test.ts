@@ -102,6 +102,14 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
     );
   });
 
+  it.each([[''], [',"seq":0']])('where short lines come again and again: %s', async (seq) => {
+    const round = ['{"action":"A","process":"p"}', '{"action":"B"}', '{"action":"A","process":"q"}'];
+    const last = `{"action":"A","process":"r"${seq}}`;
+    const all = [header, ...Array.from({ length: 4 }, () => [...round, last]).flat(), ''];
+    const bytes = new TextEncoder().encode(all.join('\n'));
+    expect(await read(bytes, 50)).toEqual(await parsed(bytes));
+  });
+
   it('with positions, which are checked', async () => {
     const seqs = fc.array(
       fc.tuple(
