@@ -42,7 +42,7 @@ export { readPrintedTraces } from './graph/read-printed-traces.js';
 export { type Numbering, numberStates } from './graph/state-numbering.js';
 export type { GuardTask } from './guards/deciding-guard.js';
 export { decidingGuard } from './guards/deciding-guard.js';
-export { graphBytes, standardInput } from './model/input-bytes.js';
+export { graphBytes, readConfig, standardInput } from './model/input-bytes.js';
 export {
   divergenceOf,
   headOf,
@@ -79,7 +79,6 @@ export {
 export * from './public.js';
 export {
   exportSource,
-  readConfig,
   readTlcExport,
   type TlcExport,
   type TlcExportSource,

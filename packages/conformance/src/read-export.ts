@@ -2,18 +2,15 @@ import { join } from 'node:path';
 import type { StateGraph } from '@synod/spec';
 import {
   type Chunks,
-  type Config,
-  decodeText,
   InputError,
   key,
   PrintedColumn,
-  parseConfig,
   parseValue,
   readPrintedBytes,
   type TlaValue,
   type Understand,
 } from '@synod/tla';
-import { readBytesSync, readExportFile, readManifest } from '@synod/tla/node';
+import { readExportFile, readManifest } from '@synod/tla/node';
 import { readDotGraph } from './graph/dot-graph.js';
 import type { LabelMeaning } from './graph/exported-graph.js';
 import { type OperatorTable, operatorTable, type Signature } from './operators/operator-table.js';
@@ -275,9 +272,4 @@ function sameBytes(block: DataView, left: number, right: number, most: number): 
   }
   while (count < limit && block.getUint8(left + count) === block.getUint8(right + count)) count++;
   return count;
-}
-
-/** Reads the cfg file that TLC was given. */
-export async function readConfig(file: string): Promise<Config> {
-  return parseConfig(decodeText(readBytesSync(file), { file }), file);
 }

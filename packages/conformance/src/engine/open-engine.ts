@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { type AskedOperator, loadEngine, loadModules, type Modules, parseModule } from '@synod/compiler';
 import { type Config, InputError, key, parseValue } from '@synod/tla';
 import { findModules } from '@synod/tla/node';
+import { readConfig } from '../model/input-bytes.js';
 import type { Keep } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import {
@@ -12,7 +13,6 @@ import {
   openedModule,
 } from '../model/opened-module.js';
 import { once } from '../once.js';
-import { readConfig } from '../read-export.js';
 
 /** A specification to be compiled: paths, or URLs of files. */
 export interface EngineFiles {

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { InputError } from '@synod/tla';
-import { readBytes, utf8Bytes } from '@synod/tla/node';
+import { type Config, decodeText, InputError, parseConfig } from '@synod/tla';
+import { readBytes, readBytesSync, utf8Bytes } from '@synod/tla/node';
 
 /** How messages name standard input. */
 export const standardInput = 'standard input';
@@ -38,4 +38,9 @@ async function* unpacked(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8
     const what = code === 'Z_BUF_ERROR' ? 'ends too early: it was cut' : 'is corrupted';
     throw new InputError('gzip', `The gzip file ${what}.`, { file: standardInput }, { cause });
   }
+}
+
+/** Reads the cfg file that TLC was given. */
+export async function readConfig(file: string): Promise<Config> {
+  return parseConfig(decodeText(readBytesSync(file), { file }), file);
 }

@@ -13,9 +13,9 @@ import { readBytes } from '@synod/tla/node';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { readGraphAs, recogniseGraph } from '../graph/read-any-graph.js';
 import { readPrintedTraces } from '../graph/read-printed-traces.js';
-import { exportSource, readConfig } from '../read-export.js';
+import { exportSource } from '../read-export.js';
 import { packGraph, unpackGraph } from '../sides/packed-sides.js';
-import { graphBytes, standardInput } from './input-bytes.js';
+import { graphBytes, readConfig, standardInput } from './input-bytes.js';
 import type { Keep } from './model.js';
 import { isConstrained, modelValuesOf, plainTrace } from './model-config.js';
 
