@@ -70,6 +70,25 @@ it('runs transactions in transactions, whose conditions see the store as it was 
   await expect(client.txn({ success: [deep as never] })).rejects.toThrow('may be 32 deep');
 });
 
+it('refuses inner transactions that would go through too many keys', async () => {
+  const [client] = clients();
+  for (let part = 0; part < 5; part += 1)
+    await client.txn({
+      success: Array.from({ length: 100 }, (_, at) => ({ type: 'put', key: `k${part}/${at}`, value: '' })),
+    });
+  const condition = {
+    key: 'k',
+    rangeEnd: Buffer.from('l'),
+    target: 'version',
+    result: '=',
+    value: 1,
+  } as const;
+  const inner = { type: 'txn', compare: Array.from({ length: 64 }, () => condition) } as const;
+  const txn = (length: number) => client.txn({ success: Array.from({ length }, () => inner) });
+  expect((await txn(62)).succeeded).toBe(true);
+  await expect(txn(63)).rejects.toMatchObject({ code: 'too-much-work' });
+});
+
 it('reads a range of any size', async () => {
   const [client] = clients();
   for (let at = 10; at < 22; at += 1) await client.put(`k${at}`, Buffer.alloc(1_000_000, at));

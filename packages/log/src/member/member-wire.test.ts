@@ -46,4 +46,9 @@ test('one that is away holds back the third version in any configuration, also o
   expect([1, 2].map((configuration) => versions.ledgerOfAll([], configuration))).toEqual([1, 2]);
   versions.hear('a3', { type: 'versions', wire: 2, ledger: 3, isFull: false });
   expect(versions.ledgerOfAll([], 2)).toBe(3);
+  // It may come back with an earlier program, whatever it has said.
+  expect(versions.ledgerOfAll([{ id: 'a3', isNear: false }], 2)).toBe(2);
+  for (let tick = 0; tick < 100; tick += 1) versions.tick(false);
+  versions.hear('a2', { type: 'versions', wire: 2, ledger: 3, isFull: false });
+  expect(versions.ledgerOfAll([], 1)).toBe(2);
 });

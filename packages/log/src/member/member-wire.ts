@@ -125,6 +125,7 @@ export interface OtherMembers {
   /**
    * The latest version of the ledger that all members know. One that does not answer may come back with the program that it
    * had, and take for nothing what this cannot read. In a later configuration there is no program of the first version.
+   * For the third, each must answer now: nothing on the disk of one that is away keeps an earlier program from it.
    */
   ledgerOfAll(
     members: readonly { readonly id: NodeId; readonly isNear: boolean }[],
@@ -165,9 +166,11 @@ export function otherMembers(
     hear: (from, { wire, ledger, isFull }) => void heard.set(from, { wire, ledger, isFull, at: now }),
     ledgerOfAll(members, configuration) {
       const known = others.map((other) => {
-        const isNear = members.some((member) => member.id === other && member.isNear);
-        const { ledger } = isNear ? versionsOf(other) : (heard.get(other) ?? first);
-        return Math.max(ledger, configuration > 1 ? 2 : 1);
+        // Only a leader says who is near.
+        const isNear = members.find(({ id }) => id === other)?.isNear;
+        const said = (heard.get(other) ?? first).ledger;
+        const now = isNear === false ? first.ledger : versionsOf(other).ledger;
+        return Math.max(now, isNear === true ? 1 : Math.min(2, said), configuration > 1 ? 2 : 1);
       });
       return Math.min(ownVersions.ledger, ...known);
     },

@@ -2,7 +2,7 @@ import { inspect } from 'node:util';
 import { encodeData } from '../data.js';
 import { closed, ServiceError } from '../service-errors.js';
 import type { Outcome } from '../state/application.js';
-import { encodeEntry } from '../state/entry.js';
+import { encodeEntry, mostTtl } from '../state/entry.js';
 import { CommandQueue, type Send } from './command-queue.js';
 import { type Kept, renewalsOver } from './renewals.js';
 import { longestTimer, pauseAfter, within } from './service-client-options.js';
@@ -46,9 +46,6 @@ export interface CommandSession extends ClientSession {
 
 /** The time for which a session that closes looks for a leader, in milliseconds. */
 const closing = 2000;
-
-/** The log writes a time in six bytes. */
-const mostTtl = 2 ** 48 - 1;
 
 /** Opens a session, and keeps it open until `close`. @throws ServiceError if no leader was found in time */
 export async function openSession(send: Send, options: SessionOptions): Promise<ClientSession> {

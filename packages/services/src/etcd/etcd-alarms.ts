@@ -1,4 +1,5 @@
 import type { EtcdMember } from './etcd-member.js';
+import { idIn } from './member-notes.js';
 import { etcdError } from './wire/etcd-errors.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
@@ -11,7 +12,7 @@ export interface Alarm {
 function raised(member: EtcdMember): readonly Alarm[] {
   return Array.from(member.notes().of('alarm').keys(), (name) => {
     const [alarm, id] = name.split(' ');
-    return { memberID: Number(id) || 0, alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
+    return { memberID: idIn(id), alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
   });
 }
 

@@ -8,7 +8,7 @@ import type {
   FullTransaction,
 } from '../store/full-commands.js';
 import { wholeRange, withBounds } from '../store/range-pages.js';
-import { checkAlarms, checkSpace } from './etcd-alarms.js';
+import { checkAlarms, checkSpace, usedBy } from './etcd-alarms.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
@@ -66,7 +66,10 @@ function readRange(member: EtcdMember, range: AnyRange): Promise<RangeReply> {
   return wholeRange<KeyValue>(async (question) => member.ask(question) as RangeReply, range);
 }
 
-/** Answers a transaction that only reads, of any size. */
+/** The bytes that the answer to a transaction that only reads may have, however small the store is. */
+const leastRoom = 60 * 1024 * 1024;
+
+/** Answers a transaction that only reads. */
 async function readTxn(member: EtcdMember, txn: FullTransaction): Promise<Answer<'txn'>> {
   try {
     return member.ask(txn) as Answer<'txn'>;
@@ -75,12 +78,18 @@ async function readTxn(member: EtcdMember, txn: FullTransaction): Promise<Answer
   }
   const { succeeded, revision } = member.ask({ ...txn, success: [], failure: [] }) as Answer<'txn'>;
   const responses: Answer<'range'>[] = [];
-  for (const range of (succeeded ? txn.success : txn.failure) as readonly AnyRange[])
-    responses.push({
-      ...(await readRange(member, { ...range, revision: range.revision || revision })),
-      type: 'range',
-      revision,
-    });
+  // Each range may have all keys, and many of them would take many times the memory of the store.
+  let room = Math.max(leastRoom, usedBy(member));
+  for (const range of (succeeded ? txn.success : txn.failure) as readonly AnyRange[]) {
+    const reply = await readRange(member, { ...range, revision: range.revision || revision });
+    room -= reply.kvs.reduce((sum, { key, value }) => sum + key.length + value.length + 200, 0);
+    if (room < 0)
+      throw new EtcdError(
+        'exhausted',
+        'synod: the ranges of a transaction may not have more than the whole store: ask for fewer.',
+      );
+    responses.push({ ...reply, type: 'range', revision });
+  }
   return { type: 'txn', revision, succeeded, responses };
 }
 

@@ -1,11 +1,12 @@
+import { gate } from '../client/service-client-options.js';
 import { hasCode } from '../service-errors.js';
 import type { FullQuestion, GrantReply } from '../store/full-commands.js';
 import { randomLeaseId } from '../store/request-fields.js';
 import { checkAlarms, checkSpace } from './etcd-alarms.js';
 import type { EtcdMember } from './etcd-member.js';
-import type { Call } from './wire/call.js';
+import type { Call, Listener } from './wire/call.js';
 import { etcdError } from './wire/etcd-errors.js';
-import type { Outgoing } from './wire/etcd-messages.js';
+import type { Incoming, Outgoing } from './wire/etcd-messages.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
 /** The limits of etcd for the life of a lease, in seconds. A shorter one could end while a leader is elected. */
@@ -49,23 +50,35 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
       const { grants } = member.ask({ type: 'grants' }) as { readonly grants: readonly string[] };
       return { header: member.header(), leases: grants.map((ID) => ({ ID })) };
     },
-    LeaseKeepAlive(call) {
-      // All renewals of a client are under way together, and are answered in their order.
-      let answered = Promise.resolve();
-      return {
-        take({ ID }) {
-          const renewed = renew(member, ID, call);
-          renewed.catch((error: unknown) => call.fail(error));
-          answered = answered
-            .then(() => renewed)
-            .then(
-              (answer) => call.send(answer),
-              () => {},
-            );
-        },
-        end: () => void answered.then(() => call.end()),
-      };
+    LeaseKeepAlive: (call) => keepAlive(member, call),
+  };
+}
+
+/** The renewals of one stream that are under way together, and those that may wait: a client may send those of all its leases. */
+const renewals = { together: 256, waiting: 100_000 };
+
+/** Answers renewals in their order. */
+function keepAlive(member: EtcdMember, call: Call<Outgoing<'LeaseResponse'>>): Listener<Incoming<'Lease'>> {
+  const inTurn = gate(renewals.together);
+  let answered = Promise.resolve();
+  let waiting = 0;
+  const answer = async (ID: string, before: Promise<void>): Promise<void> => {
+    try {
+      const response = await inTurn(async () => (call.isOver ? {} : renew(member, ID, call)));
+      await before;
+      call.send(response);
+      waiting -= 1;
+    } catch (error) {
+      call.fail(error);
+    }
+  };
+  return {
+    take({ ID }) {
+      waiting += 1;
+      if (waiting > renewals.waiting) throw etcdError('busy');
+      answered = answer(ID, answered);
     },
+    end: () => void answered.then(() => call.end()),
   };
 }
 

@@ -3,6 +3,7 @@ import type { KeyRange, KeyValue, RangeReply, WatchReply } from '../store/comman
 import type { FullOperation } from '../store/full-commands.js';
 import { randomLeaseId } from '../store/request-fields.js';
 import { prefixEnd } from '../store/store-bytes.js';
+import { checkAlarms } from './etcd-alarms.js';
 import { write } from './etcd-kv.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
 import type { Call } from './wire/call.js';
@@ -49,6 +50,7 @@ export function lockHandlers(member: EtcdMember): LockHandlers {
       };
     },
     async Leader({ name }, call) {
+      checkAlarms(member);
       await member.current(call);
       const [kv] = oldest(member, lineOf(name)).kvs;
       if (kv === undefined) throw new EtcdError('unknown', 'election: no leader');
@@ -182,6 +184,7 @@ async function observe(
   line: KeyRange,
   call: Call<Outgoing<'LeaderResponse'>>,
 ): Promise<void> {
+  checkAlarms(member);
   await member.current(call);
   let told: number | undefined;
   for (let revision = 0; !call.isOver; ) {

@@ -40,6 +40,8 @@ export class EtcdMember {
   /** From then on, calls that end are no sign that their clients have given up. */
   isStopping = false;
   readonly #session: LastingSession;
+  /** Renewals wait behind no writes: a lease would end while somebody else writes much. */
+  readonly #renewals: LastingSession;
   #isClosed = false;
   #client: Promise<ServiceClient> | undefined;
 
@@ -50,6 +52,7 @@ export class EtcdMember {
     // Nobody waits for a member that stops. Its session ends by itself.
     const send: Service['send'] = async (entry) => (this.#isClosed ? { type: 'ended' } : service.send(entry));
     this.#session = lastingSession(send, { ttl: 30_000, timeout: requestTime });
+    this.#renewals = lastingSession(send, { ttl: 30_000, timeout: requestTime });
     this.look();
   }
 
@@ -88,8 +91,7 @@ export class EtcdMember {
   }
 
   /** Waits until the state here has everything that was acknowledged before the call. @throws EtcdError */
-  async current(call?: Call): Promise<void> {
-    const until = performance.now() + requestTime;
+  async current(call?: Call, until: number = performance.now() + requestTime): Promise<void> {
     for (;;) {
       if (this.status.leader === undefined) await this.led(call, until);
       try {
@@ -103,13 +105,13 @@ export class EtcdMember {
   /** The same for a read of keys. As in etcd, one that was lost with its leader says so, and its client asks again. */
   async currentToRead(call: Call): Promise<void> {
     const { leader } = this.status;
-    if (leader === undefined) return this.current(call);
+    const until = performance.now() + requestTime;
+    if (leader === undefined) return this.current(call, until);
     try {
       await this.parts.service.current();
     } catch {
-      if ((await this.led(call, performance.now() + requestTime)) !== leader)
-        throw etcdError('leader-changed');
-      await this.current(call);
+      if ((await this.led(call, until)) !== leader) throw etcdError('leader-changed');
+      await this.current(call, until);
     }
   }
 
@@ -133,8 +135,9 @@ export class EtcdMember {
   ): Promise<FullAnswer & { readonly type: Type }> {
     // The session sends a command until it has run. One that nobody can run now should not run long after its client has left.
     if (this.status.leader === undefined) await this.led(call, performance.now() + requestTime);
+    const session = command.type === 'renew' ? this.#renewals : this.#session;
     try {
-      return (await (await this.#session.current()).execute(command)) as FullAnswer & {
+      return (await (await session.current()).execute(command)) as FullAnswer & {
         readonly type: Type;
       };
     } catch (error) {
@@ -164,7 +167,7 @@ export class EtcdMember {
   async close(): Promise<void> {
     this.#isClosed = true;
     const client = await this.#client?.catch(() => undefined);
-    await Promise.all([this.#session.close(), client?.close()]);
+    await Promise.all([this.#session.close(), this.#renewals.close(), client?.close()]);
   }
 }
 

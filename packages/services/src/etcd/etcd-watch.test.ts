@@ -134,6 +134,19 @@ it('keeps nothing for a slow client, which hears "compacted" if the store has fo
   expect(machine.following()).toBe(0);
 });
 
+it('holds little for many watches of a client that reads nothing', async () => {
+  const { watch, slow, execute, heard, call } = watched();
+  for (let count = 0; count < 200; count += 1) watch(everything);
+  const send = call.send.bind(call);
+  call.send = (message) => {
+    send(message);
+    slow(true);
+  };
+  execute({ ...put('a'), value: Buffer.alloc(15_000) });
+  await turn();
+  expect(heard.filter(({ events }) => events).length).toBeLessThan(10);
+});
+
 it('says "compacted" for the revisions that a restore has cut off, also for those that the backup never had', () => {
   const { watch, execute, heard, machine } = watched();
   execute(put('a'));

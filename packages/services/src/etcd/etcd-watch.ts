@@ -1,6 +1,7 @@
 import { hasCode } from '../service-errors.js';
 import type { StoreEvent } from '../store/commands.js';
 import type { FullWatchReply } from '../store/full-commands.js';
+import { checkAlarms } from './etcd-alarms.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
 import type { Call, Listener } from './wire/call.js';
 import { asEtcdError, etcdError } from './wire/etcd-errors.js';
@@ -10,9 +11,9 @@ type Response = Outgoing<'WatchResponse'>;
 
 /**
  * Old changes come together, as from etcd: a thousand revisions, or more where they have less than `least` bytes, and fewer where
- * they have more than `most`. New ones of the same turn come together as long as they have less than `fresh`.
+ * they have more than `most`. New ones of the same turn come together as long as all that a stream holds has less than `fresh`.
  */
-const batch = { revisions: 1000, least: 1_048_576, most: 16_777_216, fresh: 16_384 };
+const batch = { revisions: 1000, least: 1_048_576, most: 16_777_216, fresh: 65_536 };
 
 /** The bytes of a fragment, for those who ask for fragments: the longest request. */
 const longestFragment = 1.5 * 1024 * 1024;
@@ -29,6 +30,8 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
   readonly watches: Map<string, Watch> = new Map();
   /** The watches that may not have been sent all changes yet. */
   readonly behind: Set<Watch> = new Set();
+  /** The bytes of changes that its watches hold. */
+  held = 0;
   #nextId = 0;
   #wantsProgress = false;
 
@@ -85,6 +88,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
   }
 
   #create(request: Incoming<'WatchCreate'>): void {
+    checkAlarms(this.member);
     const { revision } = this.member.size();
     const header = this.member.header(revision);
     const problem = this.#problemOf(request);
@@ -205,7 +209,7 @@ class Watch {
     const { revisions, bytes } = this.#held;
     const isFull = behind.has(this)
       ? bytes >= (revisions >= batch.revisions ? batch.least : batch.most)
-      : bytes >= batch.fresh;
+      : stream.held >= batch.fresh;
     if (isFull || hasCaughtUp) this.send();
     else if (revisions === 1 && events.length > 0 && !behind.has(this)) setImmediate(() => this.send());
     // Other watches of the stream may still have to hear of the command that runs.
@@ -238,7 +242,9 @@ class Watch {
         kv: keyValueOf(kv),
         prev_kv: before && keyValueOf(before),
       });
-      this.#held.bytes += sizeOf(kv) + sizeOf(before);
+      const bytes = sizeOf(kv) + sizeOf(before);
+      this.#held.bytes += bytes;
+      this.#stream.held += bytes;
     }
     this.#held.revisions += 1;
   }
@@ -247,6 +253,7 @@ class Watch {
   send(): void {
     const events = this.#unsent;
     this.#unsent = [];
+    this.#stream.held -= this.#held.bytes;
     this.#held = { revisions: 0, bytes: 0 };
     if (events.length === 0) return;
     const { member, call } = this.#stream;

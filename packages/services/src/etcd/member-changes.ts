@@ -69,14 +69,20 @@ export async function admit(
   return true;
 }
 
-/** Keeps the notes true: says where this member answers, admits those who are expected, and forgets those who are gone. */
-export async function tend(member: EtcdMember): Promise<void> {
+/** Says where this member answers. The first note has the members upgrade, which needs all of them. */
+export async function announce(member: EtcdMember): Promise<void> {
   const { url, service } = member.parts;
-  const { member: own, leader, ledger = 1 } = member.status;
+  const { member: own, ledger = 1 } = member.status;
   // A note would wait for all members to know it, and the commands of clients behind it.
-  if (leader === undefined || (!service.machine.isUpgraded && ledger < 3)) return;
+  if (!service.machine.isUpgraded && ledger < 3) return;
   if (member.notes().of('url').get(own) !== url)
     await member.execute({ type: 'note', name: `url ${own}`, text: url });
+}
+
+/** Keeps the notes true: says where this member answers, admits those who are expected, and forgets those who are gone. */
+export async function tend(member: EtcdMember): Promise<void> {
+  if (member.status.leader === undefined) return;
+  await announce(member);
   if (staleNotes(member).length > 0) {
     await member.current();
     member.look();

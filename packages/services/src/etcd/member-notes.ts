@@ -45,9 +45,7 @@ export class Notes {
       try {
         const { name, peerURLs, isLearner } = JSON.parse(text) as MemberNote;
         const urls = peerURLs?.map(String);
-        return [
-          { id: Number(id) || 0, name: name?.toString(), peerURLs: urls, isLearner: isLearner === true },
-        ];
+        return [{ id: idIn(id), name: name?.toString(), peerURLs: urls, isLearner: isLearner === true }];
       } catch {
         // Any client of the store can leave a note.
         return [];
@@ -60,6 +58,11 @@ export class Notes {
 export function addressIn(url = ''): string | undefined {
   const address = parseAddress(/^https?:\/\/([^/]{1,300})$/.exec(url)?.[1] ?? '');
   return address && addressText(address);
+}
+
+/** The id in the name of a note, which may be anything. */
+export function idIn(text = ''): number {
+  return Number.isSafeInteger(Number(text)) ? Number(text) : 0;
 }
 
 /** An id that JSON holds without loss. */

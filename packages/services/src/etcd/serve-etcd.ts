@@ -5,7 +5,7 @@ import { Calls } from './etcd-calls.js';
 import { Learner } from './etcd-learner.js';
 import { pageOf } from './etcd-maintenance.js';
 import { EtcdMember, type MemberParts } from './etcd-member.js';
-import { tend } from './member-changes.js';
+import { announce, tend } from './member-changes.js';
 import { openPort } from './wire/etcd-port.js';
 
 export interface EtcdOptions {
@@ -117,6 +117,7 @@ function watchOver(member: EtcdMember, calls: Calls): () => void {
       await service.current();
       // Its id may stand in the notes.
       member.look();
+      await announce(member);
       member.hasState = true;
     } catch {
       // The next tick tries again.

@@ -100,6 +100,9 @@ const run = 2;
 /** Numbers stand in so many bytes each, the highest first. */
 const width = 6;
 
+/** The longest life of a session that they hold. */
+export const mostTtl: number = 2 ** (8 * width) - 1;
+
 export function encodeEntry(entry: Entry): Uint8Array {
   if (entry.type === 'run')
     return packed([run], [entry.session, entry.sequence, entry.forget], entry.command);

@@ -1,4 +1,5 @@
 import { Refusal } from '../service-errors.js';
+import { mostTtl } from '../state/entry.js';
 import type { RangeQuestion } from './commands.js';
 import type { FullCommand, FullComparison } from './full-commands.js';
 import {
@@ -60,9 +61,6 @@ const mostOperations = 128;
 /** The limits for transactions within others: MessagePack writes nothing much deeper, and more operations hold up all others. */
 const deepestTransaction = 32;
 const mostInAll = 8192;
-
-/** The log writes a time in six bytes. */
-const mostTtl = 2 ** 48 - 1;
 
 const laterCommands: ReadonlySet<unknown> = new Set(['grant', 'renew', 'revoke', 'note']);
 

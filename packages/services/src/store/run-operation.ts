@@ -3,8 +3,8 @@ import type { CommandContext } from '../state/application.js';
 import { answerRange, checkRevision, compare, keyValueOf, type Room, takeRoom } from './answer-range.js';
 import type { KeyValue, StoreAnswer } from './commands.js';
 import { type Arrays, type Item, leaseIdOf, numberOf, sizeAt, sizeOf, valueOf } from './items.js';
-import type { Condition, Delete, Operation, Put, Range } from './read-command.js';
-import { getItem, visitItems } from './sorted-items.js';
+import type { Condition, Delete, Operation, Put, Range, Transaction } from './read-command.js';
+import { countItems, getItem, visitItems } from './sorted-items.js';
 import { deleteSpan, putItem, type State } from './store-state.js';
 
 /** An operation of which all is decided: the parts of transactions that run, and what is put. */
@@ -26,7 +26,7 @@ export function runOperation(
   isOpen: CommandContext['isOpen'],
 ): StoreAnswer {
   const { bytes, quota, revision } = state;
-  const needs = { room, growth: 0, isOpen };
+  const needs = { room, growth: 0, visits: 0, isOpen };
   const step = decide(state, operation, needs);
   if (needs.growth > 0 && bytes + needs.growth > quota)
     throw new Refusal('no-space', `the store is full (${quota} bytes): delete keys, or raise its quota.`);
@@ -44,17 +44,20 @@ export function noLease(lease: number | string): Refusal {
 interface Needs {
   readonly room: Room;
   growth: number;
+  /** The keys that inner transactions go through. */
+  visits: number;
   readonly isOpen: CommandContext['isOpen'];
 }
 
 /** Looks at the store as it is before the command. @throws Refusal for what cannot be done */
-function decide(state: State, operation: Operation, needs: Needs): Step {
+function decide(state: State, operation: Operation, needs: Needs, isInner = false): Step {
   const { live, slabs } = state;
   switch (operation.type) {
     case 'txn': {
+      if (isInner) countVisits(state, operation, needs);
       const succeeded = operation.compare.every((condition) => holds(state, condition));
       const part = succeeded ? operation.success : operation.failure;
-      return { type: 'txn', succeeded, steps: part.map((one) => decide(state, one, needs)) };
+      return { type: 'txn', succeeded, steps: part.map((one) => decide(state, one, needs, true)) };
     }
     case 'put':
       return decidePut(state, operation, needs);
@@ -70,6 +73,23 @@ function decide(state: State, operation: Operation, needs: Needs): Step {
         });
       return operation;
   }
+}
+
+/** Inner transactions may have thousands of entries, each over all keys, and all members would stand still for minutes. */
+const mostVisits = 2_000_000;
+
+/** @throws Refusal */
+function countVisits(
+  { live }: State,
+  { compare: conditions, success, failure }: Transaction,
+  needs: Needs,
+): void {
+  const searches = [...success, ...failure].flatMap((one) =>
+    one.type === 'range' && (one.sort !== 'key' || one.bounds.length > 0 || one.revision > 0) ? [one] : [],
+  );
+  for (const { span } of [...conditions, ...searches]) needs.visits += countItems(live, span);
+  if (needs.visits <= mostVisits) return;
+  throw new Refusal('too-much-work', `transactions within others may go through ${mostVisits} keys in all.`);
 }
 
 function decidePut({ live, slabs: { arrays }, grants }: State, put: Put, needs: Needs): Step {

@@ -55,6 +55,8 @@ it('gives answers beyond the size that the store gives at once, and all keys as 
   const lasts = (kvs: { value: Buffer }[]) => kvs.map(({ value }) => value[999_999]).join('');
   const [{ kvs }] = await call('Range', all);
   const [{ responses }] = await call('Txn', { success: [{ request_range: all }] });
+  const many = { success: Array.from({ length: 7 }, () => ({ request_range: all })) };
+  await expect(call('Txn', many)).rejects.toThrow('8: synod: the ranges of a transaction');
   const file = Buffer.concat((await call('Snapshot')).map(({ blob }) => blob));
   const [{ prev_kvs: deleted }] = await call('DeleteRange', { ...all, prev_kv: true });
   expect([kvs, responses[0].response_range.kvs, deleted].map(lasts)).toEqual(Array(3).fill('0123456789'));
@@ -115,6 +117,28 @@ it('gives a lock to the next who still waits', async () => {
     'Error: 2: mutex: session is expired',
     'door/ff',
   ]);
+});
+
+it('answers more renewals at once than a session takes, in their order', async () => {
+  const { call } = await alone();
+  await call('LeaseGrant', { ID: '7', TTL: 3000 });
+  const ids = Array.from({ length: 18_000 }, (_, at) => String(1 + (at % 10)));
+  const answers = await call('LeaseKeepAlive', [Buffer.concat(ids.map((ID) => framed('Lease', { ID })))]);
+  expect(answers.map(({ ID, TTL }) => `${ID} ${TTL}`)).toEqual(
+    ids.map((id) => `${id} ${id === '7' ? 3000 : 0}`),
+  );
+});
+
+it('goes on whatever notes a client of the store leaves', async () => {
+  const { call, execute } = await alone();
+  const notes = [
+    ['alarm NOSPACE Infinity', ''],
+    ['member 1e999', '{"peerURLs": [7], "isLearner": true}'],
+    ['member 3', 'null'],
+  ];
+  for (const [name, text] of notes) await execute({ type: 'note', name, text } as never);
+  expect(await call('Alarm')).toMatchObject([{ alarms: [{ memberID: 0 }] }]);
+  expect((await call('MemberList'))[0].members).toHaveLength(2);
 });
 
 it('adds a learner before it starts, and makes it a member under the same id when it is promoted', async () => {

@@ -89,7 +89,14 @@ export class Call<Response extends object = object> {
 
   #write(): void {
     for (let first = this.#unwritten[0]; first !== undefined; first = this.#unwritten[0]) {
-      const step = first.next();
+      let step: ReturnType<typeof first.next>;
+      try {
+        step = first.next();
+      } catch (error) {
+        // Such as an answer that no memory holds.
+        this.#line.finish(asEtcdError(error));
+        return this.closed();
+      }
       if (step.done !== true) return void setImmediate(() => this.#write());
       this.#unwritten.shift();
       this.#line.write(step.value);

@@ -46,9 +46,10 @@ export async function openPort(options: PortOptions): Promise<Port> {
       ? answerGrpc(exchange, begin)
       : asJson(exchange);
   // The request of a watch has no end.
-  const http1 = createHttpServer({ requestTimeout: 0 }, (request, response) =>
-    answerHttp1(request, response, asJson),
-  );
+  const http1 = createHttpServer({ requestTimeout: 0 }, (request, response) => {
+    request.socket.setTimeout(0);
+    answerHttp1(request, response, asJson);
+  });
   const sparingly = logSparingly(log);
   const refused = (detail: string): void =>
     sparingly('etcd', {
@@ -67,7 +68,7 @@ export async function openPort(options: PortOptions): Promise<Port> {
         const connection = new Http2Connection(socket, answer);
         connections.add(connection);
         socket.once('close', () => connections.delete(connection));
-      } else http1.emit('connection', socket);
+      } else http1.emit('connection', socket.setTimeout(patience));
     });
   const calls = { accept, failed: refused, protocols: ['h2', 'http/1.1'] };
   const take = tls === undefined ? accept : tlsServer(credentials(tls, { member: id }), { patience }, calls);
@@ -98,21 +99,20 @@ export async function openPort(options: PortOptions): Promise<Port> {
   };
 }
 
-/** So many bytes tell HTTP/2 from any request of HTTP/1. */
-const telling = 3;
-
 /** Tells by the first bytes which version a caller talks. They stay there to be read. */
 function whenKnown(socket: Socket, known: (isHttp2: boolean) => void): void {
   const timer = setTimeout(() => socket.destroy(), patience);
   socket.once('close', () => clearTimeout(timer));
   socket.on('error', () => {});
+  let first = Buffer.alloc(0);
   const look = (): void => {
-    const first = socket.read(telling) as Buffer | null;
-    if (first === null) return;
+    first = Buffer.concat([first, (socket.read() as Buffer | null) ?? Buffer.alloc(0)]);
+    const isHttp2 = preface.subarray(0, first.length).equals(first.subarray(0, preface.length));
+    if (isHttp2 && first.length < preface.length) return;
     clearTimeout(timer);
     socket.off('readable', look);
     socket.unshift(first);
-    known(first.equals(preface.subarray(0, telling)));
+    known(isHttp2);
   };
   socket.on('readable', look);
 }
