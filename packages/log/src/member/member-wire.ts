@@ -168,9 +168,9 @@ export function otherMembers(
       const known = others.map((other) => {
         // Only a leader says who is near.
         const isNear = members.find(({ id }) => id === other)?.isNear;
-        const said = (heard.get(other) ?? first).ledger;
-        const now = isNear === false ? first.ledger : versionsOf(other).ledger;
-        return Math.max(now, isNear === true ? 1 : Math.min(2, said), configuration > 1 ? 2 : 1);
+        const earlier = isNear === true ? 1 : Math.min(2, (heard.get(other) ?? first).ledger);
+        const present = isNear === false ? 1 : versionsOf(other).ledger;
+        return Math.max(present, earlier, configuration > 1 ? 2 : 1);
       });
       return Math.min(ownVersions.ledger, ...known);
     },

@@ -103,18 +103,21 @@ function listenerOf({ name, isStream }: Method, handler: unknown, call: Call): L
       if (isAsked) return;
       isAsked = true;
       if (isStream) return (handler as Stream)(call).take(request);
-      (handler as Unary)(request, call).then(
-        (response) => {
-          call.send(response);
-          call.end();
-        },
-        (error: unknown) => call.fail(error),
-      );
+      void answer(handler as Unary, request, call);
     },
     end() {
       if (!isAsked) call.fail(new EtcdError('internal', 'grpc: the call has no request.'));
     },
   };
+}
+
+async function answer(handler: Unary, request: object, call: Call): Promise<void> {
+  try {
+    call.send(await handler(request, call));
+    call.end();
+  } catch (error) {
+    call.fail(error);
+  }
 }
 
 /** Keeps the requests of a call as long as something holds. */

@@ -130,13 +130,13 @@ it('answers more renewals at once than a session takes, in their order', async (
 });
 
 it('goes on whatever notes a client of the store leaves', async () => {
-  const { call, execute } = await alone();
+  const { call, first } = await alone();
   const notes = [
     ['alarm NOSPACE Infinity', ''],
     ['member 1e999', '{"peerURLs": [7], "isLearner": true}'],
     ['member 3', 'null'],
   ];
-  for (const [name, text] of notes) await execute({ type: 'note', name, text } as never);
+  for (const [name, text] of notes) await first[0].execute({ type: 'note', name, text } as never);
   expect(await call('Alarm')).toMatchObject([{ alarms: [{ memberID: 0 }] }]);
   expect((await call('MemberList'))[0].members).toHaveLength(2);
 });

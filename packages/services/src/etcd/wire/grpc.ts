@@ -13,7 +13,10 @@ export function answerGrpc(exchange: Exchange, begin: Begin): Receiver | undefin
   const { ':path': path = '', hasleader } = exchange.headers;
   const method = grpcMethods.get(path);
   const line = new GrpcLine(exchange, method?.response ?? 'Empty');
-  if (method === undefined) return void line.finish(noMethod(path));
+  if (method === undefined) {
+    line.finish(noMethod(path));
+    return undefined;
+  }
   // A client may wait for the head before it sends anything.
   if (method.isStream) line.open();
   const call = new Call(line, hasleader === 'true');

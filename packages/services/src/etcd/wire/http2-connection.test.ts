@@ -54,7 +54,7 @@ async function echoed(session: ClientHttp2Session, headers: object, body: Buffer
 
 it('reads the headers that nghttp2 writes: with all bytes, from its table, padded, and in several frames', async () => {
   const session = await nodeClient({
-    paddingStrategy: constants.PADDING_STRATEGY_ALIGNED,
+    paddingStrategy: constants.PADDING_STRATEGY_CALLBACK,
     settings: { headerTableSize: 0 },
   });
   // Only a text that gets shorter by it is written in Huffman's code.

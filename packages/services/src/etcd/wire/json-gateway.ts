@@ -23,10 +23,9 @@ export function answerJson(exchange: Exchange, begin: Begin, pages: Pages): Rece
   const method = gatewayMethods.get(path.replace(/^\/v3(?:beta)?\//, ''));
   // A browser lets any page send a POST to 127.0.0.1, and says with this that it does.
   if (origin !== undefined)
-    return void refuse(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
+    return refuse(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
   if (method === undefined) return void answerPage(exchange, path, pages(path, new URLSearchParams(query)));
-  if (verb !== 'POST')
-    return void refuse(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
+  if (verb !== 'POST') return refuse(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
   const call = new Call(lineOf(exchange, method), hasLeader === 'true');
   const objects = new JsonObjects();
   return receiverOf(exchange, call, begin(method, call), (data) =>
@@ -45,11 +44,11 @@ function decode(name: MessageName, text: string): object {
 
 async function answerPage(exchange: Exchange, path: string, found: ReturnType<Pages>): Promise<void> {
   const page = await found;
-  if (page === undefined) return refuse(exchange, noMethod(path));
-  answerWith(exchange, ...page);
+  if (page === undefined) refuse(exchange, noMethod(path));
+  else answerWith(exchange, ...page);
 }
 
-function refuse(exchange: Exchange, { http, code, message }: EtcdError): void {
+function refuse(exchange: Exchange, { http, code, message }: EtcdError): undefined {
   answerWith(exchange, http, { code, message });
 }
 
