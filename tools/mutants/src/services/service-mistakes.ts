@@ -82,7 +82,7 @@ read/shares-an-old-question (waiting reads): Lets a read have the answer to a qu
 write/acknowledged-alone (members that are cut off): A follower executes a command and answers, before the leader has seen it.
 @ state/service.js
 - const index = await log.propose(entry);
--                 await log.applied(index);
+-             await log.applied(index);
 + const index = log.status().applied + 1;
 +                 void log.propose(entry).catch(() => { });
 +                 state.apply(index, entry);
@@ -90,11 +90,11 @@ write/acknowledged-alone (members that are cut off): A follower executes a comma
 # The key-value store
 
 store/two-revisions (transactions): Makes a revision of each change in a transaction.
-@ store/key-value-store.js
-- const old = putItem(state, next, operation);
--                 now = next;
-+ now += 1;
-+                 const old = putItem(state, now, operation);
+@ store/run-operation.js
+- const old = putItem(state, run.next, step);
+-             run.now = run.next;
++ run.now += 1;
++             const old = putItem(state, run.now, step);
 
 store/watch-begins-late (watches): Begins a watch one revision after the one that was asked for.
 @ store/watchers.js
