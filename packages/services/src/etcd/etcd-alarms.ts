@@ -1,4 +1,5 @@
 import type { EtcdMember } from './etcd-member.js';
+import { untilKnown } from './member-changes.js';
 import { idIn } from './member-notes.js';
 import { etcdError } from './wire/etcd-errors.js';
 import type { Handlers } from './wire/etcd-methods.js';
@@ -75,6 +76,8 @@ export function alarmHandlers(member: EtcdMember): Pick<Handlers, 'Alarm'> {
       const name = noteFor({ alarm, memberID });
       const isDone = action === 'ACTIVATE' || raised(member).some((one) => noteFor(one) === name);
       await member.execute({ type: 'note', name, text: action === 'ACTIVATE' ? '' : undefined }, call);
+      // Each member checks writes against the alarms that it knows of.
+      if (action === 'ACTIVATE') await untilKnown(member);
       return { header: member.header(), alarms: isDone ? [{ alarm, memberID }] : [] };
     },
   };

@@ -109,11 +109,30 @@ function staleNotes(member: EtcdMember): readonly string[] {
   ];
 }
 
-/** Refuses one more member where the log would: with so many missing, it would stand still until the new one has the state. */
-export async function checkHealthy(member: EtcdMember): Promise<void> {
-  const all = Object.values(member.status.addresses);
-  const there = (await Promise.all(all.map((address) => statusAt(member, address)))).filter(Boolean).length;
-  if (there < all.length && 2 * there <= all.length + 1) throw etcdError('unhealthy');
+/**
+ * Refuses a change after which too few members would answer and have the state. They are asked now: the leader takes one for
+ * alive that has ended a moment ago.
+ *
+ * @param removed the member that goes; without it, one is added
+ */
+export async function checkHealthy(member: EtcdMember, removed?: string): Promise<void> {
+  const staying = Object.entries(member.status.addresses).filter(([name]) => name !== removed);
+  const there = (await Promise.all(staying.map(([, address]) => statusAt(member, address)))).filter(
+    Boolean,
+  ).length;
+  const all = staying.length + (removed === undefined ? 1 : 0);
+  if (there < staying.length && 2 * there <= all) throw etcdError('unhealthy');
+}
+
+/** Waits a moment until the members that answer have all that this one has. */
+export async function untilKnown(member: EtcdMember): Promise<void> {
+  const { addresses, applied } = member.look();
+  const until = performance.now() + 1000;
+  const wait = async (address: string): Promise<void> => {
+    while (((await statusAt(member, address))?.applied ?? applied) < applied && performance.now() < until)
+      await sleep(10);
+  };
+  await Promise.all(Object.values(addresses).map(wait));
 }
 
 export function unhealthy(error: unknown): never {

@@ -141,6 +141,21 @@ it('goes on whatever notes a client of the store leaves', async () => {
   expect((await call('MemberList'))[0].members).toHaveLength(2);
 });
 
+it('refuses a change of members that would stop the store, also just after a member has ended', async () => {
+  const { first } = await servedMembers('a1', 'a2', 'a3');
+  const { call } = first[0];
+  const [{ members }] = await call('MemberList');
+  const { ID } = members.find(({ name }: { name: string }) => name === 'a2');
+  await first[2]?.stop();
+  const peerURLs = [`http://${await freeAddress()}`];
+  for (const [name, request] of [
+    ['MemberRemove', { ID }],
+    ['MemberAdd', { peerURLs }],
+  ] as const)
+    await eventually(() => expect(call(name, request)).rejects.toThrow('14: etcdserver: unhealthy cluster'));
+  expect((await call('MemberList'))[0].members).toHaveLength(3);
+});
+
 it('adds a learner before it starts, and makes it a member under the same id when it is promoted', async () => {
   const { call, members, start } = await alone();
   await call('Put', { key: b('a') });
