@@ -81,6 +81,8 @@ export function caller(url: string) {
         { ':method': 'POST', ':path': path, 'content-type': 'application/grpc', ...headers },
         signal && { signal },
       );
+      // It may fail while it is written to. Reading it tells the reason.
+      stream.on('error', () => {});
       const status: Record<string, unknown> = {};
       for (const event of ['response', 'trailers']) stream.on(event, (more) => Object.assign(status, more));
       const pieces = Array.isArray(request) ? request : [framed(method?.request ?? 'Empty', request)];
