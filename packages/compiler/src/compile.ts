@@ -83,7 +83,7 @@ export function compileModel({
     // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
     refusal: undefined,
     ignored,
-    warnings: view && symmetry ? [...warnings, unlikeTlc] : warnings,
+    warnings: [...(config.warnings ?? []), ...warnings, ...(view && symmetry ? [unlikeTlc] : [])],
     unchecked,
   };
 }

@@ -1,7 +1,7 @@
 import { foreignCharacter, InputError, type Place } from './error.js';
 import { set } from './make-values.js';
 import { deepest } from './parse-value.js';
-import { equal, key, modelValue, TlaSet, type TlaValue } from './tla-value.js';
+import { key, modelValue, TlaSet, type TlaValue } from './tla-value.js';
 
 /** `Constant <- Operator`, or `Constant <- [Module] Operator`: a definition that stands in for another. */
 export interface Substitution {
@@ -11,10 +11,20 @@ export interface Substitution {
   readonly place: Place;
 }
 
+/** One entry of a CONSTANT section. `Name <- TRUE` is a replacement that has a value. */
+type ConstantEntry =
+  | Substitution
+  | (Pick<Substitution, 'constant' | 'place'> & {
+      readonly module: undefined;
+      readonly value: TlaValue;
+      readonly sign: '=' | '<-';
+    });
+
 /** The constants read so far. */
 export interface ConstantsDraft {
-  readonly assigned: Map<string, TlaValue>;
-  readonly substitutions: Substitution[];
+  /** The entry in effect for each name, or for each name and module. */
+  readonly entries: Map<string, ConstantEntry>;
+  readonly warnings: string[];
   /** Where each name first stands. */
   readonly places: Map<string, Place>;
 }
@@ -39,7 +49,11 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
   // `Name = [Module]value` gives a name of that module a model value, which a constant of the root has too.
   const isOfModule = cursor.skip('[');
   if (isReplaced || isOfModule) readSubstitution(cursor, name, place, isOfModule, draft);
-  else assign(name, readWholeValue(cursor, name), place, draft);
+  else
+    addEntry(
+      { constant: name, module: undefined, value: readWholeValue(cursor, name), sign: '=', place },
+      draft,
+    );
 }
 
 /** @param isOfModule whether the name of a module comes next, as in `[Module] Operator` */
@@ -57,26 +71,31 @@ function readSubstitution(
   const isName = type === 'word' || (type === 'symbol' && !/^[[\](){},=!]$|^<[-<]$|^>>$/.test(operator));
   if (!isName) throw unexpectedToken(by, 'the name of an operator');
   const truth = module === undefined ? booleans.get(operator) : undefined;
-  if (truth !== undefined) return assign(constant, truth, place, draft);
-  const known = draft.substitutions.find((one) => one.constant === constant && one.module === module);
-  if (known?.operator === operator) return;
-  if (known !== undefined || (module === undefined && draft.assigned.has(constant)))
-    throw twice(constant, place);
-  draft.substitutions.push({ constant, operator, module, place });
+  if (truth === undefined) addEntry({ constant, operator, module, place }, draft);
+  else addEntry({ constant, module: undefined, value: truth, sign: '<-', place }, draft);
 }
 
-/** The PlusCal translator's users have the same assignment twice: in their cfg file, and from the Toolbox. */
-function assign(name: string, value: TlaValue, place: Place, draft: ConstantsDraft): void {
-  const known = draft.assigned.get(name);
-  const isOther = known !== undefined && !equal(known, value);
-  if (isOther || draft.substitutions.some((one) => one.constant === name && one.module === undefined))
-    throw twice(name, place);
-  draft.assigned.set(name, value);
+/**
+ * Generated cfg files often give a name twice. As in TLC, `<-` takes precedence over `=`, and otherwise the later entry does. TLC
+ * drops the other entry silently; here it is a warning, unless both are the same.
+ */
+function addEntry(entry: ConstantEntry, { entries, warnings }: ConstantsDraft): void {
+  const id = `${entry.constant} ${entry.module ?? ''}`;
+  const earlier = entries.get(id) ?? entry;
+  const [used, ignored] = isAssignment(entry) && !isAssignment(earlier) ? [earlier, entry] : [entry, earlier];
+  entries.set(id, used);
+  if (entryText(used) === entryText(ignored)) return;
+  const [first, second] = [used, ignored].map((one) => `\`${entryText(one)}\` on line ${one.place.line}`);
+  warnings.push(`the cfg file gives ${entry.constant} twice: as in TLC, ${first} overrides ${second}`);
 }
 
-function twice(name: string, place: Place): InputError {
-  const message = `${name} is given twice, and not alike: TLC would take one of them without a word.`;
-  return new InputError('cfg', message, place);
+function isAssignment(entry: ConstantEntry): boolean {
+  return 'sign' in entry && entry.sign === '=';
+}
+
+function entryText(entry: ConstantEntry): string {
+  if ('value' in entry) return `${entry.constant} ${entry.sign} ${key(entry.value)}`;
+  return `${entry.constant} <- ${entry.module === undefined ? '' : `[${entry.module}] `}${entry.operator}`;
 }
 
 /** A value, behind which nothing may stand that belongs to it: TLC reads `1` of `1..3`, and stumbles over the rest. */
@@ -152,7 +171,7 @@ const alternatives = [
   /"(?<string>(?:[^"\\\r\n]|\\[ntrf\\"])*)"/,
   /(?<quote>")/,
   /(?<number>\d+)(?!\w)/,
-  /(?<word>\w+)/,
+  /(?<word>\w+|[ℕℤℝ])/,
   // Symbols that a cfg file may replace, as in `+ <- Plus` and `\o <- Append`. Some have several characters.
   /(?<symbol>\\[A-Za-z]+|-\+->|::=|\.\.\.?|<=>|=<|=>|==|<=|>=|<-|<<|>>|\/[\\=]|\\\/|:[=>]|<:|~>|\|[-=]|[-=]\||->|-\.|@@)/,
   /(?<double>\+\+|--|\*\*|\/\/|\^\^|%%|&&|\|\||##|\$\$|\?\?|!!|[ -~])/,

@@ -169,9 +169,32 @@ describe('cfg files', () => {
     expect([-1, 2 ** 31, 'a"b', 'a\nb', [1], set([-1])].map(configValue)).toEqual(Array(6).fill(undefined));
   });
 
+  test.each([
+    ['X = 1', 'X = 2', 'second'],
+    ['X = 1', 'X = "a"', 'second'],
+    ['X <- A', 'X <- B', 'second'],
+    ['X = 2', 'X <- A', 'second'],
+    ['X <- A', 'X = 2', 'first'],
+    ['X <- TRUE', 'X = FALSE', 'first'],
+    ['X <- A', 'X <- TRUE', 'second'],
+    ['X <- [M] A', 'X <- [M] B', 'second'],
+  ])('of %s and %s, the %s takes effect, with a warning', (first, second, winner) => {
+    const { constants, substitutions, warnings } = parseConfig(`CONSTANT ${first}\n${second}`);
+    const used = winner === 'first' ? first : second;
+    const alone = parseConfig(`CONSTANT ${used}`);
+    expect(constants).toEqual(alone.constants);
+    expect(substitutions.map((one) => one.operator)).toEqual(alone.substitutions.map((one) => one.operator));
+    expect(warnings).toEqual([
+      expect.stringContaining(`\`${used}\` on line ${winner === 'first' ? 1 : 2} overrides`),
+    ]);
+  });
+
+  test('a repeated entry is not a warning', () => {
+    expect(parseConfig('CONSTANT X = {1, 2} Y <- A X = {2, 1} Y <- A').warnings).toBeUndefined();
+  });
+
   const noValue =
     'cannot stand here: a cfg file has numbers from 0 on, strings, TRUE, FALSE, names, and sets of these. For any other value, define an operator in the module and write X <- Operator.';
-  const twice = 'X is given twice, and not alike: TLC would take one of them without a word.';
 
   test.each([
     ['SPEC Spec', '1:1: Expected a keyword of a cfg file, found SPEC.'],
@@ -182,9 +205,6 @@ describe('cfg files', () => {
     ['CONSTANT X = <<1>>', `1:14: << ${noValue}`],
     ['CONSTANT X = 1..3', `1:15: .. ${noValue}`],
     ['CONSTANT X =', `1:13: the end ${noValue}`],
-    ['CONSTANT X = 1 X = 2', `1:16: ${twice}`],
-    ['CONSTANT X <- A X = 2', `1:17: ${twice}`],
-    ['CONSTANT X <- [M] A X <- [M] B', `1:21: ${twice}`],
     ['CONSTANT X = [M]3', '1:17: Expected the name of an operator, found 3.'],
     [
       'CONSTANT F(1) = 2',

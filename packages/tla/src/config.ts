@@ -37,6 +37,8 @@ export interface Config {
   readonly file?: string | undefined;
   /** The names and strings of the file in the order of its text, by which TLC orders model values and strings. */
   readonly texts?: readonly string[];
+  /** Likely mistakes that TLC accepts, such as two different values for one constant. */
+  readonly warnings?: readonly string[];
 }
 
 /**
@@ -95,28 +97,31 @@ interface Draft extends ConstantsDraft {
  * that is not closed), the file is refused.
  *
  * @param file the file's name, for messages
- * @throws InputError at the line that is not understood, gives a constant two values or one that a cfg file cannot say, or
+ * @throws InputError at the line that is not understood, gives a constant a value that a cfg file cannot say, or
  *   says twice what may be said once
  */
 export function parseConfig(text: string, file?: string): Config {
   const cursor = new ConfigCursor(text, file);
   const draft: Draft = {
-    assigned: new Map(),
-    substitutions: [],
+    entries: new Map(),
+    warnings: [],
     lists: { invariants: [], properties: [], constraints: [], actionConstraints: [], postconditions: [] },
     names: new Map(),
     places: new Map(),
   };
   while (cursor.peek().type !== 'end') readSection(cursor, draft);
-  const { lists, names, assigned, substitutions, places } = draft;
+  const { lists, names, warnings, places } = draft;
+  const entries = [...draft.entries.values()];
   const other = names.get('init') ?? names.get('next');
   if (names.has('specification') && other !== undefined) {
     const message = 'SPECIFICATION stands beside INIT or NEXT: the model is either the one or the other.';
     throw new InputError('cfg', message, places.get(other));
   }
   return {
-    constants: Object.fromEntries(assigned),
-    substitutions,
+    constants: Object.fromEntries(
+      entries.flatMap((one) => ('value' in one ? [[one.constant, one.value]] : [])),
+    ),
+    substitutions: entries.filter((one) => 'operator' in one),
     specification: names.get('specification'),
     init: names.get('init'),
     next: names.get('next'),
@@ -130,6 +135,7 @@ export function parseConfig(text: string, file?: string): Config {
     places,
     file,
     texts: textsOf(cursor.tokens),
+    ...(warnings.length > 0 && { warnings }),
   };
 }
 

@@ -10,9 +10,7 @@ import {
   type Span,
   wrongAt,
 } from './syntax.js';
-import { type Operator, operators, type Source, spellingsIn, type Token } from './tokens.js';
-
-const numbers: ReadonlyMap<string, string> = new Map(spellingsIn('Nat ℕ, Int ℤ, Real ℝ'));
+import { type Operator, operators, type Source, type Token } from './tokens.js';
 
 /** Goes through the tokens of a module. */
 export abstract class Reader {
@@ -99,10 +97,8 @@ export abstract class Reader {
     return found;
   }
 
-  /** Takes a name; those of sets of numbers may be signs. */
   name(): string {
-    const { text } = this.expect('name');
-    return numbers.get(text) ?? text;
+    return this.expect('name').text;
   }
 
   /** A name where no keyword could stand: of a field, or of a module. */

@@ -3,6 +3,7 @@ import { memo } from '../formula/formula.js';
 import type { Application, Definition, Expression, Parameter } from '../parse/syntax.js';
 import { boundBy, subexpressions, wrongAt } from '../parse/syntax.js';
 import {
+  asciiName,
   callOf,
   type DefinitionEntity,
   type Entity,
@@ -60,7 +61,7 @@ export function lookUp(expression: Application, scope: Scope, isWhole = false): 
     unwritten.push(...entity.locals);
     found = entity.scope;
   }
-  const entity = found.names.get(expression.name);
+  const entity = found.names.get(expression.name) ?? found.names.get(asciiName(expression.name));
   return entity && meaning(entity);
 }
 

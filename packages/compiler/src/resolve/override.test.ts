@@ -24,6 +24,8 @@ MyNat == 0..3
 MyPlus(a, b) == 100
 Seen == <<I!Foo, I!Bar, I!Small, 5 \\in Nat>>
 Own == <<Lower, Upper>>
+Twice(G(_), a) == G(G(a))
+Applied == <<F(1), MyF(1 \\div 0), Twice(MyF, 1), I!Baz(1)>>
 ====`,
   E: '---- MODULE E ----\nLOCAL Hidden == 50\nLower == 20\nUpper == Lower\n====',
   P: '---- MODULE P ----\nL == INSTANCE M WITH K <- 3\nOwn == L!Foo\n====',
@@ -83,6 +85,16 @@ describe('the substitutions of a cfg file', () => {
     expect(text.evaluate('Seen', undefined)).toEqual([5, 11, 1]);
   });
 
+  it.each([
+    ['F <- MyF MyF = 3', [3, 3, 3, 4]],
+    ['F = 2 MyF <- FALSE Twice = 9', [2, false, 9, 4]],
+    ['F <- MyFoo MyFoo = 6 MyF <- MyFoo', [6, 6, 6, 4]],
+    ['F <- TRUE MyF = 3 Baz <- [M] FALSE', [true, 3, 3, false]],
+    ['F <- TRUE MyF = 3 I!Baz = 8', [true, 3, 3, 8]],
+  ])('%s gives an operator one value for all arguments', async (constants, applied) => {
+    expect((await spec(`C <- MyC ${constants}`)).evaluate('Applied', undefined)).toEqual(applied);
+  });
+
   it('may give a definition a value, and a constant that of another', async () => {
     expect((await spec(`${whole}\nLower = 9`)).evaluate('Own', undefined)).toEqual([9, 9]);
     expect((await spec('F <- MyF\nMyC = 5\nC <- MyC')).evaluate('C', undefined)).toBe(5);
@@ -105,7 +117,6 @@ describe('the substitutions of a cfg file', () => {
     [`${whole}\nFoo <- [Q] MyC`, 'Foo is replaced in Q, which is not a module here', 4],
     [`${whole}\nMyC <- MyFoo`, 'MyC stands right of a `<-` and is itself replaced', 2],
     [`${whole}\nI!Nope <- MyC`, 'I!Nope is replaced, but', 4],
-    [`${whole}\nMyF = 3`, 'MyF has 1 parameter and is replaced by a value', 4],
     [`${whole}\nLen <- MyF`, 'Len is replaced, but', 4],
   ])('%s is refused', async (constants, message, line) => {
     await expect(spec(constants)).rejects.toMatchObject({

@@ -1,8 +1,8 @@
 import { type Config, counted, InputError, type Place, type Substitution } from '@synod/tla';
-import { type Module, startOf } from '../parse/syntax.js';
+import { type Expression, type Module, type Parameter, startOf } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
 import { standardModules, standardOperators } from './load-modules.js';
-import { arityOf, type Constant, type Entity, newScope, type Scope } from './scope.js';
+import { arityOf, type Constant, callOf, type Entity, newDefinition, newScope, type Scope } from './scope.js';
 
 /**
  * The replacements that a cfg file makes for constants and definitions. A `Config` of `@synod/tla` is one.
@@ -30,30 +30,34 @@ type Replacement = Replaced & { readonly by: Entity };
  */
 export function override(
   root: Scope,
-  { substitutions = [], constants = {}, places }: Overrides,
+  { substitutions = [], constants = {} }: Overrides,
 ): readonly Constant[] {
   const values = new Map<Entity, Constant>();
   const ofValues = Object.keys(constants).flatMap((name): readonly Replacement[] => {
     const old = find(name, root);
     if (old?.entity.type !== 'definition' && old?.entity.type !== 'standard') return [];
     const { entity } = old;
-    checkArity(name, entity, 'a value', 0, places?.get(name));
     const span = entity.type === 'definition' ? entity.definition.span : startOf(root.module.file, name);
     const by: Constant = { type: 'constant', name, arity: 0, span };
     values.set(entity, by);
-    return [{ ...old, by }];
+    return [{ ...old, by: valueFor(name, entity, by, root) }];
   });
   const ofOperators = substitutions.map((substitution): Replacement => {
     const { constant: name, operator, module, place } = substitution;
-    const by = operatorOf(substitution, root, substitutions);
     const old = module === undefined ? find(name, root) : findIn(module, name, root, place);
     if (old === undefined) {
       const message = `${name} is replaced, but the module has no constant or definition of that name`;
       throw new InputError('cfg', message, place);
     }
-    checkArity(name, old.entity, operator, arityOf(by), place);
+    if (operator === 'TRUE' || operator === 'FALSE') {
+      return { ...old, by: valueFor(name, old.entity, operator === 'TRUE', root) };
+    }
+    const named = operatorOf(substitution, root, substitutions);
     // The operator may have a value: `MyC = 5` beside `C <- MyC`.
-    return { ...old, by: values.get(by) ?? by };
+    const by = values.get(named) ?? named;
+    if (by.type === 'constant' && by.arity === 0) return { ...old, by: valueFor(name, old.entity, by, root) };
+    checkArity(name, old.entity, operator, arityOf(by), place);
+    return { ...old, by };
   });
   const replacements = [...ofOperators, ...ofValues];
   for (const scope of root.context.all) {
@@ -63,6 +67,39 @@ export function override(
     }
   }
   return [...values.values()];
+}
+
+/**
+ * The entity that replaces `old` with a value. As in TLC, an operator then has that value for all arguments, so `Jump <- FALSE`
+ * disables the action `Jump(k)`.
+ */
+function valueFor(name: string, old: Entity, value: Constant | boolean, { module, context }: Scope): Entity {
+  const parameters = parametersOf(old);
+  if (typeof value !== 'boolean' && parameters.length === 0) return value;
+  const span = old.type === 'definition' ? old.definition.span : startOf(module.file, name);
+  const scope = newScope(module, context);
+  let body: Expression;
+  if (typeof value === 'boolean') body = { type: 'literal', value, span };
+  else {
+    scope.names.set(value.name, value);
+    body = callOf(value.name, [], span);
+  }
+  // A copy of the span, because `isSame` identifies a definition by its span.
+  return {
+    type: 'definition',
+    definition: newDefinition(name, body, parameters, { ...span }),
+    scope,
+    ofInstances: 0,
+  };
+}
+
+/** The parameters of an operator, under names that cannot clash with a name in a module. */
+function parametersOf(operator: Entity): readonly Parameter[] {
+  const arities =
+    operator.type === 'definition'
+      ? operator.definition.parameters.slice(operator.ofInstances).map(({ arity }) => arity)
+      : new Array<number>(arityOf(operator) ?? 0).fill(0);
+  return arities.map((arity, index) => ({ name: `${index + 1}!`, arity }));
 }
 
 function operatorOf(substitution: Substitution, { names }: Scope, all: readonly Substitution[]): Entity {

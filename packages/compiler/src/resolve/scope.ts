@@ -130,9 +130,16 @@ export function callOf(name: string, operands: readonly Expression[], span: Span
   return { type: 'apply', form: 'name', path: [], name, arguments: operands, span };
 }
 
+const numberSets: ReadonlyMap<string, string> = new Map(Object.entries({ ℕ: 'Nat', ℤ: 'Int', ℝ: 'Real' }));
+
+/** The name to fall back on where a module does not declare `ℕ`, `ℤ` or `ℝ` itself. Other names are returned unchanged. */
+export function asciiName(name: string): string {
+  return numberSets.get(name) ?? name;
+}
+
 /** An error about a name that nothing declares. */
 export function unknownName(name: string, span: Span, hint?: string): InputError {
-  const module = standardOperators.get(name)?.module;
+  const module = standardOperators.get(asciiName(name))?.module;
   const more = hint ?? (module === undefined ? '' : `: add ${module} to EXTENDS`);
   return wrongAt(span, `\`${name}\` is neither declared nor defined${more}`, 'tla-unknown-name');
 }
