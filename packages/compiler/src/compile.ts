@@ -33,6 +33,11 @@ export interface CompileOptions {
   readonly asked?: ReadonlyMap<string, readonly string[]> | undefined;
   /** Takes states for one that differ in which model value is which, as far as the constants allow it. */
   readonly constantsSymmetry?: boolean | undefined;
+  /**
+   * False selects the plain evaluator, which evaluates every action and check in every state, in one thread. It is slower and must give
+   * the same results, so it can cross-check them. The default is true.
+   */
+  readonly memo?: boolean | undefined;
 }
 
 /** A model, compiled. */
@@ -61,12 +66,13 @@ export function compileModel({
   labels = false,
   asked,
   constantsSymmetry = false,
+  memo,
 }: CompileOptions): CompiledModel {
   const plain = lower(modules, root, config);
   const whole = constantsSymmetry ? symmetric(plain) : plain;
   const lowered = asked === undefined ? whole : askable(whole, asked);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
-  const values = emitProgram(lowered, { labels });
+  const values = emitProgram(lowered, { labels, memo });
   // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
   const programs: ModelPrograms = { values, packed: undefined };
   const engine = load(programs);

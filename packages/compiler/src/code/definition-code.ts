@@ -189,10 +189,11 @@ const most = 6;
 const loops: ReadonlySet<string> = new Set('forall exists filter map choose function'.split(' '));
 
 /** Whether the results of a definition are kept: it costs something to find them again, and they depend on few values. */
-function isKept({ facts }: Writer, definition: Definition, values: number): boolean {
+function isKept({ facts, memo }: Writer, definition: Definition, values: number): boolean {
   const { parameters, body } = definition;
   if (facts.isOnce(definition)) return true;
-  if (facts.hasEffects(body) || values > most || parameters.some(({ arity }) => arity > 0)) return false;
+  if (!memo || facts.hasEffects(body) || values > most || parameters.some(({ arity }) => arity > 0))
+    return false;
   return (
     parameters.length === 0 ||
     [definition, ...reachable(definitionsIn(body))].some((one) => hasLoop(one.body))

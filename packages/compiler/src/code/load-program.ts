@@ -75,9 +75,7 @@ export function loadProgram(program: Program, joined?: Joined): Engine {
   const layout = wordForEach(data.engine.variables.length);
   const plain = lazily(() => new Parts(layout));
   const { engine, parts } = engineWith(layout, plain);
-  // States that count as one are kept as they are met: in the order of the text.
-  if (engine.hasEffects === true || engine.view !== undefined || engine.representative !== undefined)
-    return engine;
+  if (!data.isMemoized) return engine;
   const search = (): Engine => {
     const leaves = within(() => parts.leaves);
     const functions = leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));

@@ -26,6 +26,8 @@ export interface Program {
 /** The data of a program, beside its code. */
 export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly engine: Pick<Engine, 'name' | 'variables' | 'actions' | 'uncounted' | 'checkDeadlock'>;
+  /** Whether the code has the read sets of its actions and checks. */
+  readonly isMemoized: boolean;
   /** The variables that are sets to which something is added, and functions that invariants apply. */
   readonly parted: readonly number[];
   /** The operators that can be asked for by their names. They are written when one is, or when the program is copied to a thread. */
@@ -35,6 +37,8 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
 export interface EmitOptions {
   /** Whether steps are labelled with their action and its parameters. */
   readonly labels: boolean;
+  /** Whether results are memoized by read set. The default is true. */
+  readonly memo?: boolean | undefined;
 }
 
 /**
@@ -42,17 +46,17 @@ export interface EmitOptions {
  *
  * @throws InputError if it needs what is not supported
  */
-export function emitProgram(lowered: Lowered, { labels }: EmitOptions): Program {
+export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptions): Program {
   const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
   const effects = hasEffects(lowered);
   // Of others, states that count as one are kept as they are met, and nothing is remembered of parts of states.
-  const isRemembered = !effects && lowered.view === undefined && lowered.symmetry === undefined;
+  const isRemembered = memo && !effects && lowered.view === undefined && lowered.symmetry === undefined;
   const sets = isRemembered && next !== undefined ? growingSets([init, next]) : new Set<number>();
   const applied = (isRemembered ? lowered.invariants : []).flatMap(
     ({ body }) => readsOf(body, { lowering, sets, constants: new Set() }).applied,
   );
   const write = (textOf: (w: Writer) => string): Code => {
-    const own = newWriter({ lowering, variables, sets, texts });
+    const own = newWriter({ lowering, variables, sets, texts, memo });
     const text = textOf(own);
     // While states are explored, this would only fill the memory.
     lowering.facts = new Facts();
@@ -69,6 +73,7 @@ export function emitProgram(lowered: Lowered, { labels }: EmitOptions): Program 
       ...data,
       engine,
       texts,
+      isMemoized: isRemembered,
       parted: [...sets, ...applied.map(({ variable }) => variable)],
       get operators() {
         return (operators ??= write((w) =>
@@ -92,9 +97,6 @@ function hasEffects(lowered: Lowered): boolean {
     .flat()
     .some((whole) => formulasIn(whole).some((formula) => facts.hasEffects(formula)));
 }
-
-/** Stands for the reads of a part of which nothing is remembered. */
-const nothingRead = '{ whole: [], parts: [], applied: [] }';
 
 /** The parts of the engine: the functions that it calls, with their names. */
 function mainText(
@@ -132,7 +134,7 @@ function mainText(
     leaves:
       next &&
       w.function(['add'], (inner) => {
-        writeLeaves(inner, next, found, isRemembered ? readsText : () => nothingRead);
+        writeLeaves(inner, next, found, isRemembered ? readsText : () => 'undefined');
       }),
     invariants: listOf(
       invariants.map((one) => named(one, isRemembered ? { tests: testsText(w, one.body) } : {})),

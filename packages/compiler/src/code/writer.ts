@@ -51,6 +51,8 @@ export type Body = (inner: Writer) => string | undefined;
 export interface Specification extends Pick<Lowered, 'lowering' | 'variables' | 'texts'> {
   /** The variables that are sets to which something is added. */
   readonly sets: ReadonlySet<number>;
+  /** False disables the caches of definitions that take arguments or read variables. */
+  readonly memo?: boolean;
 }
 
 /** Writes formulas as JavaScript: in some states, behind some statements. Everything else is shared by the writers of one program. */
@@ -58,6 +60,7 @@ export class Writer {
   readonly lowering: Lowering;
   readonly variables: readonly string[];
   readonly sets: ReadonlySet<number>;
+  readonly memo: boolean;
   readonly order: ReturnType<typeof textOrder>;
   /** Writes a formula of whatever kind; IF, CASE and LET ask the same of their branches. */
   readonly write: (w: Writer, formula: Formula, ask: Ask) => string;
@@ -81,11 +84,12 @@ export class Writer {
   /** In canonical form. */
   readonly constants: Map<string, number> = new Map();
 
-  constructor({ lowering, variables, sets, texts }: Specification, write: Writer['write']) {
+  constructor({ lowering, variables, sets, texts, memo = true }: Specification, write: Writer['write']) {
     this.lowering = lowering;
     this.facts = lowering.facts;
     this.variables = variables;
     this.sets = sets;
+    this.memo = memo;
     this.order = textOrder(texts);
     this.write = write;
   }

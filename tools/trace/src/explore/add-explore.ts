@@ -11,6 +11,7 @@ Finds every state that a specification can reach, and checks there what its cfg 
 --check <what>            what to check: invariants, refinement (properties), both with a comma between them, or none
 --tier <tier>             changes nothing any more (hidden)
 --workers <n>             how many threads (default: one at first, and one for each processor after three seconds)
+--no-memo                 use the plain evaluator, in one thread and without memoization: slower, for cross-checking a result
 --symmetry                count states as one if they differ only by swapped model values; SYMMETRY in the cfg file works without this option
 --always-possible <name>  check that a definition can become TRUE again from every state; a set counts as TRUE when it has elements
 --without <actions>       with --always-possible: actions that may happen, but are not needed on the way, such as crashes

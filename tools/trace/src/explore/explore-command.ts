@@ -143,11 +143,11 @@ function lookedAt(config: Config, { invariants, refinement }: Checked): Config {
 
 function compiled(
   { modules, root, config }: Opened,
-  { timeout }: ExploreOptions,
+  { timeout, memo }: ExploreOptions,
   constantsSymmetry: boolean,
   deadline: number | undefined,
 ): CompiledModel {
-  const done = inTime({ deadline })(() => compileModel({ modules, root, config, constantsSymmetry }));
+  const done = inTime({ deadline })(() => compileModel({ modules, root, config, constantsSymmetry, memo }));
   if (done !== undefined) return done.value;
   throw new InputError('timeout', `${root}: could not tell: not done after ${timeout} seconds`);
 }

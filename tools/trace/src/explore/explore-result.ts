@@ -143,6 +143,8 @@ export interface ExploreOptions {
   /** Changes nothing: there is one way to hold states. */
   readonly tier?: 'packed' | 'values';
   readonly workers?: number;
+  /** False with `--no-memo`. */
+  readonly memo?: boolean;
   readonly symmetry?: boolean;
   readonly limit?: number;
   readonly timeout?: number;

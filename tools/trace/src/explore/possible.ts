@@ -17,10 +17,14 @@ export type SearchPossible = (deadline: number | undefined) => Possible;
  */
 export function possibleSearch(
   { modules, root, config }: Opened,
-  { alwaysPossible: name = '', without = [] }: Pick<ExploreOptions, 'alwaysPossible' | 'without'>,
+  {
+    alwaysPossible: name = '',
+    without = [],
+    memo,
+  }: Pick<ExploreOptions, 'alwaysPossible' | 'without' | 'memo'>,
 ): SearchPossible {
   const bare = { ...config, invariants: [], properties: [] };
-  const model = compileModel({ modules, root, config: bare, labels: true });
+  const model = compileModel({ modules, root, config: bare, labels: true, memo });
   refuseUnknown(without, model.engine.actions);
   // Of no states, it refuses what it would refuse of many.
   const few = operatorColumn(model, stepGraphOf(model.engine, { limit: 0 }).states, name);
