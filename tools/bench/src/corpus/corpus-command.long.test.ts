@@ -1,0 +1,42 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it, onTestFinished } from 'vitest';
+
+const bench = fileURLToPath(new URL('../../dist/bench-main.js', import.meta.url));
+
+const counter = String.raw`---- MODULE Counter ----
+EXTENDS Naturals
+VARIABLE n
+Init == n = 0
+Next == n < 3 /\ n' = n + 1
+Low == n < 2
+====`;
+
+it('compares a plain folder with TLC, and exits with 1 on a disagreement', { timeout: 300_000 }, () => {
+  const scratch = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
+  onTestFinished(() => rmSync(scratch, { recursive: true }));
+  const [folder, cache] = [join(scratch, 'models'), join(scratch, 'tlc.json')];
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'Counter.tla'), counter);
+  writeFileSync(join(folder, 'Counter.cfg'), 'INIT Init NEXT Next');
+  writeFileSync(join(folder, 'CounterLow.cfg'), 'INIT Init NEXT Next INVARIANT Low');
+  writeFileSync(join(folder, 'CounterTypo.cfg'), 'INIT Init NEXT Nxet');
+  const files = readdirSync(folder);
+  const run = (...options: string[]): { status: number | null; stdout: string } =>
+    spawnSync(process.execPath, [bench, 'corpus', folder, '--tlc', cache, ...options], { encoding: 'utf8' });
+
+  const first = run();
+  expect(first.stdout).toContain('4 models: agrees 4, refused 0, not comparable 0, disagrees 0');
+  expect(first.stdout).toMatch(/^Counter \(no deadlock check\) +4 +4 +holds/m);
+  expect(first.status).toBe(0);
+  expect(readdirSync(folder)).toEqual(files);
+
+  writeFileSync(cache, readFileSync(cache, 'utf8').replace('"distinct": 4', '"distinct": 5'));
+  const second = run();
+  expect(second.stdout).toContain('Counter (no deadlock check): Synod: 4 distinct states; TLC: 5');
+  expect(second.status).toBe(1);
+  expect(run('--only', 'Nothing').status).toBe(2);
+});

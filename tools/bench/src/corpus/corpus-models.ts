@@ -1,0 +1,134 @@
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { InputError } from '@synod/tla';
+
+/** A cfg file of a collection, with its module. */
+export interface CorpusModel {
+  /** The path of the cfg file without `.cfg`, or the path of a module that embeds its cfg. It is also the cache key. */
+  readonly name: string;
+  readonly folder: string;
+  /** Both paths are absolute or relative to `folder`. */
+  readonly module: string;
+  readonly cfg: string;
+  /** TLC accepts `A \cdot B` only if a system property enables it. */
+  readonly composesActions: boolean;
+  /** TLC's `-workers`. With one worker, a model with several errors always reports the same one. */
+  readonly workers: 'auto' | '1';
+}
+
+/**
+ * Lists the models of a clone of tlaplus/Examples, or of a plain folder and its subfolders.
+ *
+ * @param modules maps model names to module files, where the file names do not reveal the module
+ * @throws InputError if `modules` names an unknown model or module
+ */
+export function findModels(collection: string, modules: ReadonlyMap<string, string>): readonly CorpusModel[] {
+  const files = readdirSync(collection, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll('\\', '/'))
+    .toSorted();
+  const manifests = files.filter((file) => /^specifications\/[^/]+\/manifest\.json$/.test(file));
+  const models =
+    manifests.length > 0
+      ? manifests.flatMap((file) => manifestModels(collection, file))
+      : files.flatMap((file) => plainModel(collection, file) ?? []);
+  for (const [name, module] of modules) {
+    const model = models.find((one) => one.name === name);
+    if (model === undefined) throw new InputError('corpus', `--module: there is no model ${name}`);
+    if (!existsSync(join(model.folder, module))) {
+      throw new InputError('corpus', `--module: there is no ${module} in the folder of ${name}`);
+    }
+  }
+  return models.map((model) => {
+    const module = modules.get(model.name);
+    return module === undefined ? model : { ...model, module, name: `${model.name} with ${module}` };
+  });
+}
+
+interface Manifest {
+  readonly modules: readonly {
+    readonly path: string;
+    readonly features: readonly string[];
+    readonly models: readonly { readonly path: string; readonly distinctStates?: number }[];
+  }[];
+}
+
+/** Only models with a recorded state count are listed, because the others may not terminate. */
+function manifestModels(collection: string, file: string): readonly CorpusModel[] {
+  const { modules } = JSON.parse(readFileSync(join(collection, file), 'utf8')) as Manifest;
+  return modules.flatMap(({ path, features, models }) =>
+    models
+      .filter(({ distinctStates }) => distinctStates !== undefined)
+      .map((model) => ({
+        name: model.path.replace(/^specifications\/|\.cfg$/g, ''),
+        folder: join(collection, dirname(path)),
+        module: basename(path),
+        cfg: join(collection, model.path),
+        composesActions: features.includes('action composition'),
+        workers: 'auto',
+      })),
+  );
+}
+
+const embeddedCfg = /^-{4,}\s*CONFIG\s.*\r?\n([^]*?)(?:^={4}|(?![^]))/m;
+
+function plainModel(collection: string, file: string): CorpusModel | undefined {
+  const folder = join(collection, dirname(file));
+  const cfg = basename(file);
+  const common = { folder, cfg, composesActions: true, workers: '1' } as const;
+  if (file.endsWith('.cfg')) {
+    const name = file.slice(0, -'.cfg'.length);
+    return { ...common, name, module: `${guessModule(folder, basename(name))}.tla` };
+  }
+  const embedsCfg = file.endsWith('.tla') && embeddedCfg.test(readFileSync(join(folder, cfg), 'utf8'));
+  return embedsCfg ? { ...common, name: file, module: cfg } : undefined;
+}
+
+/**
+ * Picks the module whose name is the longest prefix of the cfg file's name, or else the one that shares the longest prefix with it.
+ * In a folder without modules, both checkers report the missing file.
+ */
+function guessModule(folder: string, cfgName: string): string {
+  const names = readdirSync(folder)
+    .filter((file) => file.endsWith('.tla'))
+    .map((file) => basename(file, '.tla'))
+    .toSorted();
+  const prefixes = names.filter((name) => cfgName.startsWith(name));
+  const shared = (name: string): number => {
+    const mismatch = name.split('').findIndex((character, index) => character !== cfgName[index]);
+    return mismatch < 0 ? name.length : mismatch;
+  };
+  const candidates = prefixes.length > 0 ? prefixes : names;
+  return candidates.toSorted((one, other) => shared(other) - shared(one))[0] ?? cfgName;
+}
+
+/** The same model without the deadlock check, which hides the state count and all later violations. */
+export function withoutDeadlockCheck(model: CorpusModel, scratch: string): CorpusModel {
+  const text = readFileSync(resolve(model.folder, model.cfg), 'utf8');
+  const original = model.cfg.endsWith('.tla') ? (embeddedCfg.exec(text)?.[1] ?? '') : text;
+  const cfg = join(scratch, 'NoDeadlockCheck.cfg');
+  writeFileSync(cfg, `CHECK_DEADLOCK FALSE\n${original.replace(/CHECK_DEADLOCK\s+TRUE/g, '')}`);
+  return { ...model, name: `${model.name} (no deadlock check)`, cfg };
+}
+
+const comments = /\\\*.*|\(\*[^]*?\*\)/g;
+const imports = /\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)/g;
+const randomOperator = /\bRandom(?:Element|Subset|SetOfSubsets|SubsetSet)\b/;
+
+/** Returns the reason why the checkers may legitimately differ on a model, if there is one. */
+export function whyIncomparable({ folder, module }: CorpusModel): string | undefined {
+  const names = new Set([basename(module, '.tla')]);
+  for (const name of names) {
+    const file = join(folder, `${name}.tla`);
+    if (!existsSync(file)) continue;
+    if (['class', 'jar'].some((extension) => existsSync(join(folder, `${name}.${extension}`)))) {
+      return `module ${name} has Java overrides`;
+    }
+    const text = readFileSync(file, 'utf8').replace(comments, '');
+    const [random] = randomOperator.exec(text) ?? [];
+    if (random !== undefined) return `random: ${name} uses ${random}`;
+    for (const [, list = ''] of text.matchAll(imports)) {
+      for (const imported of list.split(',')) names.add(imported.trim());
+    }
+  }
+  return undefined;
+}
