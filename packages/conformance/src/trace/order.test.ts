@@ -38,6 +38,19 @@ describe('the order of events', () => {
     expect(order.needs(1, 1)).toEqual([1, 1]);
   });
 
+  it.each([
+    [{ q: 1, r: 1 }, 'depends on event 1 of process "r", but the trace has no events of that process'],
+    [{ q: 1, p: 3 }, 'depends on event 3 of process "p", but its last event in the trace is 2'],
+  ])('by clocks: rejects the clock %j, which refers to a missing event', async (clock, message) => {
+    const trace = await ticksTrace([clocked('p', 0, { p: 2 }), clocked('q', 0, clock)], { order: 'clock' });
+    expect(() => orderEvents(trace)).toThrow(message);
+  });
+
+  it('by clocks: accepts the entry 0 for a process without events', async () => {
+    const trace = await ticksTrace([clocked('p', 0, { p: 1, idle: 0 })], { order: 'clock' });
+    expect(orderEvents(trace).processes).toEqual(['p']);
+  });
+
   it('by times: an event needs those that ended before it started; equal times do not order', async () => {
     const events = [timed('p', 0, 0, 5), timed('p', 1, 6, 8), timed('q', 0, 5, 9), timed('q', 1, 9, 9)];
     const order = orderEvents(await ticksTrace(events, { order: 'interval' }));

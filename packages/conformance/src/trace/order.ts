@@ -1,6 +1,7 @@
 import { InputError } from '@synod/tla';
+import { didYouMean } from '../nearest.js';
 import { madeOnce } from '../once.js';
-import { shown } from './read/event-object.js';
+import { printable, shown } from './read/event-object.js';
 import { longText } from './read/scan-json.js';
 import type { Cut } from './search-options.js';
 import { type ExactTimes, type Trace, type TraceEvent, type TraceOrder } from './trace.js';
@@ -23,7 +24,7 @@ export interface EventOrder {
 /**
  * Orders the events of a trace.
  *
- * @throws InputError if clocks or times contradict each other
+ * @throws InputError if clocks or times contradict each other, or a clock refers to an event that the trace lacks
  */
 export function orderEvents(trace: Trace): EventOrder {
   const { order } = trace.header;
@@ -49,6 +50,7 @@ export function orderEvents(trace: Trace): EventOrder {
       (one, other) => (one.seq as number) - (other.seq as number),
     ),
   );
+  if (order === 'clock') refuseMissingEvents(trace.events, processes, logs);
   const before =
     order === 'clock' ? clockNeeds(processes, logs) : intervalNeeds(logs, comparableTimes(trace.events));
   if (order === 'interval')
@@ -70,6 +72,30 @@ export function orderEvents(trace: Trace): EventOrder {
     event: (process, index) => logs[process]?.[index],
     needs,
   };
+}
+
+/** Without the events that a clock refers to, neither verdict would be about the whole execution. */
+function refuseMissingEvents(
+  events: readonly TraceEvent[],
+  processes: readonly string[],
+  logs: EventOrder['logs'],
+): void {
+  const latest = new Map(processes.map((name, i) => [name, logs[i]?.at(-1)?.clock?.get(name) ?? 0]));
+  for (const { clock = [], place } of events) {
+    for (const [process, count] of clock) {
+      const last = latest.get(process);
+      if (count <= (last ?? 0)) continue;
+      const problem =
+        last === undefined
+          ? `but the trace has no events of that process${didYouMean(
+              process,
+              processes.map((name) => printable(name)),
+            )}. Correct the name, or pass the logs of all processes with --together`
+          : `but its last event in the trace is ${last}. Its log is truncated, or one of its files is missing`;
+      const message = `clock: this event depends on event ${count} of process ${shown(process)}, ${problem}.`;
+      throw new InputError('missing-events', message, place);
+    }
+  }
 }
 
 /** How many events of a process come before an event of another one. */

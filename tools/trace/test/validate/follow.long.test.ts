@@ -89,12 +89,12 @@ describe('a log that grows', () => {
     expect(status).toBe(0);
   });
 
-  it('may be that of one of several processes', slow, async () => {
+  it('is inconclusive if the events that its clocks refer to never arrive', slow, async () => {
     const clocks = write('clocks.ndjson', linesOf('paxos-clock-forgotten-promise/a1.ndjson'));
-    const { status, stdout } = await interrupted([clocks]);
-    // Alone it is not an execution; but who knows what others were about to log, before it is interrupted.
-    expect(stdout).toMatch(/^clocks\.ndjson:2: Paxos does not allow Phase1b\(a1\) here/);
-    expect(status).toBe(1);
+    const { status, stderr } = await interrupted([clocks]);
+    // Until it is interrupted, the events of the other processes may still arrive.
+    expect(stderr).toMatch(/^synod: clocks\.ndjson:2: clock: this event depends on event 1 of process "p\d"/);
+    expect(status).toBe(2);
   });
 
   it('could not be judged if the time is over first', slow, async () => {

@@ -130,12 +130,16 @@ function reasonOf(validation: Validation, event: TraceEvent, guards: ExplainGuar
 function renumbered({ header, warnings }: Trace, events: readonly TraceEvent[]): Trace {
   const counts = new Map<string, number>();
   const bySeq = events.toSorted((one, other) => (one.seq ?? 0) - (other.seq ?? 0));
+  const latest = new Map(bySeq.map(({ process = '', clock }) => [process, clock?.get(process) ?? 0]));
+  // A clock must not refer to an event that was removed from the end of a log. Capping it preserves the order.
+  const capped = (clock: ReadonlyMap<string, number>): ReadonlyMap<string, number> =>
+    new Map(Array.from(clock, ([name, count]) => [name, Math.min(count, latest.get(name) ?? 0)]));
   const changed = new Map<TraceEvent, TraceEvent>();
   for (const event of bySeq) {
     if (event.process === undefined || event.seq === undefined) continue;
     const seq = counts.get(event.process) ?? 0;
     counts.set(event.process, seq + 1);
-    changed.set(event, { ...event, seq });
+    changed.set(event, { ...event, seq, clock: event.clock && capped(event.clock) });
   }
   return { header, warnings, events: events.map((event) => changed.get(event) ?? event) };
 }
