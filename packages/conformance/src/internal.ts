@@ -106,6 +106,7 @@ export {
   unpackFound,
   unpackText,
 } from './sides/packed-sides.js';
+export { exactTrace, wildcardWarning } from './trace/empty-objects.js';
 export { type EngineSpaceOptions, engineSpace } from './trace/engine-space.js';
 export { beyondModel, damagedBefore, nearBound } from './trace/explain/beyond-model.js';
 export { eventReport } from './trace/explain/explain-trace.js';

@@ -78,7 +78,10 @@ async function begin(run: Running, start: number): Promise<Stop> {
   const shown = await observe(run);
   if ('error' in shown) return { kind: 'threw', plan, ...threw('observe after reset', shown.error) };
   run.seen = shown.value;
-  if (isAsObserved(run.seen.checks, start)) return undefined;
+  if (isAsObserved(run.seen.checks, start)) {
+    run.context.observer.matched(run.seen, run.reached);
+    return undefined;
+  }
   run.init = run.seen.json;
   run.lines.push(JSON.stringify({ state: run.seen.json }));
   const message = `after reset the implementation is not in the initial state: ${differenceText(run.seen.checks, [start])}`;
@@ -240,6 +243,7 @@ async function take(run: Running, planned: SpaceStep): Promise<Stop> {
     const message = `after ${label.key}, the implementation shows a state that the specification does not have: ${differenceText(run.seen.checks, states)}`;
     return { kind: 'observation', ...failed, message };
   }
+  context.observer.matched(run.seen, run.reached);
   run.steps += 1;
   const [from, to] = [reached[0], run.reached[0]];
   if (reached.length === 1 && run.reached.length === 1 && from !== undefined && to?.before !== undefined) {

@@ -6,6 +6,7 @@ import { judgeTrace } from '../model/judge-trace.js';
 import type { Model } from '../model/model.js';
 import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
 import { calledIn, namedExport, withoutActions } from '../trace/bind.js';
+import { wildcardText } from '../trace/empty-objects.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
 import type { SpaceStep, StateSpace } from '../trace/space.js';
 import type { Trace } from '../trace/trace.js';
@@ -86,7 +87,11 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     verdict: failure === undefined ? 'conforms' : 'diverges',
     ...total,
     ...(failure === undefined ? {} : { failure }),
-    warnings: [...model.warnings, ...notObserved(context)],
+    warnings: [
+      ...model.warnings,
+      ...notObserved(context),
+      ...Array.from(context.observer.uncompared, (name) => wildcardText([`observe().${name}`])),
+    ],
   };
 }
 

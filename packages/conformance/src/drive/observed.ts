@@ -1,7 +1,8 @@
 import { InputError, type Json } from '@synod/tla';
 import type { JsonValues } from '../behaviour/behaviour-trace.js';
 import { Binder, type Check } from '../trace/bind.js';
-import type { Pattern } from '../trace/pattern.js';
+import { exactChecks, hasWildcard } from '../trace/empty-objects.js';
+import { matches, type Pattern } from '../trace/pattern.js';
 import { readPattern } from '../trace/read-pattern.js';
 import type { StateSpace } from '../trace/space.js';
 
@@ -19,6 +20,10 @@ export interface Observer {
   read(shown: unknown): Seen;
   /** The variables that were shown so far. */
   readonly variables: ReadonlySet<string>;
+  /** Records an observation that matched these states, for `uncompared`. */
+  matched(seen: Seen, states: readonly { readonly state: number }[]): void;
+  /** The variables in which `{}` matched a non-empty function. */
+  readonly uncompared: ReadonlySet<string>;
 }
 
 /** The number of observations that are remembered, so that frequent ones are read only once. */
@@ -28,8 +33,16 @@ export function observer(space: StateSpace): Observer {
   const binder = new Binder(space, { format: 'synod' });
   const variables = new Set<string>();
   const kept = new Map<string, Seen>();
+  const uncompared = new Set<string>();
   return {
     variables,
+    uncompared,
+    matched({ checks }, states) {
+      for (const check of exactChecks(checks.filter(({ pattern }) => hasWildcard(pattern)))) {
+        if (!states.some(({ state }) => matches(check.pattern, check.read(state))))
+          uncompared.add(check.name);
+      }
+    },
     read(shown) {
       const json = plainJson(shown, 'observe()');
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {

@@ -5,6 +5,7 @@ import type { Conjunct } from '../divergence.js';
 import { type EngineStates, engineStates, isWithin } from '../engine/step-graph.js';
 import { madeOnce } from '../once.js';
 import { answersTo } from './bind.js';
+import { interpretations } from './empty-objects.js';
 import { looseKey, matches, meanings, type Pattern } from './pattern.js';
 import type { SpaceStep, StateSpace, StepQuestion, Unfound } from './space.js';
 
@@ -266,12 +267,16 @@ function toldBy(pattern: Pattern, modelValue: ModelValue): KnownValue | undefine
  */
 function valuesOf(pattern: Pattern, modelValue: ModelValue): readonly TlaValue[] | undefined {
   const value = valueOf(pattern);
-  return value === undefined ? undefined : meanings(value, modelValue);
+  const found = (value === undefined ? undefined : interpretations(value))?.map((one) =>
+    meanings(one, modelValue),
+  );
+  return found?.every((values) => values !== undefined) === true ? found.flat() : undefined;
 }
 
 function valueOf(pattern: Pattern): TlaValue | undefined {
   if (pattern.type === 'whole') return pattern.untyped === undefined ? pattern.value : undefined;
   if (pattern.type !== 'at') return undefined;
+  if (pattern.entries.length === 0) return {};
   const pairs = pattern.entries.flatMap((entry): readonly (readonly [TlaValue, TlaValue])[] => {
     const value = valueOf(entry.pattern);
     return value === undefined ? [] : [[entry.argument, value]];

@@ -44,6 +44,11 @@ export class Matcher {
     this.#options = options;
   }
 
+  /** A matcher for a restriction of the space or of the kinds, with the same hidden actions. */
+  restricted(space: StateSpace, kinds: readonly EventKind[] = this.#kinds): Matcher {
+    return new Matcher(space, kinds, this.#hidden, this.#options);
+  }
+
   /** Whether there may be hidden steps at all. */
   get hides(): boolean {
     return this.#hidden.length > 0;

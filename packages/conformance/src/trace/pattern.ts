@@ -23,9 +23,11 @@ export type Pattern =
       readonly key: string;
       /** Its key without the types that Apalache adds to names, if it has such. */
       readonly untyped?: string;
+      /** The JSON contains `{}`, which equals both the empty set and the empty function. */
+      readonly hasEmptyObject?: true;
       readonly json: Json;
     }
-  /** The value is a function or a record, and has values like these at these arguments. */
+  /** The value is a function or a record, and has values like these at these arguments. Without entries, the empty set matches too. */
   | { readonly type: 'at'; readonly entries: readonly PatternEntry[]; readonly json: Json }
   /** The value is a set, and for each of these some element of it is like it. */
   | { readonly type: 'contains'; readonly elements: readonly Pattern[]; readonly json: Json }
@@ -56,11 +58,14 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
     case 'whole':
       return (
         looseKey(value) === pattern.key ||
-        (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped)
+        (pattern.untyped !== undefined && untypedKey(value) === pattern.untyped) ||
+        (pattern.hasEmptyObject === true && equalsLogged(pattern.value, value))
       );
     case 'at':
+      if (pattern.entries.length === 0)
+        return value instanceof TlaSet ? isEmpty(value) : typeof value === 'object';
       return pattern.entries.every((entry) => {
-        const found = apply(value, entry.key);
+        const found = valueAt(value, entry);
         return found !== undefined && matches(entry.pattern, found);
       });
     case 'contains':
@@ -75,19 +80,22 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
 
 /** Every place at which a value is not as a pattern says. */
 export function differences(pattern: Pattern, value: TlaValue, path: string): readonly Difference[] {
+  if (matches(pattern, value)) return [];
+  const different = [{ path, trace: pattern.json, specification: key(value) }];
   switch (pattern.type) {
     case 'whole':
     case 'resembles':
-      return matches(pattern, value) ? [] : [{ path, trace: pattern.json, specification: key(value) }];
+      return different;
     case 'at':
+      if (pattern.entries.length === 0) return different;
       return pattern.entries.flatMap((entry) => {
         const inner = `${path}[${key(entry.argument).replaceAll('"', '')}]`;
-        const found = apply(value, entry.key);
+        const found = valueAt(value, entry);
         if (found !== undefined) return differences(entry.pattern, found, inner);
         return [{ path: inner, trace: entry.pattern.json, specification: undefined }];
       });
     case 'contains': {
-      if (!(value instanceof TlaSet)) return [{ path, trace: pattern.json, specification: key(value) }];
+      if (!(value instanceof TlaSet)) return different;
       const missing = pattern.elements.filter(
         (element) => !value.elements.some((candidate) => matches(element, candidate)),
       );
@@ -98,6 +106,70 @@ export function differences(pattern: Pattern, value: TlaValue, path: string): re
       }));
     }
   }
+}
+
+/** Whether a value was read from `{}`. `[]` is read as a tuple and `{"#map":[]}` as a `TlaFunction`. */
+export function isEmptyObject(logged: TlaValue): boolean {
+  if (typeof logged !== 'object' || logged instanceof TlaSet || logged instanceof TlaFunction) return false;
+  return !isTuple(logged) && Object.keys(logged).length === 0;
+}
+
+/** The number of times that `{}` occurs in a logged value. */
+export function countEmptyObjects(logged: TlaValue): number {
+  if (typeof logged !== 'object') return 0;
+  if (isEmptyObject(logged)) return 1;
+  const parts =
+    logged instanceof TlaSet
+      ? logged.elements
+      : logged instanceof TlaFunction
+        ? [...logged.domain, ...logged.values]
+        : Object.values<TlaValue>(logged);
+  return parts.reduce((sum: number, part) => sum + countEmptyObjects(part), 0);
+}
+
+function isEmpty(value: TlaValue): boolean {
+  if (typeof value !== 'object') return false;
+  return (value instanceof TlaSet ? value.elements : entriesOf(value).domain).length === 0;
+}
+
+/** Structural equality in which each `{}` of the logged value equals the empty set and the empty function. */
+function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
+  if (typeof logged !== 'object' || typeof value !== 'object') return looseKey(logged) === looseKey(value);
+  if (isEmptyObject(logged)) return isEmpty(value);
+  if (logged instanceof TlaSet || value instanceof TlaSet) {
+    return (
+      logged instanceof TlaSet &&
+      value instanceof TlaSet &&
+      logged.elements.every((one) => value.elements.some((other) => equalsLogged(one, other))) &&
+      value.elements.every((other) => logged.elements.some((one) => equalsLogged(one, other)))
+    );
+  }
+  const { domain, values } = entriesOf(logged);
+  if (domain.length !== entriesOf(value).domain.length) return false;
+  return domain.every((argument, i) => {
+    const found = valueAt(value, { argument, key: looseKey(argument) });
+    return found !== undefined && equalsLogged(values[i] as TlaValue, found);
+  });
+}
+
+/** The arguments and values of a function, a record or a tuple, in the order of the arguments' keys. */
+export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | string | symbol>): {
+  readonly domain: readonly TlaValue[];
+  readonly values: readonly TlaValue[];
+} {
+  if (value instanceof TlaFunction) return value;
+  if (isTuple(value)) return { domain: value.map((_, i) => i + 1), values: value };
+  const entries = Object.entries(value as { readonly [field: string]: TlaValue });
+  entries.sort(([one], [other]) => (one < other ? -1 : 1));
+  return { domain: entries.map(([field]) => field), values: entries.map(([, inner]) => inner) };
+}
+
+/** The value of a function at a logged argument, which may contain `{}`. */
+function valueAt(value: TlaValue, entry: Omit<PatternEntry, 'pattern'>): TlaValue | undefined {
+  const found = apply(value, entry.key);
+  if (found !== undefined || !(value instanceof TlaFunction) || countEmptyObjects(entry.argument) === 0)
+    return found;
+  return value.values[value.domain.findIndex((argument) => equalsLogged(entry.argument, argument))];
 }
 
 /** The value of a function, tuple or record at the argument with this loose key. */

@@ -1,5 +1,5 @@
 import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
-import type { Pattern, PatternEntry } from './pattern.js';
+import { countEmptyObjects, type Pattern, type PatternEntry } from './pattern.js';
 import { brief, fieldStep, printable } from './read/event-object.js';
 import { isArray } from './read/scan-json.js';
 import type { Observation } from './trace.js';
@@ -60,9 +60,11 @@ function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
   return { argument, key: key(argument), pattern };
 }
 
-function readWholePattern(json: Json, field: string, place: Place): Pattern {
+/** Reads a value that is compared as a whole, even if it is an object. */
+export function readWholePattern(json: Json, field: string, place: Place): Pattern {
   const value = readWhole(json, field, place);
-  return { type: 'whole', value, key: key(value), json };
+  const pattern = { type: 'whole', value, key: key(value), json } as const;
+  return countEmptyObjects(value) === 0 ? pattern : { ...pattern, hasEmptyObject: true };
 }
 
 /**

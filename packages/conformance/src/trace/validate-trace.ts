@@ -1,5 +1,6 @@
 import { InputError } from '@synod/tla';
 import { Binder, calledIn, isAsObserved, namedExport, withoutActions } from './bind.js';
+import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './empty-objects.js';
 import { Matcher } from './matcher.js';
 import { type EventOrder, orderEvents } from './order.js';
 import type { PartialEvents } from './partial-moves.js';
@@ -56,13 +57,94 @@ export function validateTrace(trace: Trace, space: StateSpace, options: SearchOp
   const exact = held(trace, order, space, options);
   const { coarse } = space;
   const asks = exact.search.binder.kinds.some(({ question }) => question?.action !== undefined);
-  if (exact.outcome.conforms || coarse === undefined || !asks) return exact;
+  if (exact.outcome.conforms)
+    return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
+  if (coarse === undefined || !asks) return exact;
   // A step that does not say which action it is of may be the one that was missed.
   const loose = held(trace, order, space, options, coarse.labels);
   if (!loose.outcome.conforms) return loose;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
   const message = `action: whether ${action} is possible here cannot be told: ${withoutActions(calledIn(space), coarse)}. ${namedExport}.`;
   throw new InputError('no-actions', message, place);
+}
+
+/** A warning if a conforming trace relies on `{}` matching a non-empty function. */
+function wildcardWarnings(validation: Validation, options: SearchOptions): readonly string[] {
+  const { trace, space, search } = validation;
+  const { init, place } = trace.header;
+  const kinds = search.binder.kinds.map(exactKind);
+  if (kinds.every((kind, i) => kind === search.binder.kinds[i]) && ![...init.values()].some(hasWildcard))
+    return [];
+  const initial = exactChecks(search.binder.observation(init, place, 'init'));
+  const starts = search.starts.filter((state) => isAsObserved(initial, state));
+  try {
+    const failure = rematch(validation, search.matcher.restricted(space, kinds), starts, options);
+    return failure === undefined ? [] : [wildcardWarning(trace, failure.event)];
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    return [`could not determine whether each {} in the trace denotes an empty value: ${error.message}`];
+  }
+}
+
+/** The point that no behaviour of a restricted search gets past. */
+export interface MatchFailure {
+  /** Undefined if there is no initial state. */
+  readonly event: TraceEvent | undefined;
+}
+
+/**
+ * Matches a validated trace again under a restriction. The trace must conform or be totally ordered; of a diverging
+ * trace, only the matched prefix is used.
+ *
+ * @returns undefined if some behaviour still matches
+ * @throws InputError with the code `limit` if a search limit is reached
+ */
+export function rematch(
+  validation: Validation,
+  matcher: Matcher,
+  starts: readonly number[],
+  options: SearchOptions,
+): MatchFailure | undefined {
+  if (starts.length === 0) return { event: undefined };
+  const { trace, order, search } = validation;
+  // The order that the first search found usually still works, and is much cheaper to try than all orders.
+  const kinds = linearization(validation)?.kinds;
+  const matched = kinds && searchTotal(trace, kinds, matcher, starts, options).matched;
+  if (kinds !== undefined && matched === kinds.length) return undefined;
+  if (trace.header.order === 'total') return { event: order.event(0, matched as number) };
+  const { maximal } = partial(
+    { matcher, order, kinds: search.kinds as readonly number[][] },
+    starts,
+    options,
+  );
+  return maximal && { event: firstUnmatched(order, maximal) };
+}
+
+/** Events in a total order. */
+export interface Linearization {
+  readonly kinds: ArrayLike<number>;
+  readonly event: (position: number) => TraceEvent | undefined;
+}
+
+/** The matched events in the order in which the search took them; undefined if it did not keep that order. */
+export function linearization({ trace, order, outcome, search }: Validation): Linearization | undefined {
+  if (trace.header.order === 'total') {
+    const all = search.kinds[0] ?? [];
+    const kinds = outcome.conforms ? all : Int32Array.from(all).subarray(0, outcome.matched);
+    return { kinds, event: (position) => order.event(0, position) };
+  }
+  const taken = order.counts.map(() => 0);
+  const steps = search.walk(order.counts)?.steps.map(({ process }) => {
+    const index = taken[process] as number;
+    taken[process] = index + 1;
+    return [process, index] as const;
+  });
+  return (
+    steps && {
+      kinds: steps.map(([process, index]) => search.kinds[process]?.[index] as number),
+      event: (position) => order.event(...(steps[position] as readonly [number, number])),
+    }
+  );
 }
 
 /** @param or labels whose steps are taken for any action */

@@ -10,7 +10,9 @@ export function says(json: Json, value: TlaValue): boolean {
       list(json['#contains']).every((wanted) => value.elements.some((element) => says(wanted, element)))
     );
   }
+  if (Object.keys(json).length === 0) return isEmptySet(value) || pairs(value) !== undefined;
   if ('#map' in json) {
+    if (list(json['#map']).length === 0) return says({}, value);
     return list(json['#map']).every((pair) => saysAt(value, list(pair)[0] as Json, list(pair)[1] as Json));
   }
   if (hasTag(json)) return is(json, value);
@@ -31,6 +33,7 @@ function is(json: Json, value: TlaValue): boolean {
   if (typeof json === 'boolean') return value === json;
   if (Array.isArray(json)) return isSequence(json as readonly Json[], value);
   const object = json as JsonObject;
+  if (Object.keys(object).length === 0 && isEmptySet(value)) return true;
   if ('#bigint' in object) return isInteger(value) && BigInt(object['#bigint'] as string) === BigInt(value);
   if ('#tup' in object) return isSequence(list(object['#tup']), value);
   if ('#set' in object) {
@@ -68,6 +71,10 @@ function pairs(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] | un
     return value.domain.map((at, i) => [at, value.values[i] as TlaValue] as const);
   if (Array.isArray(value)) return value.map((element: TlaValue, index) => [index + 1, element] as const);
   return Object.entries(value);
+}
+
+function isEmptySet(value: TlaValue): boolean {
+  return value instanceof TlaSet && value.elements.length === 0;
 }
 
 function isInteger(value: TlaValue): value is number | bigint {

@@ -144,6 +144,11 @@ describe('a template', () => {
     ]);
   });
 
+  it('omits an object whose fields are all missing, instead of writing {}', async () => {
+    const missing = { '#from': '$.nothing', optional: true };
+    expect(await made({ a: { b: { c: missing } }, d: 1, e: {} }, line)).toEqual({ d: 1, e: {} });
+  });
+
   it('leaves out what is optional and missing', async () => {
     const missing = { '#from': '$.nothing', optional: true };
     const state = {

@@ -100,6 +100,9 @@ function present(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
   return result;
 }
 
+/** An object whose fields were all optional and absent. The enclosing object omits it, because it is not a logged `{}`. */
+const allOmitted: Json = {};
+
 /** An object; one whose field names come from the line is a function. */
 function compileObject(object: { readonly [name: string]: unknown }, where: string, scope: Scope): Template {
   const fields = Object.entries(object).map(
@@ -111,10 +114,12 @@ function compileObject(object: { readonly [name: string]: unknown }, where: stri
     for (const [name, field] of fields) {
       const argument = name(filling);
       const value = argument instanceof Absent ? argument : field(filling);
+      if (value === allOmitted) continue;
       if (!(value instanceof Absent) && !(argument instanceof Absent)) pairs.push([argument, value]);
       else if (value instanceof Absent && !value.allowed) return value;
     }
-    return pairs.length === 0 ? {} : functionOf(pairs);
+    if (pairs.length > 0) return functionOf(pairs);
+    return fields.length === 0 ? {} : allOmitted;
   };
 }
 

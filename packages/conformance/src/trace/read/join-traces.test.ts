@@ -107,7 +107,7 @@ describe('files that do not fit together are refused', () => {
   it('total orders', async () => {
     const parts = ['one', 'two'].map((file) => part(file, { order: 'total' }, event(file, 0)));
     expect(await refusal(() => join(...parts))).toBe(
-      'two:1: order: with "total", nothing says which step of this file and of one came first: files that are one execution need "clock" or "interval".',
+      'two:1: order: with "total", the steps of this file and of one cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -".',
     );
   });
 

@@ -9,7 +9,7 @@ import {
   type TlaValue,
   toJson,
 } from '@synod/tla';
-import { matches, type Pattern, type PatternEntry } from '../pattern.js';
+import { matches, type Pattern, type PatternEntry, wholePattern } from '../pattern.js';
 import { readWhole } from '../read-pattern.js';
 import type { Observation, Trace, TraceHeader } from '../trace.js';
 import { fieldText, printable } from './event-object.js';
@@ -27,7 +27,10 @@ import { type FindPosition, logPositions } from './log-positions.js';
 export function joinTraces(traces: readonly Trace[]): Trace {
   const [first, ...others] = traces;
   if (first === undefined) throw new InputError('no-files', 'There are no traces to be joined.');
-  for (const { header: part } of others) checkAgreement(first.header, part);
+  for (const part of others) {
+    checkAgreement(first.header, part.header);
+    refuseTotalOrder(first, part);
+  }
   const events = traces.flatMap((trace) => trace.events);
   const find: FindPosition = (process, seq) =>
     events.find((event) => event.process === process && event.seq === seq)?.place;
@@ -49,6 +52,19 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   };
 }
 
+function refuseTotalOrder(first: Trace, part: Trace): void {
+  if (part.header.order !== 'total') return;
+  const other = logPlace(first).file ?? 'the other file';
+  const message = `with "total", the steps of this file and of ${other} cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
+  throw disagreement(['order'], message, logPlace(part));
+}
+
+/** The place of the header, or the log file if the header is in a mapping. */
+function logPlace({ header: { place }, events }: Trace): Place {
+  const file = events[0]?.place.file ?? place.file;
+  return file === place.file ? place : { file };
+}
+
 function checkAgreement(whole: TraceHeader, part: TraceHeader): void {
   const { place } = part;
   const other = whole.place.file ?? 'the other file';
@@ -59,10 +75,6 @@ function checkAgreement(whole: TraceHeader, part: TraceHeader): void {
       `it is "${part.order}" here and "${whole.order}" in ${other}; ${agree}`,
       place,
     );
-  }
-  if (part.order === 'total') {
-    const message = `with "total", nothing says which step of this file and of ${other} came first: files that are one execution need "clock" or "interval"`;
-    throw disagreement(['order'], message, place);
   }
   const [here, there] = [part.spec, whole.spec].map((spec) => printable(spec ?? 'not given'));
   if (here !== there)
@@ -125,10 +137,9 @@ export function mergePatterns(one: Pattern, other: Pattern): Pattern | undefined
     const elements = [...one.elements, ...other.elements];
     return { type: 'contains', elements, json: { '#contains': elements.map(({ json }) => json) } };
   }
-  // An empty pattern contradicts nothing. Without this rule, a set would have to be a function.
-  if (one.type === 'at' && one.entries.length === 0) return other;
-  if (other.type === 'at' && other.entries.length === 0) return one;
-  return undefined;
+  // The only value that can match both an object and `#contains` is the empty set.
+  const emptySet = wholePattern(set([]), { '#set': [] });
+  return fits(one, emptySet) && fits(other, emptySet) ? emptySet : undefined;
 }
 
 function fits(pattern: Pattern, whole: Pattern & { readonly type: 'whole' }): boolean {

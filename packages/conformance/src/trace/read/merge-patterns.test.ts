@@ -21,10 +21,10 @@ it.each([
   ['{"#contains":[1]}', '{"#contains":[2]}', '{"#contains":[1,2]}'],
   ['{"#contains":[1]}', '{"#set":[1,2]}', '{"#set":[1,2]}'],
   ['{"#set":[2]}', '{"#contains":[1]}', undefined],
-  ['{}', '{"#contains":[1]}', '{"#contains":[1]}'],
-  ['{"#contains":[1]}', '{}', '{"#contains":[1]}'],
+  ['{}', '{"#contains":[1]}', undefined],
+  ['{"#contains":[]}', '{}', '{"#set":[]}'],
   ['{"a":1}', '{"#contains":[1]}', undefined],
-  ['{}', '7', '7'],
+  ['{}', '7', undefined],
   ['{"a":1,"b":2}', '{"#map":[["b",2],["c",3]]}', '{"a":1,"b":2,"c":3}'],
 ])('what %s and %s say is %s', (one, other, both) => {
   const expected = both === undefined ? undefined : pattern(both);

@@ -1,16 +1,9 @@
-import { InputError, type Json, key, parseValue, TlaSet, type TlaValue } from '@synod/tla';
+import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
 import { madeOnce } from '../../once.js';
-import type { Pattern } from '../pattern.js';
+import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from '../pattern.js';
 import { isArray } from '../read/scan-json.js';
 import { type Call, definitionsBeside, kindsOf, type Names, type Test } from './module-parts.js';
-import {
-  entriesOf,
-  isBuildable,
-  type ModelValueNames,
-  namesModelValue,
-  stringText,
-  valueText,
-} from './value-text.js';
+import { isBuildable, type ModelValueNames, namesModelValue, stringText, valueText } from './value-text.js';
 
 /** The formulas of a generated module that say whether a value is as a pattern says. */
 export interface Matchers {
@@ -28,15 +21,16 @@ export function matchersOf(names: Names, call: Call, modelValues: ModelValueName
   const writing = writingOf(names, call, modelValues);
   const whole = wholeTest(writing);
   const resembling = resemblingTest(writing, whole);
+  const logged = loggedTest(writing, whole);
   const of = (pattern: Pattern): Test => {
     switch (pattern.type) {
       case 'whole':
-        return whole(pattern.value);
+        return (pattern.hasEmptyObject === true ? logged : whole)(pattern.value);
       case 'at': {
-        if (pattern.entries.length === 0) return () => 'TRUE';
+        if (pattern.entries.length === 0) return either([writing.isFunction, whole(set([]))]);
         const sorted = pattern.entries.toSorted((one, other) => (one.key < other.key ? -1 : 1));
         const entries = sorted.map((entry) =>
-          writing.someArgument({ argument: whole(entry.argument), value: of(entry.pattern) }),
+          writing.someArgument({ argument: logged(entry.argument), value: of(entry.pattern) }),
         );
         return writing.define(all([writing.isFunction, ...entries]));
       }
@@ -141,6 +135,20 @@ function wholeTest(writing: Writing): WholeTest {
     return writing.define(own.length === 0 ? parts : either([writing.hasText(own), parts]));
   };
   return whole;
+}
+
+/** Like `whole`, but each `{}` in the value equals both the empty set and the empty function. */
+function loggedTest(writing: Writing, whole: WholeTest): WholeTest {
+  const logged: WholeTest = (value) => {
+    if (countEmptyObjects(value) === 0 || writing.expression(value) === undefined) return whole(value);
+    if (isEmptyObject(value)) return either([whole(set([])), whole([])]);
+    return writing.define(
+      value instanceof TlaSet
+        ? setParts(value, logged, writing)
+        : functionParts(value as Structure, logged, writing),
+    );
+  };
+  return logged;
 }
 
 /** The text that a value has in TLC, if TLC can make it. */

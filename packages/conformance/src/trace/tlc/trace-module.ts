@@ -1,6 +1,7 @@
 import type { StepFormulas } from '@synod/compiler';
 import { type Config, configValue, InputError, nameOf, parseValue, TlaSet, type TlaValue } from '@synod/tla';
 import type { EventOrder } from '../order.js';
+import { entriesOf } from '../pattern.js';
 import type { Trace } from '../trace.js';
 import {
   type EventFormulas,
@@ -19,7 +20,7 @@ import {
   tupleText,
 } from './module-parts.js';
 import { matchersOf } from './tlc-matchers.js';
-import { entriesOf, valueText } from './value-text.js';
+import { valueText } from './value-text.js';
 
 /** A model, as far as a generated module needs it. */
 export interface TraceModel {

@@ -1,5 +1,5 @@
-import { isTuple, key, nameOf, quote, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { withoutType } from '../pattern.js';
+import { isTuple, key, nameOf, quote, TlaSet, type TlaValue } from '@synod/tla';
+import { entriesOf, withoutType } from '../pattern.js';
 import type { Call } from './module-parts.js';
 
 /** The names of model values in a generated module. */
@@ -71,18 +71,6 @@ function integerText(value: number, call: Call): string | undefined {
   if (value >= 0) return String(value);
   // The least of them is not the negative of an integer.
   return value === -(2 ** 31) ? call('-', call('-', 0, 2147483647), 1) : call('-', 0, -value);
-}
-
-/** The arguments and values of a function, a record or a tuple, in the order of the arguments' keys. */
-export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | string | symbol>): {
-  readonly domain: readonly TlaValue[];
-  readonly values: readonly TlaValue[];
-} {
-  if (value instanceof TlaFunction) return value;
-  if (isTuple(value)) return { domain: value.map((_, i) => i + 1), values: value };
-  const entries = Object.entries(value as { readonly [field: string]: TlaValue });
-  entries.sort(([one], [other]) => (one < other ? -1 : 1));
-  return { domain: entries.map(([field]) => field), values: entries.map(([, inner]) => inner) };
 }
 
 /** The features of a value that decide whether TLC can compare it with another. */

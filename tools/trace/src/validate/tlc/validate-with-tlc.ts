@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import {
   cutOf,
+  exactTrace,
   maximalAmong,
   type OrderedTrace,
   orderEvents,
@@ -11,10 +12,12 @@ import {
   readReached,
   type TlcOutcome,
   type Trace,
+  type TraceEvent,
   type TraceModel,
   type TraceModule,
   tlcOutcome,
   traceModule,
+  wildcardWarning,
 } from '@synod/conformance/internal';
 import {
   InputError,
@@ -81,14 +84,33 @@ export async function validateEachWithTlc(
       return [];
     }
   });
+  // A trace that contains `{}` is also checked with `{}` restricted to empty values.
+  const exact = new Map<Trace, OrderedTrace>();
+  for (const { trace } of ordered) {
+    const variant = exactTrace(trace);
+    if (variant !== undefined) exact.set(trace, { trace: variant, order: orderEvents(variant) });
+  }
   await withScratch(async (folder, interrupted) => {
     for (const [name, text] of files) await writeFile(join(folder, name), text);
     await withTime(request, interrupted, async (signal) => {
       const run: TlcRun = { tlc: request.tlc, folder, signal, onProgress: request.onProgress ?? (() => {}) };
-      for (const chunk of chunksOf(ordered)) await followAll(chunk, model, run, found);
+      for (const chunk of chunksOf([...ordered, ...exact.values()]))
+        await followAll(chunk, model, run, found);
     });
   });
-  return request.traces.map((trace) => found.get(trace) as TlcTraceOutcome | InputError);
+  return request.traces.map((trace) => {
+    const outcome = found.get(trace) as TlcTraceOutcome | InputError;
+    const variant = exact.get(trace)?.trace;
+    if (variant === undefined || outcome instanceof InputError || !outcome.conforms) return outcome;
+    const restricted = found.get(variant) as TlcTraceOutcome | InputError;
+    if (restricted instanceof InputError) return restricted;
+    if (restricted.conforms) return outcome;
+    const hasStart = restricted.maximal.some(({ states }) => states.length > 0);
+    const unmatched = hasStart
+      ? trace.events[variant.events.indexOf(restricted.first as TraceEvent)]
+      : undefined;
+    return { ...outcome, warnings: [...outcome.warnings, wildcardWarning(trace, unmatched)] };
+  });
 }
 
 /** Has TLC follow some traces; those that it fails at are left out, and it is run again. */
