@@ -5,6 +5,7 @@ import type { RecordedHeader, Recorder, WrittenEvent } from './recorder.js';
 import { at, RecorderError, refuseUnknown } from './recorder.js';
 import { type Resumed, traceResumer } from './resume-trace.js';
 import { type FileSinkOptions, fileSink, unwritable, writeAnew } from './sink.js';
+import { traceJson } from './trace-json.js';
 import { recorder, type SlowFlush } from './trace-recorder.js';
 
 export interface OpenRecorderOptions extends FileSinkOptions {
@@ -39,7 +40,8 @@ export function openRecorder(path: string, options: OpenRecorderOptions): Opened
   refuseUnknown(options, names, 'openRecorder');
   const { process, header, onEvent = () => undefined, slow, sync = false } = options;
   const found = readFile(path, process, onEvent);
-  if (found?.header !== undefined) refuseOtherHeader(path, found.header, header);
+  if (found?.header !== undefined)
+    refuseOtherHeader(path, found.header, JSON.parse(traceJson(header)) as RecordedHeader);
   try {
     accessSync(found === undefined ? dirname(path) : path, constants.W_OK);
     if (found !== undefined && sync) writeAnew(path, found.kept);

@@ -9,6 +9,7 @@ import {
   type VectorClock,
 } from './recorder.js';
 import type { Sink } from './sink.js';
+import { traceJson } from './trace-json.js';
 
 /** Reports when the process had to wait for its trace. */
 export interface SlowFlush {
@@ -52,7 +53,7 @@ export function recorder(options: RecorderOptions): Recorder {
   const known = knowledge(process, resume?.clock);
   const begins = `{"process":${JSON.stringify(process)},"seq":`;
   let seq = resume?.seq ?? 0;
-  let first = resume?.header === undefined ? `${JSON.stringify({ ...header, order: 'clock' })}\n` : '';
+  let first = resume?.header === undefined ? `${traceJson({ ...header, order: 'clock' })}\n` : '';
   let waiting = '';
   let failure: { readonly error: unknown } | undefined;
   const flush = (): void => {
@@ -101,7 +102,7 @@ function eventText({ action, params, state, derived, meta }: RecordedEvent): str
     throw new RecorderError('event', message);
   }
   try {
-    return JSON.stringify({ action, params, state, derived, meta }).slice(1);
+    return traceJson({ action, params, state, derived, meta }).slice(1);
   } catch (cause) {
     const why = cause instanceof Error ? cause.message : String(cause);
     throw new RecorderError('event', `an event cannot be written as JSON: ${why}.`, { cause });
@@ -109,5 +110,6 @@ function eventText({ action, params, state, derived, meta }: RecordedEvent): str
 }
 
 function isEmpty(observed: unknown): boolean {
+  if (observed instanceof Map) return observed.size === 0;
   return typeof observed !== 'object' || observed === null || Object.keys(observed).length === 0;
 }

@@ -13,6 +13,7 @@ import { divergenceText } from '../trace/text/divergence-text.js';
 import { shorten } from '../trace/text/wrap-text.js';
 import type { Trace } from '../trace/trace.js';
 import type { TraceReport } from '../trace/trace-report.js';
+import { observationWithWholeMaps, replaceCollection, withWholeMaps } from './collections.js';
 
 /** The answer of a matcher. */
 export interface MatcherResult {
@@ -159,7 +160,15 @@ function warn({ warnings }: TraceReport): void {
 }
 
 /** A line of a trace as an object: an event; or the header, if it is the first and has the field `trace`. */
-export type TraceLine = { readonly [field: string]: Json | undefined };
+export type TraceLine = { readonly [field: string]: TraceValue | undefined };
+
+/** JSON that may contain Sets and Maps, which are compared by content. */
+export type TraceValue =
+  | Json
+  | ReadonlySet<TraceValue>
+  | ReadonlyMap<TraceValue, TraceValue>
+  | readonly TraceValue[]
+  | { readonly [field: string]: TraceValue };
 
 /**
  * An execution: the path or the URL of a file with a trace; the text of one, which begins with `{` or has several
@@ -200,8 +209,15 @@ function readLines(lines: readonly TraceLine[], spec: string, called: string): T
   const text = all.map((line, i) => `${lineText(line, hasHeader ? i : i - 1, called)}\n`).join('');
   try {
     const { header, events, warnings } = readExecutionSync(text, called);
-    // These events stand in no line of a file.
-    return { header, events: events.map((event) => ({ ...event, place: {} })), warnings };
+    return {
+      header: {
+        ...header,
+        init: observationWithWholeMaps(header.init, hasHeader ? lines[0]?.['init'] : undefined),
+      },
+      // These events stand in no line of a file.
+      events: events.map((event, i) => ({ ...withWholeMaps(event, all[i + 1]), place: {} })),
+      warnings,
+    };
   } catch (error) {
     if (!(error instanceof InputError) || error.place.line === undefined) throw error;
     const where = `${called}[${error.place.line - (hasHeader ? 1 : 2)}]`;
@@ -211,7 +227,7 @@ function readLines(lines: readonly TraceLine[], spec: string, called: string): T
 
 function lineText(line: TraceLine, index: number, called: string): string {
   try {
-    return JSON.stringify(line);
+    return JSON.stringify(line, replaceCollection);
   } catch (cause) {
     const message = `this is nothing that can stand in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
     throw new InputError('json', message, { file: `${called}[${index}]` }, { cause });

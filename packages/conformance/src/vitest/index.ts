@@ -12,7 +12,7 @@ export type { Json } from '@synod/tla';
 export type { Thresholds } from '../coverage/thresholds.js';
 export * from '../model/index.js';
 export type { TranscriptionOptions } from '../transcription/transcription-report.js';
-export type { TraceInput, TraceLine } from './expect-matchers.js';
+export type { TraceInput, TraceLine, TraceValue } from './expect-matchers.js';
 
 /** The matchers of `expect` for executions. Import this module to get them. */
 export interface ConformanceMatchers {

@@ -1,0 +1,68 @@
+import type { Json } from '@synod/tla';
+import { functionOf } from '../trace/mapping/convert-value.js';
+import type { Pattern } from '../trace/pattern.js';
+import { readWholePattern } from '../trace/read-pattern.js';
+import type { Observation, TraceEvent } from '../trace/trace.js';
+
+/** Unlike instanceof, the tag also identifies collections from another realm, such as vitest's `vmThreads` pool. */
+function hasTag(value: unknown, tag: 'Map' | 'Set'): boolean {
+  return Object.prototype.toString.call(value) === `[object ${tag}]`;
+}
+
+function isMap(value: unknown): value is ReadonlyMap<Json, Json> {
+  return hasTag(value, 'Map');
+}
+
+/** A replacer for `JSON.stringify`, which would otherwise write `{}` for every Set and Map. */
+export function replaceCollection(_: string, value: unknown): unknown {
+  if (isMap(value)) return value.size === 0 ? [] : functionOf([...value]);
+  return hasTag(value, 'Set') ? { '#set': [...(value as ReadonlySet<unknown>)] } : value;
+}
+
+/**
+ * Makes the Maps of an event compare as whole functions. In the trace format a function is compared only at the keys
+ * that it has, so a Map that lacks an entry would pass.
+ *
+ * @param source the object that the event was serialized from
+ */
+export function withWholeMaps(event: TraceEvent, source: unknown): TraceEvent {
+  const { parameters, state, derived } = event;
+  const params = child(source, 'params');
+  return {
+    ...event,
+    parameters:
+      parameters?.by === 'name'
+        ? { by: 'name', values: observationWithWholeMaps(parameters.values, params) }
+        : parameters && {
+            by: 'position',
+            values: parameters.values.map((one, i) => whole(one, child(params, i))),
+          },
+    state: observationWithWholeMaps(state, child(source, 'state')),
+    derived: observationWithWholeMaps(derived, child(source, 'derived')),
+  };
+}
+
+/** {@link withWholeMaps} for values by name. */
+export function observationWithWholeMaps(values: Observation, source: unknown): Observation {
+  return new Map(Array.from(values, ([name, pattern]) => [name, whole(pattern, child(source, name))]));
+}
+
+function whole(pattern: Pattern, source: unknown): Pattern {
+  if (isMap(source)) return readWholePattern(pattern.json, 'a Map', {});
+  if (pattern.type === 'contains') {
+    const elements = child(source, '#contains');
+    return { ...pattern, elements: pattern.elements.map((element, i) => whole(element, child(elements, i))) };
+  }
+  if (pattern.type !== 'at') return pattern;
+  const pairs = child(source, '#map');
+  const entries = pattern.entries.map((entry, i) => {
+    const value = pairs === undefined ? child(source, entry.argument as string) : child(child(pairs, i), 1);
+    return { ...entry, pattern: whole(entry.pattern, value) };
+  });
+  return { ...pattern, entries };
+}
+
+function child(parent: unknown, name: string | number): unknown {
+  if (isMap(parent)) return parent.get(name);
+  return (parent as Readonly<Record<string, unknown>> | null | undefined)?.[name];
+}
