@@ -22,6 +22,14 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
     String.raw`Next == ((x >= 0 \/ y = 0) /\ x' = 1 /\ y' = 1) \/ (x' = 2 /\ y' = 1) \/ (x < 2 /\ x' = x + 1 /\ y' = 0)`,
   ],
   [
+    '\\subseteq gives a variable each subset',
+    'complete 8 34 2',
+    text`
+    Init == x = {} /\ y \subseteq {1}
+    Next == x' \subseteq P /\ y' = y /\ y' \subseteq P
+  `,
+  ],
+  [
     'ways within ways',
     'complete 6 34 6',
     String.raw`Next == (x >= 0 \/ y = 0) /\ \E i \in 0..1 : (x = i \/ y >= 0 \/ y = i) /\ x' = (x + 1) % 3 /\ y' = 1 - y`,

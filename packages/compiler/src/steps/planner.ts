@@ -12,6 +12,7 @@ import {
 import { copyWith, type Lowering, sameComponents } from '../formula/place.js';
 import { unsupportedAt } from '../parse/syntax.js';
 import {
+  assignments,
   bind,
   effectsFinder,
   functionIn,
@@ -21,13 +22,16 @@ import {
   type Planner,
   planGuard,
   planUse,
+  reading,
+  requireAssigned,
   sizeOf,
+  splitByFlags,
   type Then,
   type Tools,
   unassigned,
-  unreadable,
   variableIn,
   type Way,
+  withAssigned,
 } from './planning.js';
 import type { Plan } from './step-plan.js';
 
@@ -42,19 +46,32 @@ export function planOf(formula: Formula, tools: Tools, whole: string | undefined
   const primed = whole !== undefined;
   const effects = effectsFinder(tools.lowering, primed, places);
   const isLarge = sizeOf(formula, effects) > 20_000;
-  const known = { others: new Set<Formula>(), joins: new WeakMap() };
+  const known = { others: new Set<Formula>(), joins: new WeakMap(), ends: new WeakSet<Then>() };
   const planner: Planner = { ...tools, primed, places, effects, isLarge, ...known };
   const way: Way = {
     assigned: new Set(),
+    flags: new Map(),
     label: primed ? { action: whole, formals: [], parameters: [] } : undefined,
     // The whole relation is not one of its actions, whether it has a name or not.
     naming: formula.op === 'call' ? -1 : 0,
   };
-  return planStep(planner, formula, way, (end) => {
-    const variables = unassigned(planner, end);
-    if (variables.length === 0) return { step: 'successor', label: end.label, span };
-    return { step: 'incomplete', variables, label: end.label, span };
-  });
+  const successor: Then = ({ label }) => ({ step: 'successor', label, span });
+  const complete: Then = (end) =>
+    requireAssigned(end, unassigned(planner, end), span, successor, (variables) => ({
+      step: 'incomplete',
+      variables,
+      label: end.label,
+      span,
+    }));
+  // The first action of `A \cdot B` may leave out variables, and its caller needs to know all of them.
+  const last: Then =
+    places !== undefined
+      ? successor
+      : whole === '\\cdot'
+        ? (end) => splitByFlags(end, span, complete)
+        : complete;
+  planner.ends.add(last);
+  return planStep(planner, formula, way, last);
 }
 
 function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Plan {
@@ -67,18 +84,12 @@ function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Pla
   const unnamed = { ...way, naming: undefined };
   switch (formula.op) {
     case 'or':
-      return join(planner, way, then, span, (next) => ({
-        step: 'either',
-        branches: formula.items.map((item) => planStep(planner, item, way, next)),
-        span,
-      }));
-    case 'exists': {
-      const { bound, inner } = outermost(formula);
-      const next = (): Plan => planStep(planner, inner, way, then);
-      return unreadable(planner, [bound.set], way, bound.span) ?? { step: 'each', bound, next: next(), span };
+    case 'exists':
+      return planAlternatives(planner, formula, way, then);
+    case 'forall': {
+      const sets = formula.bounds.map(({ set }) => set);
+      return reading(planner, sets, unnamed, span, (here) => planForall(planner, formula, here, then));
     }
-    case 'forall':
-      return planForall(planner, formula, unnamed, then);
     case 'if': {
       const arms = [{ condition: formula.condition, value: formula.consequent }];
       return planCase(planner, { op: 'case', arms, other: formula.alternative, span }, way, then);
@@ -96,7 +107,7 @@ function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Pla
     case 'unchanged':
       return planStep(planner, sameComponents(formula, lowering), way, then);
     case 'compose':
-      return planCompose(planner, formula, unnamed, then);
+      return splitByFlags(unnamed, span, (here) => planCompose(planner, formula, here, then));
     case 'builtin':
       return planBuiltin(planner, formula, unnamed, then);
     case 'apply':
@@ -114,6 +125,41 @@ function isGuard({ variables, effects, places }: Planner, formula: Formula, { as
   // ENABLED has places for more than the variables of the model.
   if (places === undefined && assigned.size === variables.length) return true;
   return [...effects(formula)].every((one) => one !== 'ways' && assigned.has(one));
+}
+
+/** `\/` and `\E`. If the state may already be complete, the flags decide at run time whether the formula is only tested. */
+function planAlternatives(
+  planner: Planner,
+  formula: Formula<'and' | 'or' | 'forall' | 'exists'>,
+  way: Way,
+  then: Then,
+): Plan {
+  const { span } = formula;
+  const search = (after: Then): Plan => {
+    if ('items' in formula) {
+      return join(planner, way, after, span, (next) => ({
+        step: 'either',
+        branches: formula.items.map((item) => planStep(planner, item, way, next)),
+        span,
+      }));
+    }
+    const { bound, inner } = outermost(formula);
+    return reading(planner, [bound.set], way, bound.span, (here) => ({
+      step: 'each',
+      bound,
+      next: planStep(planner, inner, here, after),
+      span,
+    }));
+  };
+  const open = unassigned(planner, way);
+  if (planner.places !== undefined || open.some((index) => !way.flags.has(index))) return search(then);
+  return join(planner, way, then, span, (next) => ({
+    step: 'branch',
+    condition: { op: 'and', items: [...way.flags.values()], span },
+    consequent: planGuard(planner, formula, withAssigned(way, open), next),
+    alternative: search(next),
+    span,
+  }));
 }
 
 /** Whether a formula may give a value to a variable that has none. */
@@ -139,13 +185,18 @@ function planConjunction(planner: Planner, { items }: Formula<'and' | 'or'>, way
 function planForall(planner: Planner, formula: Formula<'forall' | 'exists'>, way: Way, then: Then): Plan {
   const { lowering, others } = planner;
   const { bounds, body, span } = formula;
-  const sets = bounds.map(({ set }) => set);
-  const error = unreadable(planner, sets, way, span);
-  if (error !== undefined) return error;
   if (!mayAssign(planner, body, way)) {
     const id = lowering.nextId();
-    const each = planStep(planner, body, way, () => ({ step: 'goto', id, arguments: [], span }));
-    return { step: 'every', id, bounds, body: each, next: then(way), span };
+    const exits: Way[] = [];
+    const repeat: Then = (end) => {
+      exits.push(end);
+      return { step: 'goto', id, arguments: [], span };
+    };
+    planner.ends.add(repeat);
+    const each = planStep(planner, body, way, repeat);
+    // The body may still assign a variable that it passes to an operator.
+    if (exits.every(({ assigned, flags }) => assigned.size === way.assigned.size && flags === way.flags))
+      return { step: 'every', id, bounds, body: each, next: then(way), span };
   }
   if (others.has(formula)) {
     throw unsupportedAt('a \\A that gives other variables values for one element than for another', span);
@@ -168,14 +219,15 @@ function planCase(
     return { step: 'incomplete', variables: [], label: way.label, message, span };
   }
   const { condition, value } = arm;
-  const build = (next: Then): Plan => ({
-    step: 'branch',
-    condition,
-    consequent: planStep(planner, value, way, next),
-    alternative: planCase(planner, { ...formula, arms }, way, next, message),
-    span,
-  });
-  return unreadable(planner, [condition], way, span) ?? join(planner, way, then, span, build);
+  return reading(planner, [condition], way, span, (here) =>
+    join(planner, here, then, span, (next) => ({
+      step: 'branch',
+      condition,
+      consequent: planStep(planner, value, here, next),
+      alternative: planCase(planner, { ...formula, arms }, here, next, message),
+      span,
+    })),
+  );
 }
 
 /** A definition's body, with the arguments as definitions of their own. */
@@ -221,7 +273,7 @@ function planApply(planner: Planner, formula: Formula<'apply'>, way: Way, then: 
 /** `A \cdot B` */
 function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, then: Then): Plan {
   const { left, right, span } = formula;
-  const first = planStep(planner, left, { ...way, assigned: new Set(), label: undefined }, (middle) => {
+  const second: Then = (middle) => {
     const open = unassigned(planner, middle);
     const missing = open.filter((index) => !way.assigned.has(index));
     if (missing.length > 0) return { step: 'incomplete', variables: missing, label: way.label, span };
@@ -229,31 +281,54 @@ function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, th
     const { now } = planner.lowering.facts.reads(right);
     const kept = open.filter((index) => now.has(index));
     return { step: 'between', part: 'second', kept, next: planStep(planner, right, way, last), span };
-  });
+  };
+  const start: Way = { ...way, assigned: new Set(), label: undefined };
+  const first = planStep(planner, left, start, (middle) => splitByFlags(middle, span, second));
   return { step: 'between', part: 'first', next: first, span };
 }
 
-/** `x' = e`, `x' \in S` and `P => A`; all else is a condition. */
+/** `x' = e`, `x' \in S`, `x' \subseteq S` and `P => A`; all else is a condition. */
 function planBuiltin(planner: Planner, formula: Formula<'builtin'>, way: Way, then: Then): Plan {
-  const { primed, places, lowering, variables } = planner;
+  const { primed, places } = planner;
   const { name, span } = formula;
   const [left, right] = formula.arguments as [Formula, Formula];
   if (name === '=>') {
     const arms = [{ condition: left, value: right }];
     return planCase(planner, { op: 'case', arms, other: constant(true, span), span }, way, then);
   }
-  const variable = name === '=' || name === '\\in' ? variableIn(left, primed, places) : undefined;
+  const variable = assignments.has(name) ? variableIn(left, primed, places) : undefined;
   if (typeof variable !== 'number' || way.assigned.has(variable))
     return planGuard(planner, formula, way, then);
-  const error = unreadable(planner, [right], way, span);
-  if (error !== undefined) return error;
-  const assigned = [...way.assigned, variable].toSorted((a, b) => a - b);
-  const next = then({ ...way, assigned: new Set(assigned) });
-  const assign = (value: Formula): Plan => ({ step: 'assign', variable, value, next, span });
-  if (name === '=') return assign(right);
-  const element = newLocal(lowering, variables[variable] ?? 'value');
-  const bound = { locals: [element], tuple: false, set: right, span: right.span };
-  return { step: 'each', bound, next: assign(localUse(element, span)), span };
+  const flag = way.flags.get(variable);
+  if (flag === undefined) return planAssignment(planner, variable, formula, way, then);
+  const unset = { ...way, flags: new Map([...way.flags].filter(([index]) => index !== variable)) };
+  return join(planner, way, then, span, (next) => ({
+    step: 'branch',
+    condition: flag,
+    consequent: planGuard(planner, formula, withAssigned(way, [variable]), next),
+    alternative: planAssignment(planner, variable, formula, unset, next),
+    span,
+  }));
+}
+
+function planAssignment(
+  planner: Planner,
+  variable: number,
+  formula: Formula<'builtin'>,
+  way: Way,
+  then: Then,
+): Plan {
+  const { name, span } = formula;
+  const right = formula.arguments[1] as Formula;
+  return reading(planner, [right], way, span, (here) => {
+    const next = then(withAssigned(here, [variable]));
+    const assign = (value: Formula): Plan => ({ step: 'assign', variable, value, next, span });
+    if (name === '=') return assign(right);
+    const element = newLocal(planner.lowering, planner.variables[variable] ?? 'value');
+    const set = name === '\\in' ? right : builtin('SUBSET', [right], right.span);
+    const bound = { locals: [element], tuple: false, set, span: right.span };
+    return { step: 'each', bound, next: assign(localUse(element, span)), span };
+  });
 }
 
 /** The last name, or tuple of names, that a quantifier binds, and the formula within it: the first one varies fastest. */

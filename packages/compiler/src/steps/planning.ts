@@ -1,6 +1,7 @@
 import type { Facts } from '../formula/facts.js';
 import {
   call,
+  constant,
   type Definition,
   type Formula,
   type Local,
@@ -12,7 +13,7 @@ import {
 import type { Lowered } from '../formula/lower-specification.js';
 import { type Lowering, sameComponents } from '../formula/place.js';
 import { type Span, unsupportedAt } from '../parse/syntax.js';
-import { type Plan, type PlanLabel, partsOf, type Rest, subplans } from './step-plan.js';
+import { type Plan, type PlanLabel, partsOf, type Rest } from './step-plan.js';
 
 export type Tools = Pick<Lowered, 'lowering' | 'variables'>;
 
@@ -26,14 +27,18 @@ export interface Planner extends Tools {
   readonly others: Set<Formula>;
   /** Whether the plan would be very large with each use of a definition written out. */
   readonly isLarge: boolean;
-  /** Where several ways go on alike, their label, and what is written once for them, by what it depends on. */
-  readonly joins: WeakMap<Then, { readonly label: PlanLabel | undefined; readonly rests: Map<string, Rest> }>;
+  /** For each join, by its continuation: the path that enters it, and the plans that its branches share. */
+  readonly joins: WeakMap<Then, { readonly entry: Way; readonly rests: Map<string, Rest> }>;
+  /** Continuations that only end a path. They are repeated in each branch instead of being shared. */
+  readonly ends: WeakSet<Then>;
 }
 
 /** The facts that hold when a place in a plan is reached. */
 export interface Way {
   /** The variables that have a value, in their order. */
   readonly assigned: ReadonlySet<number>;
+  /** The variables that only some of the paths to this place assign, each with a Boolean that says at run time whether it has a value. */
+  readonly flags: ReadonlyMap<number, Formula>;
   readonly label: PlanLabel | undefined;
   /**
    * Whether an action that is used here gives its name to the step: the number of definitions entered so far, or nothing in a place that
@@ -50,65 +55,190 @@ export function unassigned({ variables }: Planner, { assigned }: Way): readonly 
   return variables.map((_, index) => index).filter((index) => !assigned.has(index));
 }
 
-/** Stands for terms that read variables without a value: an error. Where they need not be read, it cannot be said before. */
-export function unreadable(
-  { lowering: { facts }, variables, primed, places }: Planner,
-  terms: readonly Formula[],
-  way: Way,
+/** The path after these variables have been assigned. */
+export function withAssigned(way: Way, variables: readonly number[]): Way {
+  const assigned = new Set([...way.assigned, ...variables].toSorted((a, b) => a - b));
+  if (!variables.some((variable) => way.flags.has(variable))) return { ...way, assigned };
+  return { ...way, assigned, flags: new Map([...way.flags].filter(([variable]) => !assigned.has(variable))) };
+}
+
+/** Whether each variable has a value, as Booleans to pass to a shared plan. */
+export function flagsOf(
+  { assigned, flags }: Way,
+  variables: readonly number[],
   span: Span,
-): Plan | undefined {
+): readonly Formula[] {
+  return variables.map((variable) => flags.get(variable) ?? constant(assigned.has(variable), span));
+}
+
+/** The path into a shared plan, which takes a flag for each of the variables as a parameter. */
+export function withFlags(
+  { lowering }: Planner,
+  way: Way,
+  variables: readonly number[],
+  span: Span,
+): { readonly way: Way; readonly parameters: readonly Local[] } {
+  const locals = variables.map((variable) => [variable, newLocal(lowering, 'isAssigned')] as const);
+  const kept = [...way.flags].filter(([variable]) => !way.assigned.has(variable));
+  const flags = new Map([
+    ...kept,
+    ...locals.map(([variable, local]) => [variable, localUse(local, span)] as const),
+  ]);
+  const isSame = locals.length === 0 && kept.length === way.flags.size;
+  return { way: isSame ? way : { ...way, flags }, parameters: locals.map(([, local]) => local) };
+}
+
+/** Continues if all of the variables have values. `otherwise` is given those that are known to have none. */
+export function requireAssigned(
+  way: Way,
+  variables: readonly number[],
+  span: Span,
+  then: Then,
+  otherwise: (missing: readonly number[]) => Plan,
+): Plan {
+  const open = variables.filter((variable) => !way.assigned.has(variable));
+  const missing = open.filter((variable) => !way.flags.has(variable));
+  if (missing.length > 0) return otherwise(missing);
+  return open.reduceRight<Plan>(
+    (consequent, variable) => {
+      const condition = way.flags.get(variable) as Formula;
+      return { step: 'branch', condition, consequent, alternative: otherwise([variable]), span };
+    },
+    then(withAssigned(way, open)),
+  );
+}
+
+/** Plans the rest once for each combination of flags, so that it knows exactly which variables have values. */
+export function splitByFlags(way: Way, span: Span, then: Then): Plan {
+  const [first, ...others] = way.flags;
+  if (first === undefined) return then(way);
+  const [variable, condition] = first;
+  const consequent = splitByFlags(withAssigned(way, [variable]), span, then);
+  const alternative = splitByFlags({ ...way, flags: new Map(others) }, span, then);
+  return { step: 'branch', condition, consequent, alternative, span };
+}
+
+/** The variables that the terms may read of the state that is being computed, and that may have no value yet. */
+export function unassignedReads(
+  { lowering: { facts }, primed }: Planner,
+  terms: readonly Formula[],
+  { assigned }: Way,
+): readonly number[] {
   const read = new Set(terms.flatMap((term) => [...facts.reads(term)[primed ? 'next' : 'now']]));
-  const missing = [...read].filter((index) => !way.assigned.has(index));
+  return [...read].filter((index) => !assigned.has(index));
+}
+
+/**
+ * Continues with a plan that evaluates the terms, or ends in an error if they read a variable that has no value.
+ *
+ * @throws InputError `tla-unsupported` if only the evaluation could show whether they read it
+ */
+export function reading(planner: Planner, terms: readonly Formula[], way: Way, span: Span, then: Then): Plan {
+  const { lowering, variables, primed, places } = planner;
   // Of what stands for variables of instances it is not known here what is read.
-  if (missing.length === 0 || places !== undefined) return undefined;
-  const names = missing.map((index) => `${variables[index]}${primed ? "'" : ''}`).join(', ');
-  const isRead = (term: Formula): boolean =>
-    missing.some((index) => facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`));
-  if (!terms.some(isRead)) {
-    throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
-  }
-  const message = `${names} is used before it has been given a value`;
-  return { step: 'incomplete', variables: missing, label: way.label, message, span };
+  if (places !== undefined) return then(way);
+  return requireAssigned(way, unassignedReads(planner, terms, way), span, then, (missing) => {
+    const names = missing.map((index) => `${variables[index]}${primed ? "'" : ''}`).join(', ');
+    const isRead = terms.some((term) =>
+      missing.some((index) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`)),
+    );
+    if (!isRead && !missing.some((index) => way.flags.has(index))) {
+      throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
+    }
+    const message = `${names} ${isRead ? 'is' : 'may be'} used before it has been given a value`;
+    return { step: 'incomplete', variables: missing, label: way.label, message, span };
+  });
 }
 
 /** A formula that is only tested. */
 export function planGuard(planner: Planner, condition: Formula, way: Way, then: Then): Plan {
   if (condition.op === 'constant' && condition.value === true) return then(way);
   const { span } = condition;
-  return unreadable(planner, [condition], way, span) ?? { step: 'when', condition, next: then(way), span };
+  return reading(planner, [condition], way, span, (here) => ({
+    step: 'when',
+    condition,
+    next: then(here),
+    span,
+  }));
 }
 
 export function bind(definitions: readonly Definition[], next: Plan, span: Span): Plan {
   return definitions.length === 0 ? next : { step: 'bind', definitions, next, span };
 }
 
+/** The branches of a join that assign the same variables leave it through one exit. */
+interface Exit extends Omit<Rest, 'rest'> {
+  readonly way: Way;
+}
+
 /**
- * Several ways that go on alike: what they go on with is written once for each set of variables that they may have
- * assigned, if it is more than a step. Where a way has got another label it goes on by itself, since the label speaks of
- * what that way has bound.
+ * Plans branches that share a continuation, which is planned only once. A branch that has been given another label gets its own copy,
+ * because the label refers to names that are bound in that branch.
  */
 export function join(
-  { lowering: { nextId }, joins }: Planner,
-  { label }: Way,
+  planner: Planner,
+  entry: Way,
   then: Then,
   span: Span,
   build: (then: Then) => Plan,
 ): Plan {
+  const { lowering, joins, ends } = planner;
   const around = joins.get(then);
-  // Ways that are some of others go on as these do.
-  if (around !== undefined && around.label === label) return build(then);
-  const rests = new Map<string, Rest>();
+  // Nested branches use the join around them.
+  if (around !== undefined && around.entry.label === entry.label) return build(then);
+  const exits = new Map<string, Exit>();
   const next: Then = (end) => {
-    if (end.label !== label) return then(end);
-    const known = [...end.assigned].join();
-    const { id, rest } = memo(rests, known, () => ({ id: nextId(), parameters: [], rest: then(end) }));
-    return subplans(rest).length === 0 ? rest : { step: 'goto', id, arguments: [], span };
+    if (end.label !== entry.label || ends.has(then)) return then(end);
+    // Flags that were bound inside the branch are out of scope after it.
+    const passed = [...end.flags.keys()].filter((index) => end.flags.get(index) !== entry.flags.get(index));
+    const { id } = memo(exits, [[...end.assigned], [...end.flags.keys()], passed].join(' '), () => ({
+      id: lowering.nextId(),
+      ...withFlags(planner, end, passed, span),
+    }));
+    return { step: 'goto', id, arguments: flagsOf(end, passed, span), span };
   };
-  joins.set(next, { label, rests });
+  const rests = new Map<string, Rest>();
+  joins.set(next, { entry, rests });
+  if (ends.has(then)) ends.add(next);
   const body = build(next);
-  // What others go on with comes before them.
-  const written = [...rests.values()].filter(({ rest }) => subplans(rest).length > 0);
-  return written.reduceRight<Plan>((inner, one) => ({ step: 'join', ...one, body: inner, span }), body);
+  // A shared plan is declared before those that jump to it.
+  const shared = [...planExits(planner, entry, [...exits.values()], then, span), ...rests.values()];
+  return shared.reduceRight<Plan>((inner, one) => ({ step: 'join', ...one, body: inner, span }), body);
+}
+
+/**
+ * Plans the continuation of a join. If its exits assign different variables, flags say which have values: a copy of the continuation for
+ * each exit would make n consecutive IFs cost 2^n copies.
+ */
+function planExits(
+  planner: Planner,
+  entry: Way,
+  exits: readonly Exit[],
+  then: Then,
+  span: Span,
+): readonly Rest[] {
+  const [first, second] = exits;
+  if (first === undefined) return [];
+  if (second === undefined) return [{ id: first.id, parameters: first.parameters, rest: then(first.way) }];
+  const ways = exits.map(({ way }) => way);
+  const assigned = new Set(
+    [...first.way.assigned].filter((index) => ways.every((way) => way.assigned.has(index))),
+  );
+  const differs = (index: number): boolean =>
+    ways.some((way) => way.assigned.has(index) || way.flags.get(index) !== entry.flags.get(index));
+  const touched = new Set(ways.flatMap((way) => [...way.assigned, ...way.flags.keys()]));
+  const passed = [...touched].filter((index) => !assigned.has(index) && differs(index));
+  const merged = withFlags(planner, { ...first.way, assigned, flags: entry.flags }, passed, span);
+  const id = planner.lowering.nextId();
+  return [
+    { id, parameters: merged.parameters, rest: then(merged.way) },
+    ...exits.map(
+      ({ way, ...exit }): Rest => ({
+        ...exit,
+        rest: { step: 'goto', id, arguments: flagsOf(way, passed, span), span },
+      }),
+    ),
+  ];
 }
 
 const sizes = new WeakMap<Definition, number>();
@@ -135,7 +265,8 @@ export function planUse(
 ): Plan {
   const { definition, arguments: operands, span } = formula;
   const around = joins.get(then);
-  if (!isLarge || around === undefined || around.label !== way.label) return plan(formula);
+  if (!isLarge || around === undefined) return plan(formula);
+  if (around.entry.label !== way.label || around.entry.flags !== way.flags) return plan(formula);
   // A variable may be given a value there.
   const names = operands.map((operand) => operand.op === 'variable' && `x${operand.index}`);
   const isValue = (operand: Formula, index: number): boolean =>
@@ -178,6 +309,9 @@ export function namedArguments(
  */
 export type Effects = ReadonlySet<Effect>;
 type Effect = number | 'ways';
+
+/** The operators that give a value to the variable on their left. */
+export const assignments: ReadonlySet<string> = new Set(['=', '\\in', '\\subseteq']);
 
 const nothing: Effects = new Set();
 const ways: Effects = new Set(['ways']);
@@ -227,8 +361,7 @@ export function effectsFinder(
       case 'builtin': {
         const [left, right] = formula.arguments as [Formula, Formula];
         if (formula.name === '=>') return look(right);
-        const isAssignment = formula.name === '=' || formula.name === '\\in';
-        const variable = isAssignment ? variableIn(left, primed, places) : undefined;
+        const variable = assignments.has(formula.name) ? variableIn(left, primed, places) : undefined;
         return variable === undefined ? nothing : new Set([variable]);
       }
       default:

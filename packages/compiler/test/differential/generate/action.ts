@@ -46,6 +46,7 @@ const forms: readonly ((writer: Writer, goal: Goal) => string)[] = [
   },
   partly,
   partly,
+  optionally,
   assignments,
 ];
 
@@ -56,6 +57,19 @@ function partly(writer: Writer, goal: Goal): string {
   const one = action(writer, { ...goal, left: [variable] });
   const assigned = knowing(writer, ...knownBy(`${variable.name}${goal.prime}`, variable.domain));
   return `(${one} /\\ ${action(assigned, { ...goal, left })})`;
+}
+
+/** Assignments that only some paths make, followed by an action that either compares or assigns these variables. */
+function optionally(writer: Writer, goal: Goal): string {
+  const optional = goal.left.map((variable) => {
+    const [condition, assigned] = [guard(writer), assignment(expressions(writer), variable, goal)];
+    return writer.random.pick([
+      `(IF ${condition} THEN ${assigned} ELSE TRUE)`,
+      `(${condition} => ${assigned})`,
+      `(${condition} \\/ ${assigned})`,
+    ]);
+  });
+  return `(${[...optional, action(writer, goal)].join(' /\\ ')})`;
 }
 
 function assignments(writer: Writer, goal: Goal): string {
