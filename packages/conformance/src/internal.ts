@@ -117,7 +117,7 @@ export { modelSpace } from './trace/model-space.js';
 export { type EventOrder, orderEvents } from './trace/order.js';
 export { maximalAmong } from './trace/partial-search.js';
 export { readTrace } from './trace/read/bytes/trace-bytes.js';
-export { type Line, type LineSplitter, splitLines } from './trace/read/lines.js';
+export { type Line, type LineSplitter, rotation, splitLines } from './trace/read/lines.js';
 export { type LogPositions, logPositions } from './trace/read/log-positions.js';
 export { recogniseExecution } from './trace/read/read-execution.js';
 export { streamTrace, TraceLineReader, type TraceStream } from './trace/read/stream-trace.js';

@@ -1,9 +1,8 @@
-import { open } from 'node:fs/promises';
-import { setTimeout as pause } from 'node:timers/promises';
 import {
   followTrace,
   graphBytes,
   judgedBy,
+  type LeftOut,
   reportTrace,
   type SearchOptions,
   standardInput,
@@ -11,14 +10,14 @@ import {
   type TraceEvent,
   type TraceHeader,
 } from '@synod/conformance/internal';
-import { counted, InputError, whyUnreadable } from '@synod/tla';
-import { utf8Bytes } from '@synod/tla/node';
+import { counted, InputError } from '@synod/tla';
 import type { Project } from '../open-project.js';
 import { colours, terminalProgress } from '../output/terminal.js';
 import type { ValidateOptions } from './add-validate.js';
 import { chooser, type Target } from './choose-target.js';
 import { searchOptions, streamWith } from './executions.js';
 import { printReports } from './print-reports.js';
+import { tail } from './tail-log.js';
 
 /**
  * `synod validate TRACE --follow`: judges a log while it is written, until it diverges, the time is over or the program
@@ -40,17 +39,20 @@ export async function followCommand(
   const progress = terminalProgress();
   try {
     const hooks: { atEnd?: () => void } = {};
+    const losses = new Set<string>();
+    const listener = { onIdle: () => hooks.atEnd?.(), onLoss: (message: string) => void losses.add(message) };
     const chunks =
-      file === '-'
-        ? untilAborted(graphBytes(file), stop.signal)
-        : utf8Bytes(
-            tail(file, stop.signal, () => hooks.atEnd?.()),
-            file,
-          );
+      file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
     const name = file === '-' ? standardInput : file;
     const { header, events, warnings, leftOut } = await streamWith(options.map, { chunks, file: name });
     const seen: TraceEvent[] = [];
-    const trace = (): Trace => ({ header, events: seen, warnings, leftOut });
+    let isRejected = false;
+    const trace = (): Trace => ({
+      header,
+      events: seen,
+      warnings: [...warnings, ...losses],
+      leftOut: isRejected ? before(seen.at(-1) as TraceEvent, leftOut) : leftOut,
+    });
     const choice = await chooser(openProject, options)(trace());
     const { target } = choice;
     if (target === undefined)
@@ -66,7 +68,8 @@ export async function followCommand(
     };
     for await (const event of events) {
       seen.push(event);
-      if (push !== undefined && !push(event)) break;
+      isRejected = push !== undefined && !push(event);
+      if (isRejected) break;
       progress(`${name}: ${seen.length} events, and a behaviour that takes them all; waiting for more`);
       // Who interrupts wants to know of all that has been written; whose time is over does not.
       if (stop.signal.reason === 'late') break;
@@ -75,8 +78,10 @@ export async function followCommand(
     // What was followed is judged whole, even if no time is left.
     const wanted = { ...options, ...search, expired: () => false, engine: choice.engine };
     const report = reportTrace(trace(), target, [file], wanted);
-    const reason = `${name}: time ran out after ${counted(seen.length, 'event')}: give a longer --timeout`;
-    const isOpen = stop.signal.reason === 'late' && report.verdict === 'conforms';
+    const late = `${name}: time ran out after ${counted(seen.length, 'event')}: give a longer --timeout`;
+    const [loss] = options.strict === true ? losses : [];
+    const reason = stop.signal.reason === 'late' ? late : loss;
+    const isOpen = reason !== undefined && report.verdict === 'conforms';
     const told = isOpen ? { ...report, verdict: 'could not tell' as const, reason } : report;
     return await printReports([told], options, colours(options.color));
   } finally {
@@ -90,6 +95,13 @@ export async function followCommand(
   }
 }
 
+/** Reading stops at a rejected event, so a damaged line with a higher number must belong to an earlier file. */
+function before({ place: { line = 0 } }: TraceEvent, leftOut: readonly LeftOut[]): readonly LeftOut[] {
+  return leftOut.map((lines) =>
+    (lines.damaged ?? -1) < line ? lines : { ...lines, file: `${lines.file} (before rotation)` },
+  );
+}
+
 /** Judges each event as it comes, where the order is that of the lines and the states are the same for all traces. */
 function pusher(
   header: TraceHeader,
@@ -101,47 +113,6 @@ function pusher(
   const { space } = target.searched ?? target;
   const following = followTrace(header, space, search);
   return (event) => following.push(event);
-}
-
-/** How long to wait at the end of a file before looking again, in milliseconds. */
-const interval = 100;
-
-/**
- * The bytes of a file, and those that are written to it later. When the signal is aborted, what has been written by
- * then is given too, and no more.
- *
- * @param atEnd called whenever all that has been written was given
- * @throws InputError if the file cannot be read, or became shorter
- */
-export async function* tail(
-  path: string,
-  signal: AbortSignal,
-  atEnd: () => void = () => {},
-): AsyncGenerator<Uint8Array> {
-  const file = await open(path).catch((cause: unknown) => {
-    throw new InputError('file', `cannot be read: ${whyUnreadable(cause)}`, { file: path }, { cause });
-  });
-  try {
-    let position = 0;
-    for (let end = Number.POSITIVE_INFINITY; position < end; ) {
-      if (signal.aborted) end = Math.min(end, (await file.stat()).size);
-      const { bytesRead, buffer } = await file.read(Buffer.alloc(65_536), 0, 65_536, position);
-      position += bytesRead;
-      if (bytesRead > 0) {
-        yield buffer.subarray(0, bytesRead);
-        continue;
-      }
-      const { size } = await file.stat();
-      if (size < position) {
-        throw new InputError('file', 'became shorter while it was followed: begin again', { file: path });
-      }
-      if (signal.aborted) return;
-      atEnd();
-      await pause(interval, undefined, { signal }).catch(() => {});
-    }
-  } finally {
-    await file.close();
-  }
 }
 
 /** Passes on the pieces of a stream, such as standard input, until it ends or the signal is aborted. */

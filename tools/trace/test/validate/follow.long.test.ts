@@ -104,6 +104,14 @@ describe('a log that grows', () => {
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 
+  it('is inconclusive if it diverges after a damaged line', slow, async () => {
+    const map = write('map.json', '{"map":1,"spec":"Paxos","lines":[{"action":"$.step"}]}');
+    const file = write('damaged.log', ['{"step":"Phase1a","took":NaN}', '{"step":"Phase1b"}']);
+    const { status, stderr } = await follow([file, '--map', map, '--model', 'MCPaxosTiny']).ended;
+    expect(stderr).toContain('damaged.log:1 was left out');
+    expect(status).toBe(2);
+  });
+
   it('is refused where a line is wrong', slow, async () => {
     const file = write('bad.ndjson', chosen);
     const { ended } = follow([file]);

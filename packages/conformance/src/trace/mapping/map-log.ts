@@ -1,6 +1,6 @@
 import { InputError, type Json, type Place } from '@synod/tla';
 import { printable, shown } from '../read/event-object.js';
-import { type Line, splitLines } from '../read/lines.js';
+import { type Line, rotatingLines } from '../read/lines.js';
 import { type Found, LogValues, type OtherLine } from '../read/log-values.js';
 import type { TraceSource } from '../read/stream-trace.js';
 import type { LeftOut } from '../trace.js';
@@ -60,7 +60,7 @@ async function* mapPieces(
   const counts = source.counts ?? new Map<string, number>();
   const tally = logTally(mapping, file);
   const values = new LogValues({ spread: !mapping.takesArrays });
-  const splitter = splitLines(file);
+  const splitter = rotatingLines(file);
   function* mapped(lines: Iterable<Line>): Generator<MappedLine> {
     for (const line of lines) yield* events(values.line(line));
   }
@@ -78,10 +78,16 @@ async function* mapPieces(
       yield { json: rule.counted ? counted(event, counts) : event, rule, place };
     }
   }
-  for await (const chunk of source.chunks) yield mapped(splitter.push(chunk));
-  yield mapped(splitter.end());
-  yield events(values.end());
-  pass(tally.finish());
+  let passed: ReturnType<LogTally['finish']> | undefined;
+  try {
+    for await (const chunk of source.chunks) yield mapped(splitter.push(chunk));
+    yield mapped(splitter.end());
+    yield events(values.end());
+    passed = tally.finish();
+  } finally {
+    // A reader that stops at a divergence must still learn of a damaged line that may have caused it.
+    pass(passed ?? { warnings: [], leftOut: tally.leftOut() });
+  }
 }
 
 /** A line that is not JSON. Only the end of a file may be cut: its writer was stopped. */
@@ -162,7 +168,10 @@ function logTally(mapping: Mapping, file: string) {
   let odd: OtherLine | undefined;
   const used = new Set<Rule>();
   let example: Json | undefined;
+  const leftOut = (): readonly LeftOut[] =>
+    [others, unmatched, long].filter(({ count }) => count > 0).map((some) => ({ file, ...some }));
   return {
+    leftOut,
     /** A line that is not JSON. */
     other(line: OtherLine): void {
       add(others, line.place);
@@ -209,8 +218,7 @@ function logTally(mapping: Mapping, file: string) {
           `${file}: ${linesText(long)} taken to match no regular expression, since a text in it has more than ${longestText} characters`,
         idle.length > 0 && `${file}: no line fits ${idle.join(', ')} of ${mapping.file}`,
       ].filter((warning) => warning !== false);
-      const left = [others, unmatched, long].filter(({ count }) => count > 0);
-      return { warnings, leftOut: left.map((some) => ({ file, ...some })) };
+      return { warnings, leftOut: leftOut() };
     },
   };
 }

@@ -6,6 +6,8 @@ export interface Line {
   readonly place: Place;
   /** Whether it is the last one and does not end in a newline: its writer may have died while writing it. */
   readonly open: boolean;
+  /** Set on the first line after a log rotation. */
+  readonly rotated?: true;
 }
 
 /** No line may be longer than this many bytes. */
@@ -24,13 +26,63 @@ const newline = 10;
  * @throws InputError, with the line, for a line that is too long or is not UTF-8
  */
 export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<Line> {
-  const lines = splitLines(file);
+  const lines = rotatingLines(file);
   for await (const chunk of chunks) yield* lines.push(chunk);
   yield* lines.end();
 }
 
 /** Does the same as `readLines`, for a caller that has the pieces at hand. */
 export const splitLines = (file: string): LineSplitter => new LineSplitter(file);
+
+/** A chunk, recognized by identity, that marks a log rotation: the following chunks belong to a new file. */
+export const rotation: Uint8Array = new Uint8Array();
+
+/** Like `splitLines`, but restarts the line numbers at each {@link rotation}. */
+export function rotatingLines(file: string): Pick<LineSplitter, 'push' | 'end'> {
+  let splitter = splitLines(file);
+  let isFirst = false;
+  /** The incomplete last line of the previous file. A rotation by size may have split it. */
+  let fragment: Line | undefined;
+  function* resumed(line: Line): Generator<Line> {
+    const before = fragment;
+    [isFirst, fragment] = [false, undefined];
+    if (before !== undefined && !endsInObject(line.text) && endsInObject(before.text + line.text)) {
+      yield { ...line, text: before.text + line.text };
+      return;
+    }
+    if (before !== undefined) yield before;
+    yield { ...line, rotated: true };
+  }
+  const end = (): readonly Line[] => {
+    const last = splitter.end().flatMap((line) => (isFirst ? [...resumed(line)] : [line]));
+    return fragment === undefined ? last : [fragment];
+  };
+  return {
+    *push(chunk) {
+      if (chunk !== rotation) {
+        for (const line of splitter.push(chunk)) {
+          if (isFirst) yield* resumed(line);
+          else yield line;
+        }
+        return;
+      }
+      const last = end().map((line) => ({ ...line, open: false }));
+      fragment = last.length > 0 && !endsInObject((last.at(-1) as Line).text) ? last.pop() : undefined;
+      [splitter, isFirst] = [splitLines(file), true];
+      yield* last;
+    },
+    end,
+  };
+}
+
+/** Whether a line is a complete JSON object, possibly after a prefix. */
+function endsInObject(text: string): boolean {
+  try {
+    return typeof JSON.parse(text.slice(Math.max(0, text.indexOf('{')))) === 'object';
+  } catch {
+    return false;
+  }
+}
 
 /** Takes a file in pieces, and finds its lines in their bytes. */
 export class LineSplitter {

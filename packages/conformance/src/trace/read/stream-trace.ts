@@ -65,6 +65,9 @@ export class TraceLineReader {
   readonly #values = patternReader();
   #positions: LogPositions | undefined;
   #count = 0;
+  #headerText = '';
+  /** The next value is the first of a rotated file, so it may repeat the header. */
+  #isRotated = false;
 
   constructor({ file, part }: Pick<TraceSource, 'file' | 'part'>) {
     this.#file = file;
@@ -78,6 +81,7 @@ export class TraceLineReader {
 
   /** The events that end in the next line: most often one; none if it is one that was cut. */
   line(line: Line): readonly TraceEvent[] {
+    if (line.rotated === true) this.#isRotated = true;
     return this.#events(this.#found.line(line));
   }
 
@@ -107,8 +111,11 @@ export class TraceLineReader {
       if (one.json === undefined) this.#leaveOut(one);
       else if (this.header === undefined) {
         this.header = readHeader(one.json, this.#values, one.place);
+        this.#headerText = withoutMeta(one.json);
         if (!this.#part) this.#positions = logPositions(this.header.order);
-      } else events.push(this.#event(one.json, one.place, this.header));
+      } else if (!this.#isRotated || withoutMeta(one.json) !== this.#headerText)
+        events.push(this.#event(one.json, one.place, this.header));
+      this.#isRotated = false;
     }
     return events;
   }
@@ -134,6 +141,10 @@ export class TraceLineReader {
     const { file = this.#file, line = 0 } = place;
     this.leftOut.push({ file, count: 1, lines: [line], reason: 'cut while it was written' });
   }
+}
+
+function withoutMeta(header: Json): string {
+  return JSON.stringify({ ...(header as object), meta: undefined });
 }
 
 /** A second header is an event with unknown fields, which would not say what is wrong. */

@@ -1,0 +1,272 @@
+import { type BigIntStats, fstatSync, readdirSync, statSync } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
+import { basename, dirname, extname, join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { rotation } from '@synod/conformance/internal';
+import { InputError, whyUnreadable } from '@synod/tla';
+import { utf8Bytes } from '@synod/tla/node';
+
+/** Callbacks of {@link tail}. */
+export interface TailListener {
+  /** Called each time that everything written so far has been read. */
+  readonly onIdle?: () => void;
+  /** Called if a rotation may have hidden lines. */
+  readonly onLoss?: (message: string) => void;
+}
+
+const pollIntervalMs = 100;
+const chunkBytes = 65_536;
+
+/** The last bytes read identify a file's content: they reveal a file that was truncated and has grown again. */
+const fingerprintBytes = 1024;
+
+/**
+ * Reads a log as UTF-8 while it is written, and follows it across rotation. A `rotation` chunk precedes each new
+ * file. When the signal is aborted, it reads what has been written by then and ends.
+ *
+ * @throws InputError if the log cannot be read
+ */
+export async function* tail(
+  path: string,
+  signal: AbortSignal,
+  listener: TailListener = {},
+): AsyncGenerator<Uint8Array> {
+  const log = new FollowedLog(path, signal, listener);
+  let file: OpenFile | undefined = await openFile(path);
+  try {
+    while (file !== undefined) {
+      yield* utf8Bytes(log.read(file), path);
+      file = log.queue.shift();
+      if (file !== undefined) yield rotation;
+    }
+  } finally {
+    await log.close();
+  }
+}
+
+/** One generation of a log. */
+interface OpenFile {
+  readonly handle: FileHandle;
+  /** An archive is no longer written, so it is read only to its end. */
+  readonly isArchive: boolean;
+  position: number;
+  /** The bytes just before `position`. */
+  fingerprint: Buffer;
+}
+
+class FollowedLog {
+  /** The files to read after the current one, oldest first. */
+  readonly queue: OpenFile[] = [];
+  readonly #path: string;
+  readonly #signal: AbortSignal;
+  readonly #listener: TailListener;
+  /** The archives that existed at the start or have been read. */
+  readonly #known: Set<string>;
+  /** The last file that was renamed. It stays open to detect late writes. */
+  #retired: OpenFile | undefined;
+
+  constructor(path: string, signal: AbortSignal, listener: TailListener) {
+    this.#path = path;
+    this.#signal = signal;
+    this.#listener = listener;
+    this.#known = new Set(archivesOf(path).map(({ stats }) => identity(stats)));
+  }
+
+  /** Reads one generation, until it is rotated or the signal is aborted. */
+  async *read(file: OpenFile): AsyncGenerator<Uint8Array> {
+    try {
+      if (file.isArchive) yield* readToEnd(file);
+      else yield* this.#follow(file);
+    } finally {
+      if (file !== this.#retired) await file.handle.close();
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#retire(undefined);
+    for (const { handle } of this.queue.splice(0)) await handle.close();
+  }
+
+  async *#follow(file: OpenFile): AsyncGenerator<Uint8Array> {
+    for (;;) {
+      const isLastPoll = this.#signal.aborted;
+      const current = statOf(this.#path);
+      const stats = await file.handle.stat({ bigint: true });
+      // The writer may keep using a renamed file until it reopens the log, so an empty successor is not yet a rotation.
+      const isReplaced =
+        current !== undefined &&
+        !isSameFile(current, stats) &&
+        (current.size > 0n || this.#hasSkipped(stats));
+      const before = file.position;
+      const isIntact = yield* readToEnd(file);
+      const isEmptied = stats.size === 0n && file.position === 0 && this.#hasSkipped(stats);
+      if ((!isIntact || isReplaced || isEmptied) && (yield* this.#rotate(file, isIntact))) return;
+      if (isLastPoll) return;
+      if (file.position > before) continue;
+      this.#listener.onIdle?.();
+      await pause(pollIntervalMs, undefined, { signal: this.#signal }).catch(() => {});
+    }
+  }
+
+  /**
+   * Finishes the current generation, and queues the later ones: there may have been several rotations since the last poll.
+   *
+   * @returns false if there is no new file to continue in yet
+   */
+  async *#rotate(file: OpenFile, isIntact: boolean): AsyncGenerator<Uint8Array, boolean> {
+    const stats = await file.handle.stat({ bigint: true });
+    const live = await openFile(this.#path).catch((error: unknown) => {
+      if (statOf(this.#path) !== undefined) throw error;
+    });
+    // The log was renamed again in the meantime.
+    if (live === undefined) return false;
+    const liveStats = await live.handle.stat({ bigint: true });
+    const archives = this.#newArchives(stats).filter((archive) => !isSameFile(archive.stats, liveStats));
+    const opened: OpenFile[] = [];
+    for (const archive of archives) opened.push(await openFile(archive.path, true));
+    for (const known of [stats, ...archives.map((archive) => archive.stats)])
+      this.#known.add(identity(known));
+    this.queue.push(...opened, live);
+    if (!isSameFile(stats, liveStats)) await this.#retire(file);
+    // After copytruncate, the oldest new archive is the copy, and holds the lines written since the last poll.
+    const [oldest] = opened;
+    const copy = oldest && { ...file, handle: oldest.handle };
+    if (!isIntact && copy !== undefined && (await readChunk({ ...copy })) !== undefined) {
+      this.queue.shift();
+      yield* this.read({ ...copy, isArchive: true });
+    } else if (!isIntact) {
+      this.#listener.onLoss?.(
+        `${this.#path}: the log was truncated and no uncompressed copy was found next to it, so lines written just before the truncation may not have been checked`,
+      );
+    }
+    return true;
+  }
+
+  async #retire(file: OpenFile | undefined): Promise<void> {
+    const previous = this.#retired;
+    this.#retired = file;
+    if (previous === undefined) return;
+    const stats = await previous.handle.stat({ bigint: true });
+    await previous.handle.close();
+    this.#known.add(identity(stats));
+    if (stats.size <= previous.position) return;
+    this.#listener.onLoss?.(
+      `${this.#path}: lines were appended to the old file after the log was rotated, and were not checked`,
+    );
+  }
+
+  /** Whether a whole generation was written and archived without being read. */
+  #hasSkipped(current: BigIntStats): boolean {
+    return this.#newArchives(current).length > 0;
+  }
+
+  #newArchives(current: BigIntStats): readonly Archive[] {
+    // Late writes change the identity of the retired file, but its inode cannot be reused while it is open.
+    const held =
+      this.#retired === undefined
+        ? [current]
+        : [current, fstatSync(this.#retired.handle.fd, { bigint: true })];
+    return archivesOf(this.#path).filter(
+      ({ stats }) =>
+        stats.size > 0n && !held.some((one) => isSameFile(stats, one)) && !this.#known.has(identity(stats)),
+    );
+  }
+}
+
+async function openFile(path: string, isArchive = false): Promise<OpenFile> {
+  const handle = await open(path).catch((cause: unknown) => {
+    throw unreadable(path, cause);
+  });
+  return { handle, isArchive, position: 0, fingerprint: Buffer.alloc(0) };
+}
+
+function unreadable(file: string, cause: unknown): InputError {
+  return new InputError('file', `cannot be read: ${whyUnreadable(cause)}`, { file }, { cause });
+}
+
+/**
+ * Reads up to the size that the file has now, so that a fast writer cannot keep it from returning.
+ *
+ * @returns false if the file was truncated or overwritten
+ */
+async function* readToEnd(file: OpenFile): AsyncGenerator<Uint8Array, boolean> {
+  const { size } = await file.handle.stat();
+  do {
+    const isAtStart = file.fingerprint.every((byte) => byte === 0);
+    const bytes = await readChunk(file);
+    if (bytes === undefined) return false;
+    if (bytes.length === 0) break;
+    // A writer without O_APPEND keeps its offset after copytruncate, which leaves a hole of NUL bytes.
+    const start = isAtStart ? bytes.findIndex((byte) => byte !== 0) : 0;
+    if (start >= 0) yield bytes.subarray(start);
+  } while (file.position < size);
+  return true;
+}
+
+/** The next bytes, or undefined if the bytes before them have changed. A single read sees both, so no truncation slips in between. */
+async function readChunk(file: OpenFile): Promise<Uint8Array | undefined> {
+  const { handle, position, fingerprint } = file;
+  const buffer = Buffer.alloc(fingerprint.length + chunkBytes);
+  const { bytesRead } = await handle.read(buffer, 0, buffer.length, position - fingerprint.length);
+  const bytes = buffer.subarray(0, bytesRead);
+  if (!bytes.subarray(0, fingerprint.length).equals(fingerprint)) return undefined;
+  file.position += bytesRead - fingerprint.length;
+  file.fingerprint = Buffer.from(bytes.subarray(-fingerprintBytes));
+  return bytes.subarray(fingerprint.length);
+}
+
+/** A rotated generation of a log. */
+interface Archive {
+  readonly path: string;
+  readonly stats: BigIntStats;
+}
+
+/** The uncompressed archives next to a log, oldest first: `app.log.1`, `app.log-20260301`, `app-2026-03-01T12.log`. */
+function archivesOf(path: string): readonly Archive[] {
+  const [folder, name, extension] = [dirname(path), basename(path), extname(path)];
+  const stem = basename(path, extension);
+  const archives = namesIn(folder).flatMap((other) => {
+    const isSuffixed = other.startsWith(name) && /^[._-]\d[\dT:._-]*$/.test(other.slice(name.length));
+    // Before the extension only a date counts: `node-1.log` is more likely another process's log than an archive of `node.log`.
+    const isDated =
+      other.startsWith(stem) &&
+      /^[._-]\d{4}-?\d\d-?\d\d[\dT:._-]*$/.test(basename(other, extension).slice(stem.length));
+    const stats = isSuffixed || isDated ? statOf(join(folder, other)) : undefined;
+    return stats?.isFile() === true ? [{ path: join(folder, other), stats }] : [];
+  });
+  return archives.toSorted(
+    (one, other) => Number(one.stats.mtimeNs - other.stats.mtimeNs) || byName(one.path, other.path),
+  );
+}
+
+/** Breaks ties between modification times: an earlier date is older, and so is a higher generation number. */
+function byName(one: string, other: string): number {
+  const order = one.localeCompare(other, 'en', { numeric: true });
+  return /\.\d{1,4}$/.test(one) ? -order : order;
+}
+
+/** Survives a rename. The inode alone is not enough, because it is reused after a file is deleted. */
+function identity({ ino, size, mtimeNs }: BigIntStats): string {
+  return `${ino} ${size} ${mtimeNs}`;
+}
+
+function isSameFile(one: BigIntStats, other: BigIntStats): boolean {
+  return one.dev === other.dev && one.ino === other.ino;
+}
+
+function statOf(path: string): BigIntStats | undefined {
+  try {
+    return statSync(path, { bigint: true, throwIfNoEntry: false });
+  } catch (cause) {
+    throw unreadable(path, cause);
+  }
+}
+
+function namesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder);
+  } catch {
+    // A log can be readable in a folder that cannot be listed.
+    return [];
+  }
+}
