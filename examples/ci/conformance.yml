@@ -29,7 +29,7 @@ jobs:
       - name: Check the log against the specification
         run: >-
           synod/node_modules/.bin/synod validate synod/trace.ndjson --spec synod/Tickets.tla
-          --strict --junit synod/report.xml --html synod/report.html
+          --strict --invariants --junit synod/report.xml --html synod/report.html
 
       - name: Take the program through every step of its specification
         run: node --test synod/tickets-test.mjs

@@ -106,12 +106,19 @@ export {
   unpackFound,
   unpackText,
 } from './sides/packed-sides.js';
+export { withoutViolations } from './trace/check-invariants.js';
 export { exactTrace, wildcardWarning } from './trace/empty-objects.js';
 export { type EngineSpaceOptions, engineSpace } from './trace/engine-space.js';
 export { beyondModel, damagedBefore, nearBound } from './trace/explain/beyond-model.js';
 export { eventReport } from './trace/explain/explain-trace.js';
 export { guardsOf, located, shownConjuncts } from './trace/explain/mismatch.js';
 export { type GraphSpaceOptions, graphSpace } from './trace/graph-space.js';
+export {
+  possibleViolation,
+  uncheckedInvariants,
+  violations,
+  withInvariants,
+} from './trace/invariant-report.js';
 export { streamMappedLog } from './trace/mapping/read-mapped-log.js';
 export { modelSpace } from './trace/model-space.js';
 export { type EventOrder, orderEvents } from './trace/order.js';

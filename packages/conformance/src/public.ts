@@ -27,7 +27,8 @@ export { type Degree, type GraphStatistics, graphStatistics } from './graph/grap
 export { readGraph } from './graph/read-any-graph.js';
 export type * from './graph/state-graph-format.js';
 export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/write-graph.js';
-export { type JudgedTrace, judgeTrace, type ReportOptions, reportTrace } from './model/judge-trace.js';
+export type { JudgedTrace } from './model/judge-trace.js';
+export { judgeTrace, type ReportOptions, reportTrace } from './model/judge-with-invariants.js';
 export type { Keep, Model } from './model/model.js';
 export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model/model-vocabulary.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';
@@ -38,6 +39,7 @@ export {
   type SpecModelOptions,
 } from './model/open-specification.js';
 export { vocabularyText } from './model/vocabulary-text.js';
+export type { InvariantOptions } from './trace/check-invariants.js';
 export { explainTrace } from './trace/explain/explain-trace.js';
 export type { ExplainGuards, Guards } from './trace/explain/mismatch.js';
 export { shrinkTrace } from './trace/explain/shrink.js';
@@ -50,7 +52,7 @@ export { readExecution } from './trace/read/read-execution.js';
 export { readExecutionSync } from './trace/read/read-execution-sync.js';
 export type { TraceSource } from './trace/read/stream-trace.js';
 export type { Cut, MaximalCut, Outcome, SearchOptions, Walk } from './trace/search-options.js';
-export type { ActionVocabulary, SpaceStep, StateSpace, StepQuestion } from './trace/space.js';
+export type { ActionVocabulary, SpaceStep, StateInvariant, StateSpace, StepQuestion } from './trace/space.js';
 export type * from './trace/trace.js';
 export type * from './trace/trace-report.js';
 export { type Validation, validateTrace } from './trace/validate-trace.js';

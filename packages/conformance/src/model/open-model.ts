@@ -8,6 +8,7 @@ import { openModule, pathOf } from '../engine/open-engine.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
 import { onceForEach } from '../once.js';
 import { graphSpace } from '../trace/graph-space.js';
+import type { StateSpace } from '../trace/space.js';
 import type { Trace } from '../trace/trace.js';
 import type { Keep, Model } from './model.js';
 import type { FileReference } from './model-config.js';
@@ -68,6 +69,7 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     // In an export of its own, every step has the name of its action.
     ...(exportFolder(file) === undefined ? { coarse: coarseNames(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
+    invariants: spec?.constants && invariantsOf(spec, graph),
   });
   const unusedCfg = spec !== undefined && cfg !== undefined && spec.constants === undefined;
   return {
@@ -211,6 +213,16 @@ function admittedLeniently(
     if (!(error instanceof InputError) || error.code === 'other-spec') throw error;
     return [error.message];
   }
+}
+
+/** The invariants of the cfg file, each evaluated once per state. */
+function invariantsOf(spec: OpenedModule, graph: StateGraph): StateSpace['invariants'] {
+  return spec.config?.invariants.map((name) => ({
+    name,
+    holds: onceForEach(
+      (state: number) => spec.text?.evaluate(name, named(graph.variables, graph.values(state))) === true,
+    ),
+  }));
 }
 
 /** Operators as the module's text defines them, each evaluated once in a state. */

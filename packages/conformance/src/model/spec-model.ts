@@ -3,10 +3,10 @@ import { type Constants, explore, instantiate, type Specification, type StateGra
 import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
 import { type StepGraph, stepGraphOf } from '../engine/step-graph.js';
 import { once } from '../once.js';
-import { engineSpace } from '../trace/engine-space.js';
+import { engineInvariants, engineSpace } from '../trace/engine-space.js';
 import { located } from '../trace/explain/mismatch.js';
 import { graphSpace } from '../trace/graph-space.js';
-import { operatorNames, operatorOf } from '../trace/model-space.js';
+import { operatorNames, operatorOf, systemInvariants } from '../trace/model-space.js';
 import type { StateSpace } from '../trace/space.js';
 import type { Model } from './model.js';
 import { modelValuesOf, refuseOtherConstants } from './model-config.js';
@@ -48,6 +48,7 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
         parameters: true,
         formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
         operators: new Map(operators),
+        invariants: engineInvariants(engine, states),
       },
     );
     return { graph, space };
@@ -138,6 +139,7 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
     const space = graphSpace(graph, {
       parameters: true,
       formals: new Map(formals),
+      invariants: systemInvariants(system, at),
       operators: new Map(operators),
     });
     return { graph, space };
@@ -174,6 +176,9 @@ function lazySpace(known: Pick<StateSpace, 'name' | 'variables'>, space: () => S
     },
     get operators() {
       return space().operators;
+    },
+    get invariants() {
+      return space().invariants;
     },
     values: (state) => space().values(state),
     steps: (state, question) => space().steps(state, question),

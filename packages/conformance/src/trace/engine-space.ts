@@ -7,7 +7,7 @@ import { madeOnce } from '../once.js';
 import { answersTo } from './bind.js';
 import { interpretations } from './empty-objects.js';
 import { looseKey, matches, meanings, type Pattern } from './pattern.js';
-import type { SpaceStep, StateSpace, StepQuestion, Unfound } from './space.js';
+import type { SpaceStep, StateInvariant, StateSpace, StepQuestion, Unfound } from './space.js';
 
 /** How many steps a space may hold before it gives up: about a gigabyte. */
 const mostSteps = 20_000_000;
@@ -85,7 +85,16 @@ export function engineSpace(
       return (state) => evaluated(`derived.${name}`, () => operator.value(states.words(state), 0, []));
     },
     operators,
+    invariants: engineInvariants(engine, states),
   };
+}
+
+/** The invariants of a compiled specification, evaluated in numbered states. */
+export function engineInvariants(engine: Engine, states: EngineStates): readonly StateInvariant[] {
+  return engine.invariants.map(({ name, holds }) => ({
+    name,
+    holds: (state) => holds(states.words(state), 0),
+  }));
 }
 
 function initialStates(engine: Engine, states: EngineStates): readonly number[] {

@@ -14,6 +14,7 @@ export interface GraphSpaceOptions {
   readonly coarse?: ReadonlySet<string>;
   /** Operators without arguments: the value of each in a state. */
   readonly operators?: ReadonlyMap<string, (state: number) => TlaValue>;
+  readonly invariants?: StateSpace['invariants'];
 }
 
 /** The states and steps of a graph, as TLC exported it or the explorer found it. */
@@ -43,6 +44,7 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
     },
     operator: (name) => options.operators?.get(name),
     operators: options.operators && [...options.operators.keys()],
+    invariants: options.invariants,
   };
 }
 

@@ -2,7 +2,7 @@ import { type Action, type Label, labelKey, type TransitionSystem } from '@synod
 import { InputError, key, product, type TlaValue } from '@synod/tla';
 import { madeOnce } from '../once.js';
 import { matches } from './pattern.js';
-import type { SpaceStep, StateSpace, StepQuestion } from './space.js';
+import type { SpaceStep, StateInvariant, StateSpace, StepQuestion } from './space.js';
 
 /** How much text of states a space may hold before it gives up: with all that belongs to them, a good gigabyte. */
 const mostText = 200_000_000;
@@ -71,7 +71,19 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     },
     operator: (name) => operatorOf(system, name, (state) => states.at(state)),
     operators: operatorNames(system),
+    invariants: systemInvariants(system, (state) => states.at(state)),
   };
+}
+
+/** The invariants of a specification in TypeScript, evaluated in numbered states. */
+export function systemInvariants(
+  system: TransitionSystem,
+  at: (state: number) => unknown,
+): readonly StateInvariant[] {
+  return system.invariants.map((name) => {
+    const value = operatorOf(system, name, at);
+    return { name, holds: (state) => value?.(state) === true };
+  });
 }
 
 /** The values that an action's parameters may take, by what is said of them. */

@@ -76,4 +76,13 @@ export interface StateSpace {
   operator(name: string): ((state: number) => TlaValue) | undefined;
   /** The operators it knows; undefined if it knows of none. */
   readonly operators: readonly string[] | undefined;
+  /** The invariants of the model; undefined if they are not known. */
+  readonly invariants?: readonly StateInvariant[] | undefined;
+}
+
+/** An invariant, evaluated in the states of a space. */
+export interface StateInvariant {
+  readonly name: string;
+  /** @throws SynodError if it cannot be evaluated */
+  readonly holds: (state: number) => boolean;
 }

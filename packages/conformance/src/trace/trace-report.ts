@@ -24,7 +24,20 @@ export interface TraceReport {
   /** Lines that may have been meant as events, and of which the verdict does not speak. */
   readonly leftOut?: readonly LeftOut[];
   readonly divergence?: DivergenceReport;
+  /** Invariants that are violated along the trace, or that could not be decided. */
+  readonly invariants?: readonly InvariantReport[];
   readonly seconds: number;
+}
+
+/** A problem with the invariants along a trace. */
+export interface InvariantReport {
+  /** `violated`: every behaviour that matches the trace violates one of `names`. */
+  readonly status: 'violated' | 'unknown';
+  readonly names: readonly string[];
+  readonly file?: string;
+  readonly line?: number;
+  /** A sentence that starts with the place. */
+  readonly message: string;
 }
 
 /** Why an execution is none of the specification's. */

@@ -4,7 +4,8 @@ import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/cov
 import { coverageSuite } from '../coverage/suite.js';
 import { missedThresholds, rateText, type Thresholds } from '../coverage/thresholds.js';
 import { pathOf } from '../engine/open-engine.js';
-import { type JudgedTrace, judgeTrace } from '../model/judge-trace.js';
+import type { JudgedTrace } from '../model/judge-trace.js';
+import { judgeTrace } from '../model/judge-with-invariants.js';
 import type { Model } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import type { Vocabulary } from '../model/model-vocabulary.js';
@@ -14,6 +15,12 @@ import { shorten } from '../trace/text/wrap-text.js';
 import type { Trace } from '../trace/trace.js';
 import type { TraceReport } from '../trace/trace-report.js';
 import { observationWithWholeMaps, replaceCollection, withWholeMaps } from './collections.js';
+
+/** The options of `toConformTo`. */
+export interface ConformOptions {
+  /** `true`: a violated invariant fails the assertion. `false`: invariants are not evaluated. By default, a violation is a warning. */
+  readonly invariants?: boolean | undefined;
+}
 
 /** The answer of a matcher. */
 export interface MatcherResult {
@@ -27,9 +34,13 @@ export interface MatcherResult {
  *
  * @throws InputError if it cannot be told
  */
-export function toConformTo(received: TraceInput, model: Model<Vocabulary>): MatcherResult {
+export function toConformTo(
+  received: TraceInput,
+  model: Model<Vocabulary>,
+  options?: ConformOptions,
+): MatcherResult {
   refuseNoModel(model, 'toConformTo');
-  const { report } = judgeInput(received, model, 'the trace');
+  const { report } = judgeInput(received, model, 'the trace', options);
   const { verdict, events, against, files } = report;
   const conforms = `${files.join(', ')} conforms to ${against}, and is expected not to: a behaviour takes all of its ${thousands(events)} events`;
   return {
@@ -129,10 +140,15 @@ function behaviourText({ behaviour, perhaps }: MissingStep): string {
  * @param called what it is called where it has no file
  * @throws InputError, whose message says where, if it cannot be told: also where the opposite is expected
  */
-function judgeInput(input: TraceInput, model: Model<Vocabulary>, called: string): JudgedTrace {
+function judgeInput(
+  input: TraceInput,
+  model: Model<Vocabulary>,
+  called: string,
+  options?: ConformOptions,
+): JudgedTrace {
   return placed(() => {
     const { name, trace } = readInput(input, model.spec, called);
-    const judged = judgeTrace(trace, model, [name]);
+    const judged = judgeTrace(trace, model, [name], options);
     warn(judged.report);
     return judged;
   });

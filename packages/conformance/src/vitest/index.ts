@@ -5,19 +5,19 @@ import type { Model } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import type { Vocabulary } from '../model/model-vocabulary.js';
 import type { TranscriptionOptions } from '../transcription/transcription-report.js';
-import { toConformTo, toCover } from './expect-matchers.js';
+import { type ConformOptions, toConformTo, toCover } from './expect-matchers.js';
 import { toTranscribe } from './to-transcribe.js';
 
 export type { Json } from '@synod/tla';
 export type { Thresholds } from '../coverage/thresholds.js';
 export * from '../model/index.js';
 export type { TranscriptionOptions } from '../transcription/transcription-report.js';
-export type { TraceInput, TraceLine, TraceValue } from './expect-matchers.js';
+export type { ConformOptions, TraceInput, TraceLine, TraceValue } from './expect-matchers.js';
 
 /** The matchers of `expect` for executions. Import this module to get them. */
 export interface ConformanceMatchers {
   /** Of a trace (see TraceInput): it is a behaviour of the model's specification. There is nothing to await. */
-  toConformTo(model: Model<Vocabulary>): void;
+  toConformTo(model: Model<Vocabulary>, options?: ConformOptions): void;
   /**
    * Of an array of traces: they all conform, and surely take at least such shares of the model, in percent. There is
    * nothing to await.

@@ -108,7 +108,7 @@ function report(files: readonly NewFile[], source: string, installed: boolean): 
     'Three commands, all green:',
     `  node --test ${path('tickets-test.mjs')}`,
     `  node ${path('run.mjs')}`,
-    `  npx synod validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')}`,
+    `  npx synod validate ${path('trace.ndjson')} --spec ${path('Tickets.tla')} --invariants`,
     '',
     `Now break the program: delete the line that ${path('tickets.mjs')} marks, and run them again.`,
     'A late payment then buys a seat that somebody else holds. The first and the last command say so.',
@@ -163,7 +163,7 @@ jobs:
       - name: Check the log against the specification
         run: >-
           ${folder}/node_modules/.bin/synod validate ${folder}/trace.ndjson --spec ${folder}/Tickets.tla
-          --strict --junit ${folder}/report.xml --html ${folder}/report.html
+          --strict --invariants --junit ${folder}/report.xml --html ${folder}/report.html
 
       - name: Take the program through every step of its specification
         run: node --test ${folder}/tickets-test.mjs

@@ -28,6 +28,8 @@ export interface ValidateOptions {
   /** Whether nothing of a bundled model is taken over from earlier runs. */
   readonly fresh?: boolean;
   readonly strict?: boolean;
+  /** Undefined: violations are warnings. */
+  readonly invariants?: boolean;
   readonly ballots?: number;
   readonly maxFrontier?: number;
   /** In seconds. */
@@ -49,6 +51,8 @@ Checks what a program did: each step in its log (a trace) must be one that the s
 --together           all files are logs of one run, such as one for each process
 --follow             go on while the log is written, until it diverges or you press Ctrl-C
 --strict             exit code 2 if something was left out or could not be compared
+--invariants         exit code 1 if an invariant of the cfg file is violated along a trace, and 2 if that cannot be decided (default: warn)
+--no-invariants      do not evaluate invariants
 --ballots <n>        with --engine model: the highest ballot (round of voting) that is allowed
 --max-frontier <n>   give up when more than n states are possible at once
 --timeout <seconds>  give up after this time
@@ -58,7 +62,7 @@ Checks what a program did: each step in its log (a trace) must be one that the s
 --junit <file>       write a report for CI servers (JUnit XML)
 --html <file>        write a page that shows where traces diverge
 synod validate synod/trace.ndjson --spec synod/Tickets.tla
-synod validate synod/trace.ndjson --spec synod/Tickets.tla --strict --html report.html`,
+synod validate synod/trace.ndjson --spec synod/Tickets.tla --strict --invariants --html report.html`,
   async ({ project, color }, files: string[], options: Omit<ValidateOptions, 'color'>) =>
     (await import('./validate-command.js')).validateCommand(project, files, { ...options, color }),
   { engine: (option) => option.choices(engines) },

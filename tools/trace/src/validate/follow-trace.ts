@@ -9,7 +9,9 @@ import {
   type Trace,
   type TraceEvent,
   type TraceHeader,
+  withoutViolations,
 } from '@synod/conformance/internal';
+import { visible } from '@synod/conformance/text';
 import { counted, InputError } from '@synod/tla';
 import type { Project } from '../open-project.js';
 import { colours, terminalProgress } from '../output/terminal.js';
@@ -59,25 +61,41 @@ export async function followCommand(
       throw new InputError('options', 'to follow a trace, a graph or a model is needed: name one');
     const search = searchOptions(options);
     const push = pusher(header, target, search);
+    const reportNow = (): ReturnType<typeof reportTrace> =>
+      // What was followed is judged whole, even if no time is left.
+      reportTrace(trace(), target, [file], {
+        ...options,
+        ...search,
+        expired: () => false,
+        engine: choice.engine,
+      });
+    let satisfies = options.invariants === false ? undefined : invariantPusher(header, target, search);
     let judged = 0;
     hooks.atEnd = () => {
       // In a partial order, a process whose log lags may yet make possible what is not possible now.
       if (push !== undefined || header.order !== 'total' || judged === seen.length) return;
       judged = seen.length;
-      if (!judgedBy(target, trace(), search).validation.outcome.conforms) stop.abort();
+      const { outcome } = judgedBy(target, trace(), search).validation;
+      if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
+        stop.abort();
     };
     for await (const event of events) {
       seen.push(event);
       isRejected = push !== undefined && !push(event);
       if (isRejected) break;
+      if (satisfies?.(event) === false) {
+        satisfies = undefined;
+        const { verdict, invariants = [] } = reportNow();
+        if (verdict === 'diverges') break;
+        progress.done();
+        for (const { message } of visible(invariants)) console.error(`synod: warning: ${message}`);
+      }
       progress(`${name}: ${seen.length} events, and a behaviour that takes them all; waiting for more`);
       // Who interrupts wants to know of all that has been written; whose time is over does not.
       if (stop.signal.reason === 'late') break;
     }
     progress.done();
-    // What was followed is judged whole, even if no time is left.
-    const wanted = { ...options, ...search, expired: () => false, engine: choice.engine };
-    const report = reportTrace(trace(), target, [file], wanted);
+    const report = reportNow();
     const late = `${name}: time ran out after ${counted(seen.length, 'event')}: give a longer --timeout`;
     const [loss] = options.strict === true ? losses : [];
     const reason = stop.signal.reason === 'late' ? late : loss;
@@ -113,6 +131,27 @@ function pusher(
   const { space } = target.searched ?? target;
   const following = followTrace(header, space, search);
   return (event) => following.push(event);
+}
+
+/** Like {@link pusher}, but rejects the first event that cannot be matched without violating an invariant. */
+function invariantPusher(
+  header: TraceHeader,
+  target: Target,
+  search: SearchOptions,
+): ((event: TraceEvent) => boolean) | undefined {
+  if (header.order !== 'total' || 'judge' in target) return undefined;
+  const { space } = target.searched ?? target;
+  if ((space.invariants ?? []).length === 0) return undefined;
+  const following = followTrace(header, withoutViolations(space), search);
+  return (event) => {
+    try {
+      return following.push(event);
+    } catch (error) {
+      // A search limit: the report that the caller then makes says so.
+      if (error instanceof InputError) return false;
+      throw error;
+    }
+  };
 }
 
 /** Passes on the pieces of a stream, such as standard input, until it ends or the signal is aborted. */

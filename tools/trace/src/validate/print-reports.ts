@@ -142,6 +142,12 @@ function engineText({ engine, ballots }: TraceReport): string {
 function verdictText(report: TraceReport, colours: Colours): string {
   const { verdict } = report;
   const shade = { conforms: colours.green, diverges: colours.red, 'could not tell': colours.yellow }[verdict];
-  const left = linesLeftOut(report);
-  return left === undefined ? shade(verdict) : `${shade(verdict)}, ${left}`;
+  const invariants = (report.invariants ?? []).map(({ status, names }) =>
+    status === 'violated'
+      ? colours.red(`violates ${names.join(' or ')}`)
+      : colours.yellow('invariants undecided'),
+  );
+  return [shade(verdict), ...invariants, linesLeftOut(report)]
+    .filter((part) => part !== undefined)
+    .join(', ');
 }

@@ -8,6 +8,7 @@ import {
   type SearchOptions,
   strictReason,
   type TraceReport,
+  withInvariants,
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
@@ -49,7 +50,9 @@ export async function judgeWithTlc(
     const seconds = (performance.now() - started) / 1000 / group.length;
     for (const [i, one] of group.entries()) {
       const outcome = found[i] as TlcTraceOutcome | InputError;
-      reports.set(one, { ...(await reportOn(one, outcome, tlc, context)), seconds });
+      const report = { ...(await reportOn(one, outcome, tlc, context)), seconds };
+      const invariants = outcome instanceof InputError ? [] : outcome.invariants;
+      reports.set(one, withInvariants(report, invariants, context.options.invariants));
     }
   }
   return cases.map((one) => reports.get(one) as TraceReport);
@@ -69,11 +72,11 @@ function byModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[] {
 async function judgeGroup(
   cases: readonly TlcCase[],
   tlc: Tlc,
-  { options: { timeout }, progress }: JudgeContext,
+  { options: { timeout, invariants = true }, progress }: JudgeContext,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
   const traces = cases.map(({ execution }) => execution.trace);
   const { model } = cases[0] as TlcCase;
-  return validateEachWithTlc({ ...model, traces, tlc, timeout, onProgress: progress }).catch(
+  return validateEachWithTlc({ ...model, traces, tlc, timeout, invariants, onProgress: progress }).catch(
     (error: unknown) => {
       if (error instanceof InputError) return cases.map(() => error);
       throw error;

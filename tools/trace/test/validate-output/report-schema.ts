@@ -102,6 +102,17 @@ const execution = z.strictObject({
         .optional(),
     })
     .optional(),
+  invariants: z
+    .array(
+      z.strictObject({
+        status: z.enum(['violated', 'unknown']),
+        names: z.array(z.string()),
+        file: z.string().optional(),
+        line: z.int().positive().optional(),
+        message: z.string(),
+      }),
+    )
+    .optional(),
   seconds: z.number().nonnegative(),
 });
 

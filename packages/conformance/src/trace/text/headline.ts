@@ -94,6 +94,7 @@ export function headline(report: TraceReport): string | undefined {
   const spec = specText(report);
   if (divergence === undefined) {
     const { reason } = report;
+    if (reason !== undefined && report.invariants !== undefined) return reason;
     if (reason !== undefined) return `${filesText(report)}: ${reason}`;
     return `${filesText(report)}: ${spec} does not allow this execution (${matchedText(report)})`;
   }

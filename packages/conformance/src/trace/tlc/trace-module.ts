@@ -51,6 +51,7 @@ export interface TraceModule {
   readonly trace: string;
   /** The beginning of the lines that the module prints. */
   readonly tag: string;
+  readonly violatedTag: string;
   /** The parts that could not be compared, trace by trace. */
   readonly warnings: readonly (readonly string[])[];
 }
@@ -59,9 +60,14 @@ export interface TraceModule {
  * Writes the module that has TLC follow traces, all in one run. For each cut that a trace reaches, and each state that is
  * possible immediately after it, it prints a line that {@link readReached} reads.
  *
+ * @param invariants for these it also prints, under `violatedTag`, the indexes of those violated on the way to the state
  * @throws InputError for names in the traces that the module does not have
  */
-export function traceModule(model: TraceModel, traces: readonly OrderedTrace[]): TraceModule {
+export function traceModule(
+  model: TraceModel,
+  traces: readonly OrderedTrace[],
+  invariants: readonly string[] = [],
+): TraceModule {
   const { root, formulas, config } = model;
   const names = namesBeside(model.taken);
   const name = names.fresh(`${root}Traces`);
@@ -71,7 +77,7 @@ export function traceModule(model: TraceModel, traces: readonly OrderedTrace[]):
   const matchers = matchersOf(names, call, constants.modelValues);
   const events = eventFormulas(formulas, vocabulary, matchers, names, config.actionConstraints);
   const tables = eventTables(traces, vocabulary.space, events);
-  const search = searchText({ formulas, config, names, call, events, tables });
+  const search = searchText({ formulas, config, names, call, events, tables, invariants });
   const { declared } = constants;
   const module = [
     `---- MODULE ${name} ----`,
@@ -91,6 +97,7 @@ export function traceModule(model: TraceModel, traces: readonly OrderedTrace[]):
     cfg,
     trace: search.trace,
     tag: search.tag,
+    violatedTag: violatedTag(search.tag),
     warnings: tables.warnings,
   };
 }
@@ -192,6 +199,7 @@ interface SearchSource {
   readonly call: Call;
   readonly events: EventFormulas;
   readonly tables: EventTables;
+  readonly invariants: readonly string[];
 }
 
 /** The preferred names in the search, if the model does not use them. */
@@ -216,6 +224,8 @@ const wanted = {
   next: 'TraceNext',
   reached: 'Reached',
   tag: 'reached',
+  before: 'violatedBefore',
+  violated: 'Violated',
 } as const;
 
 type Wanted = { readonly [Name in keyof typeof wanted]: string };
@@ -232,8 +242,12 @@ function searchText(source: SearchSource) {
   ) as Wanted;
   const { trace, cut, own, n, p } = name;
   const chosen = (texts: Table, none: string): string => choice(texts, n, call, none);
+  // A history variable, so that a violation neither stops TLC nor hides the behaviours without one.
+  const violated = source.invariants.map((invariant, i) => `(IF ${invariant} THEN {} ELSE {${i}})`);
+  const tracked = (text: string): string => (violated.length === 0 ? '' : text);
   const lines = [
-    `VARIABLES ${trace}, ${cut}, ${own}`,
+    `VARIABLES ${trace}, ${cut}, ${own}${tracked(`, ${name.before}`)}`,
+    ...(violated.length === 0 ? [] : [`${name.violated} == ${[name.before, ...violated].join(' \\cup ')}`]),
     ...events.lines(),
     `${name.take}(${n}) == ${chosen(events.kinds, 'FALSE')}`,
     `${name.hide}(${n}) == ${chosen(events.hidden, 'FALSE')}`,
@@ -243,9 +257,9 @@ function searchText(source: SearchSource) {
     `${name.logs} == ${linesOf(tables.logs)}`,
     `${name.headers} == ${linesOf(tables.headers)}`,
     `${name.complete} == \\A ${p} \\in DOMAIN ${cut} : ${cut}[${p}] = ${call('Len', `${name.logs}[${trace}][${p}]`)}`,
-    `${name.init} == ${initText(name, formulas.init)}`,
+    `${name.init} == ${initText(name, formulas.init)}${tracked(` /\\ ${name.before} = {}`)}`,
     `${name.advance}(${p}) == ${advanceText(name, source)}`,
-    `${name.next} == ${nextText(name)}`,
+    `${name.next} == ${tracked(`${name.before}' = ${name.violated} /\\ `)}${nextText(name)}`,
     `${name.reached} == ${reachedText(name, source)}`,
   ];
   return { lines, init: name.init, next: name.next, invariant: name.reached, trace, tag: name.tag };
@@ -289,10 +303,20 @@ function nextText(name: Wanted): string {
   return `${trace}' = ${trace} /\\ ((\\E ${p} \\in DOMAIN ${cut} : ${name.advance}(${p})) \\/ (${hidden}))`;
 }
 
-function reachedText({ tag, trace, cut, own }: Wanted, { config, formulas, call }: SearchSource): string {
+function reachedText(
+  { tag, trace, cut, own, violated }: Wanted,
+  { config, formulas, call, invariants }: SearchSource,
+): string {
   // TLC looks at the invariant in states outside of the constraint, too.
   const conditions = [...config.constraints, own].join(' /\\ ');
-  return `(${conditions}) => ${call('PrintT', tupleText([`"${tag}"`, trace, cut, tupleText(formulas.variables)]))}`;
+  const print = (label: string, values: readonly string[]): string =>
+    call('PrintT', tupleText([`"${label}"`, trace, cut, tupleText(values)]));
+  const state = print(tag, formulas.variables);
+  return `(${conditions}) => ${invariants.length === 0 ? state : `(${state} /\\ ${print(violatedTag(tag), [violated])})`}`;
+}
+
+function violatedTag(tag: string): string {
+  return `${tag} violated`;
 }
 
 /** A tuple with each element on a line of its own. */

@@ -39,16 +39,15 @@ export function annotations(reports: readonly TraceReport[], top: string = works
     .flatMap((report) => [
       ...divergenceAnnotation(report, top),
       ...reasonAnnotation(report, top),
-      ...warningLines(report).map((line) =>
-        command(
-          'warning',
-          fileOf(report),
-          `${specText(report)}: some values could not be compared`,
-          line,
-          top,
-        ),
-      ),
+      ...warningLines(report).map((line) => warningAnnotation(report, line, top)),
     ]);
+}
+
+function warningAnnotation(report: TraceReport, line: string, top: string): string {
+  const invariant = report.invariants?.find(({ message }) => line.endsWith(message));
+  const title =
+    invariant === undefined ? 'some values could not be compared' : `invariant ${invariant.status}`;
+  return command('warning', invariant ?? fileOf(report), `${specText(report)}: ${title}`, line, top);
 }
 
 /** The folder with the repository, as GitHub tells it: a step may run in one below. */
@@ -61,7 +60,8 @@ function divergenceAnnotation(report: TraceReport, top: string): readonly string
   if (message === undefined) return [];
   const { divergence } = report;
   const mismatch = divergence && firstMismatch(divergence)?.mismatch;
-  const place = divergence === undefined ? fileOf(report) : divergencePlace(divergence);
+  const place =
+    divergence === undefined ? (report.invariants?.[0] ?? fileOf(report)) : divergencePlace(divergence);
   const title = `${specText(report)}: ${mismatch === undefined ? 'diverges' : kinds[mismatch.kind]}`;
   const why = mismatch === undefined ? [] : mismatchText(mismatch, noColours);
   const text = [message, ...why, ...remediesText(report, noColours)].join('\n');

@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import {
   cutOf,
   exactTrace,
+  type InvariantReport,
   maximalAmong,
   type OrderedTrace,
   orderEvents,
@@ -17,6 +18,7 @@ import {
   type TraceModule,
   tlcOutcome,
   traceModule,
+  uncheckedInvariants,
   wildcardWarning,
 } from '@synod/conformance/internal';
 import {
@@ -30,12 +32,15 @@ import {
 } from '@synod/tla';
 import { exitMeaning, runTlc, type Tlc } from '@synod/tlc';
 import { withScratch } from '../../scratch.js';
+import { invariantsByTlc } from './tlc-invariants.js';
 import { openModel, type TlcModel } from './tlc-model.js';
 
 /** Traces to be held against a model by TLC. */
 export interface TlcRequest extends TlcModel {
   readonly traces: readonly Trace[];
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
+  /** Whether to evaluate the invariants of the cfg file along the traces. */
+  readonly invariants?: boolean | undefined;
   /** Ends the work. */
   readonly signal?: AbortSignal | undefined;
   /** How long all of it may take, in seconds. */
@@ -93,7 +98,13 @@ export async function validateEachWithTlc(
   await withScratch(async (folder, interrupted) => {
     for (const [name, text] of files) await writeFile(join(folder, name), text);
     await withTime(request, interrupted, async (signal) => {
-      const run: TlcRun = { tlc: request.tlc, folder, signal, onProgress: request.onProgress ?? (() => {}) };
+      const run: TlcRun = {
+        tlc: request.tlc,
+        folder,
+        signal,
+        onProgress: request.onProgress ?? (() => {}),
+        invariants: request.invariants === true ? model.config.invariants : [],
+      };
       for (const chunk of chunksOf([...ordered, ...exact.values()]))
         await followAll(chunk, model, run, found);
     });
@@ -129,6 +140,20 @@ async function followAll(
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       const failing = left.find(({ trace }) => trace.header.place === error.place);
+      if (error.code === 'tlc-failed' && run.invariants.length > 0) {
+        // The error may come from an invariant, which must not affect the verdict on the steps.
+        const retried = failing === undefined || failures >= mostFailures ? left : [failing];
+        await followAll(retried, model, { ...run, invariants: [] }, found);
+        for (const { trace } of retried) {
+          const outcome = found.get(trace) as TlcTraceOutcome | InputError;
+          const invariants = [
+            uncheckedInvariants(run.invariants, error.message, { file: trace.events[0]?.place.file }),
+          ];
+          if (!(outcome instanceof InputError)) found.set(trace, { ...outcome, invariants });
+        }
+        left = left.filter((one) => !retried.includes(one));
+        continue;
+      }
       // A specification that fails again and again does so at every trace.
       if (failing === undefined || failures >= mostFailures) throw error;
       found.set(failing.trace, error);
@@ -180,7 +205,7 @@ async function follow(
   model: TraceModel,
   run: TlcRun,
 ): Promise<readonly TlcTraceOutcome[]> {
-  const module = traceModule(model, traces);
+  const module = traceModule(model, traces, run.invariants);
   const { variables } = model.formulas;
   const printed = await runModule(module, traces, run);
   const reached = traces.map(() => new Set<string>());
@@ -199,7 +224,19 @@ async function follow(
       if (!outcome.conforms) states.get(cut)?.push(read(state).map(({ value }) => value));
     }
   }
-  return outcomes.map(({ outcome }, i) => ({ ...outcome, variables, warnings: module.warnings[i] ?? [] }));
+  const violated = traces.map(() => new Map<string, Reached>());
+  if (run.invariants.length > 0) {
+    for await (const one of printed(module.violatedTag))
+      violated[one.trace]?.set(`${one.cut} ${one.state}`, one);
+  }
+  return outcomes.map(({ outcome }, i) => ({
+    ...outcome,
+    variables,
+    warnings: module.warnings[i] ?? [],
+    invariants: invariantsByTlc(traces[i] as OrderedTrace, run.invariants, [
+      ...(violated[i]?.values() ?? []),
+    ]),
+  }));
 }
 
 /** TLC's result for one trace. */
@@ -208,6 +245,7 @@ export interface TlcTraceOutcome extends TlcOutcome {
   readonly variables: readonly string[];
   /** The parts that could not be compared, as sentences for a person. */
   readonly warnings: readonly string[];
+  readonly invariants: readonly InvariantReport[];
 }
 
 /** How TLC is run. */
@@ -216,6 +254,7 @@ interface TlcRun {
   /** A folder that the modules of the model lie in; what TLC needs and writes is put there, too. */
   readonly folder: string;
   readonly signal: AbortSignal;
+  readonly invariants: readonly string[];
   /** Hears each of TLC's `Progress` lines. */
   readonly onProgress: (text: string) => void;
 }
@@ -240,8 +279,8 @@ async function runModule(
   generated: TraceModule,
   traces: readonly OrderedTrace[],
   { tlc, folder, signal, onProgress }: TlcRun,
-): Promise<() => AsyncIterable<Reached>> {
-  const { name, module, cfg, tag } = generated;
+): Promise<(tag?: string) => AsyncIterable<Reached>> {
+  const { name, module, cfg } = generated;
   await writeFile(join(folder, `${name}.tla`), module);
   await writeFile(join(folder, `${name}.cfg`), cfg);
   const file = join(folder, printedFile);
@@ -260,7 +299,7 @@ async function runModule(
   reader.end();
   const outcome = reader.outcome();
   if (!isComplete(outcome, exitCode)) throw failure(outcome, exitCode, generated, traces);
-  return async function* () {
+  return async function* (tag = generated.tag) {
     const lines = createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY });
     for await (const line of lines) {
       const reached = readReached(line, tag);

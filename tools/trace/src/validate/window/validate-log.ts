@@ -1,6 +1,12 @@
 import { join, relative } from 'node:path';
 import type { TraceHeader, TraceReport } from '@synod/conformance';
-import { headerConstants, joinTraces, strictReason } from '@synod/conformance/internal';
+import {
+  headerConstants,
+  joinTraces,
+  strictReason,
+  uncheckedInvariants,
+  withInvariants,
+} from '@synod/conformance/internal';
 import { type LogConstants, type LogEnd, type LogStart, seamProblem } from '@synod/multipaxos';
 import { counted, describe, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
@@ -29,7 +35,7 @@ const constantNames = ['Command', 'Noop', 'Acceptor', 'Quorum', 'Ballot', 'Slot'
 export async function validateLog(
   openProject: () => Promise<Project>,
   files: readonly string[],
-  options: Pick<ValidateOptions, 'strict' | 'shrink' | 'suggestHidden'>,
+  options: Pick<ValidateOptions, 'strict' | 'invariants' | 'shrink' | 'suggestHidden'>,
   { expired, progress, tell, ...limits }: LogContext,
 ): Promise<TraceReport> {
   const started = performance.now();
@@ -71,6 +77,10 @@ export async function validateLog(
     if (told !== undefined) tell?.(told);
     const reason = strictReason({ leftOut }, { warnings, conforms: report.verdict === 'conforms' }, options);
     if (reason !== undefined) report = { ...report, verdict: 'could not tell', reason };
+    if (options.invariants === true) {
+      const why = 'the engine window has no cfg file. Omit --invariants, or name the module with --spec';
+      report = withInvariants(report, [uncheckedInvariants([], why, { file: files[0] })], true);
+    }
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     report = { ...report, verdict: 'could not tell', reason: describe(error) };

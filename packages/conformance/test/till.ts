@@ -1,0 +1,77 @@
+/** A specification whose invariants can be violated, and one of which cannot be evaluated when `cash` is 9. */
+export const tillModule: string = String.raw`---- MODULE Till ----
+EXTENDS Integers
+VARIABLE cash
+Init == cash \in {2, 10}
+Pay(n) == cash > 0 /\ cash' = cash - n
+Refill == cash < 2 /\ cash' = 2
+Next == Refill \/ \E n \in 1..3 : Pay(n)
+NeverNegative == cash >= 0
+Small == cash < 10
+Partial == cash = 9 => <<TRUE>>[cash]
+====
+`;
+
+export const tillConfig = 'INIT Init\nNEXT Next\nINVARIANTS NeverNegative Small Partial\n';
+
+/** A trace of Till, and the result that every engine must give when invariants are enforced. */
+export interface InvariantCase {
+  readonly title: string;
+  readonly header?: object;
+  readonly events: readonly object[];
+  readonly verdict: 'conforms' | 'diverges' | 'could not tell';
+  /** Part of the reason. */
+  readonly says?: string;
+}
+
+const pay = (n?: number): object => ({ action: 'Pay', ...(n === undefined ? {} : { params: [n] }) });
+const at = (process: string): object => ({ process, seq: 0, clock: { [process]: 1 } });
+const [refill, negative] = [{ action: 'Refill' }, 'invariant NeverNegative is violated'];
+
+export const invariantCases: readonly InvariantCase[] = [
+  { title: 'hold', events: [pay(1), pay(1)], verdict: 'conforms' },
+  {
+    title: 'are violated in a state that is not logged',
+    events: [pay(1), pay(2), refill],
+    verdict: 'diverges',
+    says: `:3: ${negative}`,
+  },
+  {
+    title: 'are violated initially',
+    header: { init: { cash: 10 } },
+    events: [pay(2)],
+    verdict: 'diverges',
+    says: ':1: invariant Small is violated in the initial state',
+  },
+  {
+    title: 'are undecided if the state is open',
+    events: [pay()],
+    verdict: 'could not tell',
+    says: 'NeverNegative may be violated',
+  },
+  { title: 'hold if a later event rules out the violation', events: [pay(), pay(1)], verdict: 'conforms' },
+  {
+    title: 'are violated by a hidden step that the trace needs',
+    header: { hidden: ['Pay'] },
+    events: [{ state: { cash: -2 } }],
+    verdict: 'diverges',
+    says: `:2: ${negative}`,
+  },
+  {
+    title: 'are violated in every order',
+    header: { order: 'clock' },
+    events: [
+      { ...at('a'), ...pay(1) },
+      { ...at('b'), ...pay(2) },
+    ],
+    verdict: 'diverges',
+    says: negative,
+  },
+  {
+    title: 'differ between behaviours, but one is always violated',
+    header: { init: {} },
+    events: [pay(3)],
+    verdict: 'diverges',
+    says: 'one of the invariants',
+  },
+];

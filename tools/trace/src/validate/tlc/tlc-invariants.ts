@@ -1,0 +1,42 @@
+import {
+  cutOf,
+  type InvariantReport,
+  maximalAmong,
+  type OrderedTrace,
+  possibleViolation,
+  type Reached,
+  tlcOutcome,
+  violations,
+} from '@synod/conformance/internal';
+
+/**
+ * Derives the invariant problems of a conforming trace from TLC's output.
+ *
+ * @param printed for each cut that was reached, the sets of invariants that were violated on the way to it
+ */
+export function invariantsByTlc(
+  { trace, order }: OrderedTrace,
+  names: readonly string[],
+  printed: readonly Reached[],
+): readonly InvariantReport[] {
+  const paths = printed.map(({ cut, state }) => ({
+    cut,
+    violated: Array.from(state.matchAll(/\d+/g), ([index]) => names[Number(index)] as string),
+  }));
+  const end = order.counts.join(', ');
+  const suspects = names.filter((name) =>
+    paths.some(({ cut, violated }) => cut === end && violated.includes(name)),
+  );
+  if (suspects.length === 0) return [];
+  const certain = violations(suspects, (some) => {
+    const clean = paths.filter(({ violated }) => !violated.some((name) => some.includes(name)));
+    const cuts = maximalAmong(Array.from(new Set(clean.map(({ cut }) => cut)), cutOf));
+    const { conforms, first } = tlcOutcome(
+      order,
+      cuts.map((cut) => ({ cut, states: [] })),
+    );
+    const event = cuts.length === 0 ? undefined : first;
+    return conforms ? undefined : { place: (event ?? trace.header).place, isInitial: event === undefined };
+  });
+  return certain.length > 0 ? certain : [possibleViolation(suspects, { file: trace.events[0]?.place.file })];
+}
