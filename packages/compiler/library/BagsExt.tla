@@ -5,10 +5,11 @@ LOCAL INSTANCE FiniteSetsExt
 
 BagAdd(B, x) == B (+) SetToBag({x})
 
-BagRemove(B, x) == B (-) SetToBag({x})
-
 \* B without any copy of x.
 BagRemoveAll(B, x) == [y \in DOMAIN B \ {x} |-> B[y]]
+
+BagRemove(B, x) ==
+  IF x \notin DOMAIN B THEN B ELSE IF B[x] = 1 THEN BagRemoveAll(B, x) ELSE [B EXCEPT ![x] = @ - 1]
 
 \* Each element is folded alone first, as often as it is in B, and then what came out of these.
 MapThenFoldBag(op(_, _), base, f(_), choose(_), B) ==

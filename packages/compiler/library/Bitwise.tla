@@ -12,5 +12,5 @@ a ^^ b == (a | b) - (a & b)
 shiftR(n, places) == IF places > 30 THEN 0 ELSE n \div 2 ^ places
 
 \* The bits that n does not have, below its highest one.
-Not(n) == FoldSet(LAMBDA i, filled : filled | shiftR(n, i), 0, 0..30) - n
+Not(n) == IF n < 0 THEN 0 ELSE FoldSet(LAMBDA i, filled : filled | shiftR(n, i), 0, 0..30) - n
 ====

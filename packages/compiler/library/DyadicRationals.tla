@@ -12,7 +12,9 @@ One == [num |-> 1, den |-> 1]
 IsDyadicRational(p) == \E i \in 0..p.den : 2 ^ i = p.den
 
 LOCAL Reduce(p) ==
-  LET common == Max({d \in 1..p.den : p.num % d = 0 /\ p.den % d = 0})
+  LET RECURSIVE Gcd(_, _)
+      Gcd(a, b) == IF b = 0 THEN a ELSE Gcd(b, a % b)
+      common == Gcd(p.num, p.den)
   IN [num |-> p.num \div common, den |-> p.den \div common]
 
 Half(p) == Reduce([p EXCEPT !.den = 2 * @])

@@ -25,14 +25,7 @@ SymDiff(A, B) == (A \cup B) \ (A \cap B)
 
 Quantify(S, P(_)) == Cardinality({x \in S : P(x)})
 
-\* The subsets of S with k elements. They grow one element of S at a time, so that the other subsets are not listed.
-kSubset(k, S) ==
-  IF k \notin 0..Cardinality(S)
-  THEN {}
-  ELSE FoldSet(
-         LAMBDA x, sized : [n \in 0..k |-> IF n = 0 THEN {{}} ELSE sized[n] \cup {T \cup {x} : T \in sized[n - 1]}],
-         [n \in 0..k |-> IF n = 0 THEN {{}} ELSE {}],
-         S)[k]
+kSubset(k, S) == {T \in SUBSET S : Cardinality(T) = k}
 
 Max(S) == FoldSet(LAMBDA x, most : IF x >= most THEN x ELSE most, CHOOSE x \in S : TRUE, S)
 

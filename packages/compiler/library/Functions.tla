@@ -32,7 +32,7 @@ Injection(S, T) == {f \in [S -> T] : IsInjective(f)}
 
 Surjection(S, T) == {f \in [S -> T] : T \subseteq Range(f)}
 
-Bijection(S, T) == {f \in Surjection(S, T) : IsInjective(f)}
+Bijection(S, T) == {f \in Injection(S, T) : T \subseteq Range(f)}
 
 \* Between finite sets, their sizes say it.
 ExistsInjection(S, T) == Cardinality(S) <= Cardinality(T)

@@ -49,15 +49,24 @@ SimplePath(G) ==
   IN FoldSet(Longer, {<<n>> : n \in G.node}, 1..Cardinality(G.node))
 
 \* The nodes of S, and those to which a path leads from there.
-LOCAL Reached(G, S) == FoldSet(LAMBDA i, found : found \cup AllSuccessors(G, found), S \cap G.node, 1..Cardinality(G.node))
+LOCAL Reached(G, S) ==
+  LET Step(i, search) ==
+        IF search.new = {}
+        THEN search
+        ELSE LET new == ({e[2] : e \in {d \in G.edge : d[1] \in search.new}} \cap G.node) \ search.all
+             IN [all |-> search.all \cup new, new |-> new]
+  IN FoldSet(Step, [all |-> S \cap G.node, new |-> S \cap G.node], 1..Cardinality(G.node)).all
 
 AreConnectedIn(m, n, G) == n \in Reached(G, {m})
 
 \* Whether a path leads from m to n, for all nodes.
-ConnectionsIn(G) == ReflexiveTransitiveClosure([m, n \in G.node |-> <<m, n>> \in G.edge], G.node)
+ConnectionsIn(G) ==
+  LET reached == [m \in G.node |-> Reached(G, {m})]
+  IN [m, n \in G.node |-> n \in reached[m]]
 
 IsStronglyConnected(G) ==
-  \A n \in G.node : Reached(G, {n}) = G.node
+  LET start == {CHOOSE n \in G.node : TRUE}
+  IN G.node = {} \/ (Reached(G, start) = G.node /\ Reached(Transpose(G), start) = G.node)
 
 Descendants(G, n) == Reached(G, Successors(G, n))
 
@@ -78,10 +87,10 @@ IsBipartiteWithPartitions(G, U, V) ==
   /\ G.node \subseteq U \cup V
   /\ G.edge \subseteq (U \X V) \cup (V \X U)
 
-\* Whether there is an edge with a way back.
+\* Removing the leaves repeatedly leaves exactly the nodes that lead to a cycle.
 HasCycle(G) ==
-  LET connected == ConnectionsIn(G)
-  IN \E m, n \in G.node : <<m, n>> \in G.edge /\ connected[n, m]
+  LET WithoutLeaves(i, S) == {e[1] : e \in {d \in G.edge : d[1] \in S /\ d[2] \in S}}
+  IN FoldSet(WithoutLeaves, G.node, 1..Cardinality(G.node)) /= {}
 
 IsDag(G) == IsDirectedGraph(G) /\ ~HasCycle(G)
 ====

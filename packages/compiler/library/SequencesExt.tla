@@ -41,19 +41,20 @@ ReplaceAll(s, old, new) == [i \in 1..Len(s) |-> IF s[i] = old THEN new ELSE s[i]
 
 ----
 
-\* The first place between `from` and `to` whose element passes the test, or 0.
+\* The first index whose element passes the test, or 0.
+SelectInSeq(s, Test(_)) == (CHOOSE i \in 1..(Len(s) + 1) : i > Len(s) \/ Test(s[i])) % (Len(s) + 1)
+
+\* The last such index, or 0.
+SelectLastInSeq(s, Test(_)) == Len(s) - (CHOOSE n \in 0..Len(s) : n = Len(s) \/ Test(s[Len(s) - n]))
+
+\* The same between `from` and `to`. As in TLC, the result is an index of s.
 SelectInSubSeq(s, from, to, Test(_)) ==
-  LET found == CHOOSE i \in from..(to + 1) : i > to \/ Test(s[i])
-  IN IF from > to \/ found > to THEN 0 ELSE found
+  LET i == SelectInSeq(SubSeq(s, from, to), Test)
+  IN IF i = 0 THEN 0 ELSE from - 1 + i
 
-SelectInSeq(s, Test(_)) == SelectInSubSeq(s, 1, Len(s), Test)
-
-\* The last such place, or 0.
 SelectLastInSubSeq(s, from, to, Test(_)) ==
-  LET back == CHOOSE n \in 0..(to + 1 - from) : to - n < from \/ Test(s[to - n])
-  IN IF from > to \/ to - back < from THEN 0 ELSE to - back
-
-SelectLastInSeq(s, Test(_)) == SelectLastInSubSeq(s, 1, Len(s), Test)
+  LET i == SelectLastInSeq(SubSeq(s, from, to), Test)
+  IN IF i = 0 THEN 0 ELSE from - 1 + i
 
 ----
 
@@ -93,7 +94,8 @@ Prefixes(s) == {SubSeq(s, 1, n) : n \in 0..Len(s)}
 Suffixes(s) == {SubSeq(s, n, Len(s)) : n \in 1..(Len(s) + 1)}
 
 LongestCommonPrefix(S) ==
-  LET Common(s, t) == SubSeq(s, 1, CHOOSE n \in 0..Len(s) : n = Len(s) \/ ~IsPrefix(SubSeq(s, 1, n + 1), t))
+  LET Differ(s, t, i) == i > Len(s) \/ i > Len(t) \/ SubSeq(s, i, i) /= SubSeq(t, i, i)
+      Common(s, t) == SubSeq(s, 1, CHOOSE n \in 0..Len(s) : Differ(s, t, n + 1))
   IN FoldSet(Common, CHOOSE s \in S : TRUE, S)
 
 CommonPrefixes(S) == IF S = {} THEN {} ELSE Prefixes(LongestCommonPrefix(S))
@@ -101,7 +103,7 @@ CommonPrefixes(S) == IF S = {} THEN {} ELSE Prefixes(LongestCommonPrefix(S))
 ----
 
 \* a modulo b, from 1 to b.
-SeqMod(a, b) == 1 + ((a - 1) % b)
+SeqMod(a, b) == IF a % b = 0 THEN b ELSE a % b
 
 FoldSeq(op(_, _), base, s) == FoldFunction(op, base, s)
 
@@ -141,7 +143,10 @@ IndexFirstSubSeq(s, t) == CHOOSE i \in 1..(Len(t) + 1 - Len(s)) : SubSeq(t, i, i
 \* t with r in the place of what has the length of s and stands at i.
 ReplaceSubSeqAt(i, r, s, t) == SubSeq(t, 1, i - 1) \o r \o SubSeq(t, i + Len(s), Len(t))
 
-ReplaceFirstSubSeq(r, s, t) == IF s \in SubSeqs(t) THEN ReplaceSubSeqAt(IndexFirstSubSeq(s, t), r, s, t) ELSE t
+ReplaceFirstSubSeq(r, s, t) ==
+  IF \E i \in 1..(Len(t) + 1 - Len(s)) : SubSeq(t, i, i + Len(s) - 1) = s
+  THEN ReplaceSubSeqAt(IndexFirstSubSeq(s, t), r, s, t)
+  ELSE t
 
 \* t with r in the place of each s, from the first one on; with r before each element if s is empty.
 ReplaceAllSubSeqs(r, s, t) ==

@@ -16,7 +16,7 @@ IsUndirectedGraph(G) ==
 IsLoopFreeUndirectedGraph(G) == IsUndirectedGraph(G) /\ \A e \in G.edge : Cardinality(e) = 2
 
 UndirectedSubgraph(G) ==
-  UNION {[node : {N}, edge : SUBSET {e \in G.edge : e \subseteq N}] : N \in SUBSET G.node}
+  UNION {[node : {N}, edge : SUBSET {e \in G.edge : e \subseteq N /\ Cardinality(e) \in {1, 2}}] : N \in SUBSET G.node}
 
 ----
 
@@ -33,11 +33,18 @@ SimplePath(G) ==
 
 \* The nodes to which a path leads from n.
 LOCAL Reached(G, n) ==
-  FoldSet(LAMBDA i, found : found \cup UNION {Neighbours(G, m) : m \in found}, {n} \cap G.node, 1..Cardinality(G.node))
+  LET edges == {e \in G.edge : e \subseteq G.node /\ Cardinality(e) = 2}
+      Step(i, search) ==
+        IF search.new = {}
+        THEN search
+        ELSE LET new == (UNION {e \in edges : \E m \in e : m \in search.new}) \ search.all
+             IN [all |-> search.all \cup new, new |-> new]
+  IN FoldSet(Step, [all |-> {n} \cap G.node, new |-> {n} \cap G.node], 1..Cardinality(G.node)).all
 
 AreConnectedIn(m, n, G) == n \in Reached(G, m)
 
-ConnectedComponents(G) == {Reached(G, n) : n \in G.node}
+ConnectedComponents(G) ==
+  FoldSet(LAMBDA n, found : IF \E C \in found : n \in C THEN found ELSE found \cup {Reached(G, n)}, {}, G.node)
 
 IsStronglyConnected(G) == ConnectedComponents(G) = {G.node}
 ====

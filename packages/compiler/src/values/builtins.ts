@@ -1,6 +1,7 @@
 import { EvaluationError } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 import { logOperations } from '../steps/asked/known-value.js';
+import { combinatorialOperations } from './combinatorics.js';
 import { fileOperations } from './files.js';
 import * as functions from './functions.js';
 import {
@@ -59,6 +60,7 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
   Object.entries({
     ...sets.setOperations,
     ...functions.functionOperations,
+    ...combinatorialOperations,
     ...tlcOperations,
     ...fileOperations,
     BOOLEAN: gives.none(() => sortedSet([false, true])),

@@ -99,6 +99,12 @@ export const functionOperations: Operations = {
       for (const [index, argument] of shape.domain.entries()) values.set(argument, items[index] as Stored);
     return functionOf(values, span);
   }),
+  // Where several arguments have one value, the first is taken, as CHOOSE would.
+  AntiFunction: gives.one((f, span) => {
+    const { shape, items } = needFunction('AntiFunction', f, span);
+    const pairs = items.map((value, index) => [value, shape.domain[index] as Stored] as const);
+    return functionOf(new Map(pairs.toReversed()), span);
+  }),
   // A bag has each of its elements with how often it is there, which is at least once.
   IsABag: says.one((value, span) => {
     const f = evaluated(value, span);

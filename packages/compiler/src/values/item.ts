@@ -65,6 +65,10 @@ export interface KnownSet {
   readonly ranges?: () => ReadonlyMap<Stored, Value>;
   /** Makes an element, whichever comes: where they are too many to be listed. */
   readonly random?: () => Stored;
+  /** The least and the greatest element, if the set is a non-empty interval. */
+  readonly bounds?: { readonly low: number; readonly high: number };
+  /** `S`, if the set is `SUBSET S`. */
+  readonly powersetOf?: Value;
   /** The sets that it is the union of: TLC goes through one after the other, and compares nothing. */
   readonly parts?: readonly Value[];
 }

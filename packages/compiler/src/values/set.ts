@@ -17,6 +17,7 @@ import {
   isEnumerated,
   isModel,
   isString,
+  type KnownSet,
   LazyFunction,
   LazySet,
   naturals,
@@ -119,7 +120,8 @@ function listed(value: LazySet, span: Span, isGoneThrough = false): Item {
     const what = `going through ${show(value)}, which has more than ${mostGoneThrough} elements,`;
     throw new InputError('unsupported', `${what} is not supported`, placeOf(span));
   }
-  return (value.set ??= setOf(list(), span));
+  // An empty product may have an infinite factor.
+  return (value.set ??= setOf(count === 0 ? [] : list(), span));
 }
 
 /** The value of a function that is not evaluated yet, for an argument in its domain. */
@@ -157,6 +159,20 @@ export function sizeOf(value: Value): number {
   return isEnumerated(value) ? value.items.length : Number.NaN;
 }
 
+/** The bounds of an interval that has not been enumerated. */
+function boundsOf(value: Value): KnownSet['bounds'] {
+  return value instanceof LazySet ? value.known.bounds : undefined;
+}
+
+/**
+ * Multiplies the sizes of two sets. Infinity is reserved for infinite sets, so the product of finite sizes saturates instead of
+ * overflowing.
+ */
+export function multiplySizes(a: number, b: number): number {
+  if (a === 0 || b === 0) return 0;
+  return a < Infinity && b < Infinity ? Math.min(a * b, Number.MAX_VALUE) : a * b;
+}
+
 /** `value \in set` */
 export function isIn(value: Value, set: Value, span: Span): boolean {
   if (isEnumerated(set)) return has(set, concrete(value, span), span);
@@ -184,6 +200,8 @@ function equalUnlisted(left: Value, right: Value, span: Span): boolean {
   if ([left, right].every((set) => set === naturals || set === integers)) return false;
   const [a, b] = [sizeOf(left), sizeOf(right)];
   if (a !== b && a < Infinity && b < Infinity) return false;
+  const [from, to] = [boundsOf(left), boundsOf(right)];
+  if (from !== undefined && to !== undefined) return from.low === to.low;
   return equal(concrete(left, span), concrete(right, span), span);
 }
 
@@ -214,12 +232,41 @@ function compareItems(left: Item, right: Item, span: Span, isEquality: boolean):
   let order = items.length - right.items.length;
   if (isEquality && (isRecordToTuple(shape, other) || (order === 0 && isRecordToTuple(other, shape))))
     return incomparable(left, right, span);
-  for (let i = 0; order === 0 && i < items.length; i++) {
-    if (shape !== other)
-      order = compare(shape.domain[i] as Stored, other.domain[i] as Stored, span, isEquality);
-    if (order === 0) order = compare(items[i] as Stored, right.items[i] as Stored, span, isEquality);
+  if (order === 0 && shape !== other) return compareAcrossDomains(left, right, span, isEquality);
+  for (let i = 0; order === 0 && i < items.length; i++)
+    order = compare(items[i] as Stored, right.items[i] as Stored, span, isEquality);
+  return order;
+}
+
+/**
+ * Compares functions whose domains have the same size but differ. Only the domains need to be comparable, as in current TLC. The
+ * order is that of TLC 2.18, which also looks at the values.
+ */
+function compareAcrossDomains(left: Item, right: Item, span: Span, isEquality: boolean): number {
+  if (left.shape.kind !== 'record' || right.shape.kind !== 'record')
+    compare(store.values[left.shape.id] as Item, store.values[right.shape.id] as Item, span, isEquality);
+  return isEquality ? 1 : totalOrder(left, right);
+}
+
+/** Extends the order of {@link compare} to values of different kinds. */
+function totalOrder(left: Stored, right: Stored): number {
+  if (left === right) return 0;
+  let order = kindRank(left) - kindRank(right);
+  if (order !== 0) return order;
+  if (typeof left !== 'object' || typeof right !== 'object') return Number(left) - Number(right);
+  if (left.kind < SET) return store.order(textOf(left), textOf(right));
+  order = left.items.length - right.items.length;
+  for (let i = 0; order === 0 && i < left.items.length; i++) {
+    if (left.shape !== right.shape)
+      order = totalOrder(left.shape.domain[i] as Stored, right.shape.domain[i] as Stored);
+    if (order === 0) order = totalOrder(left.items[i] as Stored, right.items[i] as Stored);
   }
   return order;
+}
+
+function kindRank(value: Stored): number {
+  if (typeof value !== 'object') return typeof value === 'boolean' ? 1 : 2;
+  return isModel(value) ? 0 : 3 + value.kind;
 }
 
 /** TLC compares no record with a tuple; nor a tuple with a record of its size. */

@@ -5,16 +5,18 @@ import {
   acts,
   gives,
   type Item,
+  integers,
   isEnumerated,
   isFunction,
   LazySet,
   lazily,
+  naturals,
   type Operations,
   type Stored,
   says,
   type Value,
 } from './item.js';
-import { concrete, elementsOf, equal, insert, isIn, limit, setOf, sizeOf } from './set.js';
+import { concrete, elementsOf, equal, insert, isIn, limit, multiplySizes, setOf, sizeOf } from './set.js';
 import { fail, needInteger, show } from './show.js';
 import { integersFrom, internFunction, shapeOn, sortedSet, store, textOf, tupleOf } from './store.js';
 
@@ -101,7 +103,15 @@ export function include(set: Value, value: Value, span: Span): Value {
 function isSubsetOf(left: Value, right: Value, span: Span): boolean {
   const a = needSet('\\subseteq', left, span);
   const b = needSet('\\subseteq', right, span);
-  if (a !== b) for (const element of elementsOf(a, span)) if (!isIn(element, b, span)) return false;
+  if (a === b) return true;
+  if (a instanceof LazySet && b instanceof LazySet) {
+    const { bounds, powersetOf } = a.known;
+    const isConvex = b === naturals || b === integers || b.known.bounds !== undefined;
+    if (bounds !== undefined && isConvex) return isIn(bounds.low, b, span) && isIn(bounds.high, b, span);
+    if (powersetOf !== undefined && b.known.powersetOf !== undefined)
+      return isSubsetOf(powersetOf, b.known.powersetOf, span);
+  }
+  for (const element of elementsOf(a, span)) if (!isIn(element, b, span)) return false;
   return true;
 }
 
@@ -118,6 +128,8 @@ export function interval(left: Value, right: Value, span: Span, small = 64): Val
     fits: (value) => typeof value === 'number',
     has: (value) => (value as number) >= low && (value as number) <= high,
     list: () => integersFrom(low, count),
+    random: () => low + below(count),
+    ...(count > 0 && { bounds: { low, high } }),
   });
 }
 
@@ -138,7 +150,7 @@ function functionsInto(
   const sets = lazily(() => [...ranges().values()]);
   return new LazySet({
     name,
-    size: () => sets().reduce<number>((size, set) => (size === 0 ? 0 : size * sizeOf(set)), 1),
+    size: () => sets().reduce<number>((size, set) => (size === 0 ? 0 : multiplySizes(size, sizeOf(set))), 1),
     fits: (value) =>
       isFunction(value) && (kind === 'general' || value.shape.kind === kind || value.items.length === 0),
     has: (value, at) => {
@@ -226,7 +238,11 @@ export const setOperations: Operations = {
     const set = needSet('SUBSET', base, span);
     return new LazySet({
       name: () => `SUBSET ${show(set)}`,
-      size: () => 2 ** sizeOf(set),
+      size: () => {
+        const size = sizeOf(set);
+        return size < Infinity ? Math.min(2 ** size, Number.MAX_VALUE) : size;
+      },
+      powersetOf: set,
       has: (value, at) => isSubsetOf(needSet('\\in SUBSET', value, at), set, at),
       list: () => {
         const elements = (concrete(set, span) as Item).items;

@@ -5,7 +5,7 @@ import { textOf } from './store.js';
 
 /** Stops with an error of evaluation at a place. */
 export function fail(span: Span, message: string): never {
-  throw new EvaluationError(message, placeOf(span));
+  throw new EvaluationError(message, span.file === nowhere.file ? {} : placeOf(span));
 }
 
 /** The place of what no text stands for. */

@@ -1,27 +1,46 @@
 import { type TlaValue } from '@synod/tla';
+import { memo } from '../formula/formula.js';
 import { needFunction } from './functions.js';
 import { type Item, isEnumerated, isFunction, isModel, lazily, type Stored, type Value } from './item.js';
+import { compose, invert, type Permutation, PermutationGroup } from './permutation-group.js';
 import { elementsOf, fromTla, functionOf, setOf, toTla } from './set.js';
 import { needSet } from './sets.js';
-import { fail, nowhere } from './show.js';
-import { internFunction, positionIn, valueOf, wordOf } from './store.js';
+import { fail, nowhere, show } from './show.js';
+import { positionIn, valueOf, wordOf } from './store.js';
 
 /** The images of values under a permutation: at first those of the values that it moves, then all that were asked for. */
-type Permutation = Map<Stored, Stored>;
+type Images = Map<Stored, Stored>;
 
-const most = 10_000;
+/** A subgroup of the symmetry group, with the orbits of the values that it has been applied to. */
+interface Subgroup {
+  readonly group: PermutationGroup;
+  readonly orbits: Map<Stored, OrbitMember>;
+  readonly cosets: Map<string, Coset>;
+}
 
-/** Permutations that make the same of what was looked at before, with the least image of each value among them. */
-interface Group {
-  /** Their indices. */
-  readonly members: readonly number[];
-  /** By the word of a value: that of its least image, and the permutations that make it. */
-  readonly least: Map<number, readonly [image: number, rest: Group]>;
+interface OrbitMember {
+  readonly orbit: Orbit;
+  /** Maps the representative of the orbit to this member. */
+  readonly path: Permutation;
+}
+
+interface Orbit {
+  readonly representative: Stored;
+  /** The permutations that leave the representative unchanged. */
+  readonly stabilizer: () => Subgroup;
+}
+
+/** The permutations that map the variables handled so far to their representatives: `first`, then any of `subgroup`. */
+interface Coset {
+  readonly first: Permutation;
+  readonly subgroup: Subgroup;
+  /** By the word of the next variable's value: the word of its representative, and the permutations that remain. */
+  readonly next: Map<number, readonly [representative: number, rest: Coset]>;
 }
 
 /**
- * A function that gives one state for all that permutations make of one. The variables are taken in turn: each gets its least image,
- * by the numbers of words, and only the permutations that make it are asked about the next one. So few are left soon.
+ * Returns a function that maps all symmetric states to one. Each variable in turn is mapped to the representative of its orbit, and
+ * only the permutations that achieve this are applied to the next one. The cost depends on the size of the orbits, not of the group.
  *
  * @param symmetry the set of permutations that the cfg file names; they stand for the group that they generate
  */
@@ -30,60 +49,117 @@ export function representatives(
   width: number,
   within: <T>(act: () => T) => T,
 ): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
-  const permutations = lazily(() => generate(symmetry()));
-  const groups = new Map<string, Group>();
-  const groupOf = (members: readonly number[]): Group => {
-    const key = members.join();
-    const known = groups.get(key) ?? { members, least: new Map() };
-    groups.set(key, known);
-    return known;
-  };
-  const leastIn = ({ members }: Group, word: number): readonly [number, Group] => {
-    const value = valueOf(word);
-    const images = members.map((member) => wordOf(imageOf(value, permutations()[member] as Permutation)));
-    const least = images.reduce((one, other) => Math.min(one, other));
-    return [least, groupOf(members.filter((_, index) => images[index] === least))];
-  };
-  const whole = lazily(() => groupOf([...permutations().keys()]));
+  const action = lazily(() => new GroupAction(symmetry()));
   return (states, at, target, targetAt) =>
     within(() => {
-      let group = whole();
+      let coset = action().whole;
       for (let i = width - 1; i >= 0; i--) {
         const word = states[at + i] as number;
-        let found = group.least.get(word);
-        if (found === undefined) group.least.set(word, (found = leastIn(group, word)));
+        let found = coset.next.get(word);
+        if (found === undefined) coset.next.set(word, (found = action().narrow(coset, valueOf(word))));
         target[targetAt + i] = found[0];
-        group = found[1];
+        coset = found[1];
       }
     });
 }
 
-function generate(symmetry: Value): readonly Permutation[] {
-  const given = elementsOf(needSet('SYMMETRY', symmetry, nowhere), nowhere);
-  const maps = given.map((map) => needFunction('SYMMETRY', map, nowhere));
-  const domain = maps.flatMap((map) => map.shape.domain);
-  const found = new Set([functionOf(new Map(domain.map((one) => [one, one])), nowhere)]);
-  for (const { shape, items } of found) {
+/** The action of a SYMMETRY group on values. */
+class GroupAction {
+  readonly whole: Coset;
+  /** The values that are permuted. */
+  readonly #points: readonly Stored[];
+  readonly #images = new Map<string, Images>();
+  /** By their order. Equal subgroups are shared, so that they share their orbits. */
+  readonly #subgroups = new Map<bigint, Subgroup[]>();
+
+  constructor(symmetry: Value) {
+    const given = elementsOf(needSet('SYMMETRY', symmetry, nowhere), nowhere);
+    const maps = given.map((map) => needFunction('SYMMETRY', map, nowhere));
+    const points = [...new Set(maps.flatMap((map) => map.shape.domain))];
+    const group = new PermutationGroup(points.length);
     for (const map of maps) {
-      const images = items.map((each) => map.items[positionIn(map.shape, each)] ?? each);
-      found.add(internFunction(shape, images));
+      const permutation = points.map((point) =>
+        points.indexOf(map.items[positionIn(map.shape, point)] ?? point),
+      );
+      if (permutation.includes(-1) || new Set(permutation).size < points.length)
+        fail(nowhere, `SYMMETRY needs a set of permutations, and ${show(map)} is not a permutation`);
+      group.add(permutation);
     }
-    if (found.size > most) fail(nowhere, `SYMMETRY stands for more than ${most} permutations`);
+    this.#points = points;
+    this.whole = cosetOf(group.identity, this.#shared(group));
   }
-  return Array.from(
-    found,
-    ({ shape, items }) => new Map(shape.domain.map((one, at) => [one, items[at] as Stored])),
-  );
+
+  /** Returns the word of the representative of `value` under `coset`, and the permutations that map the value to it. */
+  narrow({ first, subgroup }: Coset, value: Stored): readonly [number, Coset] {
+    const image = imageOf(value, this.#imagesUnder(first));
+    if (!subgroup.orbits.has(image)) this.#addOrbit(subgroup, image);
+    const { orbit, path } = subgroup.orbits.get(image) as OrbitMember;
+    return [wordOf(orbit.representative), cosetOf(compose(first, invert(path)), orbit.stabilizer())];
+  }
+
+  #addOrbit(subgroup: Subgroup, representative: Stored): void {
+    const { group, orbits } = subgroup;
+    const moves = group.generators.map((generator) => [generator, this.#imagesUnder(generator)] as const);
+    const members = [representative];
+    const orbit = { representative, stabilizer: lazily(() => this.#stabilizer(subgroup, members)) };
+    orbits.set(representative, { orbit, path: group.identity });
+    for (const member of members) {
+      const { path } = orbits.get(member) as OrbitMember;
+      for (const [generator, images] of moves) {
+        const image = imageOf(member, images);
+        if (orbits.has(image)) continue;
+        orbits.set(image, { orbit, path: compose(path, generator) });
+        members.push(image);
+      }
+    }
+  }
+
+  /** The stabilizer of an orbit's representative, from Schreier generators. The orbit-stabilizer theorem gives its order. */
+  #stabilizer(subgroup: Subgroup, members: readonly Stored[]): Subgroup {
+    if (members.length === 1) return subgroup;
+    const { group, orbits } = subgroup;
+    const pathTo = (member: Stored): Permutation => (orbits.get(member) as OrbitMember).path;
+    const stabilizer = new PermutationGroup(this.#points.length);
+    const order = group.order / BigInt(members.length);
+    for (const member of members) {
+      if (stabilizer.order === order) break;
+      for (const generator of group.generators) {
+        const back = invert(pathTo(imageOf(member, this.#imagesUnder(generator))));
+        stabilizer.add(compose(compose(pathTo(member), generator), back));
+      }
+    }
+    return this.#shared(stabilizer);
+  }
+
+  #shared(group: PermutationGroup): Subgroup {
+    const candidates = memo(this.#subgroups, group.order, () => []);
+    const known = candidates.find((other) => group.generators.every((one) => other.group.has(one)));
+    if (known !== undefined) return known;
+    const subgroup: Subgroup = { group, orbits: new Map(), cosets: new Map() };
+    candidates.push(subgroup);
+    return subgroup;
+  }
+
+  #imagesUnder(permutation: Permutation): Images {
+    const points = this.#points;
+    const images = (): Images =>
+      new Map(permutation.map((image, point) => [points[point] as Stored, points[image] as Stored]));
+    return memo(this.#images, permutation.join(), images);
+  }
 }
 
-function imageOf(value: Stored, permutation: Permutation): Stored {
+function cosetOf(first: Permutation, subgroup: Subgroup): Coset {
+  return memo(subgroup.cosets, first.join(), () => ({ first, subgroup, next: new Map() }));
+}
+
+function imageOf(value: Stored, permutation: Images): Stored {
   if (typeof value !== 'object') return value;
   let image = permutation.get(value);
   if (image === undefined) permutation.set(value, (image = imageOfItem(value, permutation)));
   return image;
 }
 
-function imageOfItem(item: Item, permutation: Permutation): Stored {
+function imageOfItem(item: Item, permutation: Images): Stored {
   const values = item.items.map((value) => imageOf(value, permutation));
   if (isEnumerated(item)) return setOf(values, nowhere);
   if (!isFunction(item)) return item;
@@ -93,8 +169,8 @@ function imageOfItem(item: Item, permutation: Permutation): Stored {
   return functionOf(new Map(pairs), nowhere);
 }
 
-/** More permutations than this would take longer than the states that they save. */
-const worthwhile = 5040;
+/** Above this many candidate permutations, only swaps of two model values are tried. */
+const mostCandidates = 5040;
 
 /**
  * The permutations of model values that leave every constant of a model as it is: of the elements of each constant that is a set
@@ -105,26 +181,55 @@ const worthwhile = 5040;
  */
 export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): TlaValue | undefined {
   const values = Array.from(constants.values(), (value) => fromTla(value));
-  const moved = new Set<Stored>();
-  let all: readonly Permutation[] = [new Map()];
+  const sets: (readonly Stored[])[] = [];
   for (const value of values) {
     const elements = isEnumerated(value) ? value.items : [];
+    const moved = sets.flat();
     // Of sets that share elements, the first: the others follow it, or are none that stay as they are.
-    if (elements.length < 2 || !elements.every((each) => isModel(each) && !moved.has(each))) continue;
-    for (const [index, element] of elements.entries()) {
-      moved.add(element);
-      // It takes the place of one before it, which gets the last one, or it stays there.
-      const places = elements.slice(0, index + 1);
-      all = all.flatMap((one) =>
-        places.map((other) => new Map([...one, [element, one.get(other) ?? element], [other, element]])),
-      );
-      if (all.length > worthwhile) return undefined;
-    }
+    if (elements.length > 1 && elements.every((each) => isModel(each) && !moved.includes(each)))
+      sets.push(elements);
   }
-  const keeps = (permutation: Permutation): boolean => {
+  const keeps = (permutation: Images): boolean => {
     const images = new Map(permutation);
     return values.every((value) => imageOf(value, images) === value);
   };
-  const kept = all.filter(keeps).map((permutation) => functionOf(permutation, nowhere));
-  return kept.length < 2 ? undefined : toTla(setOf(kept, nowhere));
+  const kept = (allPermutations(sets) ?? swaps(sets)).filter(keeps);
+  if (!kept.some((permutation) => [...permutation].some(([from, to]) => from !== to))) return undefined;
+  return toTla(
+    setOf(
+      kept.map((permutation) => functionOf(permutation, nowhere)),
+      nowhere,
+    ),
+  );
+}
+
+/** All ways to permute each of the sets within itself; undefined if there are too many. */
+function allPermutations(sets: readonly (readonly Stored[])[]): readonly Images[] | undefined {
+  let all: readonly Images[] = [new Map()];
+  for (const elements of sets) {
+    for (const [index, element] of elements.entries()) {
+      // It takes the place of one before it, which gets the last one, or it stays there.
+      const places = elements.slice(0, index + 1);
+      if (all.length * places.length > mostCandidates) return undefined;
+      all = all.flatMap((one) =>
+        places.map((other) => new Map([...one, [element, one.get(other) ?? element], [other, element]])),
+      );
+    }
+  }
+  return all;
+}
+
+/** The permutations that swap two elements of one set. */
+function swaps(sets: readonly (readonly Stored[])[]): readonly Images[] {
+  return sets.flatMap((elements) =>
+    elements.flatMap((one, index) =>
+      elements.slice(0, index).map(
+        (other) =>
+          new Map([
+            [one, other],
+            [other, one],
+          ]),
+      ),
+    ),
+  );
 }
