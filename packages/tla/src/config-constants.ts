@@ -39,13 +39,11 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
   if (!draft.places.has(name)) draft.places.set(name, place);
   const sign = cursor.peek();
   const isReplaced = cursor.skip('<-');
-  if (!isReplaced && !cursor.skip('=')) {
-    const isOperator = sign.type === 'symbol' && sign.text === '(';
-    const hint = isOperator
-      ? ` (for an operator, define one in the module and write ${name} <- Operator)`
-      : '';
-    throw unexpectedToken(sign, `"=" or "<-" behind ${name}${hint}`);
+  if (!isReplaced && sign.type === 'symbol' && sign.text === '(') {
+    const message = `assigning to ${name}(...) is not supported: define an operator in the module and write ${name} <- Operator.`;
+    throw new InputError('cfg', message, sign.place);
   }
+  if (!isReplaced && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" behind ${name}`);
   // `Name = [Module]value` gives a name of that module a model value, which a constant of the root has too.
   const isOfModule = cursor.skip('[');
   if (isReplaced || isOfModule) readSubstitution(cursor, name, place, isOfModule, draft);

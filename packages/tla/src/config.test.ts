@@ -208,7 +208,7 @@ describe('cfg files', () => {
     ['CONSTANT X = [M]3', '1:17: Expected the name of an operator, found 3.'],
     [
       'CONSTANT F(1) = 2',
-      '1:11: Expected "=" or "<-" behind F (for an operator, define one in the module and write F <- Operator), found (.',
+      '1:11: assigning to F(...) is not supported: define an operator in the module and write F <- Operator.',
     ],
     ['CONSTANT X <- [M A', '1:18: Expected "[Module]", found A.'],
     ['CONSTANT X <- 5', '1:15: Expected the name of an operator, found 5.'],
@@ -232,5 +232,23 @@ describe('cfg files', () => {
     const error = await failure(() => parseConfig(text, 'x.cfg'));
     expect(error).toBeInstanceOf(InputError);
     expect(inWords(error as InputError)).toBe(`x.cfg:${message}`);
+  });
+});
+
+describe('a cfg section in a module file', () => {
+  const module = '---- MODULE M ----\nInit == TRUE\n====\n';
+  const section = (name: string, init: string): string =>
+    `---- CONFIG ${name} ----\nINIT ${init}\n====\nNotes.\n`;
+
+  test('is found by the name of the file, and keeps its line numbers', () => {
+    const { init, places } = parseConfig(module + section('Other', 'A') + section('M', 'B'), 'specs/M.tla');
+    expect(init).toBe('B');
+    expect(places.get('B')).toMatchObject({ file: 'specs/M.tla', line: 9 });
+  });
+
+  test('is required, because an empty cfg would check nothing', () => {
+    expect(() => parseConfig(module + section('Other', 'A'), 'M.tla')).toThrow(
+      'no "---- CONFIG M ----" section',
+    );
   });
 });

@@ -96,12 +96,12 @@ interface Draft extends ConstantsDraft {
  * Reads a cfg file as TLC does. Where TLC stops reading without a word (at a character that it does not know, in a comment
  * that is not closed), the file is refused.
  *
- * @param file the file's name, for messages
+ * @param file the file's name, for messages. Of a `.tla` file, only the `---- CONFIG Name ----` section is read.
  * @throws InputError at the line that is not understood, gives a constant a value that a cfg file cannot say, or
  *   says twice what may be said once
  */
 export function parseConfig(text: string, file?: string): Config {
-  const cursor = new ConfigCursor(text, file);
+  const cursor = new ConfigCursor(file?.endsWith('.tla') ? embeddedConfig(text, file) : text, file);
   const draft: Draft = {
     entries: new Map(),
     warnings: [],
@@ -137,6 +137,20 @@ export function parseConfig(text: string, file?: string): Config {
     texts: textsOf(cursor.tokens),
     ...(warnings.length > 0 && { warnings }),
   };
+}
+
+/** Extracts the cfg section of a module file. Line numbers are preserved for error messages. */
+function embeddedConfig(text: string, file: string): string {
+  const name = file.replace(/^.*[\\/]|\.tla$/g, '');
+  const header = [...text.matchAll(/^-{4,}[ \t]*CONFIG[ \t]+(\w+)[ \t]*-{4,}/gm)].find(
+    (one) => one[1] === name,
+  );
+  if (header === undefined) {
+    throw new InputError('cfg', `the file has no "---- CONFIG ${name} ----" section.`, { file });
+  }
+  const start = header.index + header[0].length;
+  const [section = ''] = text.slice(start).split(/^={4}/m, 1);
+  return text.slice(0, start).replace(/[^\r\n]/g, '') + section;
 }
 
 function textsOf(tokens: readonly ConfigToken[]): readonly string[] {
