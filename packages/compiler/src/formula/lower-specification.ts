@@ -4,7 +4,7 @@ import { type Span, unsupportedAt, wrongAt } from '../parse/syntax.js';
 import type { Engine } from '../run/engine.js';
 import { type ActionName, type Plan, partsOf, subplans } from '../steps/step-plan.js';
 import type { Facts } from './facts.js';
-import { constant, type Definition, type Formula } from './formula.js';
+import { builtin, constant, type Definition, type Formula } from './formula.js';
 import type { Lowering } from './place.js';
 import { bodyOf, componentsOf } from './place.js';
 
@@ -42,7 +42,11 @@ export function specificationOf(
   );
   const { text, file, line } = unchanged.span;
   return {
-    init: { op: 'and', items: initial, span },
+    init: {
+      op: 'and',
+      items: initial.map((conjunct) => failIfConstantFalse(conjunct, name, lowering)),
+      span,
+    },
     next: action,
     nextName:
       (action.op === 'call' && action.arguments.length === 0 ? action.definition.action : within) ?? name,
@@ -52,6 +56,16 @@ export function specificationOf(
         `the subscript \`${text}\` of ${name} (${file}, line ${line}) lacks the variable ${variable}`,
     ),
   };
+}
+
+/** A constant definition that is FALSE leaves no behaviours, so every check would pass vacuously. TLC also reports it as an error. */
+function failIfConstantFalse(conjunct: Formula, specification: string, { facts }: Lowering): Formula {
+  if (conjunct.op !== 'call' || conjunct.arguments.length > 0 || facts.reads(conjunct).now.size > 0)
+    return conjunct;
+  const { span } = conjunct;
+  const message = `the specification ${specification} is trivially false, because ${span.text} is FALSE`;
+  const alternative = builtin('fail', [constant(message, span)], span);
+  return { op: 'if', condition: conjunct, consequent: constant(true, span), alternative, span };
 }
 
 /** The one `[][Next]_vars` of a specification. @throws InputError `tla-unsupported` if there is none, or more than one */

@@ -52,6 +52,8 @@ export const tlcOperations: Operations = {
   unsupported: gives.one((what, span) => {
     throw unsupportedAt(isString(what) ? textOf(what) : show(what), span);
   }),
+  // An evaluation error that the compiler inserts.
+  fail: gives.one((message, span) => fail(span, needText('fail', message, span))),
   Assert: says.two((value, message, span) => {
     if (value === true) return true;
     if (value !== false) fail(span, `Assert needs TRUE or FALSE, not ${show(value)}`);
