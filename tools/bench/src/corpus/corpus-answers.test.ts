@@ -32,6 +32,7 @@ describe('answerOfTlc', () => {
   it('has no verdict after a timeout or a crash', () => {
     expect(read(undefined, '')).toEqual({ seconds: 2, timeout: 7, why: 'timed out after 7 s' });
     expect(read(255, 'Error: This was a Java StackOverflowError.').verdict).toBeUndefined();
+    expect(read(77, 'Error: Temporal formula is a tautology').verdict).toBeUndefined();
     expect(read(1, '').verdict).toBeUndefined();
   });
 });

@@ -57,7 +57,9 @@ const violations: { readonly [code: number]: string } = {
 
 /** TLC reports these evaluation errors with the exit code of a violation. */
 const evaluationError = /^Evaluating (?:assumption|action property|postcondition)/i;
-const resourceError = /StackOverflowError|ran out of memory|OutOfMemoryError/;
+/** These errors are limits of TLC. They say nothing about the model. */
+const tlcLimit =
+  /StackOverflowError|ran out of memory|OutOfMemoryError|is a tautology|maximum supported size/;
 
 export function answerOfTlc({ code, seconds, stdout }: Run, { timeout }: Limits): Answer {
   if (code === undefined) return { seconds, timeout, why: `timed out after ${timeout} s` };
@@ -75,8 +77,8 @@ export function answerOfTlc({ code, seconds, stdout }: Run, { timeout }: Limits)
     return { seconds, verdict, violated: /^Invariant (\S+) is violated/.exec(message)?.[1] };
   }
   const why = message.slice(0, 300) || exitMeaning(code);
-  const hasCrashed = errors.length === 0 || resourceError.test(message);
-  return hasCrashed ? { seconds, why } : { seconds, verdict: 'error', why };
+  const gaveUp = errors.length === 0 || tlcLimit.test(message);
+  return gaveUp ? { seconds, why } : { seconds, verdict: 'error', why };
 }
 
 export async function runSynodOn(model: CorpusModel, checkers: Checkers): Promise<Answer> {

@@ -98,7 +98,10 @@ function guessModule(folder: string, cfgName: string): string {
     return mismatch < 0 ? name.length : mismatch;
   };
   const candidates = prefixes.length > 0 ? prefixes : names;
-  return candidates.toSorted((one, other) => shared(other) - shared(one))[0] ?? cfgName;
+  return (
+    candidates.toSorted((one, other) => shared(other) - shared(one) || one.length - other.length)[0] ??
+    cfgName
+  );
 }
 
 /** The same model without the deadlock check, which hides the state count and all later violations. */
