@@ -17,6 +17,7 @@ import { terminalProgress } from '../output/terminal.js';
 import { type Checked, type Explored, type ExploreOptions, exitCodeOf } from './explore-result.js';
 import { print } from './explore-summary.js';
 import { onInterrupt, prepareInterrupt } from './interruption.js';
+import type { WalkChecker } from './liveness.js';
 import { type Opened, openForExploring } from './open-module.js';
 import type { SearchPossible } from './possible.js';
 import type { Judged } from './postcondition.js';
@@ -52,10 +53,12 @@ export async function exploreCommand(
   // A result in JSON stands alone.
   const onPrint = options.json === true ? console.error : console.log;
   const looked = { invariants: check.invariants, properties: check.refinement, deadlock, until };
+  const walkChecker = await walkCheckerFor(model, config, options);
   const { found, interrupted } = await untilStopped(deadline, async (limits, onProgress) => {
     const given = { ...limits, check: looked, onPrint };
     const limited = options.limit === undefined ? {} : { limit: options.limit };
-    if (options.simulate === true) return walk(model.engine, given, options);
+    if (options.simulate === true)
+      return walk(model.engine, { ...given, onWalks: walkChecker?.onWalks }, options);
     const searched = await exploreEngine(model.engine, {
       ...given,
       steps: hasLoops(model),
@@ -66,7 +69,8 @@ export async function exploreCommand(
     return withWholeGraph(model, searched, { ...limits, ...limited });
   });
   const possible = await possibleOf(search, found, options, deadline);
-  const liveness = await livenessOf(model, found, options, deadline);
+  const liveness = walkChecker?.result() ?? (await livenessOf(model, found, options, deadline));
+  if (found.ending.type === 'walked' && until === undefined) requireJudged(found, liveness);
   const ending = liveness?.ending ?? found.ending;
   const seconds = (performance.now() - started) / 1000;
   const explored: Explored = {
@@ -98,6 +102,27 @@ export async function exploreCommand(
 /** Whether there are loops to be searched for: then all steps are kept. */
 function hasLoops({ engine, unchecked }: CompiledModel): boolean {
   return unchecked.length > 0 && engine.view === undefined && engine.representative === undefined;
+}
+
+/** @throws InputError `options` for a POSTCONDITION under `--simulate` */
+async function walkCheckerFor(
+  model: CompiledModel,
+  { postconditions = [] }: Config,
+  { simulate = false }: ExploreOptions,
+): Promise<WalkChecker | undefined> {
+  if (!simulate) return undefined;
+  if (postconditions.length > 0)
+    refuse(
+      `--simulate cannot check POSTCONDITION ${postconditions.join(', ')}, which needs all states: remove one of the two`,
+    );
+  return model.unchecked.length === 0 ? undefined : (await import('./liveness.js')).walkChecker(model);
+}
+
+/** @throws InputError `options` if random walks found no violation only because they could not check something */
+function requireJudged({ distinct }: EngineExploration, liveness: Explored['liveness']): void {
+  if (distinct === 0) refuse('--simulate checked nothing: the model has no initial state to start from');
+  const [first] = liveness?.unchecked ?? [];
+  if (first !== undefined) refuse(`--simulate could not check property ${first.name}: ${first.why}`);
 }
 
 async function livenessOf(
@@ -264,12 +289,13 @@ async function withWholeGraph(
   const isMerged = engine.view !== undefined || engine.representative !== undefined;
   if (unchecked.length === 0 || !isMerged || found.ending.type !== 'complete') return found;
   const whole = { ...engine, view: undefined, representative: undefined };
-  const { graph } = await exploreEngine(whole, {
+  const { graph, left } = await exploreEngine(whole, {
     ...limits,
     check: { invariants: false, properties: false, deadlock: false },
     steps: true,
     // There may be no end of them.
     limit: Math.min(limits.limit ?? Number.POSITIVE_INFINITY, 20_000 + 50 * found.distinct),
   });
-  return graph === undefined ? found : { ...found, graph };
+  // TLCSet("exit", TRUE) leaves the graph incomplete.
+  return graph === undefined || left !== undefined ? found : { ...found, graph };
 }

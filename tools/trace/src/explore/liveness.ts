@@ -55,7 +55,7 @@ export function checkLiveness(
   const merged = engine.view !== undefined ? 'VIEW' : engine.representative ? 'SYMMETRY' : undefined;
   if (graph === undefined && merged !== undefined)
     return couldNotTell(
-      `with ${merged} states stand for others, and what looks like a loop need not be one; without it there are too many`,
+      `with ${merged} states stand for others, so a loop among them need not be a behaviour, and without it there are too many states`,
     );
   if (graph === undefined) return couldNotTell('the steps were not kept');
   try {
@@ -65,6 +65,49 @@ export function checkLiveness(
     if (error instanceof EvaluationError || error instanceof InputError) return couldNotTell(describe(error));
     throw error;
   }
+}
+
+/** Checks temporal properties on random walks, one batch at a time. */
+export interface WalkChecker {
+  /** Returns whether the simulation should continue. */
+  readonly onWalks: (graph: FoundGraph) => boolean;
+  readonly result: () => Liveness;
+}
+
+/**
+ * A fair lasso on the walks is a behaviour of the model, because ENABLED is evaluated on the model and not on the walks. If the walks
+ * contain no fair lasso, the properties were never put to the test, and are reported as unchecked.
+ */
+export function walkChecker({ unchecked }: CompiledModel): WalkChecker {
+  let ending: LivenessEnding | undefined;
+  let why: string | undefined = 'no walk contains a fair loop or may stutter forever; try a larger --depth';
+  return {
+    onWalks(graph) {
+      try {
+        ({ ending } = searched(graph, []));
+        if (why !== undefined && (ending !== undefined || hasFairLasso(graph))) why = undefined;
+        return ending === undefined;
+      } catch (error) {
+        if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
+        why = describe(error);
+        return false;
+      }
+    },
+    result: () => ({
+      ending,
+      unchecked: unchecked.flatMap(({ name }) => (why === undefined ? [] : [{ name, why }])),
+      unfair: [],
+      isCut: false,
+    }),
+  };
+}
+
+function hasFairLasso(graph: FoundGraph): boolean {
+  const behaviour = graph.engine.behaviour?.();
+  if (behaviour === undefined) return false;
+  const check = temporalChecker(graph, atomsOf(behaviour.atoms, graph));
+  // Every fair behaviour violates FALSE, the empty disjunction.
+  return !check({ given: behaviour.fairness, property: { type: 'or', items: [] } }).holds;
 }
 
 /** A graph with formulas about its behaviours. */

@@ -63,14 +63,15 @@ describe('synod explore --simulate', () => {
 
   it('never says that the model was checked', async () => {
     const live = 'SPECIFICATION Spec INVARIANT Low PROPERTY Live CHECK_DEADLOCK FALSE';
-    const { status, stdout } = await explored(units, live, { simulate: true, depth: 4, json: true });
+    const holding = units.replace('Live == <>(x = 9)', 'Live == <>(x = 0)');
+    const { status, stdout } = await explored(holding, live, { simulate: true, depth: 4, json: true });
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: 'done',
       outcome: 'walked',
       says: 'M: met nothing wrong on random walks; the model was not checked',
       checked: { invariants: [], properties: [] },
-      unchecked: [{ name: 'Live' }],
+      unchecked: [],
       walks: { walks: 1000, states: 4000, seed: 0 },
     });
   });

@@ -37,12 +37,20 @@ export function failure(thrown: unknown, where: Omit<Problem, 'what'>): Problem 
 
 /** How it ends before there is any state: with an ASSUME that is FALSE, or that cannot be evaluated. */
 export function falseAssumption(engine: Engine): Ending | undefined {
-  try {
-    const unmet = engine.assumptions?.find(({ holds }) => !holds());
-    return unmet && { type: 'assumption', name: unmet.name };
-  } catch (error) {
-    return endingOf(engine, failure(error, { row: -1, generated: 0 }), []);
+  for (const { name, holds } of engine.assumptions ?? []) {
+    try {
+      if (!holds()) return { type: 'assumption', name };
+    } catch (thrown) {
+      const ending = endingOf(engine, failure(thrown, { row: -1, generated: 0 }), []);
+      if (ending.type !== 'error' || ending.assertion !== undefined) return ending;
+      const { message, place } = ending.error;
+      const error = new EvaluationError(`ASSUME ${name} cannot be evaluated: ${message}`, place, {
+        cause: thrown,
+      });
+      return { ...ending, error };
+    }
   }
+  return undefined;
 }
 
 /** @param before the states on the way to the problem's row */

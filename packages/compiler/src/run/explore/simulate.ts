@@ -3,10 +3,12 @@ import type { Engine } from '../engine.js';
 import { checksOf } from './checks.js';
 import { type Expander, expander } from './expand.js';
 import type { Ending, EngineExploreOptions } from './exploration.js';
+import type { FoundGraph } from './found-steps.js';
 import { inSlices, warned } from './in-time.js';
 import { endingOf, falseAssumption } from './problem.js';
 import { entry } from './settle.js';
 import { keysOf, type Rows } from './state-table.js';
+import { graphOfWalks } from './walk-graph.js';
 
 export interface SimulationOptions
   extends Pick<EngineExploreOptions, 'check' | 'signal' | 'onPrint' | 'deadline' | 'onInterrupt'> {
@@ -15,6 +17,8 @@ export interface SimulationOptions
   /** The most walks (1,000 unless given), and the most states of each (100). */
   readonly walks?: number | undefined;
   readonly depth?: number | undefined;
+  /** Receives the graph of each batch of finished walks, for checking temporal properties. Returning false ends the simulation. */
+  readonly onWalks?: ((graph: FoundGraph) => boolean) | undefined;
   /** Called some times a second. */
   readonly onProgress?: ((progress: Pick<Simulation, 'walks' | 'states'>) => void) | undefined;
 }
@@ -53,7 +57,13 @@ export async function simulateEngine(engine: Engine, options: SimulationOptions 
   });
 }
 
+/** Walks are passed to `onWalks` once they total this many states, which bounds the memory of a long simulation. */
+const batchStates = 20_000;
+
 class Walks {
+  readonly #onWalks: SimulationOptions['onWalks'];
+  #batch: Int32Array[][] = [];
+  #batchStates = 0;
   readonly #engine: Engine;
   readonly #hand: Expander;
   readonly #most: { readonly walks: number; readonly depth: number };
@@ -65,7 +75,7 @@ class Walks {
   #choices = 0;
   readonly #figures = { walks: 0, states: 0, generated: 0, depth: 0 };
 
-  constructor(model: Engine, { check, seed = 0, walks = 1000, depth = 100 }: SimulationOptions) {
+  constructor(model: Engine, { check, seed = 0, walks = 1000, depth = 100, onWalks }: SimulationOptions) {
     // A walk goes on from the state that was found, and not from one that stands for it.
     const engine = { ...model, view: undefined, representative: undefined };
     const checks = checksOf(engine, check);
@@ -87,6 +97,7 @@ class Walks {
     this.#engine = engine;
     this.#hand = expander(engine, rows, undefined, checks, { take });
     this.#most = { walks, depth };
+    this.#onWalks = onWalks;
     this.#random = randomNumbers(seed);
   }
 
@@ -110,12 +121,23 @@ class Walks {
       const ending = this.#expand();
       if (ending !== undefined) return ending;
     }
-    if (this.#next === undefined) this.#walk = [];
-    else {
-      figures.states++;
-      figures.depth = Math.max(figures.depth, this.#walk.push(this.#next));
-    }
+    if (this.#next === undefined) return this.#endWalk();
+    figures.states++;
+    figures.depth = Math.max(figures.depth, this.#walk.push(this.#next));
     return undefined;
+  }
+
+  #endWalk(): Ending | undefined {
+    const walk = this.#walk;
+    this.#walk = [];
+    if (this.#onWalks === undefined) return undefined;
+    this.#batch.push(walk);
+    this.#batchStates += walk.length;
+    if (this.#batchStates < batchStates && this.#figures.walks < this.#most.walks) return undefined;
+    const graph = graphOfWalks(this.#engine, this.#batch);
+    this.#batch = [];
+    this.#batchStates = 0;
+    return this.#onWalks(graph) ? undefined : { type: 'walked' };
   }
 
   #expand(): Ending | undefined {
