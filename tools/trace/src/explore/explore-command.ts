@@ -41,12 +41,7 @@ export async function exploreCommand(
   const config = lookedAt(opened.config, check);
   const ofConstants = options.symmetry === true && config.symmetry === undefined;
   const model = compiled({ ...opened, config }, options, ofConstants, deadline);
-  if (until !== undefined && model.engine.operator(until)?.formals.length !== 0) {
-    throw new InputError(
-      'until',
-      `--until takes a definition without parameters: ${opened.root} has none that is called ${until}`,
-    );
-  }
+  if (until !== undefined) requireTarget(model, opened.root, until);
   const search = await toSearch(opened, options);
   const checksAny = check.invariants || check.refinement;
   const deadlock = checksAny && model.engine.checkDeadlock;
@@ -97,6 +92,13 @@ export async function exploreCommand(
   };
   await print(explored, options, deadline);
   return exitCodeOf(explored);
+}
+
+/** @throws InputError `until` unless `name` is a definition without parameters */
+function requireTarget({ engine }: CompiledModel, root: string, name: string): void {
+  if (engine.operator(name)?.formals.length === 0) return;
+  const message = `--until takes a definition without parameters: ${root} has none that is called ${name}`;
+  throw new InputError('until', message);
 }
 
 /** Whether there are loops to be searched for: then all steps are kept. */
