@@ -1,5 +1,6 @@
 import type { Formula } from '../formula/formula.js';
 import { builtin } from '../formula/formula.js';
+import { checkComposition } from '../formula/instance-variables.js';
 import { sameComponents } from '../formula/place.js';
 import { unsupportedAt } from '../parse/syntax.js';
 import { operations } from '../values/builtins.js';
@@ -15,7 +16,8 @@ import {
   writeRecord,
 } from './collections.js';
 import { kept, writeCall, writeLambda, writeLet, writeLocal, writeOperatorUse } from './definition-code.js';
-import { writeCompose, writeEnabled } from './plan-code.js';
+import { inlinedForEnabled, writeInstanceVariable, writeModuleEnabled } from './enabled-code.js';
+import { writeCompose } from './plan-code.js';
 import { type Ask, itself, type Specification, storedOf, truthOf, valueOf, Writer } from './writer.js';
 
 export function newWriter(specification: Specification): Writer {
@@ -34,9 +36,13 @@ const refuse: Write<Formula> = (_, { span }) => {
 const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   constant: (w, { value }) => w.constant(value),
   variable: (w, { index }) => `${w.at.now}${index}`,
+  instanceVariable: writeInstanceVariable,
   local: writeLocal,
   operator: writeOperatorUse,
-  call: writeCall,
+  call: (w, formula) => {
+    const inlined = inlinedForEnabled(w, formula);
+    return inlined === undefined ? writeCall(w, formula) : w.value(inlined);
+  },
   builtin: writeBuiltin,
   and: writeJunction,
   or: writeJunction,
@@ -59,8 +65,11 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   let: writeLet,
   prime: (w, { of }, ask) => ask(w.primed(), of),
   unchanged: (w, formula) => writeJunction(w, sameComponents(formula, w.lowering)),
-  enabled: writeEnabled,
-  compose: writeCompose,
+  enabled: writeModuleEnabled,
+  compose: (w, formula) => {
+    checkComposition(formula, w.lowering);
+    return writeCompose(w, formula);
+  },
   lambda: refuse,
   always: refuse,
   eventually: refuse,

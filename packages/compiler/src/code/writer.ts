@@ -95,7 +95,7 @@ export class Writer {
   }
 
   /** The same writer in another place, behind no statements unless they are given. */
-  with(place: Partial<Pick<Writer, 'at' | 'out'>>): Writer {
+  with(place: Partial<Pick<Writer, 'at' | 'out' | 'variables'>>): Writer {
     return Object.assign(Object.create(Writer.prototype) as Writer, this, { out: [] }, place);
   }
 

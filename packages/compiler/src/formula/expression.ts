@@ -12,7 +12,13 @@ import {
 } from '../parse/syntax.js';
 import { language } from '../resolve/load-modules.js';
 import { asLambda, lookUp } from '../resolve/look-up.js';
-import { type DefinitionEntity, type Entity, unknownName } from '../resolve/scope.js';
+import {
+  type Context,
+  type DefinitionEntity,
+  type Entity,
+  type InstanceContext,
+  unknownName,
+} from '../resolve/scope.js';
 import { operations } from '../values/builtins.js';
 import {
   builtin,
@@ -166,7 +172,12 @@ function lowerBuiltin(name: string, expression: Application, place: Place): Form
   }
   const operands = operandsOf(expression, place, operation.takes);
   const [only] = operands;
-  if (name === '-.' && only?.op === 'constant' && typeof only.value === 'number') {
+  if (
+    name === '-.' &&
+    only?.op === 'constant' &&
+    typeof only.value === 'number' &&
+    only.replaces === undefined
+  ) {
     return constant(-only.value, span);
   }
   return builtin(name, operands, span);
@@ -202,19 +213,41 @@ function lowerEntity(entity: Entity, expression: Application, place: Place): For
       const definition = definitionOf(entity, lowering);
       const { body } = definition;
       const isShort = entity.type === 'substituted' && (body.op === 'constant' || body.op === 'variable');
-      return isShort ? { ...body, span } : callOf(definition, expression, place);
+      const use = isShort ? { ...body, span } : callOf(definition, expression, place);
+      if (entity.standsFor === 'variable') return asSubstitute(use, entity, place);
+      const around = instancesAround(place.scope.context);
+      const enters = instancesAround(entity.scope.context).filter((instance) => !around.includes(instance));
+      return use.op === 'call' && enters.length > 0 ? { ...use, enters } : use;
     }
   }
 }
 
+/** The numbers of the instances that a context is inside of. */
+function instancesAround(context: Context): readonly number[] {
+  const own = context as InstanceContext;
+  const instance = context.instances.indexOf(own);
+  return instance < 0 ? [] : [...instancesAround(own.around.context), instance];
+}
+
+/** Records which variable of which instance a formula is substituted for. */
+function asSubstitute(use: Formula, entity: DefinitionEntity, { scope }: Place): Formula {
+  const { name, body } = entity.definition;
+  // As in TLC, a variable that is mapped to a model variable of the same name is that variable.
+  const isSame =
+    use.op === 'variable' && use.replaces === undefined && body.type === 'apply' && body.name === name;
+  if (isSame) return use;
+  const instance = scope.context.instances.findIndex(({ given }) => [...given.values()].includes(entity));
+  return { ...use, replaces: [{ instance, name }, ...(use.replaces ?? [])] };
+}
+
 /** A definition of a module, or what WITH puts in the place of a constant or a variable, lowered where it is first used. */
 export function definitionOf(entity: DefinitionEntity, lowering: Lowering): Definition {
-  const { type, definition, scope, standsFor } = entity;
+  const { type, definition, scope } = entity;
   const { known, names } = lowering;
   const name = names.get(entity) ?? definition.name;
   // Those of the library are words of the language: they name no steps, and nobody asks what is within them.
   const action = scope.module.isBuiltIn === true ? {} : { action: scope.context.path + definition.name };
-  const more = type === 'definition' ? action : { standsForVariable: standsFor === 'variable' };
+  const more = type === 'definition' ? action : {};
   try {
     return lowerOnce(known, entity, definition, topOf(lowering, scope), { name, inner: false, ...more });
   } catch (error) {

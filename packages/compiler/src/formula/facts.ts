@@ -22,6 +22,7 @@ const logical: ReadonlySet<string> = new Set('and or forall exists unchanged ena
 export class Facts {
   readonly #known = new WeakMap<Formula, Needs>();
   readonly #definitions = new Map<Definition, Needs>();
+  readonly #exposed = new Map<Definition, Needs>();
   readonly #primed = new Set<Local>();
   readonly #recursive = new Map<Definition, boolean>();
   readonly #truths = new Map<Definition, boolean>();
@@ -113,6 +114,11 @@ export class Facts {
     switch (formula.op) {
       case 'variable':
         return needs.add(`x${formula.index}`);
+      case 'instanceVariable':
+        // Under a prime the substituted expression is not evaluated.
+        return new Set([...needs].filter((need) => typeof need !== 'string' || !need.startsWith('x'))).add(
+          `x${formula.index}`,
+        );
       case 'local':
       case 'operator':
         return needs.add(formula.local);
@@ -132,7 +138,7 @@ export class Facts {
         if (operations.get(formula.name)?.hasEffects === true) needs.add('effects');
         return formula.name.startsWith('TLCGet') ? needs.add('asks') : needs;
       case 'call':
-        return new Set([...needs, ...this.#findCall(formula, of)]);
+        return this.#findCall(formula, of);
       default:
         return needs;
     }
@@ -141,13 +147,47 @@ export class Facts {
   #findCall({ definition, arguments: operands }: Formula<'call'>, of: (part: Formula) => Needs): Needs {
     const { inner, parameters } = definition;
     const needs = new Set(this.#needsOf(definition));
+    const given = new Set<Name | string>();
     if (this.isOnce(definition)) needs.delete('effects');
     for (const [index, parameter] of parameters.entries()) {
       needs.delete(parameter);
+      const operand = of(operands[index] as Formula);
+      const exposed = this.#outsideEnabled(definition);
+      for (const need of exposed.has(parameter) ? operand : withoutNext(operand)) given.add(need);
       if (!this.#primed.has(parameter)) continue;
-      for (const need of this.#inNextState(of(operands[index] as Formula))) needs.add(need);
+      const primed = this.#inNextState(operand);
+      if (exposed.has('prime')) for (const need of primed) given.add(need);
     }
+    for (const need of given) needs.add(need);
     return inner ? needs.add(definition) : needs;
+  }
+
+  /** The locals that a definition uses outside ENABLED, and `prime` if it has a prime there. Only these can reach the caller's next state. */
+  #outsideEnabled(definition: Definition): Needs {
+    const look = (formula: Formula): readonly (Name | string)[] => {
+      if (formula.op === 'enabled') return [];
+      if (formula.op === 'let') return look(formula.body);
+      if (formula.op === 'call') {
+        const inner = this.#outsideEnabled(formula.definition);
+        const { parameters } = formula.definition;
+        return [
+          ...inner,
+          ...formula.arguments.filter((_, index) => inner.has(parameters[index] as Local)).flatMap(look),
+        ];
+      }
+      const own =
+        'local' in formula
+          ? [formula.local]
+          : ['prime', 'unchanged', 'fair'].includes(formula.op)
+            ? ['prime']
+            : [];
+      return [...own, ...partsOf(formula).flatMap(look)];
+    };
+    return memo(this.#exposed, definition, () => {
+      if (!this.isRecursive(definition)) return new Set(look(definition.body));
+      const bodies = Array.from(reachable([definition]), ({ body }) => body);
+      return new Set<Name | string>(['prime', ...definition.parameters, ...bodies.flatMap(localsIn)]);
+    });
   }
 
   /** Under a prime, arguments are evaluated in the next state too. */
@@ -200,6 +240,10 @@ export class Facts {
         return names;
     }
   }
+}
+
+function localsIn(formula: Formula): readonly Local[] {
+  return [...('local' in formula ? [formula.local] : []), ...partsOf(formula).flatMap(localsIn)];
 }
 
 function nextOf(needs: Needs): Needs {

@@ -4,6 +4,8 @@ import type { Span } from '../parse/syntax.js';
 interface Located {
   /** Where it stands, for errors. */
   readonly span: Span;
+  /** The variables of instances that this formula was substituted for, innermost first. `instance` numbers the INSTANCE. */
+  readonly replaces?: readonly { readonly instance: number; readonly name: string }[];
 }
 
 /** A name bound within an expression. Each binding is an object of its own; two with one name are different. */
@@ -57,13 +59,21 @@ type Kinds =
   | { readonly op: 'constant'; readonly value: TlaValue }
   /** `x`, by its place among the root module's declarations; within a prime its value in the next state. */
   | { readonly op: 'variable'; readonly index: number }
+  /** Within ENABLED, a variable of an instance: it has a next value of its own, and `value` is substituted for it in the current state. */
+  | { readonly op: 'instanceVariable'; readonly index: number; readonly value: Formula }
   | { readonly op: 'local'; readonly local: Local }
   /** `F(a)` where F is a parameter. */
   | { readonly op: 'operator'; readonly local: Local; readonly arguments: readonly Formula[] }
   /** An operator as an argument, however it is written: `+` is `LAMBDA a, b : a + b`. */
   | { readonly op: 'lambda'; readonly parameters: readonly Local[]; readonly body: Formula }
   /** A definition at the top of a module, or of a LET around this place, used with its arguments. */
-  | { readonly op: 'call'; readonly definition: Definition; readonly arguments: readonly Formula[] }
+  | {
+      readonly op: 'call';
+      readonly definition: Definition;
+      readonly arguments: readonly Formula[];
+      /** The instances that are around the definition but not around this use: `I` in `I!Op`. */
+      readonly enters?: readonly number[];
+    }
   /**
    * An operator of the language or of a standard module, by its name in TLA+ without synonyms. `=>` does not evaluate its right side if
    * the left is FALSE. What takes an operator (`SelectSeq`) has a lambda among its arguments.

@@ -2,7 +2,13 @@ import { type Config, InputError, type TlaValue } from '@synod/tla';
 import { checkLevels } from '../level/check.js';
 import { changedSince, isUntranslated } from '../parse/pluscal.js';
 import type { Module } from '../parse/syntax.js';
-import { type Definition as DefinitionSyntax, placeOf, startOf, withinStack } from '../parse/syntax.js';
+import {
+  type Definition as DefinitionSyntax,
+  placeOf,
+  startOf,
+  unsupportedAt,
+  withinStack,
+} from '../parse/syntax.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import type { Overrides } from '../resolve/override.js';
@@ -12,6 +18,7 @@ import { labelsIn } from '../steps/step-plan.js';
 import { definitionOf, lowerExpression } from './expression.js';
 import type { Formula } from './formula.js';
 import { constant } from './formula.js';
+import { contains } from './instance-variables.js';
 import type { Lowered, LoweredOperator, Named } from './lower-specification.js';
 import { placed, propertyOf, type Specification, specificationOf, timesOf } from './lower-specification.js';
 import { type Lowering, loweringOf, topOf } from './place.js';
@@ -45,6 +52,8 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
       definitionNamed(name, scope, config);
     const properties = config.properties.map((name) => propertyOf(named(name), lowering));
+    for (const formula of [...moves.fairness, ...properties.flatMap(({ temporal }) => temporal)])
+      refuseRecursion(formula, lowering);
     const init = planOf(moves.init, { lowering, variables }, undefined);
     const next = moves.next && planOf(moves.next, { lowering, variables }, moves.nextName);
     const labels = next === undefined ? [] : labelsIn(next);
@@ -87,6 +96,15 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       constants: lowering.constants,
       lowering,
     };
+  });
+}
+
+/** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not end */
+function refuseRecursion(formula: Formula, { facts }: Lowering): void {
+  contains(formula, (part) => {
+    if (part.op !== 'call' || !facts.isTemporal(part.definition.body) || !facts.isRecursive(part.definition))
+      return false;
+    throw unsupportedAt(`\`${part.definition.name}\`, a recursive temporal operator,`, part.span);
   });
 }
 

@@ -143,7 +143,9 @@ export function componentsOf(formula: Formula, lowering: Lowering): readonly For
   if (formula.op !== 'call' || lowering.facts.isRecursive(formula.definition)) return [formula];
   const body = bodyOf(formula.definition, formula.arguments, lowering);
   const components = componentsOf(body, lowering);
-  return components[0] === body && body.op !== 'variable' ? [formula] : components;
+  return components[0] === body && body.op !== 'variable' && body.op !== 'instanceVariable'
+    ? [formula]
+    : components;
 }
 
 /** `UNCHANGED e` written out: each component has the same value in the next state. */

@@ -9,6 +9,7 @@ import {
   newLocal,
   singly,
 } from '../formula/formula.js';
+import { checkComposition } from '../formula/instance-variables.js';
 import { copyWith, type Lowering, sameComponents } from '../formula/place.js';
 import { unsupportedAt } from '../parse/syntax.js';
 import {
@@ -29,6 +30,7 @@ import {
   type Then,
   type Tools,
   unassigned,
+  unassignedReads,
   variableIn,
   type Way,
   withAssigned,
@@ -44,7 +46,7 @@ import type { Plan } from './step-plan.js';
 export function planOf(formula: Formula, tools: Tools, whole: string | undefined, places?: Places): Plan {
   const { span } = formula;
   const primed = whole !== undefined;
-  const effects = effectsFinder(tools.lowering, primed, places);
+  const effects = effectsFinder(tools.lowering, primed);
   const isLarge = sizeOf(formula, effects) > 20_000;
   const known = { others: new Set<Formula>(), joins: new WeakMap(), ends: new WeakSet<Then>() };
   const planner: Planner = { ...tools, primed, places, effects, isLarge, ...known };
@@ -107,6 +109,7 @@ function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Pla
     case 'unchanged':
       return planStep(planner, sameComponents(formula, lowering), way, then);
     case 'compose':
+      checkComposition(formula, lowering);
       return splitByFlags(unnamed, span, (here) => planCompose(planner, formula, here, then));
     case 'builtin':
       return planBuiltin(planner, formula, unnamed, then);
@@ -121,8 +124,11 @@ function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Pla
  * Whether a formula is only tested. So is all that stands behind the last assignment: where the state is complete, TLC asks
  * whether the rest is TRUE, and not in how many ways.
  */
-function isGuard({ variables, effects, places }: Planner, formula: Formula, { assigned }: Way): boolean {
-  // ENABLED has places for more than the variables of the model.
+function isGuard(planner: Planner, formula: Formula, way: Way): boolean {
+  const { variables, effects, places } = planner;
+  const { assigned } = way;
+  // ENABLED may leave variables unassigned. A condition that mentions one is taken apart, as its evaluation may not reach it.
+  if (places !== undefined && unassignedReads(planner, [formula], way).length > 0) return false;
   if (places === undefined && assigned.size === variables.length) return true;
   return [...effects(formula)].every((one) => one !== 'ways' && assigned.has(one));
 }
@@ -275,10 +281,15 @@ function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, th
   const { left, right, span } = formula;
   const second: Then = (middle) => {
     const open = unassigned(planner, middle);
-    const missing = open.filter((index) => !way.assigned.has(index));
+    const { now } = planner.lowering.facts.reads(right);
+    const isNeeded = (index: number): boolean => planner.places === undefined || now.has(index);
+    const missing = open.filter((index) => !way.assigned.has(index) && isNeeded(index));
+    if (missing.length > 0 && planner.places !== undefined) {
+      const message = `the first action of \`${span.text}\` gives no value to a variable that the second one reads`;
+      return { step: 'incomplete', variables: missing, label: way.label, message, span };
+    }
     if (missing.length > 0) return { step: 'incomplete', variables: missing, label: way.label, span };
     const last: Then = (end) => ({ step: 'between', part: 'last', next: then(end), span });
-    const { now } = planner.lowering.facts.reads(right);
     const kept = open.filter((index) => now.has(index));
     return { step: 'between', part: 'second', kept, next: planStep(planner, right, way, last), span };
   };
@@ -289,14 +300,21 @@ function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, th
 
 /** `x' = e`, `x' \in S`, `x' \subseteq S` and `P => A`; all else is a condition. */
 function planBuiltin(planner: Planner, formula: Formula<'builtin'>, way: Way, then: Then): Plan {
-  const { primed, places } = planner;
+  const { primed } = planner;
   const { name, span } = formula;
   const [left, right] = formula.arguments as [Formula, Formula];
   if (name === '=>') {
     const arms = [{ condition: left, value: right }];
     return planCase(planner, { op: 'case', arms, other: constant(true, span), span }, way, then);
   }
-  const variable = assignments.has(name) ? variableIn(left, primed, places) : undefined;
+  if (name === '~' && left.op === 'unchanged' && planner.places !== undefined) {
+    // `<<A>>_v` is enabled if A changes one component of v, even if it leaves out others: those are tested last.
+    const changes = sameComponents(left, planner.lowering).items.map((same) => builtin('~', [same], span));
+    const missing = (change: Formula): number => unassignedReads(planner, [change], way).length;
+    const items = changes.toSorted((a, b) => missing(a) - missing(b));
+    return planAlternatives(planner, { op: 'or', items, span }, way, then);
+  }
+  const variable = assignments.has(name) ? variableIn(left, primed) : undefined;
   if (typeof variable !== 'number' || way.assigned.has(variable))
     return planGuard(planner, formula, way, then);
   const flag = way.flags.get(variable);

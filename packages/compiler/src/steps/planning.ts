@@ -20,7 +20,7 @@ export type Tools = Pick<Lowered, 'lowering' | 'variables'>;
 export interface Planner extends Tools {
   /** Whether the variables of the next state are assigned; in Init it is those of the state itself. */
   readonly primed: boolean;
-  /** In `ENABLED`, the numbers of the variables of instances for which something else stands: they follow those of the model. */
+  /** Defined when the plan is for `ENABLED`. */
   readonly places: Places | undefined;
   readonly effects: (formula: Formula) => Effects;
   /** The rest of each `\A` of which the first element has given values to variables. */
@@ -135,14 +135,12 @@ export function unassignedReads(
  */
 export function reading(planner: Planner, terms: readonly Formula[], way: Way, span: Span, then: Then): Plan {
   const { lowering, variables, primed, places } = planner;
-  // Of what stands for variables of instances it is not known here what is read.
-  if (places !== undefined) return then(way);
   return requireAssigned(way, unassignedReads(planner, terms, way), span, then, (missing) => {
     const names = missing.map((index) => `${variables[index]}${primed ? "'" : ''}`).join(', ');
     const isRead = terms.some((term) =>
       missing.some((index) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`)),
     );
-    if (!isRead && !missing.some((index) => way.flags.has(index))) {
+    if (places === undefined && !isRead && !missing.some((index) => way.flags.has(index))) {
       throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
     }
     const message = `${names} ${isRead ? 'is' : 'may be'} used before it has been given a value`;
@@ -320,11 +318,7 @@ const ways: Effects = new Set(['ways']);
 export type Places = Pick<ReadonlyMap<Definition, number>, 'get'>;
 
 /** Finds the effects of formulas, of definitions only once. @param primed whether the variables of the next state are to get values */
-export function effectsFinder(
-  lowering: Lowering,
-  primed: boolean,
-  places: Places | undefined,
-): (formula: Formula) => Effects {
+export function effectsFinder(lowering: Lowering, primed: boolean): (formula: Formula) => Effects {
   const { facts } = lowering;
   const known = new Map<Definition, Effects>();
   const all = (parts: readonly (Formula | undefined)[], own = nothing): Effects =>
@@ -361,7 +355,7 @@ export function effectsFinder(
       case 'builtin': {
         const [left, right] = formula.arguments as [Formula, Formula];
         if (formula.name === '=>') return look(right);
-        const variable = assignments.has(formula.name) ? variableIn(left, primed, places) : undefined;
+        const variable = assignments.has(formula.name) ? variableIn(left, primed) : undefined;
         return variable === undefined ? nothing : new Set([variable]);
       }
       default:
@@ -380,20 +374,29 @@ export function functionIn(formula: Formula, facts: Facts): Formula<'function'> 
 }
 
 /** The variable that a formula is, `x'` or in Init `x`, also by the name of a definition; `ways` where a parameter stands for it. */
-export function variableIn(formula: Formula, primed: boolean, places?: Places): Effect | undefined {
+export function variableIn(
+  formula: Formula,
+  primed: boolean,
+  argumentFor: (parameter: Local, primed: boolean) => Effect | undefined = () => 'ways',
+): Effect | undefined {
   switch (formula.op) {
     case 'variable':
+    case 'instanceVariable':
       return primed ? undefined : formula.index;
     case 'prime':
-      return primed ? variableIn(formula.of, false, places) : undefined;
+      return primed ? variableIn(formula.of, false, argumentFor) : undefined;
     case 'local':
-      return formula.local.isParameter ? 'ways' : undefined;
-    case 'call':
-      if (formula.arguments.length > 0) return undefined;
-      return (
-        (primed ? undefined : places?.get(formula.definition)) ??
-        variableIn(formula.definition.body, primed, places)
-      );
+      return formula.local.isParameter ? argumentFor(formula.local, primed) : undefined;
+    case 'call': {
+      // In a parameterized instance, even a variable takes arguments.
+      const { definition, arguments: operands } = formula;
+      return variableIn(definition.body, primed, (parameter, isPrimed) => {
+        const operand = operands[definition.parameters.indexOf(parameter)];
+        return operand === undefined
+          ? argumentFor(parameter, isPrimed)
+          : variableIn(operand, isPrimed, argumentFor);
+      });
+    }
     default:
       return undefined;
   }

@@ -1,0 +1,60 @@
+import { type Definition, type Formula, memo } from '../formula/formula.js';
+import { bindInstanceVariables, contains } from '../formula/instance-variables.js';
+import { copyWith } from '../formula/place.js';
+import { unsupportedAt } from '../parse/syntax.js';
+import { namedArguments } from '../steps/planning.js';
+import { writeEnabled } from './plan-code.js';
+import type { Writer } from './writer.js';
+
+/** `ENABLED A`, with the variables of the instances around it added to those of the model. */
+export function writeModuleEnabled(w: Writer, formula: Formula<'enabled'>): string {
+  const first = w.variables.length;
+  const { action, variables } = bindInstanceVariables(formula.action, first, w.lowering);
+  for (const index of variables.keys()) w.known.set(`substituted in ${first + index}`, w.at.now);
+  const names = [...w.variables, ...variables.map(({ name }) => name)];
+  return writeEnabled(w.with({ variables: names, out: w.out }), { ...formula, action });
+}
+
+/** The variable has the substituted value in the state where ENABLED is evaluated, and its own value in the states that ENABLED tries. */
+export function writeInstanceVariable(w: Writer, { index, value }: Formula<'instanceVariable'>): string {
+  return w.known.get(`substituted in ${index}`) === w.at.now ? w.value(value) : `${w.at.now}${index}`;
+}
+
+const hasEnabled = (formula: Formula): boolean => contains(formula, ({ op }) => op === 'enabled');
+
+const capturing = new WeakMap<Definition, boolean>();
+
+/**
+ * ENABLED evaluates its operand in states of its own, so it cannot be given an argument as a value.
+ *
+ * @returns the body with the arguments substituted, or undefined if the call can stay a call
+ * @throws InputError `tla-unsupported` for a recursive operator that would need this
+ */
+export function inlinedForEnabled(
+  { facts, lowering }: Writer,
+  formula: Formula<'call'>,
+): Formula | undefined {
+  const { definition, arguments: operands, span } = formula;
+  const { name, parameters, body } = definition;
+  if (parameters.length === 0) return undefined;
+  const isNeeded =
+    memo(capturing, definition, () => hasEnabled(body)) ||
+    operands.some((operand) => operand.op === 'lambda' && hasEnabled(operand));
+  if (!isNeeded) return undefined;
+  if (!facts.isRecursive(definition)) {
+    const { values, definitions } = namedArguments(parameters, operands, lowering);
+    return { op: 'let', definitions, body: copyWith(body, values, lowering), span };
+  }
+  facts.readsOf(definition);
+  const isByName = parameters.some((parameter, index) => {
+    const operand = operands[index] as Formula;
+    if (!facts.isPrimed(parameter))
+      return contains(operand, ({ op }) => op === 'prime' || op === 'unchanged');
+    return contains(operand, ({ op, replaces }) => op === 'variable' || replaces !== undefined);
+  });
+  if (!isByName) return undefined;
+  throw unsupportedAt(
+    `\`${name}\`, a recursive operator that passes an action or a variable to ENABLED,`,
+    span,
+  );
+}
