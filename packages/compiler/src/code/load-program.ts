@@ -77,10 +77,9 @@ export function loadProgram(program: Program, joined?: Joined): Engine {
   const { engine, parts } = engineWith(layout, plain);
   if (!data.isMemoized) return engine;
   const search = (): Engine => {
-    const leaves = within(() => parts.leaves);
-    const functions = leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));
-    const parted = [...new Set([...data.parted, ...functions])];
-    return searchEngine(engine, parted, within, (held) => engineWith(held.layout, () => held), joined);
+    const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));
+    const packable = { sets: data.sets, functions: [...data.functions, ...applied] };
+    return searchEngine(engine, packable, within, (held) => engineWith(held.layout, () => held), joined);
   };
   if (joined !== undefined) return search();
   const checks = within(() => rememberedChecks(engine, parts, plain(), within));
@@ -117,16 +116,11 @@ function engineOf(
   const run = (code: string, used: CodeData): unknown =>
     within(() => runCode(code, used, { ...runtime, toTla, within: bound }, { read, write }));
   const code = run(text, data) as Code;
-  let leaves: Leaf[] | undefined;
+  let leaves: readonly Leaf[] | undefined;
   const parts: Rememberable = {
     ...code,
     get leaves() {
-      if (leaves === undefined) {
-        const found: Leaf[] = [];
-        code.leaves?.((find, reads) => found.push({ run: find, reads }));
-        leaves = found;
-      }
-      return leaves;
+      return (leaves ??= within(() => leavesOf(code)));
     },
   };
   let operators: readonly OperatorCode[] | undefined;
@@ -161,6 +155,20 @@ function engineOf(
     },
   };
   return { engine, parts };
+}
+
+/** Splitting Next evaluates its constant guards and bounds. An error in one is thrown after the successors of the disjuncts before it. */
+function leavesOf(code: Code): readonly Leaf[] {
+  const leaves: Leaf[] = [];
+  try {
+    code.leaves?.((run, reads) => leaves.push({ run, reads }));
+  } catch (error) {
+    const run = (): never => {
+      throw error;
+    };
+    leaves.push({ run, reads: { whole: [], parts: [], applied: [] } });
+  }
+  return leaves;
 }
 
 function behaviourOf(code: Code, within: Within): Behaviour {

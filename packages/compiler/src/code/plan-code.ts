@@ -198,12 +198,7 @@ export function writeLeaves(
     const bound = new Set([...constants, ...plan.bound.locals]);
     writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, found, readsText, bound));
   } else if (plan.step === 'when' && isConstant(plan.condition)) {
-    const known = w.fresh('known');
-    w.push(`let ${known} = false;`);
-    w.block('try', () => w.push(`${known} = ${w.truth(plan.condition)};`));
-    // An error is one of the step, and comes after the steps before it.
-    w.push('catch (error) { add(() => { throw error; }, { whole: [], parts: [], applied: [] }); }');
-    w.block(`if (${known})`, () => writeLeaves(w, plan.next, found, readsText, constants));
+    w.block(`if (${w.truth(plan.condition)})`, () => writeLeaves(w, plan.next, found, readsText, constants));
   } else if (plan.step === 'bind' && plan.definitions.every(({ body }) => isConstant(body))) {
     withDefinitions(w, plan.definitions, (inner) =>
       writeLeaves(inner, plan.next, found, readsText, constants),

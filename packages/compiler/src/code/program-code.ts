@@ -7,6 +7,7 @@ import { unsupportedAt } from '../parse/syntax.js';
 import type { Engine, Temporal } from '../run/engine.js';
 import { type Plan, type PlanLabel, partsOf, subplans } from '../steps/step-plan.js';
 import { growingSets, readsOf } from '../steps/step-reads.js';
+import { textOrder } from '../values/store.js';
 import { writeParts } from './collections.js';
 import { useOfValues } from './definition-code.js';
 import { assignedIn, type PlanWriter, writeLeaves, writePlan } from './plan-code.js';
@@ -28,8 +29,10 @@ export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
   readonly engine: Pick<Engine, 'name' | 'variables' | 'actions' | 'uncounted' | 'checkDeadlock'>;
   /** Whether the code has the read sets of its actions and checks. */
   readonly isMemoized: boolean;
-  /** The variables that are sets to which something is added, and functions that invariants apply. */
-  readonly parted: readonly number[];
+  /** The variables that are growing sets. */
+  readonly sets: readonly number[];
+  /** The variables that invariants apply as functions. */
+  readonly functions: readonly number[];
   /** The operators that can be asked for by their names. They are written when one is, or when the program is copied to a thread. */
   readonly operators: Code;
 }
@@ -52,8 +55,9 @@ export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptio
   // Of others, states that count as one are kept as they are met, and nothing is remembered of parts of states.
   const isRemembered = memo && !effects && lowered.view === undefined && lowered.symmetry === undefined;
   const sets = isRemembered && next !== undefined ? growingSets([init, next]) : new Set<number>();
+  const reader = { lowering, variables, sets, order: textOrder(texts) };
   const applied = (isRemembered ? lowered.invariants : []).flatMap(
-    ({ body }) => readsOf(body, { lowering, sets, constants: new Set() }).applied,
+    ({ body }) => readsOf(body, reader, new Set()).applied,
   );
   const write = (textOf: (w: Writer) => string): Code => {
     const own = newWriter({ lowering, variables, sets, texts, memo });
@@ -74,7 +78,8 @@ export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptio
       engine,
       texts,
       isMemoized: isRemembered,
-      parted: [...sets, ...applied.map(({ variable }) => variable)],
+      sets: [...sets],
+      functions: applied.map(({ variable }) => variable),
       get operators() {
         return (operators ??= write((w) =>
           listOf([...lowered.operators.values()].flatMap((one) => operatorText(w, one, isRemembered))),

@@ -19,6 +19,21 @@ export class OtherRooms extends Error {
   }
 }
 
+/**
+ * Evaluates something that the plain evaluator might evaluate later, on more of the state, or not at all. A failure here means nothing:
+ * the caller falls back to plain evaluation, which fails again if the error is real.
+ *
+ * @returns undefined if evaluation fails
+ */
+export function speculate<Result>(evaluate: () => Result): Result | undefined {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error instanceof OtherRooms) throw error;
+    return undefined;
+  }
+}
+
 /** A variable that is held by its parts: of a set to which something is added, each element has a bit. */
 export interface Parted {
   readonly variable: number;
@@ -154,9 +169,11 @@ function elementBits(
   return {
     told,
     hear: (element) => {
-      const place = order.findIndex((other) => compare(element, elements[other] as Stored, nowhere) < 0);
+      // Incomparable elements are an error only in a state that has both, which an unpacked set detects.
+      const place = speculate(() => elements.filter((other) => compare(other, element, nowhere) < 0).length);
+      if (place === undefined) throw new OtherRooms((rooms) => changedRoom(rooms, variable, false));
       const number = add(element);
-      order.splice(place < 0 ? order.length : place, 0, number);
+      order.splice(place, 0, number);
       met(told, element, number);
     },
     read: unlessLast(from, count, (states, at) => {

@@ -1,8 +1,9 @@
-import { EvaluationError } from '@synod/tla';
 import { memo } from '../formula/formula.js';
-import type { Stored } from '../values/item.js';
+import type { Stored, Value } from '../values/item.js';
+import { elementsOf, sizeOf } from '../values/set.js';
+import { nowhere } from '../values/show.js';
 import { unreadWord } from '../values/store.js';
-import type { SearchLayout, State } from './layout.js';
+import { type FunctionFields, type SearchLayout, type State, speculate } from './layout.js';
 
 /** Functions of a state that read the same. */
 export interface Group<Item> {
@@ -10,7 +11,15 @@ export interface Group<Item> {
   readonly memory: Memory;
 }
 
-type Listener = { readonly reads: Reads; readonly memory: Memory };
+/** Some bits of a word of a state. */
+type Field = readonly [word: number, bits: number];
+
+/** A read set in terms of a layout. */
+interface PackedReads extends Pick<Reads, 'parts'> {
+  readonly fields: readonly Field[];
+}
+
+type Listener = Pick<Reads, 'parts'> & { readonly memory: Memory };
 
 /** Makes memories for parts of states, and tells them of elements that come to matter. */
 export class Parts {
@@ -21,46 +30,45 @@ export class Parts {
     this.layout = layout;
   }
 
-  /** The parts of a state that are read, as they are held: what is held as one value is read as a whole. */
-  heldBy({ whole, parts, applied }: Reads): Reads {
-    const { sets, functions } = this.layout;
-    const isParted = ({ variable }: { readonly variable: number }): boolean =>
-      [...sets, ...functions].some((one) => one.variable === variable);
-    const others = [...parts, ...applied].filter((one) => !isParted(one)).map(({ variable }) => variable);
-    return {
-      whole: [...new Set([...whole, ...others])],
-      parts: parts.filter(isParted),
-      applied: applied.filter(isParted),
-    };
+  /** A variable that is not packed, or whose arguments are not known, is read as a whole. */
+  #packed({ whole, parts, applied }: Reads): PackedReads {
+    const { sets, functions, words } = this.layout;
+    const all = (variable: number): readonly Field[] => (words[variable] ?? []).map((word) => [word, -1]);
+    const isPacked = (part: Reads['parts'][number]): boolean =>
+      sets.some(({ variable }) => variable === part.variable);
+    const fields = [
+      ...whole.flatMap(all),
+      ...parts.flatMap((part) => (isPacked(part) ? [] : all(part.variable))),
+      ...applied.flatMap(({ variable, to }) => {
+        const f = functions.find((one) => one.variable === variable);
+        return (f && speculate(() => fieldsOf(f, to()))) ?? all(variable);
+      }),
+    ];
+    return { fields, parts: parts.filter(isPacked) };
   }
 
   /** Puts together what reads the same. */
   grouped<Item extends { readonly reads: Reads }>(all: readonly Item[]): readonly Group<Item>[] {
     const groups = new Map<string, Group<Item> & { readonly items: Item[] }>();
     for (const item of all) {
-      const key = signatureOf(this.heldBy(item.reads));
+      const key = signatureOf(this.#packed(item.reads), this.layout.width);
       memo(groups, key, () => ({ items: [], memory: this.remember(item.reads) })).items.push(item);
     }
     return [...groups.values()];
   }
 
   remember(reads: Reads): Memory {
-    const memory = new Memory(this.layout, this.heldBy(reads).whole);
+    const memory = new Memory(this.layout.width);
     this.alsoReads(memory, reads);
     return memory;
   }
 
   /** Adds what else is read by what uses a memory. */
   alsoReads(memory: Memory, reads: Reads): void {
-    for (const { variable, to } of reads.applied) {
-      const f = this.layout.functions.find((one) => one.variable === variable);
-      for (const argument of to) {
-        const field = f?.field(argument);
-        if (field !== undefined) memory.widen(...field);
-      }
-    }
-    if (reads.parts.length === 0) return;
-    const own = { reads, memory };
+    const { fields, parts } = this.#packed(reads);
+    for (const field of fields) memory.widen(...field);
+    if (parts.length === 0) return;
+    const own = { parts, memory };
     this.#listeners.push(own);
     for (const { variable, elements } of this.layout.sets)
       for (const [index, element] of elements.entries()) this.#notice(own, variable, element, index);
@@ -71,10 +79,14 @@ export class Parts {
     for (const one of this.#listeners) this.#notice(one, variable, element, index);
   }
 
-  #notice({ reads, memory }: Listener, variable: number, element: Stored, index: number): void {
-    const from = this.layout.sets.find((set) => set.variable === variable)?.from ?? 0;
-    if (!reads.parts.some((part) => part.variable === variable && mayMatter(part.test, element))) return;
-    memory.widen(from + (index >> 5), 1 << (index & 31));
+  #notice({ parts, memory }: Listener, variable: number, element: Stored, index: number): void {
+    const words = this.layout.words[variable] ?? [];
+    for (const part of parts) {
+      const isIgnored = part.variable !== variable || speculate(() => part.ignores(element));
+      if (isIgnored === false) memory.widen(words[index >> 5] as number, 1 << (index & 31));
+      // Whether evaluation reaches an element that makes it fail may depend on any other element.
+      if (isIgnored === undefined) for (const word of words) memory.widen(word, -1);
+    }
   }
 
   /** The state with what is read, and nothing else. */
@@ -103,24 +115,24 @@ export class Parts {
 export interface Reads {
   /** The variables that it reads as a whole. */
   readonly whole: readonly number[];
-  /** Of sets, the elements that pass a test. Two tests with the same key are the same. */
+  /** Of sets, the elements that a filter does not ignore. Two filters with the same key are the same. */
   readonly parts: readonly {
     readonly variable: number;
-    readonly test: (element: Stored) => unknown;
+    readonly ignores: (element: Stored) => boolean;
     readonly key: readonly unknown[];
   }[];
-  /** Of functions, the arguments that they are applied to. */
-  readonly applied: readonly { readonly variable: number; readonly to: readonly Stored[] }[];
+  /** Of functions, a set that contains the arguments they are applied to. Evaluating it may fail. */
+  readonly applied: readonly { readonly variable: number; readonly to: () => Value }[];
 }
 
-/** An element matters if a condition is TRUE of it, or has no value. */
-function mayMatter(test: (element: Stored) => unknown, element: Stored): boolean {
-  try {
-    return test(element) !== false;
-  } catch (error) {
-    if (error instanceof EvaluationError) return true;
-    throw error;
-  }
+/** More arguments than any packed function has. */
+const maxArguments = 1024;
+
+/** The fields of a function for a set of arguments; undefined unless all of them are in its domain. */
+function fieldsOf(f: FunctionFields, set: Value): readonly Field[] | undefined {
+  if (!(sizeOf(set) <= maxArguments)) return undefined;
+  const fields = elementsOf(set, nowhere).map((argument) => f.field(argument));
+  return fields.every((field) => field !== undefined) ? fields : undefined;
 }
 
 const identities = new WeakMap<object, number>();
@@ -134,11 +146,11 @@ function identity(value: unknown): string {
 }
 
 /** A text that is equal for what reads the same. */
-function signatureOf(reads: Reads): string {
-  const parts = reads.parts.map(({ variable, key }) => `${variable}:${key.map(identity).join()}`);
-  const applied = reads.applied.map(({ variable, to }) => `${variable}[${to.map(identity).join()}]`);
-  const whole = reads.whole.toSorted((a, b) => a - b);
-  return [whole.join(), ...new Set(applied.toSorted()), ...parts.toSorted()].join(';');
+function signatureOf({ fields, parts }: PackedReads, width: number): string {
+  const mask = new Int32Array(width);
+  for (const [word, bits] of fields) mask[word] = (mask[word] as number) | bits;
+  const filters = parts.map(({ variable, key }) => `${variable}:${key.map(identity).join()}`);
+  return [mask.join(), ...filters.toSorted()].join(';');
 }
 
 /** Odd numbers to tell the words of a state apart, each a power: of multiples of one number, small words would have equal sums. */
@@ -162,10 +174,9 @@ export class Memory {
   #places: Int32Array = new Int32Array(1 << 5);
   #last = (1 << 5) - 1;
 
-  /** @param whole the variables that matter as a whole; parts of others are added */
-  constructor({ width, words }: Pick<SearchLayout, 'width' | 'words'>, whole: readonly number[]) {
+  /** Nothing matters until it is added with `widen`. @param width the number of words in a state */
+  constructor(width: number) {
     this.mask = new Int32Array(width);
-    for (const variable of whole) for (const word of words[variable] ?? []) this.widen(word, -1);
   }
 
   /** Adds bits to the mask, of elements that no state had for which there is a result, or that did not matter for it. */
@@ -251,15 +262,10 @@ export function rememberedWords(
     if (memory.isLost) return words(states, at);
     const known = memory.get(states, at);
     if (known !== 0) return found[known] as readonly number[];
-    try {
-      const made = words(parts.masked(memory, states, at), 0);
-      memory.set(states, at, found.push(made) - 1);
-      return made;
-    } catch (error) {
-      if (!(error instanceof EvaluationError)) throw error;
-      // The error that counts is that of the whole state.
-      return words(states, at);
-    }
+    const made = speculate(() => words(parts.masked(memory, states, at), 0));
+    if (made === undefined) return words(states, at);
+    memory.set(states, at, found.push(made) - 1);
+    return made;
   };
   return (states, at, target, targetAt) => {
     for (const group of groups) {

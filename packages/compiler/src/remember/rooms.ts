@@ -39,17 +39,23 @@ export function changedRoom(rooms: Rooms, variable: number, isFull: boolean): Ro
   return new Map(more === undefined ? others : [...others, [variable, more]]);
 }
 
+/** The variables that the read-set analysis allows to be packed: as sets, or as functions. */
+export interface Packable {
+  readonly sets: readonly number[];
+  readonly functions: readonly number[];
+}
+
 /** The room that each of the variables is likely to need, as a few walks through the model show; and a value of each. */
 export function roomsFor(
   plain: Engine,
-  variables: readonly number[],
+  { sets, functions }: Packable,
 ): { readonly rooms: Rooms; readonly values: ReadonlyMap<number, Item> } {
-  const parts = new Map(variables.map((variable) => [variable, new Set<Stored>()]));
+  const parts = new Map([...sets, ...functions].map((variable) => [variable, new Set<Stored>()]));
   const values = new Map<number, Item>();
   const meet = (): void => {
     for (const [variable, met] of parts) {
       const value = valueOf(plain.successor[variable] as number);
-      if (areAlike(value, values.get(variable) ?? value)) {
+      if (isPackable(value, sets.includes(variable) ? SET : FUNCTION, values.get(variable))) {
         values.set(variable, value);
         for (const part of value.items) met.add(part);
       } else parts.delete(variable);
@@ -69,10 +75,9 @@ export function roomsFor(
   return { rooms, values };
 }
 
-/** Whether both are sets, or functions on one domain. */
-function areAlike(value: Stored, other: Stored): value is Item {
-  if (!(value instanceof Item) || !(other instanceof Item) || value.kind !== other.kind) return false;
-  return value.kind === SET || (value.kind === FUNCTION && value.shape === other.shape);
+/** Whether a value is of the expected kind and, if it is a function, has the domain of the previous one. */
+function isPackable(value: Stored, kind: number, previous: Item | undefined): value is Item {
+  return value instanceof Item && value.kind === kind && value.shape === (previous ?? value).shape;
 }
 
 /** Walks at random, each time the same way. @param meet is called for each state that is met, in `successor` */
@@ -87,11 +92,13 @@ function walk(plain: Engine, meet: () => void): void {
     let state = initial[Math.floor(random() * initial.length)];
     for (let step = 0; step < 40 && state !== undefined; step++) {
       const from: Int32Array = state;
-      if (!plain.constraints.every(({ holds }) => holds(from, 0))) break;
+      // Beyond the states that the search would expand, values may grow without bound.
+      if (![...plain.constraints, ...plain.invariants].every(({ holds }) => holds(from, 0))) break;
       let count = 0;
       state = undefined;
       plain.next(from, 0, () => {
         meet();
+        if (!plain.actionConstraints.every(({ holds }) => holds(from, 0, plain.successor, 0))) return;
         count += 1;
         if (random() * count < 1) state = plain.successor.slice();
       });

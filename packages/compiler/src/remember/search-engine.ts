@@ -1,11 +1,11 @@
 import { withRoom } from '@synod/spec';
-import { EvaluationError } from '@synod/tla';
+import { memo } from '../formula/formula.js';
 import { type Engine, SearchAgain } from '../run/engine.js';
 import type { Item, Stored } from '../values/item.js';
 import { sortedSet, wordOf } from '../values/store.js';
-import { OtherRooms, type Parted, type State, searchLayout } from './layout.js';
+import { OtherRooms, type Parted, type State, searchLayout, speculate } from './layout.js';
 import { Memory, Parts, type Reads } from './parts.js';
-import { type Rooms, roomsFor } from './rooms.js';
+import { type Packable, type Rooms, roomsFor } from './rooms.js';
 import type { Joined } from './state-words.js';
 import { type Leaf, Successors } from './successors.js';
 
@@ -15,7 +15,7 @@ type Within = <T>(act: () => T) => T;
 export interface Rememberable {
   readonly leaves: readonly Leaf[];
   readonly invariants: readonly { readonly tests: Tests }[];
-  readonly properties: readonly { readonly tests: Tests; readonly terms: () => readonly Term[] }[];
+  readonly properties: readonly { readonly tests: Tests; readonly terms?: () => readonly Term[] }[];
 }
 
 /**
@@ -23,13 +23,12 @@ export interface Rememberable {
  * reads. Sets to which something is added, and functions, are held by their parts.
  *
  * @param plain the engine that has a word for each variable
- * @param variables those that may be held by their parts: what is read tells which parts
  * @param make makes the parts of the engine for the words of a layout
  * @param joined what `share` gave in another thread, for an engine with the same states
  */
 export function searchEngine(
   plain: Engine,
-  variables: readonly number[],
+  packable: Packable,
   within: Within,
   make: (held: Parts) => { readonly engine: Engine; readonly parts: Rememberable },
   joined?: Joined,
@@ -57,18 +56,20 @@ export function searchEngine(
         throw new SearchAgain(() => within(() => withRooms(error.change(rooms), values)));
       }
     };
-    /** A constraint may be asked of a state that another thread has found. */
-    const asked = <One extends { readonly holds: (...states: never[]) => boolean }>(one: One): One => ({
-      ...one,
-      holds: (...states: Parameters<One['holds']>) => {
-        within(() => meaning.catchUp());
-        return one.holds(...states);
-      },
-    });
+    /** For what may be given a state that another thread has found. */
+    const caughtUp =
+      <Given extends readonly unknown[], Result>(act: (...given: Given) => Result) =>
+      (...given: Given): Result => {
+        again(() => meaning.catchUp());
+        return act(...given);
+      };
+    const { constraints, actionConstraints, behaviour, decode } = made.engine;
     return {
       ...made.engine,
-      constraints: made.engine.constraints.map(asked),
-      actionConstraints: made.engine.actionConstraints.map(asked),
+      constraints: constraints.map((one) => ({ ...one, holds: caughtUp(one.holds) })),
+      actionConstraints: actionConstraints.map((one) => ({ ...one, holds: caughtUp(one.holds) })),
+      ...(behaviour && { behaviour: caughtUp(behaviour) }),
+      decode: caughtUp(decode),
       ...rememberedChecks(made.engine, made.parts, parts, within),
       get multiplicity() {
         return successors.multiplicity;
@@ -79,16 +80,12 @@ export function searchEngine(
           meaning.catchUp();
           successors.find(states, at, emit);
         }),
-      decode: (states, at) => {
-        within(() => meaning.catchUp());
-        return made.engine.decode(states, at);
-      },
       share: (): Joined => ({ rooms, memory: meaning.memory }),
     };
   };
   return within(() => {
     if (joined !== undefined) return withRooms(joined.rooms, new Map());
-    const { rooms, values } = roomsFor(plain, variables);
+    const { rooms, values } = roomsFor(plain, packable);
     return withRooms(rooms, values);
   });
 }
@@ -115,7 +112,7 @@ export function rememberedChecks(
       return {
         ...one,
         always: one.always && remembered(tests, one.always),
-        step: one.step && rememberedStep(terms(), one.step, parts, within),
+        step: one.step && terms ? rememberedStep(terms(), one.step, parts, within) : one.step,
       };
     }),
   };
@@ -133,7 +130,13 @@ interface Term {
 
 type Step = (from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean;
 
-/** Whether a step is allowed, asked once for all steps between states in which the terms have the same values. */
+/** The number of a term that cannot be evaluated in a state. */
+const failed = 1;
+
+/**
+ * Whether a step is allowed, asked once for all steps between states in which the terms have the same values. Terms are evaluated before
+ * the guards that protect them; where one fails, the step is evaluated as it is written.
+ */
 function rememberedStep(terms: readonly Term[], step: Step, parts: Parts, within: Within): Step {
   const { words, width } = parts.layout;
   const numbers = new Map<number, number>();
@@ -141,21 +144,22 @@ function rememberedStep(terms: readonly Term[], step: Step, parts: Parts, within
     const [own, more] = words[term.variable ?? -1] ?? [];
     if (own !== undefined && more === undefined) return (states, at) => states[at + own] as number;
     return parts.part(term.reads, (states, at) => {
-      const word = wordOf(term.value(states, at));
-      const number = numbers.get(word) ?? numbers.size + 1;
-      numbers.set(word, number);
-      return number;
+      const word = speculate(() => wordOf(term.value(states, at)));
+      return word === undefined ? failed : memo(numbers, word, () => failed + 1 + numbers.size);
     });
   });
-  const now = terms.flatMap((term, index) => (term.now ? [values[index] as State<number>] : []));
-  const next = terms.flatMap((term, index) => (term.next ? [values[index] as State<number>] : []));
+  const now = values.filter((_, index) => terms[index]?.now);
+  const next = values.filter((_, index) => terms[index]?.next);
+  const keyed = [...terms.filter((term) => term.now), ...terms.filter((term) => term.next)];
   const key = new Int32Array(now.length + next.length);
-  const memory = new Memory({ width: key.length, words: [Array.from(key.keys())] }, [0]);
+  const memory = new Memory(key.length);
+  for (const word of key.keys()) memory.widen(word, -1);
   // Steps of one state come one after the other.
-  const last = new Int32Array(width).fill(-1);
+  const last = new Int32Array(width);
+  let hasLast = false;
   const isLast = (states: Int32Array, at: number): boolean => {
     for (let i = 0; i < width; i++) if (states[at + i] !== last[i]) return false;
-    return true;
+    return hasLast;
   };
   return (from, fromAt, to, toAt) => {
     if (memory.isLost) return step(from, fromAt, to, toAt);
@@ -163,13 +167,15 @@ function rememberedStep(terms: readonly Term[], step: Step, parts: Parts, within
       if (!isLast(from, fromAt)) {
         for (let i = 0; i < now.length; i++) key[i] = now[i]?.(from, fromAt) as number;
         for (let i = 0; i < width; i++) last[i] = from[fromAt + i] as number;
+        hasLast = true;
       }
       for (let i = 0; i < next.length; i++) key[now.length + i] = next[i]?.(to, toAt) as number;
       return memory.get(key, 0);
     });
     if (known !== 0) return known === 1;
     const holds = step(from, fromAt, to, toAt);
-    memory.set(key, 0, holds ? 1 : 2);
+    const hasFailed = keyed.some(({ variable }, i) => variable === undefined && key[i] === failed);
+    if (!hasFailed) memory.set(key, 0, holds ? 1 : 2);
     return holds;
   };
 }
@@ -197,16 +203,15 @@ interface Site {
  */
 function rememberedTests(write: Tests, parts: Parts): State<boolean> {
   const checks: State<boolean>[] = [];
-  write(
-    (test, reads) => {
-      const verdict = parts.part(reads, (states, at) => (isTrue(test, states, at) ? 1 : 2));
-      checks.push((states, at) => verdict(states, at) === 1);
-    },
-    (variable, tests) => {
-      const set = parts.layout.sets.find((one) => one.variable === variable);
-      checks.push(set === undefined ? () => false : eachElement(set, tests, parts));
-    },
-  );
+  const add: Add = (test, reads) => {
+    const verdict = parts.part(reads, (states, at) => (isTrue(test, states, at) ? 1 : 2));
+    checks.push((states, at) => verdict(states, at) === 1);
+  };
+  const each: Each = (variable, tests) => {
+    const set = parts.layout.sets.find((one) => one.variable === variable);
+    checks.push(set === undefined ? () => false : eachElement(set, tests, parts));
+  };
+  if (!succeeds(() => write(add, each))) return () => false;
   return (states, at) => {
     for (let i = 0; i < checks.length; i++) if (checks[i]?.(states, at) !== true) return false;
     return true;
@@ -218,6 +223,7 @@ function eachElement(set: Parted, write: Parameters<Each>[1], parts: Parts): Sta
   const sites = new Map<string, Site>();
   let list: readonly Site[] = [];
   let prepared = 0;
+  let isComplete = true;
   const prepare = (index: number): void =>
     write(elements[index] as Stored, (test, reads, place) => {
       const known = sites.get(place);
@@ -242,7 +248,8 @@ function eachElement(set: Parted, write: Parameters<Each>[1], parts: Parts): Sta
     return true;
   };
   return (states, at) => {
-    while (prepared < elements.length) prepare(prepared++);
+    while (isComplete && prepared < elements.length) isComplete = succeeds(() => prepare(prepared++));
+    if (!isComplete) return false;
     for (let i = 0; i < list.length; i++) if (!holdsAt(list[i] as Site, states, at)) return false;
     return true;
   };
@@ -268,10 +275,14 @@ function rowOf(site: Site, states: Int32Array, at: number): number {
 }
 
 function isTrue(test: State<boolean>, states: Int32Array, at: number): boolean {
-  try {
-    return test(states, at);
-  } catch (error) {
-    if (error instanceof EvaluationError) return false;
-    throw error;
-  }
+  return speculate(() => test(states, at)) === true;
+}
+
+/** Splitting a formula into tests evaluates its constant guards. If one fails, there are not all tests. */
+function succeeds(split: () => void): boolean {
+  const done = speculate(() => {
+    split();
+    return true;
+  });
+  return done === true;
 }

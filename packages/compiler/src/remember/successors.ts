@@ -1,9 +1,8 @@
 import { withRoom } from '@synod/spec';
-import { EvaluationError } from '@synod/tla';
 import type { Emit } from '../run/engine.js';
 import { unreadWord } from '../values/store.js';
-import { OtherRooms } from './layout.js';
-import type { Group, Parts, Reads } from './parts.js';
+import { OtherRooms, speculate } from './layout.js';
+import type { Memory, Parts, Reads } from './parts.js';
 
 /** Finds the steps of one disjunct of the next-state relation, for some of its parameters. */
 type Run = (states: Int32Array, at: number, emit: Emit) => void;
@@ -13,16 +12,39 @@ export interface Leaf {
   readonly reads: Reads;
 }
 
-/** Finds the steps from states. What was found from one is known for all states that agree in what was read. */
+/** Leaves with the same read set. One lookup in `memory` gives the successors of all its segments. */
+interface Group {
+  readonly memory: Memory;
+  readonly segments: Segment[];
+  /** The result of that lookup for the state that is being expanded. */
+  start: number;
+}
+
+/** Consecutive leaves of one group. */
+interface Segment {
+  readonly group: Group;
+  /** Its position among the segments of its group. */
+  readonly index: number;
+  readonly runs: Run[];
+}
+
+/** In place of the start of a list: these successors are not memoized, and are evaluated in the whole state. */
+const unlisted = -1;
+
+/**
+ * Finds the steps from states, memoized by read set. They come in the order of the plain evaluator, which is TLC's, so a search finds the
+ * same counterexample and stops with the same counts.
+ */
 export class Successors {
-  /** How often the state that is told of is generated. */
+  /** How many times in a row the emitted state is generated. */
   multiplicity = 1;
   readonly #parts: Parts;
-  readonly #groups: readonly Group<Leaf>[];
+  readonly #groups: readonly Group[];
+  readonly #segments: Segment[] = [];
   readonly #apply: Apply;
   /**
-   * Lists of successors: how many there are, and for each of them its label, how often it is generated, and what becomes of each
-   * word: the bits that stay, and those that are added.
+   * Lists of successors. Each begins with the offset of every segment's entries and of their end. An entry has a label, a multiplicity,
+   * and for each word the bits that stay and those that are added.
    */
   #found: Int32Array = new Int32Array(1 << 12);
   #end = 1;
@@ -30,80 +52,100 @@ export class Successors {
 
   constructor(parts: Parts, leaves: readonly Leaf[]) {
     this.#parts = parts;
-    this.#groups = parts.grouped(leaves);
     this.#apply = applierOf(parts.layout.out);
     this.#size = 2 + 2 * parts.layout.width;
-  }
-
-  find(states: Int32Array, at: number, emit: Emit): void {
-    for (let g = 0; g < this.#groups.length; g++) {
-      const group = this.#groups[g] as Group<Leaf>;
-      const known = group.memory.isLost ? -1 : group.memory.get(states, at);
-      const start = known === 0 ? this.#learn(group, states, at) : known;
-      if (start < 0) {
-        this.multiplicity = 1;
-        for (const { run } of group.items) run(states, at, emit);
-      } else this.#tell(start, states, at, emit);
+    const groupOf = new Map<Leaf, Group>();
+    this.#groups = parts.grouped(leaves).map(({ items, memory }) => {
+      const group = { memory, segments: [], start: unlisted };
+      for (const leaf of items) groupOf.set(leaf, group);
+      return group;
+    });
+    for (const leaf of leaves) {
+      const group = groupOf.get(leaf) as Group;
+      if (this.#segments.at(-1)?.group !== group) {
+        const segment = { group, index: group.segments.length, runs: [] };
+        group.segments.push(segment);
+        this.#segments.push(segment);
+      }
+      this.#segments.at(-1)?.runs.push(leaf.run);
     }
   }
 
-  #tell(start: number, states: Int32Array, at: number, emit: Emit): void {
+  find(states: Int32Array, at: number, emit: Emit): void {
+    for (let i = 0; i < this.#segments.length; i++) {
+      const { group, index, runs } = this.#segments[i] as Segment;
+      if (index === 0)
+        group.start = group.memory.isLost
+          ? unlisted
+          : group.memory.get(states, at) || this.#learn(group, states, at);
+      if (group.start === unlisted) {
+        this.multiplicity = 1;
+        for (const run of runs) run(states, at, emit);
+      } else this.#tell(group.start + index, states, at, emit);
+    }
+  }
+
+  /** @param segment where the offset of a segment's entries is */
+  #tell(segment: number, states: Int32Array, at: number, emit: Emit): void {
     const found = this.#found;
-    const size = this.#size;
-    const end = start + 1 + (found[start] as number) * size;
-    for (let entry = start + 1; entry < end; entry += size) {
+    const end = found[segment + 1] as number;
+    for (let entry = found[segment] as number; entry < end; entry += this.#size) {
       this.#apply(found, entry + 2, states, at);
       this.multiplicity = found[entry + 1] as number;
       emit(found[entry] as number);
     }
   }
 
-  /** Finds the steps once. @returns where they are listed; -1 if there is an error, which the whole state must tell */
-  #learn(group: Group<Leaf>, states: Int32Array, at: number): number {
-    let start = -1;
-    try {
-      start = this.#list(this.#gather(group, states, at));
-    } catch (error) {
-      if (!(error instanceof EvaluationError)) throw error;
-    }
-    group.memory.set(states, at, start);
+  /** Finds the steps once, in the part of the state that is read. @returns the start of their list */
+  #learn({ memory, segments }: Group, states: Int32Array, at: number): number {
+    const row = this.#parts.masked(memory, states, at);
+    // A successor with a new element may widen the mask.
+    const mask = memory.mask.slice();
+    const lists = speculate(() => segments.map(({ runs }) => this.#gather(runs, mask, row)));
+    const start = lists === undefined ? unlisted : this.#list(lists);
+    memory.set(states, at, start);
     // Then it is quicker to have a word for each variable.
-    if (
-      this.#parts.layout.bits.some((bits) => bits < 32) &&
-      this.#groups.every(({ memory }) => memory.isLost)
-    )
+    if (this.#parts.layout.bits.some((bits) => bits < 32) && this.#groups.every((one) => one.memory.isLost))
       throw new OtherRooms(() => new Map());
     return start;
   }
 
-  /** The successors of what is read of a state, each once. */
-  #gather({ items, memory }: Group<Leaf>, states: Int32Array, at: number): readonly Int32Array[] {
+  /** The entries for the successors of a masked state. */
+  #gather(runs: readonly Run[], mask: Int32Array, row: Int32Array): readonly Int32Array[] {
     const { width, bits, out } = this.#parts.layout;
-    const row = this.#parts.masked(memory, states, at);
-    const entries = new Map<string, Int32Array>();
+    const entries: Int32Array[] = [];
     const emit: Emit = (label) => {
       const entry = new Int32Array(this.#size);
       entry[0] = label;
       for (let i = 0; i < width; i++) {
-        const kept = keptBits(out[i] as number, bits[i] as number, memory.mask[i] as number);
+        const kept = keptBits(out[i] as number, bits[i] as number, mask[i] as number);
         entry[2 + 2 * i] = kept;
         entry[3 + 2 * i] = bits[i] === 32 ? (out[i] as number) & ~kept : (out[i] as number);
       }
-      const key = entry.join();
-      const known = entries.get(key) ?? entry;
-      known[1] = (known[1] as number) + 1;
-      entries.set(key, known);
+      const last = entries.at(-1);
+      const isRepeated = last?.every((word, i) => i === 1 || word === entry[i]) === true;
+      if (!isRepeated) entries.push(entry);
+      const counted = entries.at(-1) as Int32Array;
+      counted[1] = (counted[1] as number) + 1;
     };
-    for (const { run } of items) run(row, 0, emit);
-    return [...entries.values()];
+    for (const run of runs) run(row, 0, emit);
+    return entries;
   }
 
-  #list(entries: readonly Int32Array[]): number {
+  #list(segments: readonly (readonly Int32Array[])[]): number {
     const start = this.#end;
-    this.#end = start + 1 + entries.length * this.#size;
-    this.#found = withRoom(this.#found, this.#end);
-    this.#found[start] = entries.length;
-    for (const [index, entry] of entries.entries()) this.#found.set(entry, start + 1 + index * this.#size);
+    let end = start + segments.length + 1;
+    const count = segments.reduce((sum, { length }) => sum + length, 0);
+    const found = withRoom(this.#found, end + count * this.#size);
+    for (const [index, entries] of segments.entries()) {
+      found[start + index] = end;
+      for (const entry of entries) {
+        found.set(entry, end);
+        end += this.#size;
+      }
+    }
+    found[start + segments.length] = end;
+    [this.#found, this.#end] = [found, end];
     return start;
   }
 }

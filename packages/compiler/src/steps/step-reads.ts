@@ -1,38 +1,39 @@
 import type { Definition, Formula, FormulaBound, Local } from '../formula/formula.js';
-import { builtin, constant, entry, localUse, newLocal } from '../formula/formula.js';
+import { builtin, constant, localUse, memo, newLocal } from '../formula/formula.js';
 import type { Lowering } from '../formula/place.js';
-import { bodyOf } from '../formula/place.js';
+import { bodyOf, copyWith } from '../formula/place.js';
+import { differsFrom, evaluatesTo, guardOf, type StaticScope } from './element-filter.js';
 import type { Plan } from './step-plan.js';
 import { partsOf, subplans } from './step-plan.js';
 
-/** The part of a state that a piece of a specification reads: it does the same in all states that agree in it. */
+// The read-set analysis fails safe: it lists the kinds of formulas and plans that it understands, and any other kind reads every variable.
+
+/** The read set of a formula or a plan. In two states that agree on it, evaluation has the same result or the same error. */
 interface StateReads {
-  /** The variables that it reads as a whole. */
+  /** The variables that are read as a whole. */
   readonly whole: ReadonlySet<number>;
-  /**
-   * Of variables that are sets, and are not among those, the elements that it looks at: those for which a condition may be TRUE, which
-   * speaks of nothing but the element and constants.
-   */
-  readonly parts: readonly {
-    readonly variable: number;
-    readonly element: Local;
-    readonly condition: Formula;
-  }[];
-  /** Of variables that are functions, and are not among those, the arguments that it applies them to: the elements of a constant set. */
+  /** Other variables that hold sets. An element is read unless the filter `ignores` is TRUE for it. */
+  readonly parts: readonly { readonly variable: number; readonly ignores: Formula<'lambda'> }[];
+  /** Other variables that hold functions, each with a constant set that contains the arguments it is applied to. */
   readonly applied: readonly { readonly variable: number; readonly to: Formula }[];
 }
 
 interface Reader {
   readonly lowering: Lowering;
-  /** The variables that are sets, of which the elements that matter are told. */
+  readonly variables: readonly string[];
+  /** The variables that are growing sets: these can be read element by element. */
   readonly sets: ReadonlySet<number>;
-  /** The names that are bound to constants. */
-  readonly constants: ReadonlySet<Local>;
+  /** TLC's order of strings. */
+  readonly order: (left: string, right: string) => number;
 }
 
-/** Finds out what a formula or a plan reads of the state, through the definitions that it uses. */
-export function readsOf(what: Formula | Plan, reader: Reader): StateReads {
-  const reads = new Reads(reader);
+/**
+ * Computes the read set of a formula or a plan, following the definitions that it uses.
+ *
+ * @param constants the names that are bound to constants
+ */
+export function readsOf(what: Formula | Plan, reader: Reader, constants: ReadonlySet<Local>): StateReads {
+  const reads = new Reads(reader, constants);
   if ('step' in what) reads.addPlan(what);
   else reads.add(what);
   const { whole, parts, applied } = reads;
@@ -40,146 +41,227 @@ export function readsOf(what: Formula | Plan, reader: Reader): StateReads {
   return { whole, parts: parts.filter(isPart), applied: applied.filter(isPart) };
 }
 
-/** So many uses of definitions are looked into; of the others, all counts that they may read. */
-const most = 1000;
+/** Formulas whose value depends only on the values of their parts in the same state. */
+const compositional: ReadonlySet<Formula['op']> = new Set<Formula['op']>([
+  'constant',
+  'local',
+  'lambda',
+  'builtin',
+  'and',
+  'or',
+  'forall',
+  'exists',
+  'choose',
+  'filter',
+  'map',
+  'function',
+  'set',
+  'tuple',
+  'product',
+  'functionSet',
+  'record',
+  'recordSet',
+  'apply',
+  'except',
+  'if',
+  'case',
+  'let',
+]);
+
+/** Plans that evaluate their formulas in the current state and then continue. */
+const sequential: ReadonlySet<Plan['step']> = new Set<Plan['step']>([
+  'when',
+  'either',
+  'branch',
+  'every',
+  'join',
+  'goto',
+  'successor',
+  'incomplete',
+]);
+
+/** Calls beyond this number are not inlined: they read every variable that they mention as a whole. */
+const maxInlinedCalls = 1000;
+/** A filter is evaluated for at most this many combinations of the names that range over constant sets. */
+const maxFilterBindings = 1000;
 
 class Reads implements StateReads {
   readonly #reader: Reader;
+  readonly #constants: ReadonlySet<Local>;
   readonly whole: Set<number> = new Set();
   readonly parts: StateReads['parts'][number][] = [];
   readonly applied: StateReads['applied'][number][] = [];
+  /** For a bound name, a constant set that contains its values. */
   readonly #ranges = new Map<Local, Formula>();
   readonly #seen = new Set<Definition>();
-  #uses = 0;
+  #calls = 0;
 
-  constructor(reader: Reader) {
+  constructor(reader: Reader, constants: ReadonlySet<Local>) {
     this.#reader = reader;
+    this.#constants = constants;
   }
 
-  /** `x' = x` reads nothing, and `S' = S \cup T` only what T does. */
   addPlan(plan: Plan): void {
     if (plan.step === 'each') {
       this.#addRange(plan.bound);
-      this.#addElements(plan.bound, conditionOf(plan.next), false);
-    } else {
-      const isAssignment = plan.step === 'assign';
-      const read = isAssignment ? addedTo(plan.variable, plan.value, this.#reader.sets) : partsOf(plan);
-      for (const formula of read) this.add(formula);
-    }
-    subplans(plan).forEach((inner) => this.addPlan(inner));
+      this.#addElements(plan.bound, guardOf(plan.next), false);
+    } else if (plan.step === 'assign') {
+      for (const formula of addedTo(plan.variable, plan.value, this.#reader.sets)) this.add(formula);
+    } else if (sequential.has(plan.step)) {
+      for (const formula of partsOf(plan)) this.add(formula);
+    } else if (plan.step !== 'bind') return this.#addEverything();
+    for (const inner of subplans(plan)) this.addPlan(inner);
   }
 
   add(formula: Formula): void {
     if (formula.op === 'variable') return void this.whole.add(formula.index);
     if (formula.op === 'call') return this.#addCall(formula);
+    if (['prime', 'unchanged', 'enabled'].includes(formula.op)) return this.#addMentioned(formula);
+    if (!compositional.has(formula.op)) return this.#addEverything();
+    // A definition is read where it is called.
     if (formula.op === 'let') return this.add(formula.body);
-    if (formula.op === 'apply' && this.#isApplied(formula)) return;
-    if (formula.op === 'enabled' || formula.op === 'compose') return this.#addAll(formula);
-    if (formula.op === 'builtin' && ['\\in', '\\notin'].includes(formula.name)) {
-      const [value, set] = formula.arguments as [Formula, Formula];
-      if (this.#isTold(set) && (value.op === 'record' || this.#isFixed(value))) {
-        // `e \in S` is `\E element \in S : element = e`.
-        const { span } = value;
-        const element = newLocal(this.#reader.lowering, 'element');
-        const body = builtin('=', [localUse(element, span), value], span);
-        const bounds = [{ locals: [element], tuple: false, set, span }];
-        return this.add({ op: 'exists', bounds, body, span });
-      }
-    }
+    if (formula.op === 'apply' && this.#addApplication(formula)) return;
+    if (formula.op === 'builtin' && this.#addMembership(formula)) return;
     const bounds = 'bounds' in formula ? formula.bounds : 'bound' in formula ? [formula.bound] : [];
     if (bounds.length === 0) return partsOf(formula).forEach((part) => this.add(part));
     const { op, body } = formula as Extract<Formula, { readonly body: Formula }>;
+    for (const bound of bounds) this.#addRange(bound);
     for (const bound of bounds) {
-      this.#addRange(bound);
       if (op === 'map' || op === 'function') this.add(bound.set);
       else this.#addElements(bound, body, op === 'forall');
     }
     this.add(body);
   }
 
-  #addAll(formula: Formula): void {
+  #addEverything(): void {
+    for (const index of this.#reader.variables.keys()) this.whole.add(index);
+  }
+
+  /** A primed variable counts too: an action may have assigned it its own unprimed value. */
+  #addMentioned(formula: Formula): void {
     const { now, next } = this.#reader.lowering.facts.reads(formula);
     for (const index of [...now, ...next]) this.whole.add(index);
   }
 
   #addCall(formula: Formula<'call'>): void {
     const { definition, arguments: operands } = formula;
-    const { lowering } = this.#reader;
-    const { facts } = lowering;
+    const { facts } = this.#reader.lowering;
     const { now, next } = facts.reads(formula);
     if (now.size + next.size === 0) return;
-    this.#uses += 1;
-    if (facts.isRecursive(definition) || this.#uses > most) return this.#addAll(formula);
-    if (definition.parameters.length > 0)
-      return this.add(bodyOf(definition, operands, { ...lowering, count: () => undefined }));
+    this.#calls += 1;
+    if (facts.isRecursive(definition) || this.#calls > maxInlinedCalls) return this.#addMentioned(formula);
+    if (definition.parameters.length > 0) return this.add(bodyOf(definition, operands, this.#copier));
     if (this.#seen.has(definition)) return;
     this.#seen.add(definition);
     this.add(definition.body);
   }
 
-  /** Whether a formula speaks of nothing but constants and these elements. */
-  #isFixed(formula: Formula, ...elements: readonly Local[]): boolean {
-    const { lowering, constants } = this.#reader;
-    return lowering.facts.isFixed(formula, new Set([...constants, ...elements]));
+  /** Copies made for the analysis do not count toward the size limit of the specification. */
+  get #copier(): Parameters<typeof copyWith>[2] {
+    return { nextId: this.#reader.lowering.nextId, count: () => undefined };
   }
 
-  /** Notes the constant set that names are taken from. Of an element of a constant set of sets, the elements are those of all of them. */
+  #isConstant(formula: Formula): boolean {
+    return this.#reader.lowering.facts.isFixed(formula, this.#constants);
+  }
+
+  /** An element of an element of a constant set ranges over the UNION of that set. */
   #addRange({ locals, tuple, set }: FormulaBound): void {
     const sets = set.op === 'local' ? this.#ranges.get(set.local) : undefined;
     const range = sets === undefined ? set : builtin('UNION', [sets], set.span);
-    if (!tuple && this.#isFixed(range)) for (const local of locals) this.#ranges.set(local, range);
+    if (!tuple && this.#isConstant(range)) for (const local of locals) this.#ranges.set(local, range);
   }
 
-  /** Adds a set of which the elements matter for which a formula is TRUE, or FALSE. */
-  #addElements({ locals, tuple, set }: FormulaBound, body: Formula, isFalse: boolean): void {
+  /** Adds the set of a quantifier, which skips the elements for which its body evaluates to `skipped`. */
+  #addElements({ locals, tuple, set }: FormulaBound, body: Formula, skipped: boolean): void {
     const [element, second] = locals;
-    if (!this.#isTold(set) || element === undefined || second !== undefined || tuple) return this.add(set);
-    const possible = this.#possible(body, !isFalse, element);
-    const condition = isFalse ? builtin('~', [possible], body.span) : possible;
-    this.parts.push({ variable: set.index, element, condition });
+    if (!this.#isGrowing(set) || element === undefined || second !== undefined || tuple) return this.add(set);
+    this.#addFilter(set.index, element, (scope) => evaluatesTo(body, skipped, scope));
   }
 
-  #isTold(set: Formula): set is Formula<'variable'> {
+  /** Adds `e \in S` for a growing set S. @returns false for any other formula */
+  #addMembership({ name, arguments: [value, set], span }: Formula<'builtin'>): boolean {
+    if (!['\\in', '\\notin'].includes(name) || !value || !set || !this.#isGrowing(set)) return false;
+    const { lowering, order } = this.#reader;
+    const element = newLocal(lowering, 'element');
+    this.#addFilter(set.index, element, (scope) => differsFrom(localUse(element, span), value, scope, order));
+    this.add(value);
+    return true;
+  }
+
+  /** A filter may use names that range over constant sets: it must then be TRUE for all of their values. */
+  #addFilter(variable: number, element: Local, filter: (scope: StaticScope) => Formula): void {
+    const { facts } = this.#reader.lowering;
+    let body = filter({ facts, names: new Set([...this.#constants, ...this.#ranges.keys(), element]) });
+    const { span } = body;
+    if (body.op === 'constant' && body.value === false) return void this.whole.add(variable);
+    const free = facts.free(body);
+    const bounds = [...this.#ranges]
+      .filter(([local]) => free.has(local))
+      .map(([local, set]) => ({ locals: [local], tuple: false, set, span }));
+    if (bounds.length > 0) {
+      const count = bounds
+        .map(({ set }): Formula => builtin('Cardinality', [set], span))
+        .reduce((product, size) => builtin('*', [product, size], span));
+      const isSmall = builtin('<=', [count, constant(maxFilterBindings, span)], span);
+      body = { op: 'and', items: [isSmall, { op: 'forall', bounds, body, span }], span };
+    }
+    // The copy binds its own names, so generating code for it does not rebind those of the original.
+    const ignores = copyWith({ op: 'lambda', parameters: [element], body, span }, new Map(), this.#copier);
+    this.parts.push({ variable, ignores: ignores as Formula<'lambda'> });
+  }
+
+  #isGrowing(set: Formula): set is Formula<'variable'> {
     return set.op === 'variable' && this.#reader.sets.has(set.index);
   }
 
-  /** Notes `f[a]` where f is a variable, and what `a` can be is constant. */
-  #isApplied({ function: f, argument }: Formula<'apply'>): boolean {
+  /** Adds `f[a]` where f is a variable and `a` is constant or ranges over a constant set. @returns false for any other formula */
+  #addApplication({ function: f, argument }: Formula<'apply'>): boolean {
     if (f.op !== 'variable') return false;
     const range = argument.op === 'local' ? this.#ranges.get(argument.local) : undefined;
     const own: Formula = { op: 'set', elements: [argument], span: argument.span };
-    const to = this.#isFixed(argument) ? own : range;
+    const to = this.#isConstant(argument) ? own : range;
     if (to !== undefined) this.applied.push({ variable: f.index, to });
     return to !== undefined;
   }
-
-  /** A formula of an element, with what constants do not tell taken for the best: that makes it TRUE, or FALSE if that is wanted. */
-  #possible(formula: Formula, wanted: boolean, element: Local): Formula {
-    const { span } = formula;
-    if (this.#isFixed(formula, element)) return formula;
-    if (formula.op === 'and' || formula.op === 'or')
-      return { ...formula, items: formula.items.map((item) => this.#possible(item, wanted, element)) };
-    if (formula.op === 'builtin' && ['~', '=>'].includes(formula.name)) {
-      // What is negated, as the left side of => is, has to be the opposite.
-      const [first, ...others] = formula.arguments as [Formula, ...Formula[]];
-      const right = others.map((other) => this.#possible(other, wanted, element));
-      return builtin(formula.name, [this.#possible(first, !wanted, element), ...right], span);
-    }
-    const [left, right] = formula.op === 'builtin' && formula.name === '=' ? formula.arguments : [];
-    if (!wanted || left === undefined || right?.op !== 'record') return constant(wanted, span);
-    // Some fields of a record may be constant.
-    const same = right.fields.map(({ name, value }) => builtin('=', [entry(left, name, span), value], span));
-    return { op: 'and', items: same.map((item) => this.#possible(item, true, element)), span };
-  }
 }
 
-/** The condition that must hold for a plan to lead to a state, as far as it is written as conditions. */
-function conditionOf(plan: Plan): Formula {
-  const { span } = plan;
-  if (plan.step === 'when') return { op: 'and', items: [plan.condition, conditionOf(plan.next)], span };
-  if (plan.step === 'either') return { op: 'or', items: plan.branches.map(conditionOf), span };
-  if (plan.step === 'assign' || plan.step === 'bind' || plan.step === 'each') return conditionOf(plan.next);
-  return constant(true, span);
+/** A variable, or the expression that a refinement mapping substitutes for one, and the states in which an action reads it. */
+interface Term {
+  readonly formula: Formula;
+  now: boolean;
+  next: boolean;
+}
+
+/**
+ * The read set of actions that are evaluated over given steps: they have the same result for two steps that agree on these terms. Many
+ * concrete steps map to one abstract step, which is why a refinement is checked in terms of its mapping.
+ *
+ * @returns undefined if the actions contain anything that the analysis does not understand
+ */
+export function termsOf(actions: readonly Formula[], { facts }: Lowering): readonly Term[] | undefined {
+  const terms = new Map<Definition | number, Term>();
+  const seen = new Set<string>();
+  const visit = (formula: Formula, when: 'now' | 'next'): boolean => {
+    const visitParts = (): boolean => partsOf(formula).every((part) => visit(part, when));
+    const addTerm = (key: Definition | number): true =>
+      (memo(terms, key, () => ({ formula, now: false, next: false }))[when] = true);
+    if (formula.op === 'variable') return addTerm(formula.index);
+    if (formula.op === 'prime') return visit(formula.of, 'next');
+    if (formula.op === 'unchanged') return visit(formula.of, 'next') && visitParts();
+    if (formula.op !== 'call')
+      return (compositional.has(formula.op) || formula.op === 'operator') && visitParts();
+    const { definition, arguments: operands } = formula;
+    const { id, inner, parameters, body, standsForVariable } = definition;
+    const isOfOneState = facts.reads(formula).next.size === 0;
+    if (standsForVariable && !inner && parameters.length === 0 && isOfOneState) return addTerm(definition);
+    const primed = operands.filter((_, index) => facts.isPrimed(parameters[index] as Local));
+    if (!visitParts() || !primed.every((operand) => visit(operand, 'next'))) return false;
+    if (seen.has(`${id} ${when}`)) return true;
+    seen.add(`${id} ${when}`);
+    return visit(body, when);
+  };
+  return actions.every((action) => visit(action, 'now')) ? [...terms.values()] : undefined;
 }
 
 /**

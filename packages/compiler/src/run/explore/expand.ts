@@ -46,6 +46,8 @@ export function expander(
   };
   const emit: Emit = () => {
     if (problem !== undefined) return;
+    // A search that stops at this state has generated only the first of its copies.
+    const first = generated + 1;
     generated += engine.multiplicity ?? 1;
     if (filled === entries.length && flush() !== undefined) return;
     const row = filled + entry.row;
@@ -60,7 +62,7 @@ export function expander(
     write?.(entries, row + stateAt, entries, row);
     entries[filled + entry.hash] = hashOf(entries, row, keyWidth);
     entries[filled + entry.parent] = parent;
-    entries[filled + entry.generated] = generated;
+    entries[filled + entry.generated] = first;
     filled = row + stride;
   };
   return {

@@ -1,0 +1,92 @@
+import { describe, EvaluationError, key, modelValue, parseConfig } from '@synod/tla';
+import { expect, it } from 'vitest';
+import { random, runs } from '../../../tla/fuzz/random.js';
+import { compileModel, type Engine, exploreEngine, loadModules, searching } from '../../src/index.js';
+import { type Protocol, protocol } from './generate/protocol.js';
+
+/** A result, or the error with its location. */
+function outcome(evaluate: () => unknown): string {
+  try {
+    return String(evaluate());
+  } catch (error) {
+    if (error instanceof EvaluationError) return `error: ${describe(error)}`;
+    throw error;
+  }
+}
+
+/**
+ * Every answer of an engine in the first states of a breadth-first search, in order. Unlike an exploration it continues after a violation
+ * or an error, so that one does not hide the differences behind it.
+ */
+function transcript(engine: Engine, maxStates: number): readonly string[] {
+  const lines: string[] = [];
+  const states = new Map<string, Int32Array>();
+  const text = (state: Int32Array): string => key(engine.decode(state, 0));
+  const add = (state: Int32Array): void => {
+    if (states.size < maxStates) states.set(state.join(), state);
+  };
+  const processes = [[modelValue('s1')], [modelValue('s2')]];
+  const asked = engine.operator('Asked');
+  const bound = asked?.bind?.(processes);
+  const valuesIn = (state: Int32Array) => {
+    if (bound === undefined) return processes.map((tuple) => asked?.value(state, 0, tuple));
+    const numbers = new Int32Array(processes.length);
+    bound.evaluate(state, 0, numbers, 0);
+    return Array.from(numbers, bound.value);
+  };
+  const { atoms, fairness } = engine.behaviour?.() ?? expect.unreachable();
+  const fair = [...JSON.stringify(fairness).matchAll(/"atom":(\d+)/g)].map((match) => Number(match[1]));
+  engine.init(() => add(engine.successor.slice()));
+  for (const state of states.values()) {
+    const log = (what: string, evaluate: () => unknown) =>
+      lines.push(`${text(state)} ${what}: ${outcome(evaluate)}`);
+    for (const { name, holds } of engine.invariants) log(name, () => holds(state, 0));
+    log('Asked', () => valuesIn(state));
+    for (const atom of fair) log(`ENABLED ${atom}`, () => atoms.enabled(atom, state, 0));
+    const successors: { label: number; to: Int32Array }[] = [];
+    log('Next', () =>
+      engine.next(state, 0, (label) => {
+        for (let i = 0; i < (engine.multiplicity ?? 1); i++)
+          successors.push({ label, to: engine.successor.slice() });
+      }),
+    );
+    for (const { label, to } of successors) {
+      add(to);
+      log('step', () => `${engine.label(label).key} ${text(to)}`);
+      for (const { name, step } of engine.properties) log(name, () => step?.(state, 0, to, 0));
+      for (const atom of fair) log(`action ${atom}`, () => atoms.step(atom, state, 0, to, 0));
+    }
+  }
+  return lines;
+}
+
+async function compiled({ modules: texts, cfg }: Protocol, memo: boolean): Promise<Engine> {
+  const modules = await loadModules('T', (name) => Promise.resolve(texts[name]));
+  return compileModel({ modules, root: 'T', config: parseConfig(cfg, 'T.cfg'), labels: true, memo }).engine;
+}
+
+function firstDifference(plain: readonly string[], memoized: readonly string[]) {
+  const at = [...plain, undefined].findIndex((line, index) => line !== memoized[index]);
+  return at < 0 ? undefined : { plain: plain[at], memoized: memoized[at] };
+}
+
+it('memoization changes no successor, verdict or error in generated specifications', async () => {
+  const seen = new Set<string>();
+  for (let run = 0; run < runs(40); run++) {
+    const spec = protocol(random(38, run));
+    const [plain, memoized] = [await compiled(spec, false), await compiled(spec, true)];
+    expect(plain.forSearch).toBeUndefined();
+    expect(memoized.forSearch).toBeDefined();
+    const expected = transcript(plain, 60);
+    // The first engine memoizes checks only; the one for long searches also packs states and memoizes actions.
+    for (const actual of [transcript(memoized, 60), searching(memoized, (engine) => transcript(engine, 60))])
+      expect.soft(firstDifference(expected, actual), spec.modules['T']).toBeUndefined();
+    for (const line of expected) seen.add(/ (\w+: (?:true|false|error))/.exec(line)?.[1] ?? '');
+    if (expected.some((line) => /Next: error.*Assert/.test(line))) seen.add('failed assertion');
+  }
+  // The comparison means something only if each kind of check passes, fails and throws somewhere.
+  const kinds = ['Inv1', 'Inv2', 'Asked', 'Prop1', 'Prop2', 'Refines'].flatMap((name) =>
+    ['true', 'false', 'error'].map((result) => `${name}: ${result}`),
+  );
+  expect([...seen]).toEqual(expect.arrayContaining([...kinds, 'Next: error', 'failed assertion']));
+});

@@ -1,0 +1,13 @@
+---- MODULE Stamps ----
+EXTENDS Naturals, TLC
+VARIABLES mail, clock
+Init == mail = {} /\ clock = 0
+\* Actions are memoized only in searches of more than 300 states.
+Tick == clock < 400 /\ clock' = clock + 1 /\ UNCHANGED mail
+Post == clock = 400 /\ mail' = mail \cup {[kind |-> "note", stamp |-> 999]} /\ UNCHANGED clock
+Read == \E m \in mail : /\ Assert(m.stamp <= clock, "mail from the future")
+                        /\ m.kind = "reset"
+                        /\ clock' = 0
+                        /\ UNCHANGED mail
+Next == Tick \/ Post \/ Read
+====
