@@ -36,11 +36,7 @@ export async function exploreEngine(
     if (few.ending.type !== 'limit' || limit <= fewStates) return few;
     for (let faster = during(engine.forSearch); ; ) {
       try {
-        const found = await search(faster, options, during, moment);
-        if (!('path' in found.ending) || found.distinct > exactFiguresUpTo) return found;
-        // The memoizing engine finds successors in another order, which changes the figures at a violation.
-        const inTlcOrder = await search(engine, alone, during, moment);
-        return 'path' in inTlcOrder.ending ? { ...inTlcOrder, threads: found.threads } : found;
+        return await search(faster, options, during, moment);
       } catch (error) {
         if (!(error instanceof SearchAgain)) throw error;
         faster = during(error.engine);
@@ -51,9 +47,6 @@ export async function exploreEngine(
 
 /** With more states than this, an engine that remembers what it has found is worth its start. */
 const fewStates = 300;
-
-/** Up to this many states, a search that found a violation is repeated in TLC's order. */
-const exactFiguresUpTo = 50_000;
 
 async function search(
   engine: Engine,
