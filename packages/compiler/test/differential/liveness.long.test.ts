@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Tlc } from '../../../../tools/tlc/src/index.js';
-import { type Live, live, liveModel } from './generate/temporal.js';
+import { type Live, live, liveModel, liveWithInstance } from './generate/temporal.js';
 import { holdsHere } from './liveness.js';
 import { filesOf, theTlc, tlcRun } from './tlc/tlc.js';
 
@@ -18,16 +18,25 @@ async function holdInTlc(all: readonly Live[]): Promise<boolean> {
   return exitCode === 0;
 }
 
-it.skipIf(tlc === undefined)(`seed ${seed}: TLC finds the same`, { timeout: patience }, async () => {
-  const all = Array.from({ length: count }, (_, number) => live(seed, number));
-  const holding: Live[] = [];
-  const wrong: number[] = [];
-  for (const one of all) {
-    if (await holdsHere(one)) holding.push(one);
-    else if (await holdInTlc([one])) wrong.push(one.number);
-  }
-  // One run for all that hold; where it finds something, one for each.
-  if (holding.length > 0 && !(await holdInTlc(holding)))
-    for (const one of holding) if (!(await holdInTlc([one]))) wrong.push(one.number);
-  expect(wrong, `of ${all.length}, ${holding.length} of which hold`).toEqual([]);
-});
+const generators = [
+  ['one module', live],
+  ['an instance', liveWithInstance],
+] as const;
+
+it.skipIf(tlc === undefined).for(generators)(
+  `seed ${seed}, %s: TLC finds the same`,
+  { timeout: patience },
+  async ([, generate]) => {
+    const all = Array.from({ length: count }, (_, number) => generate(seed, number));
+    const holding: Live[] = [];
+    const wrong: number[] = [];
+    for (const one of all) {
+      if (await holdsHere(one)) holding.push(one);
+      else if (await holdInTlc([one])) wrong.push(one.number);
+    }
+    // One run for all that hold; where it finds something, one for each.
+    if (holding.length > 0 && !(await holdInTlc(holding)))
+      for (const one of holding) if (!(await holdInTlc([one]))) wrong.push(one.number);
+    expect(wrong, `of ${all.length}, ${holding.length} of which hold`).toEqual([]);
+  },
+);

@@ -7,6 +7,8 @@ export interface Live {
   readonly actions: readonly string[];
   readonly fairness: readonly string[];
   readonly property: string;
+  /** An instance that the property uses: its definition, and the module `Abstract<number>`. */
+  readonly instance?: { readonly unit: string; readonly text: string };
 }
 
 const names = ['A', 'B', 'C'] as const;
@@ -22,6 +24,30 @@ export function live(seed: number, number: number): Live {
     fairness: Array.from({ length: chance.below(4) }, () => fair(chance)),
     property: formula(chance, 1 + chance.below(3)),
   };
+}
+
+/** The same, with a property that is a fairness condition or an ENABLED of an instantiated module. */
+export function liveWithInstance(seed: number, number: number): Live {
+  const chance = random(-seed, number);
+  const renamed = (text: string): string => text.replaceAll(/\bx\b/g, 'a').replaceAll(/\by\b/g, 'b');
+  const mapped = (): string => chance.pick(['x', 'x', 'y', '0', '1', '(x + y) % 2']);
+  const claim = chance.pick([
+    'WF_<<a, b>>(Step)',
+    'SF_<<a, b>>(Step)',
+    'WF_b(Step)',
+    '[]<>~ENABLED <<Step>>_<<a, b>>',
+  ]);
+  const text = [
+    `---- MODULE Abstract${number} ----`,
+    'EXTENDS Integers',
+    'VARIABLES a, b',
+    'Fits == a + b < 2',
+    `Step == ${renamed(action(chance))}${chance.pick(['', " /\\ Fits'"])}`,
+    `Claim == ${claim}`,
+    '====',
+  ].join('\n');
+  const unit = `I${number} == INSTANCE Abstract${number} WITH a <- ${mapped()}, b <- ${mapped()}`;
+  return { ...live(seed, number), property: `I${number}!Claim`, instance: { unit, text } };
 }
 
 function action(chance: Random): string {
@@ -82,16 +108,20 @@ export function liveModel(all: readonly Live[]): Model {
     'Next == A \\/ B \\/ C',
     `Init == id \\in 0..${all.length - 1} /\\ x = 0 /\\ y = 0`,
     'Spec == Init /\\ [][Next]_<<id, x, y>>',
+    ...all.flatMap(({ instance }) => instance?.unit ?? []),
     ...all.map(
       ({ fairness, property }, index) =>
         `P${index} == (${[`id = ${index}`, ...fairness].join(' /\\ ')}) => (${property})`,
     ),
     '====',
   ].join('\n');
+  const modules = all.flatMap(({ number, instance }) =>
+    instance ? [[`Abstract${number}`, instance.text] as const] : [],
+  );
   const properties = all.map((_, index) => `P${index}`).join(' ');
   return {
     root: 'Live',
-    texts: { Live: text },
+    texts: { Live: text, ...Object.fromEntries(modules) },
     cfg: `SPECIFICATION Spec PROPERTIES ${properties} CHECK_DEADLOCK FALSE`,
   };
 }
