@@ -1,13 +1,15 @@
 import { type Config, InputError } from '@synod/tla';
 import { load, type ModelPrograms } from './code/load-program.js';
 import { emitProgram } from './code/program-code.js';
-import { constant } from './formula/formula.js';
+import { definitionsIn, reachable } from './formula/facts.js';
+import { constant, type Formula } from './formula/formula.js';
 import { lower } from './formula/lower.js';
 import type { Lowered } from './formula/lower-specification.js';
 import type { Modules } from './resolve/load-modules.js';
 import type { AskedOperator, Engine } from './run/engine.js';
 import type { ThreadOptions } from './run/explore/exploration.js';
 import { askable } from './steps/asked/askable.js';
+import { partsOf } from './steps/step-plan.js';
 import { nowhere } from './values/show.js';
 import { symmetryOfConstants } from './values/symmetry.js';
 
@@ -75,7 +77,7 @@ export function compileModel({
   const values = emitProgram(lowered, { labels, memo });
   // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
   const programs: ModelPrograms = { values, packed: undefined };
-  const engine = load(programs);
+  const engine = Object.assign(load(programs), { queueProperties: queueProperties(lowered) });
   const unlikeTlc = `VIEW ${view?.name} with SYMMETRY: TLC may find other numbers of states, as it compares the variables in an order of its own`;
   return {
     engine,
@@ -92,6 +94,21 @@ export function compileModel({
     warnings: [...(config.warnings ?? []), ...warnings, ...(view && symmetry ? [unlikeTlc] : [])],
     unchecked,
   };
+}
+
+/** The properties that read `TLCGet("queue")`, directly or through definitions. */
+function queueProperties({ properties }: Lowered): readonly string[] {
+  const readsQueue = (formula: Formula): boolean => {
+    const [name] = formula.op === 'builtin' && formula.name === 'TLCGet' ? formula.arguments : [];
+    return (name?.op === 'constant' && name.value === 'queue') || partsOf(formula).some(readsQueue);
+  };
+  return properties
+    .filter(({ temporal }) => temporal.flatMap(withDefinitions).some(readsQueue))
+    .map(({ name }) => name);
+}
+
+function withDefinitions(formula: Formula): readonly Formula[] {
+  return [formula, ...Array.from(reachable(definitionsIn(formula)), ({ body }) => body)];
 }
 
 /** The module that loads a program in a thread. It is named late: a bundle for a browser may have no URL. */

@@ -29,6 +29,7 @@ export {
 export * from './explain/evaluator.js';
 export type {
   Conjunct,
+  EventExplanation,
   GuardExplanation,
   Side,
   StepExplanation,

@@ -52,8 +52,8 @@ export async function guardsFor(
   const modules = await modulesOf(project, module);
   return (constants, space) => {
     const guards = guardsOf(evaluatorOf(modules, module, { constants }), space);
-    return (action, parameters, state) => {
-      const found = guards(action, parameters, state);
+    return (...question) => {
+      const found = guards(...question);
       return found && { ...found, conjuncts: found.conjuncts.map((conjunct) => located(conjunct)) };
     };
   };

@@ -1,8 +1,9 @@
 import { type Config, EvaluationError, InputError, key, type Place, type TlaValue } from '@synod/tla';
 import { withinStore } from '../code/load-program.js';
 import { definitionOf, lowerExpression } from '../formula/expression.js';
-import { memo } from '../formula/formula.js';
+import { type Definition, type Formula, memo } from '../formula/formula.js';
 import { prepared } from '../formula/lower.js';
+import { nextOf, propertyOf } from '../formula/lower-specification.js';
 import { topOf } from '../formula/place.js';
 import { placeOf, type Span, startOf, unsupportedAt, withinStack } from '../parse/syntax.js';
 import type { Modules } from '../resolve/load-modules.js';
@@ -16,14 +17,25 @@ import type { Stored } from '../values/item.js';
 import { fromTla, toTla } from '../values/set.js';
 import { surroundedBy } from '../values/show.js';
 import { Store } from '../values/store.js';
+import { actionTree } from './action-tree.js';
 import {
+  type Conjunct,
+  type EventExplanation,
   explain,
   type GuardExplanation,
   NoState,
   type StepExplanation,
   type ValueExplanation,
 } from './explain.js';
-import { type Asked, type Moment, type Question, questionOf } from './question.js';
+import {
+  type ActionTree,
+  byNearness,
+  falseConditions,
+  nearestPath,
+  type Start,
+  satisfiedOn,
+} from './nearest-step.js';
+import { type Asked, asDefinition, type Moment, type Question, questionOf } from './question.js';
 
 /** A state: the value of each variable of the root module. */
 export type State = { readonly [variable: string]: TlaValue };
@@ -37,6 +49,22 @@ export interface EndedRun extends Pick<EngineExploration, 'distinct' | 'depth'> 
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
   /** Is given each text that `Print` and `PrintT` print. */
   readonly print: (text: string) => void;
+}
+
+/** A specification that reads a log, by the names in its cfg file. */
+export interface LogReader extends Pick<Config, 'constraints' | 'actionConstraints'> {
+  /** The name after NEXT or SPECIFICATION. */
+  readonly next: string;
+  /** The variable that points to the current event; undefined if `TLCGet("level")` does. */
+  readonly position: string | undefined;
+}
+
+/** Why no step consumes the next event of a log. */
+export interface UnmatchedExplanation {
+  /** The index of the state that comes nearest to consuming it. */
+  readonly index: number;
+  /** The conditions that are false in that state. */
+  readonly conjuncts: readonly Conjunct[];
 }
 
 /** An ASSUME, and whether it holds. */
@@ -67,6 +95,24 @@ export interface Evaluator {
   explainStep(action: string, parameters: readonly TlaValue[], before: State, after: State): StepExplanation;
   /** Why an action is not possible in a state: its false conjuncts, as far as no next state is needed to see them. */
   explainGuards(action: string, parameters: readonly TlaValue[], before: State): GuardExplanation;
+  /**
+   * Why an action cannot take a logged step. Unlike `explainGuards`, it evaluates assignments, and chooses the witnesses that best fit
+   * the logged state.
+   *
+   * @param mismatches counts the differences between the logged state and a next state, given in the order of `variables`, with undefined
+   *   for a variable that was not assigned
+   */
+  explainEvent(
+    action: string,
+    parameters: readonly TlaValue[],
+    before: State,
+    mismatches: (next: readonly (TlaValue | undefined)[]) => number,
+  ): EventExplanation;
+  /** Why none of these states has a step that consumes the next event of the log. Undefined if no false condition was found. */
+  explainUnmatched(
+    reader: LogReader,
+    states: readonly { readonly state: State; readonly level: number }[],
+  ): UnmatchedExplanation | undefined;
   /** Why a boolean operator is TRUE or FALSE in a state. */
   explainValue(
     operator: string,
@@ -109,10 +155,11 @@ export function evaluator(
   const asked: Asked = { lowering, variables, texts, noNext };
   const known = new Map<string, Question>();
   const find = (name: string, { length }: readonly TlaValue[]): Question => {
-    const question = memo(known, name, () => questionAbout(name, scope, asked));
+    const question = memo(known, name, () => questionOf(definitionNamed(name, scope, asked), asked));
     if (question.arity === length) return question;
     throw new InputError('tla-arity', `${name} takes ${question.arity} arguments, not ${length}`);
   };
+  const trees = new Map<string, ActionTree | null>();
   const read = stateReader(variables);
   const within = withinStore(new Store(texts));
   const told = tellingOf(ended);
@@ -145,6 +192,27 @@ export function evaluator(
       return found.holds ? { holds: true } : { holds: false, conjuncts: found.conjuncts };
     },
     explainGuards: (name, given, before) => explainGuards(name, before, given),
+    explainEvent: (name, given, before, mismatches) => {
+      find(name, given);
+      const found = within(() => {
+        const action = (): Definition => asDefinition(definitionNamed(name, scope, asked), asked);
+        const tree = memo(trees, name, () => actionTree({ action: action() }, asked) ?? null);
+        const start = { state: read(before), parameters: given.map((one) => fromTla(one)), mismatches };
+        return tree === null ? undefined : told(() => explainEvent(tree, start));
+      });
+      return found ?? { ...explainGuards(name, before, given), mismatches: mismatches([]) };
+    },
+    explainUnmatched: (reader, states) =>
+      within(() => {
+        const position = reader.position === undefined ? undefined : variables.indexOf(reader.position);
+        const tree = readerTree(reader, position, scope, asked);
+        const starts = states.map(({ state, level }) => ({
+          state: read(state),
+          parameters: [],
+          log: { level, position },
+        }));
+        return tree && told(() => explainUnmatched(tree, starts));
+      }),
     explainValue: (...asking) => {
       const found = explained(...asking);
       return { holds: found.holds, conjuncts: found.conjuncts };
@@ -158,19 +226,55 @@ export function evaluator(
 }
 
 /** Finds an operator by a name such as `Phase1b` or `V!C!Inv`. @throws InputError `tla-unknown-name` */
-function questionAbout(name: string, scope: Scope, asked: Asked): Question {
-  const { lowering } = asked;
+function definitionNamed(name: string, scope: Scope, { lowering }: Asked): Definition | Formula {
   const path = name.split('!');
   const last = path.pop() ?? name;
   const span = startOf(scope.module.file, name);
   const use = { ...callOf(last, [], span), path };
   const entity = lookUp(use, scope, true)?.entity;
   if (entity === undefined) throw unknownName(name, span);
-  if (entity.type !== 'definition') return questionOf(lowerExpression(use, topOf(lowering, scope)), asked);
+  if (entity.type !== 'definition') return lowerExpression(use, topOf(lowering, scope));
   const { parameters, body } = entity.definition;
   if (parameters.some(({ arity }) => arity > 0))
     throw unsupportedAt(`${name}, which takes an operator,`, body.span);
-  return questionOf(definitionOf(entity, lowering), asked);
+  return definitionOf(entity, lowering);
+}
+
+function readerTree(
+  reader: LogReader,
+  position: number | undefined,
+  scope: Scope,
+  asked: Asked,
+): ActionTree | undefined {
+  const { lowering } = asked;
+  const named = (name: string): Definition => asDefinition(definitionNamed(name, scope, asked), asked);
+  const { body } = named(reader.next);
+  const next = lowering.facts.isTemporal(body)
+    ? nextOf(propertyOf({ name: reader.next, body }, lowering)).action
+    : body;
+  const source = {
+    action: asDefinition(next, asked),
+    actionConstraints: reader.actionConstraints.map(named),
+    constraints: reader.constraints.map(named),
+  };
+  return actionTree({ ...source, position: position ?? 'level' }, asked);
+}
+
+function explainEvent(tree: ActionTree, start: Start): EventExplanation | undefined {
+  const path = nearestPath(tree, start);
+  if (path === undefined) return undefined;
+  const conjuncts = falseConditions(tree, start, path);
+  const { failed, mismatches } = path;
+  return { holds: failed.length === 0, conjuncts, satisfied: satisfiedOn(tree, path), mismatches };
+}
+
+function explainUnmatched(tree: ActionTree, starts: readonly Start[]): UnmatchedExplanation | undefined {
+  const found = starts.flatMap((start, index) => {
+    const path = nearestPath(tree, start);
+    return path === undefined || path.failed.length === 0 ? [] : [{ start, index, path }];
+  });
+  const [best] = found.toSorted((one, other) => byNearness(one.path, other.path));
+  return best && { index: best.index, conjuncts: falseConditions(tree, best.start, best.path) };
 }
 
 /** Names and strings as a cfg file with these constants would have them. */

@@ -46,6 +46,12 @@ export interface GuardExplanation extends ValueExplanation {
   readonly satisfied: number;
 }
 
+/** Why an action cannot take a logged step: the false conditions, for the witnesses that best fit the logged state. */
+export interface EventExplanation extends GuardExplanation {
+  /** The number of differences between the logged state and the state that these witnesses would lead to. */
+  readonly mismatches: number;
+}
+
 /** How near a formula is to TRUE. */
 export interface Verdict extends GuardExplanation {
   /** How many of its conjuncts stand before the first that does not hold. */
@@ -234,7 +240,7 @@ export function explainQuantifier(
 const ordered = new WeakMap<readonly Stored[], readonly Stored[]>();
 
 /** The elements in the order in which texts have them: of witnesses that are equally near, the first one is told. */
-function inOrder(elements: readonly Stored[]): readonly Stored[] {
+export function inOrder(elements: readonly Stored[]): readonly Stored[] {
   return memo(ordered, elements, () =>
     set(elements.map((element) => toTla(element))).elements.map((value) => fromTla(value)),
   );
@@ -272,8 +278,9 @@ export function explainImplication(
 }
 
 /** @public */
-export function explainCall(context: Context, of: Formula, definition: Why): Verdict {
-  const inner = definition({ ...context, bindings: {} });
+export function explainCall(context: Context, of: Formula<'call'>, definition: Why): Verdict {
+  // The body of a LET definition can refer to the names that are bound around it.
+  const inner = definition(of.definition.inner ? context : { ...context, bindings: {} });
   const [only, second] = inner.conjuncts;
   // An operator that calls itself, or one of the same name in an instance, need not be named again.
   const isSame = second === undefined && only?.text === oneLine(of.span.text);

@@ -30,19 +30,29 @@ export interface Question {
   readonly why: (...moment: Moment) => explainers.Why;
 }
 
-export function questionOf(of: Definition | Formula, { noNext, ...specification }: Asked): Question {
-  const definition = 'op' in of ? { ...newDefinition(specification.lowering, '', of), inner: false } : of;
+/** Generates and runs code that may read both states. @param write returns the code of the result */
+export function loadQuestion({ noNext, ...specification }: Asked, write: (w: Writer) => string): unknown {
+  const w = newWriter({ ...specification, sets: new Set() });
+  const result = write(w);
+  const { code, data } = codeOf(w, [...declaring([...w.state('x'), ...w.state('p')]), `return ${result};`]);
+  return runCode(code, data, { ...runtime, ...explainers }, { F: w.formulas, N: noNext });
+}
+
+/** A formula as a definition without parameters. */
+export function asDefinition(of: Definition | Formula, { lowering }: Asked): Definition {
+  return 'op' in of ? { ...newDefinition(lowering, '', of), inner: false } : of;
+}
+
+export function questionOf(of: Definition | Formula, asked: Asked): Question {
+  const definition = asDefinition(of, asked);
   /** Writes and loads a function that gives what is written of a use of the definition. */
-  const load = (write: (w: Writer, use: Formula<'call'>) => string): unknown => {
-    const w = newWriter({ ...specification, sets: new Set() });
-    const [now, next] = [w.state('x'), w.state('p')];
-    const ask = w.function(['v', 'now', 'next'], (inner) => {
-      inner.push(`${listOf(now)} = now;`, `${listOf(next)} = next;`);
-      return write(inner, useOfValues(inner, definition));
-    });
-    const { code, data } = codeOf(w, [...declaring([...now, ...next]), `return ${ask};`]);
-    return runCode(code, data, { ...runtime, ...explainers }, { F: w.formulas, N: noNext });
-  };
+  const load = (write: (w: Writer, use: Formula<'call'>) => string): unknown =>
+    loadQuestion(asked, (w) =>
+      w.function(['v', 'now', 'next'], (inner) => {
+        inner.push(`${listOf(w.state('x'))} = now;`, `${listOf(w.state('p'))} = next;`);
+        return write(inner, useOfValues(inner, definition));
+      }),
+    );
   const whenAsked = (write: Parameters<typeof load>[0]): ((...moment: Moment) => never) => {
     let made: ((...moment: Moment) => never) | undefined;
     return (...moment) => (made ??= load(write) as NonNullable<typeof made>)(...moment);
@@ -77,7 +87,7 @@ function whyText(w: Writer, formula: Formula): string {
       return because('explainQuantifier', (inner) => [
         listOf(setsText(inner, bounds, elementsText)),
         withElements(inner, bounds, (own) => own.truth(body)),
-        withElements(inner, bounds, (own) => sceneText(own, locals, body)),
+        withElements(inner, bounds, (own) => sceneText(own, bindingsOf(locals, body), body)),
       ]);
     }
     case 'if':
@@ -123,17 +133,22 @@ function sceneOf(w: Writer, { definition, arguments: operands }: Formula<'call'>
     w.facts.readsOf(definition);
     const parameters = bindParameters(w, definition).map(({ text }) => text);
     const values = definition.parameters.filter(({ arity }) => arity === 0);
-    const body = w.body((inner) => sceneText(inner, values, definition.body));
+    const body = w.body((inner) => sceneText(inner, bindingsOf(values, definition.body), definition.body));
     start.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   }
   return `${name}(${argumentsOf(w, definition, operands).join(', ')})`;
 }
 
+/** A bound name that is shown with a conjunct, and the formula for its value. */
+export type Binding = readonly [name: string, value: Formula];
+
+function bindingsOf(locals: readonly Local[], { span }: Formula): readonly Binding[] {
+  return locals.map((local) => [local.name, localUse(local, span)]);
+}
+
 /** The same as {@link whyText}, with names that are bound for the formula. */
-function sceneText(w: Writer, locals: readonly Local[], body: Formula): string {
-  const names = locals.map((local) =>
-    listOf([JSON.stringify(local.name), w.later(localUse(local, body.span))]),
-  );
+export function sceneText(w: Writer, bindings: readonly Binding[], body: Formula): string {
+  const names = bindings.map(([name, value]) => listOf([JSON.stringify(name), w.later(value)]));
   return w.function(['context'], (inner) =>
     inner.run('explainScene', 'context', listOf(names), whyText(inner, body)),
   );
@@ -155,7 +170,7 @@ function guardsText(w: Writer, action: Formula): string {
 /** Comparisons, whose sides tell why they are false. */
 const comparisons: ReadonlySet<string> = new Set([
   '=',
-  '/=',
+  '#',
   '<',
   '>',
   '<=',

@@ -48,6 +48,8 @@ export interface Engine {
     | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)
     | undefined;
   readonly checkDeadlock: boolean;
+  /** The properties that read `TLCGet("queue")`, also through definitions. They can be checked only during the search. */
+  readonly queueProperties?: readonly string[];
   /** Whether anything that is evaluated while exploring prints, or depends on when it is (`TLCGet`). */
   readonly hasEffects?: boolean;
   /** Whether there is an initial predicate and a next-state relation; unless it says no, there is. */

@@ -1,6 +1,6 @@
 import type { Constants } from '@synod/spec';
-import { describe, InputError } from '@synod/tla';
-import { beyondModel, damagedBefore, nearBound } from '../trace/explain/beyond-model.js';
+import { describe, InputError, type TlaValue } from '@synod/tla';
+import { beyondModel, damagedBefore, nearBound, textKeys } from '../trace/explain/beyond-model.js';
 import { explainTrace } from '../trace/explain/explain-trace.js';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
 import { shrinkTrace } from '../trace/explain/shrink.js';
@@ -36,16 +36,18 @@ export interface Judgement {
 /**
  * Holds an execution against a model.
  *
+ * @param advice what to do if the execution has a value that a constant of the model lacks
  * @throws InputError if the execution is one of another specification, has other constants, or names what the specification does not have
  */
 export function judgementOf(
   trace: Trace,
   { admit, space, guards, constants }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
   options: SearchOptions = {},
+  advice?: (constant: string, value: TlaValue) => string,
 ): Judgement {
   const warnings = admit?.(trace) ?? [];
   const found = validateTrace(trace, space, options);
-  const reason = beyondModel(found, constants) ?? damagedBefore(found, trace);
+  const reason = beyondModel(found, constants, advice) ?? textKeys(found) ?? damagedBefore(found, trace);
   const validation = { ...found, warnings: [...found.warnings, ...warnings] };
   return { validation, guards, constants, ...(reason === undefined ? {} : { reason }) };
 }
@@ -68,7 +70,8 @@ export function judgeTrace(
   const { conforms, matched, first } = validation.outcome;
   if (reason !== undefined) {
     const isBeyond = beyondModel(validation, model.constants) !== undefined;
-    throw new InputError(isBeyond ? 'beyond-model' : 'left-out', reason, first?.place);
+    const code = textKeys(validation) === undefined ? 'left-out' : 'trace-value';
+    throw new InputError(isBeyond ? 'beyond-model' : code, reason, first?.place);
   }
   const divergence = conforms ? undefined : explainTrace(validation, guards, options);
   const report: TraceReport = {

@@ -85,8 +85,8 @@ export function namesOf(modules: Modules, root: string): readonly string[] {
 export function textGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
   if (spec.constants === undefined) return undefined;
   const guards = once(() => guardsOf(spec.text as Evaluator, space));
-  return (action, parameters, state) => {
-    const found = guards()(action, parameters, state);
+  return (...question) => {
+    const found = guards()(...question);
     return found && { ...found, conjuncts: found.conjuncts.map(located) };
   };
 }

@@ -14,7 +14,6 @@ import {
   describe,
   EvaluationError,
   InputError,
-  isTuple,
   key,
   SynodError,
   TlaFunction,
@@ -22,18 +21,6 @@ import {
 } from '@synod/tla';
 import type { LivenessEnding, ToldEnding } from './liveness.js';
 import type { Opened } from './open-module.js';
-
-/** The line of a log that no step takes, where a specification reads a log itself and goes through it. */
-export interface Unmatched {
-  /** The definition that has the log. */
-  readonly log: string;
-  /** From 1 on. */
-  readonly line: number;
-  readonly lines: number;
-  readonly event: string;
-  /** The conditions that are false, of the steps that come nearest. */
-  readonly conjuncts: readonly ToldConjunct[];
-}
 
 /** A step of a path: the action that it is of, if it could be found, and the state that it leads to. */
 export interface PathStep {
@@ -69,14 +56,12 @@ export function labelledLoop(
 }
 
 /** A path without the names of actions, which take time to find. */
-export function plainPath(
-  { engine: { variables } }: CompiledModel,
-  path: readonly PathState[],
-): readonly PathStep[] {
-  return path.map((state) => ({
-    label: undefined,
-    state: Object.fromEntries(variables.map((name, i) => [name, state[i] as PathState[number]])),
-  }));
+export function plainPath(model: CompiledModel, path: readonly PathState[]): readonly PathStep[] {
+  return path.map((state) => ({ label: undefined, state: namedState(model, state) }));
+}
+
+export function namedState({ engine: { variables } }: CompiledModel, state: PathState): NamedState {
+  return Object.fromEntries(variables.map((name, i) => [name, state[i] as PathState[number]]));
 }
 
 /** The first action that leads from one state to another. Steps behind that one may break a rule of TLA+. */
@@ -136,83 +121,6 @@ function fieldsOf(value: TlaValue): NamedState | undefined {
   return isRecord ? (value as NamedState) : undefined;
 }
 
-/**
- * Finds the line at which a log is no longer matched: the next one after the furthest state. The log is the sequence that is
- * applied to a variable, as in `TraceLog[l]`, or to the level of the search.
- *
- * @param level how many states lead there, this one included
- */
-export function unmatchedLine(
-  { modules, root, config }: Opened,
-  state: NamedState,
-  level: number,
-): Unmatched | undefined {
-  const text = [...modules.values()]
-    .filter(({ isBuiltIn }) => isBuiltIn !== true)
-    .map(({ lines }) => lines.join('\n'))
-    .join('\n');
-  if (!text.includes('Deserialize(')) return undefined;
-  const next =
-    config.next ?? new RegExp(`\\b${config.specification}\\s*==[^]*?\\[\\]\\[(\\w+)`).exec(text)?.[1];
-  try {
-    const spec = evaluator(modules, root, config.constants, config);
-    for (const [name, index] of readings(text, state, level)) {
-      const log = sequenceOf(spec, name);
-      const event = log?.[index - 1];
-      if (log === undefined || event === undefined) continue;
-      const conjuncts = next === undefined ? [] : nearest(spec.explainGuards(next, [], state).conjuncts);
-      return { log: name, line: index, lines: log.length, event: key(event), conjuncts };
-    }
-  } catch (error) {
-    if (!(error instanceof SynodError)) throw error;
-  }
-  return undefined;
-}
-
-/** The variables that are applied to an integer, and to which one; others may be applied to the level. */
-function readings(text: string, state: NamedState, level: number): readonly (readonly [string, number])[] {
-  const all = [...text.matchAll(/\b([A-Za-z_]\w*)\[([A-Za-z_]\w*|TLCGet\("level"\))\]/g)];
-  const found = all.map(([, name = '', index = '']) => [name, state[index]] as const);
-  const byVariable = found.flatMap(([name, value]) =>
-    typeof value === 'number' ? [[name, value] as const] : [],
-  );
-  const byLevel = text.includes('TLCGet("level")') ? found.map(([name]) => [name, level] as const) : [];
-  return [...new Map([...byLevel, ...byVariable].map((one) => [one.join(), one])).values()].toReversed();
-}
-
-/** The value of a definition that is a sequence of records, without a state. */
-function sequenceOf(spec: Evaluator, name: string): readonly TlaValue[] | undefined {
-  try {
-    const value = spec.evaluate(name, undefined);
-    const isLog = isTuple(value) && typeof value[0] === 'object' && !isTuple(value[0]);
-    return isLog ? value : undefined;
-  } catch (error) {
-    if (error instanceof SynodError) return undefined;
-    throw error;
-  }
-}
-
-function placeOf({ place: { file, line, column } }: Conjunct): string {
-  return `${file}:${line}:${column}`;
-}
-
-/** Most steps are impossible as the line is of another kind: the condition that says so is false in several. The others count. */
-function nearest(conjuncts: readonly Conjunct[]): readonly ToldConjunct[] {
-  const leaves = leavesOf(conjuncts);
-  const times = new Map<string, number>();
-  for (const leaf of leaves) times.set(placeOf(leaf), (times.get(placeOf(leaf)) ?? 0) + 1);
-  const single = leaves.filter((leaf) => times.get(placeOf(leaf)) === 1);
-  return toldConjuncts(single.length === 0 ? leaves : single);
-}
-
-/** Says where the log is no longer matched. */
-export function unmatchedText({ log, line, lines, event }: Unmatched): readonly string[] {
-  return [
-    `the log is matched up to line ${line - 1} of ${lines}: no step takes ${log}[${line}]`,
-    `    ${event}`,
-  ];
-}
-
 /** More conjuncts than this would hide the one that matters. */
 const most = 4;
 
@@ -231,7 +139,7 @@ export function falseConjuncts(
   if (last === undefined) return [];
   try {
     const text = evaluator(modules, root, config.constants, config);
-    if (ending.type === 'invariant') return toldConjuncts(text.explainValue(ending.name, last).conjuncts);
+    if (ending.type === 'invariant') return toldConjuncts(whyFalse(text, ending.name, last));
     if (ending.type !== 'property' || ending.part === 'behaviour') return [];
     const property = lowered.properties.find(({ name }) => name === ending.name);
     return property === undefined ? [] : toldConjuncts(ofProperty(text, property, ending.part, before, last));
@@ -239,6 +147,12 @@ export function falseConjuncts(
     if (error instanceof SynodError) return [];
     throw error;
   }
+}
+
+/** Empty if the definition is TRUE, since its conjuncts are then the true ones. */
+function whyFalse(text: Evaluator, name: string, state: NamedState): readonly Conjunct[] {
+  const { holds, conjuncts } = text.explainValue(name, state);
+  return holds ? [] : conjuncts;
 }
 
 /** The false parts of a property. Its formulas have the places of their definitions. */
@@ -250,10 +164,7 @@ function ofProperty(
   last: NamedState,
 ): readonly Conjunct[] {
   if (part !== 'step') {
-    return namesOf(part === 'initial' ? initial : always).flatMap((name) => {
-      const { holds, conjuncts } = text.explainValue(name, last);
-      return holds ? [] : conjuncts;
-    });
+    return namesOf(part === 'initial' ? initial : always).flatMap((name) => whyFalse(text, name, last));
   }
   if (before === undefined) return [];
   return namesOf(steps.map(({ action }) => action)).flatMap((name) => {

@@ -18,7 +18,7 @@ import type { LivenessEnding, UnfairLoop } from './liveness.js';
 /** An exploration for a program. Values of TLA+ are canonical text. */
 export function exploredJson(
   explored: Explored,
-  { steps, aliases, conjuncts, closing }: Explanation,
+  { steps, aliases, conjuncts, closing, unmatched }: Explanation,
 ): string {
   const { opened, model, found, deadlock, symmetry, seconds, memory, until, walked } = explored;
   const { ending } = found;
@@ -60,6 +60,9 @@ export function exploredJson(
       ...(aliases === undefined ? {} : { alias: stateJson((aliases[index] as Alias).shown) }),
     })),
     false: conjuncts,
+    ...(unmatched && {
+      unmatched: { log: unmatched.log, line: unmatched.line, lines: unmatched.lines, event: unmatched.event },
+    }),
     ...('reasons' in ending ? { ...loopJson(ending, closing), reasons: ending.reasons } : {}),
     ...(explored.liveness === undefined || explored.liveness.unfair.length === 0
       ? {}

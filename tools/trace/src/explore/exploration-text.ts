@@ -1,9 +1,10 @@
 import { changesText, conjunctText, stateText } from '@synod/conformance/text';
 import { thousands } from '@synod/tla';
 import { type Colours, colours } from '../output/terminal.js';
-import { type Alias, labelledLoop, type NamedState, unmatchedText } from './counterexample.js';
+import { type Alias, labelledLoop, type NamedState } from './counterexample.js';
 import { type Explanation, type Explored, falsePostcondition, type Possible } from './explore-result.js';
 import type { LivenessEnding, ToldEnding, UnfairLoop } from './liveness.js';
+import type { Unmatched } from './unmatched-line.js';
 
 /** All that is told before the figures of an exploration, and after them. @param told what is wrong, if anything is */
 export function detailsText(
@@ -43,6 +44,13 @@ function counterexampleText(
     ...('reasons' in ending ? loopText(ending, closing, paint) : []),
     ...conjuncts.map((conjunct) => `  ${paint.bold('false:')} ${conjunctText(conjunct)}`),
   ].join('\n');
+}
+
+function unmatchedText({ log, line, lines, event }: Unmatched): readonly string[] {
+  return [
+    `the log is matched up to line ${line - 1} of ${lines}: no step takes ${log}[${line}]`,
+    `    ${event}`,
+  ];
 }
 
 function headline(ending: ToldEnding): string {

@@ -1,9 +1,10 @@
 import type { CompiledModel, EngineExploration } from '@synod/compiler';
 import type { Conjunct } from '@synod/conformance';
-import type { Alias, PathStep, Unmatched } from './counterexample.js';
+import type { Alias, PathStep } from './counterexample.js';
 import type { Liveness, ToldEnding } from './liveness.js';
 import type { Opened } from './open-module.js';
 import type { Judged } from './postcondition.js';
+import type { Unmatched } from './unmatched-line.js';
 
 /** Whether something can still happen from each state: `--always-possible`. */
 export interface Possible {

@@ -219,24 +219,26 @@ async function explained(explored: Explored, deadline: number | undefined): Prom
   const postcondition = falsePostcondition(explored);
   const { ending } = found;
   const path = 'path' in ending ? ending.path : [];
-  const { aliasesOf, falseConjuncts, labelledLoop, labelledPath, plainPath, toldConjuncts, unmatchedLine } =
-    await import('./counterexample.js');
+  const { aliasesOf, falseConjuncts, labelledLoop, labelledPath, plainPath, toldConjuncts } = await import(
+    './counterexample.js'
+  );
+  const { unmatchedLine } = await import('./unmatched-line.js');
   const until = deadline === undefined ? undefined : Math.max(deadline, performance.now() + grace);
   const done = inTime({ deadline: until })((): Explanation => {
+    // After `TLCSet("exit", TRUE)`, the next line may be unmatched only because the search stopped.
+    const isStuck =
+      postcondition === undefined
+        ? 'name' in ending && found.judged?.includes(ending.name) === true
+        : (found.left ?? 0) === 0;
+    const unmatched = isStuck ? unmatchedLine(opened, model, found) : undefined;
     const { steps, closing } =
       'reasons' in ending
         ? labelledLoop(opened, model, ending)
-        : { steps: labelledPath(opened, model, path), closing: undefined };
+        : { steps: labelledPath(opened, model, unmatched?.path ?? path), closing: undefined };
+    const cause = unmatched ?? postcondition;
     const conjuncts =
-      postcondition !== undefined
-        ? toldConjuncts(postcondition.conjuncts)
-        : falseConjuncts(opened, model, ending, steps);
-    const isOfLog = 'name' in ending && found.judged?.includes(ending.name) === true;
-    const furthest = isOfLog ? path : postcondition && found.furthest?.();
-    const last = furthest && plainPath(model, furthest.slice(-1))[0];
-    const unmatched = last && unmatchedLine(opened, last.state, furthest.length);
-    const told = unmatched === undefined ? conjuncts : unmatched.conjuncts;
-    return { steps, aliases: aliasesOf(opened, steps), conjuncts: told, closing, unmatched };
+      cause === undefined ? falseConjuncts(opened, model, ending, steps) : toldConjuncts(cause.conjuncts);
+    return { steps, aliases: aliasesOf(opened, steps), conjuncts, closing, unmatched };
   });
   return done?.value ?? { steps: plainPath(model, path), aliases: undefined, conjuncts: [] };
 }

@@ -1,18 +1,17 @@
 import type { Pattern } from '@synod/conformance';
 import {
-  damagedBefore,
   headerConstants,
   type Judgement,
   type Judging,
+  judgementOf,
   modelSpace,
   type SearchOptions,
   type Trace,
   type Validation,
-  validateTrace,
 } from '@synod/conformance/internal';
 import { transcriptionOf } from '@synod/mutants/transcriptions';
 import { type Constants, instantiate } from '@synod/spec';
-import { InputError, interval, TlaSet, type TlaValue } from '@synod/tla';
+import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
 import type { Model } from '../bundled-model.js';
 import { guardsFor } from '../explain-bundled.js';
 import type { Project } from '../open-project.js';
@@ -37,9 +36,10 @@ export async function typeScriptTarget(
   const guardsWith = await guardsFor(project, module);
   const judgeWith = (trace: Trace, constants: Constants, options: SearchOptions): Judgement => {
     const space = modelSpace(instantiate(specification, constants));
-    const validation = validateTrace(trace, space, options);
-    const reason = damagedBefore(validation, trace);
-    return { validation, guards: guardsWith(constants, space), ...(reason === undefined ? {} : { reason }) };
+    // Ballots are widened to fit the trace, so they are not a bound here.
+    const { Ballot: _, ...bounds } = constants;
+    const target = { space, guards: guardsWith(constants, space), constants: bounds };
+    return judgementOf(trace, target, options, (name, value) => headerAdvice(module, bounds, name, value));
   };
   return {
     name: model === undefined ? `${module} in TypeScript` : `${model.entry.name} in TypeScript`,
@@ -64,6 +64,15 @@ export async function typeScriptTarget(
       return { ...judgement, reason: reasonFor(judgement.validation, bound, wider, declared !== undefined) };
     },
   };
+}
+
+/** Shows a header with all constant sets, since one may depend on another, as `Quorum` does on `Acceptor`. */
+function headerAdvice(module: string, constants: Constants, lacking: string, value: TlaValue): string {
+  const fields = Object.entries(constants).flatMap(([name, set]) => {
+    if (name === lacking && !(set instanceof TlaSet)) return [`"${name}":...`];
+    return set instanceof TlaSet ? [`"${name}":[${name === lacking ? `${key(value)},` : ''}...]`] : [];
+  });
+  return `Give the constants of the run in the header of the trace: {"trace":1,"spec":"${module}","constants":{${fields.join(',')}}}`;
 }
 
 /** Ballots alone are known from the trace itself. */

@@ -27,6 +27,15 @@ export interface EngineExploration {
   readonly judged?: readonly string[];
   /** The way to the state that was found last, for specifications that read a log: it is the furthest. */
   readonly furthest?: () => readonly PathState[];
+  /** For specifications that read a log: up to `count` of the states with the highest score, the last one found first. */
+  readonly highest?: (
+    score: (state: PathState, level: number) => number,
+    count: number,
+  ) => readonly {
+    readonly state: PathState;
+    readonly level: number;
+    readonly path: () => readonly PathState[];
+  }[];
   /** The values that `TLCSet` has put somewhere, for POSTCONDITION. */
   readonly registers?: ReadonlyMap<string, TlaValue>;
   /** If steps were asked for, and all are there. */

@@ -98,7 +98,7 @@ export function answersOf(
  * The properties of the form `[](A => []B)`, where B asks how many states wait: TLC finds them violated as soon as B is false
  * when a state in which A holds has been expanded. Specifications that read a log say so that the log is matched.
  */
-function queueing({ behaviour }: Engine): readonly StatePredicate[] {
+function queueing({ behaviour, queueProperties }: Engine): readonly StatePredicate[] {
   try {
     const found = behaviour?.();
     const holds = (one: Temporal, states: Int32Array, at: number): boolean => {
@@ -108,8 +108,10 @@ function queueing({ behaviour }: Engine): readonly StatePredicate[] {
       return 'of' in one && holds(one.of, states, at) !== (one.type === 'not');
     };
     return (found?.liveness ?? [])
-      .filter(({ formula }) => formula.type === 'always' && /TLCGet\("queue"\)/.test(formula.span.text))
-      .filter(({ formula }) => isOfStates(formula))
+      .filter(
+        ({ name, formula }) => queueProperties?.includes(name) ?? /TLCGet\("queue"\)/.test(formula.span.text),
+      )
+      .filter(({ formula }) => formula.type === 'always' && isOfStates(formula))
       .map(({ name, formula }) => ({ name, holds: (...state) => holds(formula, ...state) }));
   } catch (error) {
     // It is said later that they were not checked.

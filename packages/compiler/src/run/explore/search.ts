@@ -14,6 +14,8 @@ import type { Ahead, Team } from './team.js';
 const firstPiece = 16;
 const largestPiece = 1024;
 
+type Highest = NonNullable<EngineExploration['highest']>;
+
 /** A search through all states, breadth first. It can be interrupted, and goes on from there. */
 export class Search {
   readonly table: StateTable;
@@ -29,6 +31,8 @@ export class Search {
   /** The rows of the level that are still to be expanded. The initial states are found from row -1. */
   #next = -1;
   #end = 0;
+  /** The first row of each level. */
+  readonly #levelStarts: number[] = [0];
   #piece = firstPiece;
   /** Where what is found depends on the moment, rows are expanded one by one. */
   readonly #moment: Moment | undefined;
@@ -75,9 +79,12 @@ export class Search {
 
   /** The states on the shortest way to a row, from an initial one on: none for row -1. */
   pathTo(row: number): readonly PathState[] {
+    return this.#parents.pathTo(row).map((at) => this.#stateAt(at));
+  }
+
+  #stateAt(row: number): PathState {
     const { table } = this;
-    const path = this.#parents.pathTo(row);
-    return path.map((at) => this.#engine.decode(table.segment(at), table.start(at) + table.layout.stateAt));
+    return this.#engine.decode(table.segment(row), table.start(row) + table.layout.stateAt);
   }
 
   /** All that was found until it ended. */
@@ -105,8 +112,25 @@ export class Search {
       ...this.#moment?.told,
       // The specification may have ended the search by itself.
       ...(this.#moment?.isOver === true && { left: this.queue, depth: lastLevel }),
-      ...(this.#moment && { furthest: () => this.pathTo(table.rows - 1) }),
+      ...(this.#moment && {
+        furthest: () => this.pathTo(table.rows - 1),
+        highest: (score, count) => this.#highest(score, count),
+      }),
     };
+  }
+
+  #highest(...[score, count]: Parameters<Highest>): ReturnType<Highest> {
+    let best: ReturnType<Highest>[number][] = [];
+    let highest = Number.NEGATIVE_INFINITY;
+    let level = this.#levelStarts.length;
+    for (let row = this.table.rows - 1; row >= 0; row--) {
+      while (row < (this.#levelStarts[level - 1] as number)) level--;
+      const state = this.#stateAt(row);
+      const value = score(state, level);
+      if (value > highest) [best, highest] = [[], value];
+      if (value === highest && best.length < count) best.push({ state, level, path: () => this.pathTo(row) });
+    }
+    return best;
   }
 
   /** Expands some states. @returns how it ends, if all are expanded or something is wrong */
@@ -115,6 +139,7 @@ export class Search {
       this.#end = this.table.rows;
       if (this.#next === this.#end) return 'complete';
       this.depth++;
+      this.#levelStarts.push(this.#end);
     }
     return this.#moment === undefined ? this.#together() : this.#inItsMoment(this.#moment);
   }

@@ -1,16 +1,20 @@
 import type { Constants } from '@synod/spec';
-import { key, TlaSet, type TlaValue } from '@synod/tla';
+import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
 import { madeOnce } from '../../once.js';
 import type { EventKind } from '../bind.js';
 import { looseKey } from '../pattern.js';
 import type { StateSpace } from '../space.js';
 import type { Trace } from '../trace.js';
 import type { DivergenceReport, MismatchReport } from '../trace-report.js';
-import type { Validation } from '../validate-trace.js';
+import { nextEvents, type Validation } from '../validate-trace.js';
+import { mistypedInit, mistypedParameter, mistypedState, rangeOf } from './mistyped-event.js';
+import { entriesOf, firstOf, spelledType, typeMismatch } from './type-mismatch.js';
 
 /** A parameter that an event has and that the model has not. */
 interface Beyond {
   readonly constant: string;
+  /** The value that the constant lacks. */
+  readonly value: TlaValue;
   readonly text: string;
 }
 
@@ -20,13 +24,20 @@ interface Beyond {
  * said if the run diverges within the bounds too.
  *
  * @param constants of the model
+ * @param advice what to do about a constant that lacks a value
  * @returns a sentence
  */
-export function beyondModel(validation: Validation, constants: Constants | undefined): string | undefined {
+export function beyondModel(
+  validation: Validation,
+  constants: Constants | undefined,
+  advice: (constant: string, value: TlaValue) => string = largerModel,
+): string | undefined {
   const { outcome, search, space, order } = validation;
   if (outcome.conforms || constants === undefined) return undefined;
   const domainOf = domains(space);
-  const byKind = search.binder.kinds.map((kind) => beyondIn(kind, space, constants, domainOf));
+  const byKind = search.binder.kinds.map(
+    (kind) => beyondIn(kind, space, constants, domainOf) ?? unknownKey(kind, space, constants),
+  );
   const within = order.counts.map((count, process) => {
     const kinds = search.kinds[process] ?? [];
     let index = 0;
@@ -41,11 +52,16 @@ export function beyondModel(validation: Validation, constants: Constants | undef
   withoutFollowers(within, order.needs);
   const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === within[i]));
   if (!matchesUpTo) return undefined;
-  const where =
-    place?.line === undefined
-      ? ''
-      : ` at ${place.file === undefined ? 'line ' : `${place.file}:`}${place.line}`;
-  return `the run goes beyond the model${where}: ${found.text}. Up to there it conforms. Check it against a model with a larger ${found.constant}, or, if the specification is a bundled one, against --engine model.`;
+  return `the run goes beyond the model${atPlace(place)}: ${found.text}. Up to there it conforms. ${advice(found.constant, found.value)}`;
+}
+
+function atPlace(place: Place | undefined): string {
+  if (place?.line === undefined) return '';
+  return ` at ${place.file === undefined ? 'line ' : `${place.file}:`}${place.line}`;
+}
+
+function largerModel(constant: string): string {
+  return `Check it against a model with a larger ${constant}, or, if the specification is a bundled one, against --engine model.`;
 }
 
 /** Leaves out what comes after an event that was left out. */
@@ -66,14 +82,11 @@ function withoutFollowers(within: number[], needs: Validation['order']['needs'])
 }
 
 /** The values that a parameter of an action may have, by their loose keys. */
-function domains(space: StateSpace): (action: string, parameter: number) => ReadonlySet<string> {
-  const known = new Map<string, ReadonlySet<string>>();
+function domains(space: StateSpace): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
+  const known = new Map<string, ReadonlyMap<string, TlaValue>>();
   return (action, parameter) =>
     madeOnce(known, `${action} ${parameter}`, () => {
-      const values =
-        space.range?.(action, parameter) ??
-        Array.from(space.parameters({ action, parameters: [] }), (all) => all[parameter] as TlaValue);
-      return new Set(values.map(looseKey));
+      return new Map(rangeOf(space, action, parameter).map((value) => [looseKey(value), value]));
     });
 }
 
@@ -87,16 +100,60 @@ function beyondIn(
   const { action, parameters } = question;
   for (const [i, pattern] of parameters.entries()) {
     if (pattern?.type !== 'whole') continue;
-    const domain = domainOf(action, i);
-    if (domain.size === 0 || domain.has(pattern.key)) continue;
+    const values = domainOf(action, i);
+    if (values.size === 0 || values.has(pattern.key)) continue;
+    // No larger model would have a value of the wrong type.
+    if ([...values.values()].some((value) => typeMismatch(pattern, value, '') !== undefined)) continue;
+    const domain = new Set(values.keys());
     const from =
       constantWith(domain, pattern.key, constants) ?? numberBelow(domain, pattern.value, constants);
     if (from === undefined) continue;
     const formal = space.actions.get(action)?.formals?.[i] ?? `parameter ${i + 1}`;
     const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, and ${from[0]} is ${key(from[1])} there`;
-    return { constant: from[0], text };
+    return { constant: from[0], value: pattern.value, text };
   }
   return undefined;
+}
+
+/** A name that the logged state uses as an argument of a function on a constant set, and that no constant contains. */
+function unknownKey({ steps }: EventKind, space: StateSpace, constants: Constants): Beyond | undefined {
+  const [initial] = space.initial;
+  if (initial === undefined) return undefined;
+  for (const [index, pattern] of (steps.after ?? []).entries()) {
+    if (pattern?.type !== 'at') continue;
+    const entries = entriesOf(space.values(initial)[index] as TlaValue);
+    const domain = new Set(entries.map(([argument]) => looseKey(argument)));
+    for (const { argument, key: name } of pattern.entries) {
+      if (domain.has(name) || typeof argument !== 'string' || spelledType(argument) !== undefined) continue;
+      const from = constantWith(domain, name, constants);
+      if (from === undefined || from[1].elements.length !== domain.size) continue;
+      if (Object.values(constants).some((value) => looseKey(value).includes(name))) continue;
+      const text = `${space.variables[index]} has the key ${argument}, and ${from[0]} is ${key(from[1])} there`;
+      return { constant: from[0], value: argument, text };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Why a run that diverges may be right: the first event that does not match has a JSON object where the specification has a
+ * function on integers. Most languages write such a map that way, and its values were not compared.
+ *
+ * @returns a sentence
+ */
+export function textKeys(validation: Validation): string | undefined {
+  const { outcome, order, search, space, trace } = validation;
+  const { first } = outcome;
+  if (first === undefined) return undefined;
+  const inEvent = firstOf(outcome.maximal, ({ cut, states }) => {
+    const next = nextEvents(order, cut).find(({ process, index }) => order.event(process, index) === first);
+    const kind = next && search.binder.kinds[search.kinds[next.process]?.[next.index] as number];
+    return kind && (mistypedParameter(space, states, kind) ?? mistypedState(space, states, kind));
+  });
+  const inHeader = mistypedInit(validation);
+  const [found, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
+  if (found?.kind !== 'keys') return undefined;
+  return `a logged value${atPlace(place)} cannot be compared: ${found.message}.`;
 }
 
 /** The smallest constant set that has all of these values, if it has not the one that is looked for. */

@@ -19,6 +19,8 @@ import type {
 } from '../trace-report.js';
 import { nextEvents, type SearchContext, type Validation } from '../validate-trace.js';
 import { type ExplainGuards, isLeftOut, labelsOf, mismatch } from './mismatch.js';
+import { mistypedInit } from './mistyped-event.js';
+import { spelledType } from './type-mismatch.js';
 
 /** How many states of a prefix are shown, and how many prefixes are explained. */
 const shownStates = 10;
@@ -93,7 +95,10 @@ function mismatches(
   return nextEvents(order, cut).map(({ process, index }): MismatchReport => {
     const kind = kindAt(search, process, index);
     const found = mismatch(space, reachable, kind, report(process, index), guards);
-    return found.kind === 'init' ? { ...found, ...nearestInitial(validation) } : found;
+    if (found.kind !== 'init') return found;
+    const mistyped = mistypedInit(validation);
+    const message = mistyped === undefined ? found.message : `${found.message}: ${mistyped.message}`;
+    return { ...found, message, ...nearestInitial(validation) };
   });
 }
 
@@ -265,8 +270,9 @@ function call(action: string, values: readonly string[]): string {
   return values.length === 0 ? action : `${action}(${values.join(', ')})`;
 }
 
-/** A string of the trace may be a model value: it is shown as one, as the specification's own labels are. */
+/** A string of the trace may be a model value: it is shown as one, as the specification's own labels are, unless it could be taken for a number. */
 function patternText(pattern: Pattern): string {
   if (pattern.type !== 'whole') return JSON.stringify(pattern.json);
-  return typeof pattern.value === 'string' ? pattern.value : key(pattern.value);
+  const { value } = pattern;
+  return typeof value === 'string' && spelledType(value) === undefined ? value : key(value);
 }

@@ -6,19 +6,27 @@ import { type EventKind, isAsObserved } from '../bind.js';
 import { differences } from '../pattern.js';
 import type { StateSpace, StepQuestion } from '../space.js';
 import type { EventReport, MismatchReport, NearestReport } from '../trace-report.js';
+import { mistypedParameter, mistypedState } from './mistyped-event.js';
 
 /** How many conjuncts of an action's guards hold in a state, and which do not. */
 export interface Guards {
   readonly holds: boolean;
   readonly satisfied: number;
   readonly conjuncts: readonly Conjunct[];
+  /** The number of differences between the logged state and the state that the chosen witnesses would lead to. */
+  readonly mismatches?: number;
 }
 
-/** Evaluates the guards of an action in a state of the space; undefined where that is not possible. */
+/**
+ * Evaluates the guards of an action in a state of the space; undefined where that is not possible.
+ *
+ * @param logged what the event says of each variable after the step, for choosing the witnesses that fit it best
+ */
 export type ExplainGuards = (
   action: string,
   parameters: readonly TlaValue[],
   state: number,
+  logged?: StepQuestion['after'],
 ) => Guards | undefined;
 
 /** How many steps are looked at for the nearest one, and how many guards evaluated. */
@@ -31,6 +39,22 @@ const mostGuards = 500;
  * @param states those possible after the prefix, hidden steps included
  */
 export function mismatch(
+  space: StateSpace,
+  states: readonly number[],
+  kind: EventKind,
+  event: EventReport,
+  guards: ExplainGuards | undefined,
+): MismatchReport {
+  const report = stepMismatch(space, states, kind, event, guards);
+  const inParameters = report.kind === 'observation' ? undefined : mistypedParameter(space, states, kind);
+  // A comparison of values of different types is an error in TLA+, so there is no false condition to show.
+  if (inParameters !== undefined)
+    return { ...report, message: `${report.message}: ${inParameters.message}`, conjuncts: [] };
+  const inState = report.kind === 'observation' ? mistypedState(space, states, kind) : undefined;
+  return inState === undefined ? report : { ...report, message: `${report.message}: ${inState.message}` };
+}
+
+function stepMismatch(
   space: StateSpace,
   states: readonly number[],
   kind: EventKind,
@@ -59,7 +83,7 @@ export function mismatch(
   const leftOut = isLeftOut(space, states, any);
   const why = (): readonly Conjunct[] => [
     ...outside(space, states, steps),
-    ...falseGuards(space, states, question, guards),
+    ...(nearestGuards(space, states, steps, guards, ({ holds }) => !holds)?.conjuncts ?? []),
   ];
   const action = question.action ?? 'a step';
   if (possible.length === 0 && !leftOut) {
@@ -78,11 +102,13 @@ export function mismatch(
     return { event, kind: 'parameters', message, conjuncts: why(), possible };
   }
   const message = `${event.text} is possible in ${here(states)}, but does not lead to the logged state`;
+  // The program may have taken the action with a witness that a guard rules out, while other witnesses are allowed.
+  const exact = nearestGuards(space, states, steps, guards, ({ mismatches }) => mismatches === 0);
   return {
     event,
     kind: 'observation',
     message,
-    conjuncts: [],
+    conjuncts: exact?.conjuncts ?? [],
     possible,
     ...nearest(space, states, kind),
   };
@@ -125,25 +151,30 @@ export function labelsOf(
   return [...labels].toSorted();
 }
 
-/** The false conjuncts of the action in the state, with the parameters, for which most of the others hold. */
-function falseGuards(
+/** The guards for the state and parameters that best fit the logged state, and of these the nearest to being enabled. */
+function nearestGuards(
   space: StateSpace,
   states: readonly number[],
   question: StepQuestion,
   guards: ExplainGuards | undefined,
-): readonly Conjunct[] {
-  if (guards === undefined || question.action === undefined) return [];
+  isCandidate: (found: Guards) => boolean,
+): Guards | undefined {
+  if (guards === undefined || question.action === undefined) return undefined;
+  const order = (one: Guards, other: Guards): number =>
+    (one.mismatches ?? 0) - (other.mismatches ?? 0) ||
+    Number(other.holds) - Number(one.holds) ||
+    other.satisfied - one.satisfied;
   let best: Guards | undefined;
   let tried = 0;
   for (const parameters of space.parameters(question)) {
     for (const state of states) {
-      if (++tried > mostGuards) return best?.conjuncts ?? [];
-      const found = guards(question.action, parameters, state);
-      if (found === undefined || found.holds) continue;
-      if (best === undefined || found.satisfied > best.satisfied) best = found;
+      if (++tried > mostGuards) return best;
+      const found = guards(question.action, parameters, state, question.after);
+      if (found !== undefined && isCandidate(found) && (best === undefined || order(found, best) < 0))
+        best = found;
     }
   }
-  return best?.conjuncts ?? [];
+  return best;
 }
 
 /** The step, or the state itself, with the fewest places where it is not as observed. */
@@ -173,11 +204,23 @@ function nearest(
 
 /** Evaluates guards in the text of the module. What it cannot evaluate, such as an action of no such name, it leaves. */
 export function guardsOf(text: Evaluator, space: StateSpace): ExplainGuards {
-  return (action, parameters, state) => {
+  return (action, parameters, state, logged = []) => {
+    // A variable that the step leaves without a value cannot confirm what the event logged.
+    const count = (next: readonly (TlaValue | undefined)[]): number =>
+      logged.reduce((sum, pattern, index) => {
+        if (pattern === undefined) return sum;
+        const value = next[text.variables.indexOf(space.variables[index] as string)];
+        return sum + (value === undefined ? 1 : differences(pattern, value, '').length);
+      }, 0);
     try {
       const values = named(space.variables, space.values(state));
-      const { holds, satisfied, conjuncts } = text.explainGuards(action, parameters, values);
-      return { holds, satisfied, conjuncts: holds ? [] : shownConjuncts(conjuncts) };
+      const { holds, satisfied, conjuncts, mismatches } = text.explainEvent(
+        action,
+        parameters,
+        values,
+        count,
+      );
+      return { holds, satisfied, mismatches, conjuncts: holds ? [] : shownConjuncts(conjuncts) };
     } catch (error) {
       if (error instanceof InputError || error instanceof EvaluationError) return undefined;
       throw error;

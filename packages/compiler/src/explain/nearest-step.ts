@@ -1,0 +1,398 @@
+/**
+ * Finds the step that comes nearest to a logged event, and the conditions that rule it out.
+ *
+ * An action is evaluated as TLC evaluates it: left to right, assigning primed variables and backtracking over `\/` and `\E`. Unlike TLC,
+ * the search continues past a false condition, because the rest of the path shows whether it is the step that the event describes.
+ */
+import { EvaluationError, InputError, product, type TlaValue } from '@synod/tla';
+import type { Span } from '../parse/syntax.js';
+import { LazySet, type Stored, type Value } from '../values/item.js';
+import { elementsOf, sizeOf, toTla } from '../values/set.js';
+import { surroundedBy, surroundings } from '../values/show.js';
+import { type Conjunct, explain, inOrder, type Verdict, type Why } from './explain.js';
+
+/** The variables that a formula reads in the current and in the next state, by index. */
+export interface Reading {
+  readonly now: readonly number[];
+  readonly next: readonly number[];
+}
+
+/** A condition that the search does not take apart. */
+export interface Test extends Reading {
+  readonly type: 'test';
+  /** Whether it reads the log and no other state, as `Log[l].event = "open"` does. Selectors decide which step an event describes. */
+  readonly isSelector: boolean;
+  readonly holds: () => boolean;
+  readonly why: Why;
+}
+
+/** The sets that witnesses are drawn from. */
+interface Domain extends Reading {
+  readonly span: Span;
+  readonly sets: () => readonly Value[];
+  /** Reported if there is no witness. */
+  readonly nonEmpty: Part;
+}
+
+/** A node of an action's syntax tree, created on demand by generated code. */
+export type Part = () => Node;
+
+export type Node =
+  | Test
+  | { readonly type: 'and'; readonly items: readonly Part[] }
+  | ({ readonly type: 'or'; readonly items: readonly Part[] } & Reading)
+  | ({
+      readonly type: 'exists';
+      readonly domain: Domain;
+      readonly body: (...witness: Stored[]) => Part;
+    } & Reading)
+  | ({ readonly type: 'if'; readonly branch: () => Part } & Reading)
+  /** `x' = e` or `x' \in S`, which is only a test once `x'` has a value. */
+  | { readonly type: 'assign'; readonly variable: number; readonly domain: Domain; readonly test: Part }
+  | { readonly type: 'compose'; readonly left: Part; readonly right: Part }
+  /** A state constraint, evaluated in the next state. */
+  | { readonly type: 'constraint'; readonly readsLog: boolean; readonly body: Part };
+
+/** A state in which some variables may have no value. */
+type PartialState = readonly (Stored | undefined)[];
+
+/** A compiled action. */
+export interface ActionTree {
+  readonly variables: readonly string[];
+  /** Sets the states that the closures of the tree read. */
+  readonly enter: (now: PartialState, next: PartialState) => void;
+  readonly root: (parameters: readonly Value[]) => Part;
+}
+
+/** A state to search from, and what is known about the event. */
+export interface Start {
+  readonly state: readonly Stored[];
+  readonly parameters: readonly Value[];
+  /** Counts the differences between the logged state and a next state, in which variables may be unassigned. */
+  readonly mismatches?: (next: readonly (TlaValue | undefined)[]) => number;
+  /** For a specification that reads a log: the value of `TLCGet("level")`, and the index of the variable that points into the log. */
+  readonly log?: { readonly level: number; readonly position: number | undefined };
+}
+
+interface Frame {
+  readonly now: PartialState;
+  readonly next: PartialState;
+  readonly level: number;
+}
+
+interface Evaluated {
+  readonly test: Test;
+  readonly frame: Frame;
+}
+
+/** One way through an action, up to some point. */
+export interface Path {
+  readonly frame: Frame;
+  readonly passed: readonly Evaluated[];
+  readonly failed: readonly Evaluated[];
+  /** The number of conditions that are false, or cannot be evaluated after a false one. */
+  readonly misses: number;
+  readonly selectorMisses: number;
+  /** The number of conditions that hold before the first false one. */
+  readonly reached: number;
+  /** The number of selectors that hold before the first false selector. */
+  readonly selected: number;
+  readonly mismatches: number;
+}
+
+/** Continues a path to its end. Undefined if the path is of no interest. */
+type Then = (path: Path) => Path | undefined;
+
+/** Negative if the first path is nearer to the event. */
+type Order = (one: Path, other: Path) => number;
+
+/** The number of nodes that one search may visit. */
+const maxVisits = 50_000;
+
+/** Larger sets are not listed only for an explanation. */
+const maxListedSize = 10_000;
+
+/** How many false conditions a path may have and still branch. A search that takes too long is repeated with the next value. */
+const tolerances: readonly number[] = [Number.POSITIVE_INFINITY, 1, 0];
+
+/** The path that comes nearest to the event. Undefined if the action branches too much to tell. */
+export function nearestPath(tree: ActionTree, start: Start): Path | undefined {
+  for (const tolerance of tolerances) {
+    const search = new PathSearch(tree, start, tolerance);
+    const path = search.run();
+    if (!search.isExhausted) return path;
+  }
+  return undefined;
+}
+
+/** Orders paths by how well they fit the event, then by how near they are to being enabled. */
+export function byNearness(one: Path, other: Path): number {
+  return (
+    byFit(one, other) ||
+    one.selectorMisses - other.selectorMisses ||
+    one.misses - other.misses ||
+    other.reached - one.reached
+  );
+}
+
+function byFit(one: Path, other: Path): number {
+  // Counting false selectors would favour short actions that have nothing to do with the event.
+  const isContradicted = one.selectorMisses + other.selectorMisses > 0;
+  return (
+    one.mismatches - other.mismatches ||
+    (isContradicted ? other.selected - one.selected : 0) ||
+    Math.sign(one.selectorMisses) - Math.sign(other.selectorMisses)
+  );
+}
+
+/** Among messages, the best witness is the one that differs from the event in the fewest fields. */
+function byFalseSelectors(one: Path, other: Path): number {
+  return one.selectorMisses - other.selectorMisses || byNearness(one, other);
+}
+
+class PathSearch {
+  readonly #tree: ActionTree;
+  readonly #start: Start;
+  readonly #tolerance: number;
+  readonly #unassigned: PartialState;
+  #visits = 0;
+
+  constructor(tree: ActionTree, start: Start, tolerance: number) {
+    this.#tree = tree;
+    this.#start = start;
+    this.#tolerance = tolerance;
+    this.#unassigned = start.state.map(() => undefined);
+  }
+
+  get isExhausted(): boolean {
+    return this.#visits > maxVisits;
+  }
+
+  run(): Path | undefined {
+    const { state, parameters, log } = this.#start;
+    const frame = { now: state, next: this.#unassigned, level: log?.level ?? 0 };
+    const counts = { misses: 0, selectorMisses: 0, reached: 0, selected: 0, mismatches: 0 };
+    const empty: Path = { frame, passed: [], failed: [], ...counts };
+    return this.#visit(this.#tree.root(parameters), empty, (path) => this.#end(path));
+  }
+
+  #end(path: Path): Path | undefined {
+    const { state, log, mismatches } = this.#start;
+    const { next } = path.frame;
+    // An enabled step that does not consume the event says nothing about it.
+    const position = log?.position;
+    if (position !== undefined && path.failed.length === 0 && next[position] === state[position])
+      return undefined;
+    if (mismatches === undefined) return path;
+    return {
+      ...path,
+      mismatches: mismatches(next.map((value) => (value === undefined ? value : toTla(value)))),
+    };
+  }
+
+  #visit(part: Part, path: Path, then: Then): Path | undefined {
+    if (++this.#visits > maxVisits) return undefined;
+    const node = part();
+    switch (node.type) {
+      case 'test':
+        return then(this.#test(node, path));
+      case 'and':
+        return node.items.reduceRight<Then>(
+          (rest, item) => (here) => this.#visit(item, here, rest),
+          then,
+        )(path);
+      case 'or':
+        return this.#choose(node, node.items, byNearness, path, then);
+      case 'exists': {
+        const order = node.domain.now.length + node.domain.next.length > 0 ? byFalseSelectors : byNearness;
+        return this.#withWitnesses(node.domain, path, then, (witnesses) => {
+          const bodies = mapped(
+            witnesses,
+            (witness): Part =>
+              () =>
+                node.body(...witness)(),
+          );
+          return this.#choose(node, bodies, order, path, then);
+        });
+      }
+      case 'if': {
+        const branch = evaluate(this.#tree, node, path.frame, node.branch);
+        return branch === undefined ? then(skipped(path)) : this.#visit(branch, path, then);
+      }
+      case 'assign':
+        return this.#assign(node, path, then);
+      case 'compose':
+        return this.#compose(node, path, then);
+      case 'constraint': {
+        // A state that the action cannot reach may violate any constraint.
+        if (path.failed.length > 0 && !node.readsLog) return then(path);
+        const { frame } = path;
+        const after = { now: frame.next, next: this.#unassigned, level: frame.level + 1 };
+        return this.#visit(node.body, { ...path, frame: after }, (end) => then({ ...end, frame }));
+      }
+    }
+  }
+
+  #test(test: Test, path: Path): Path {
+    const { frame } = path;
+    const holds = evaluate(this.#tree, test, frame, test.holds);
+    const selectors = test.isSelector ? 1 : 0;
+    if (holds === undefined) return skipped(path, path.selectorMisses > 0 ? selectors : 0);
+    if (!holds) {
+      const failed = [...path.failed, { test, frame }];
+      return { ...path, failed, misses: path.misses + 1, selectorMisses: path.selectorMisses + selectors };
+    }
+    return {
+      ...path,
+      passed: [...path.passed, { test, frame }],
+      reached: path.reached + (path.misses === 0 ? 1 : 0),
+      selected: path.selected + (path.selectorMisses === 0 ? selectors : 0),
+    };
+  }
+
+  #withWitnesses(
+    domain: Domain,
+    path: Path,
+    then: Then,
+    use: (witnesses: Iterable<readonly Stored[]>) => Path | undefined,
+  ): Path | undefined {
+    const lists = evaluate(this.#tree, domain, path.frame, () => {
+      const sets = domain.sets();
+      if (sets.some((set) => set instanceof LazySet && !(sizeOf(set) <= maxListedSize))) return undefined;
+      return sets.map((set) => elementsOf(set, domain.span));
+    });
+    if (lists === undefined) return then(skipped(path));
+    // Without a witness the body cannot hold either, so this is further from the event than a witness with one false condition.
+    if (lists.some((list) => list.length === 0))
+      return this.#visit(domain.nonEmpty, path, (end) => then(skipped(end)));
+    return use(product(lists.map((list) => (list.length === 1 ? list : inOrder(list)))));
+  }
+
+  /** Follows the alternatives of `\/` or `\E`, and returns the nearest path. */
+  #choose(
+    node: Reading & Pick<Node, 'type'>,
+    alternatives: Iterable<Part>,
+    order: Order,
+    path: Path,
+    then: Then,
+  ): Path | undefined {
+    const mayAssign = node.next.some((variable) => path.frame.next[variable] === undefined);
+    if (mayAssign && this.#isHopeless(path)) return this.#end(path);
+    const ends: Path[] = [];
+    for (const alternative of alternatives) {
+      // Alternatives that assign nothing all continue alike, so only the best one has to.
+      const end = this.#visit(alternative, path, mayAssign ? then : (here) => here);
+      if (this.isExhausted) return undefined;
+      if (end === undefined) continue;
+      if (!mayAssign && end.misses === path.misses) return then(end);
+      if (mayAssign && end.misses + end.mismatches === 0) return end;
+      ends.push(end);
+    }
+    const [best] = ends.toSorted(order);
+    if (best === undefined) return undefined;
+    // The disjuncts of a specification that reads a log are mostly other actions, which would only distract.
+    const reportsAll = node.type === 'or' && !(mayAssign && this.#start.log !== undefined);
+    const result = reportsAll ? withFailuresOf(best, ends) : best;
+    return mayAssign ? result : then(result);
+  }
+
+  #assign(node: Extract<Node, { type: 'assign' }>, path: Path, then: Then): Path | undefined {
+    const { frame } = path;
+    if (frame.next[node.variable] !== undefined) return this.#visit(node.test, path, then);
+    if (path.selectorMisses > 0) return this.#end(path);
+    return this.#withWitnesses(node.domain, path, then, (witnesses) => {
+      let best: Path | undefined;
+      for (const [value] of witnesses) {
+        const end = then({ ...path, frame: { ...frame, next: frame.next.with(node.variable, value) } });
+        if (end !== undefined && (best === undefined || byNearness(end, best) < 0)) best = end;
+        const isPerfect = best !== undefined && best.misses + best.mismatches === 0;
+        if (isPerfect || this.#isHopeless(path) || ++this.#visits > maxVisits) break;
+      }
+      return best;
+    });
+  }
+
+  /** `A \cdot B`: B starts from the state that A leads to. */
+  #compose({ left, right }: Extract<Node, { type: 'compose' }>, path: Path, then: Then): Path | undefined {
+    const { frame } = path;
+    return this.#visit(left, { ...path, frame: { ...frame, next: this.#unassigned } }, (middle) => {
+      // A variable that was assigned before the composition, and that A does not mention, changes only after B.
+      const now = middle.frame.next.map(
+        (value, index) => value ?? (frame.next[index] === undefined ? undefined : frame.now[index]),
+      );
+      return this.#visit(right, { ...middle, frame: { ...frame, now } }, (end) =>
+        then({ ...end, frame: { ...frame, next: end.frame.next } }),
+      );
+    });
+  }
+
+  #isHopeless(path: Path): boolean {
+    return path.selectorMisses > 0 || path.misses > this.#tolerance;
+  }
+}
+
+function* mapped<T, U>(items: Iterable<T>, change: (item: T) => U): Iterable<U> {
+  for (const item of items) yield change(item);
+}
+
+/** A part that cannot be evaluated is never reported. It counts against a path only after a false condition, which may guard it. */
+function skipped(path: Path, selectors: number = 0): Path {
+  if (path.misses === 0) return path;
+  return { ...path, misses: path.misses + 1, selectorMisses: path.selectorMisses + selectors };
+}
+
+/** Adds the false conditions of the disjuncts that fit the event equally well. */
+function withFailuresOf(best: Path, disjuncts: readonly Path[]): Path {
+  if (best.failed.length === 0) return best;
+  const failed = disjuncts.flatMap((path) => (byFit(path, best) === 0 ? path.failed : []));
+  return { ...best, failed: [...new Set(failed)] };
+}
+
+/** Undefined if the formula reads a variable that has no value, or raises an error. */
+function evaluate<T>(tree: ActionTree, reading: Reading, frame: Frame, compute: () => T): T | undefined {
+  const { now, next, level } = frame;
+  if (reading.now.some((index) => now[index] === undefined)) return undefined;
+  if (reading.next.some((index) => next[index] === undefined)) return undefined;
+  tree.enter(now, next);
+  const { figure } = surroundings;
+  try {
+    if (figure === undefined) return compute();
+    return surroundedBy({ figure: (name) => (name === 'level' ? level : figure(name)) }, compute);
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** The false conditions of a path. If it contradicts the event, the rest of its conditions are beside the point. */
+export function falseConditions(tree: ActionTree, { state }: Start, { failed }: Path): readonly Conjunct[] {
+  const selectors = failed.filter(({ test }) => test.isSelector);
+  return (selectors.length > 0 ? selectors : failed).flatMap((one) => {
+    const verdict = verdictOf(tree, one);
+    if (verdict?.holds !== false) return [];
+    // A report shows only the state before the step, so values from any other state are shown as bindings.
+    const { now, next } = one.frame;
+    const values = [
+      ...one.test.now.flatMap((i) =>
+        now[i] === state[i] ? [] : [[`${tree.variables[i]}`, now[i]] as const],
+      ),
+      ...one.test.next.map((i) => [`${tree.variables[i]}'`, next[i]] as const),
+    ];
+    const bindings = Object.fromEntries(values.map(([name, value]) => [name, toTla(value as Stored)]));
+    return verdict.conjuncts.map((conjunct) => withBindings(conjunct, bindings));
+  });
+}
+
+/** The number of conjuncts that hold on a path, including those within its conditions. */
+export function satisfiedOn(tree: ActionTree, { passed, failed }: Path): number {
+  return [...passed, ...failed].reduce((sum, one) => sum + (verdictOf(tree, one)?.satisfied ?? 0), 0);
+}
+
+function verdictOf(tree: ActionTree, { test, frame }: Evaluated): Verdict | undefined {
+  return evaluate(tree, test, frame, () => explain(test.why, { bindings: {}, guardsOnly: false }));
+}
+
+function withBindings(conjunct: Conjunct, bindings: Conjunct['bindings']): Conjunct {
+  const because = conjunct.because.map((inner) => withBindings(inner, bindings));
+  return { ...conjunct, bindings: { ...bindings, ...conjunct.bindings }, because };
+}

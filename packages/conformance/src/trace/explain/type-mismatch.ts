@@ -1,0 +1,113 @@
+import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { looseKey, type Pattern } from '../pattern.js';
+
+/** A place where a trace has a value of the wrong type, which no step can match. */
+export interface TypeMismatch {
+  /** `keys`: a JSON object stands for a function whose arguments are not strings. */
+  readonly kind: 'keys' | 'scalar' | 'array';
+  /** A sentence that names the place and both types. */
+  readonly message: string;
+}
+
+/** Longer sets are compared only by their first elements, since every pair is tried. */
+const maxElements = 50;
+
+/** The first type mismatch between a logged value and a value of the specification. Other differences are ignored. */
+export function typeMismatch(pattern: Pattern, value: TlaValue, path: string): TypeMismatch | undefined {
+  if (pattern.type === 'whole') return compare(pattern.value, value, path);
+  if (pattern.type === 'at') {
+    return firstOf(pattern.entries, (entry) =>
+      compareEntry(entry.argument, value, path, (inner, at) => typeMismatch(entry.pattern, inner, at)),
+    );
+  }
+  if (pattern.type !== 'contains' || !(value instanceof TlaSet)) return undefined;
+  return firstOf(pattern.elements, (element) =>
+    inElements(value, (candidate) => typeMismatch(element, candidate, `an element of ${path}`)),
+  );
+}
+
+export function firstOf<T, U>(items: Iterable<T>, find: (item: T) => U | undefined): U | undefined {
+  for (const item of items) {
+    const found = find(item);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
+  if (typeof logged !== 'object') return compareScalars(logged, value, path);
+  if (looseKey(logged) === looseKey(value)) return undefined;
+  if (value instanceof TlaSet) {
+    if (isTuple(logged)) {
+      const message = `${path} is an array in the trace, which stands for a sequence, but a set is expected: write {"#set": [...]}`;
+      return { kind: 'array', message };
+    }
+    if (!(logged instanceof TlaSet)) return undefined;
+    const present = new Set(value.elements.map(looseKey));
+    const extra = logged.elements.filter((element) => !present.has(looseKey(element))).slice(0, maxElements);
+    return firstOf(extra, (element) =>
+      inElements(value, (candidate) => compare(element, candidate, `an element of ${path}`)),
+    );
+  }
+  return firstOf(entriesOf(logged), ([argument, element]) =>
+    compareEntry(argument, value, path, (inner, at) => compare(element, inner, at)),
+  );
+}
+
+/** A set may have elements of several types, so a mismatch counts only if there is one with every element. */
+function inElements(
+  { elements }: TlaSet,
+  compareWith: (element: TlaValue) => TypeMismatch | undefined,
+): TypeMismatch | undefined {
+  const found = elements.slice(0, maxElements).map(compareWith);
+  return found.includes(undefined) ? undefined : found[0];
+}
+
+function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMismatch | undefined {
+  if (typeof logged === typeof value || spelledType(logged) === undefined) return undefined;
+  if (spelledType(logged) !== spelledType(value)) return undefined;
+  const found = typeof logged === 'string' ? 'text' : typeof logged;
+  const expected = typeof value === 'string' ? 'text' : `a ${typeof value}`;
+  const message = `${path} is the ${found} ${JSON.stringify(logged)} in the trace, but ${expected} is expected`;
+  return { kind: 'scalar', message };
+}
+
+/** The type of a number or a boolean, or of the one that a string spells. */
+export function spelledType(value: TlaValue): 'number' | 'boolean' | undefined {
+  if (typeof value === 'object' || typeof value === 'symbol') return undefined;
+  if (/^-?\d+$/.test(String(value))) return 'number';
+  return /^(?:true|false)$/i.test(String(value)) ? 'boolean' : undefined;
+}
+
+function compareEntry(
+  argument: TlaValue,
+  value: TlaValue,
+  path: string,
+  compareValues: (inner: TlaValue, path: string) => TypeMismatch | undefined,
+): TypeMismatch | undefined {
+  const entries = entriesOf(value);
+  const wanted = looseKey(argument);
+  const same = entries.find(([candidate]) => looseKey(candidate) === wanted);
+  if (same !== undefined) return compareValues(same[1], `${path}[${textOf(argument)}]`);
+  if (typeof argument !== 'string') {
+    return firstOf(entries, ([candidate]) => compareScalars(argument, candidate, `a key of ${path}`));
+  }
+  const type = spelledType(argument);
+  if (type === undefined || !entries.some(([candidate]) => typeof candidate === type)) return undefined;
+  if (entries.some(([candidate]) => typeof candidate === 'string' && spelledType(candidate) === type))
+    return undefined;
+  const message = `the keys of ${path} are text in the trace (${key(argument)}), as in every JSON object, but ${type}s are expected: write {"#map": [[${argument.toLowerCase()}, ...], ...]}`;
+  return { kind: 'keys', message };
+}
+
+function textOf(argument: TlaValue): string {
+  if (typeof argument === 'symbol') return nameOf(argument);
+  return typeof argument === 'string' && spelledType(argument) === undefined ? argument : key(argument);
+}
+
+/** The pairs of a function, tuple or record; none for any other value. */
+export function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] {
+  if (typeof value !== 'object' || value instanceof TlaSet) return [];
+  if (value instanceof TlaFunction) return value.domain.map((argument, i) => [argument, value.valueAt(i)]);
+  return isTuple(value) ? value.map((element, i) => [i + 1, element]) : Object.entries(value);
+}
