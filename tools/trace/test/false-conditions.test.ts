@@ -138,7 +138,7 @@ it('explore reports only conditions that are false, for the action that the even
     const report = JSON.parse(run.stdout);
     const conjuncts: readonly Conjunct[] = report.false;
     const state = numbers(report.path.at(-1).state);
-    const { action: name, x: logged } = sample[2][Number(state['l']) - 1] as (typeof sample)[2][number];
+    const { action: name, x: logged } = sample[2][(state['l'] ?? 0) - 1] as (typeof sample)[2][number];
     expectFalse(conjuncts, { ...state, action: name, logged }, JSON.stringify(sample));
     expect(conjuncts.map(({ text }) => text)).not.toContain('Log[l].action = name');
   }

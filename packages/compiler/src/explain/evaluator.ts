@@ -159,7 +159,6 @@ export function evaluator(
     if (question.arity === length) return question;
     throw new InputError('tla-arity', `${name} takes ${question.arity} arguments, not ${length}`);
   };
-  const trees = new Map<string, ActionTree | null>();
   const read = stateReader(variables);
   const within = withinStore(new Store(texts));
   const told = tellingOf(ended);
@@ -192,27 +191,13 @@ export function evaluator(
       return found.holds ? { holds: true } : { holds: false, conjuncts: found.conjuncts };
     },
     explainGuards: (name, given, before) => explainGuards(name, before, given),
-    explainEvent: (name, given, before, mismatches) => {
-      find(name, given);
-      const found = within(() => {
-        const action = (): Definition => asDefinition(definitionNamed(name, scope, asked), asked);
-        const tree = memo(trees, name, () => actionTree({ action: action() }, asked) ?? null);
-        const start = { state: read(before), parameters: given.map((one) => fromTla(one)), mismatches };
-        return tree === null ? undefined : told(() => explainEvent(tree, start));
-      });
-      return found ?? { ...explainGuards(name, before, given), mismatches: mismatches([]) };
-    },
-    explainUnmatched: (reader, states) =>
-      within(() => {
-        const position = reader.position === undefined ? undefined : variables.indexOf(reader.position);
-        const tree = readerTree(reader, position, scope, asked);
-        const starts = states.map(({ state, level }) => ({
-          state: read(state),
-          parameters: [],
-          log: { level, position },
-        }));
-        return tree && told(() => explainUnmatched(tree, starts));
-      }),
+    ...eventExplainers(
+      scope,
+      asked,
+      read,
+      (act) => within(() => told(act)),
+      (name, given, before) => explainGuards(name, before, given),
+    ),
     explainValue: (...asking) => {
       const found = explained(...asking);
       return { holds: found.holds, conjuncts: found.conjuncts };
@@ -238,6 +223,42 @@ function definitionNamed(name: string, scope: Scope, { lowering }: Asked): Defin
   if (parameters.some(({ arity }) => arity > 0))
     throw unsupportedAt(`${name}, which takes an operator,`, body.span);
   return definitionOf(entity, lowering);
+}
+
+/** @param guards the fallback for an action that is too large to search */
+function eventExplainers(
+  scope: Scope,
+  asked: Asked,
+  read: (state: State) => readonly Stored[],
+  within: <Result>(act: () => Result) => Result,
+  guards: Evaluator['explainGuards'],
+): Pick<Evaluator, 'explainEvent' | 'explainUnmatched'> {
+  const { variables } = asked;
+  const trees = new Map<string, ActionTree | null>();
+  return {
+    explainEvent: (name, given, before, mismatches) => {
+      const found = within(() => {
+        const action = asDefinition(definitionNamed(name, scope, asked), asked);
+        // Too many or too few parameters are an error, which `guards` reports.
+        if (action.parameters.length !== given.length) return undefined;
+        const tree = memo(trees, name, () => actionTree({ action }, asked) ?? null);
+        const start = { state: read(before), parameters: given.map((one) => fromTla(one)), mismatches };
+        return tree === null ? undefined : explainEvent(tree, start);
+      });
+      return found ?? { ...guards(name, given, before), mismatches: mismatches([]) };
+    },
+    explainUnmatched: (reader, states) =>
+      within(() => {
+        const position = reader.position === undefined ? undefined : variables.indexOf(reader.position);
+        const tree = readerTree(reader, position, scope, asked);
+        const starts = states.map(({ state, level }) => ({
+          state: read(state),
+          parameters: [],
+          log: { level, position },
+        }));
+        return tree && explainUnmatched(tree, starts);
+      }),
+  };
 }
 
 function readerTree(
