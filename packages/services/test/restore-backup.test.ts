@@ -67,8 +67,9 @@ test('a cluster begins with a backup: no session goes on, and no number is given
     return 'kvs' in reply ? reply.kvs.map((kv) => String(kv.key)) : reply;
   };
   expect(await values(first)).toEqual(['kept']);
-  // The old cluster has gone on after the backup: whoever remembers a revision of it may have seen something else.
-  for (const revision of [4, 600])
+  expect(await values(first, 4)).toEqual(['deleted', 'kept', 'leased']);
+  // The backup ends at revision 5. The old cluster may have used later ones for other changes.
+  for (const revision of [6, 600])
     await expect(values(first, revision)).rejects.toMatchObject({ code: 'compacted' });
   expect(first.status()).toMatchObject({ configuration: 2, identity: restored.identity, cluster: 'new' });
   const answer = await first.execute({ type: 'put', key: key('new'), value: key('z') });
@@ -89,4 +90,45 @@ test('a folder with data, and a backup that is damaged or of something else, are
   writeFileSync(file, bytes.with(300, 7));
   await expect(restore()).rejects.toThrow(/damaged at byte \d+: .*\. It cannot be restored/);
   expect(readdirSync(folder)).toEqual(['shop.backup']);
+});
+
+test('history stays readable across two restores and a snapshot, but a watch cannot cross a restore', async () => {
+  const jump = 1_000_000_000;
+  const context = { index: 1, session: 1, isOpen: () => true };
+  const original = store();
+  const put = (value: string): unknown =>
+    original.apply({ type: 'put', key: key('k'), value: key(value) }, context);
+  put('first');
+  original.renumber?.(jump);
+  put('second');
+  original.renumber?.(jump);
+  const copy = store();
+  await copy.restore(original.snapshot() as AsyncIterable<Uint8Array>);
+  const compacted = expect.objectContaining({ code: 'compacted' });
+  for (const application of [original, copy]) {
+    const range = (revision: number) => ({ type: 'range', key: key('k'), revision }) as const;
+    const read = (revision: number): string => {
+      const reply = application.query(range(revision));
+      return 'kvs' in reply ? reply.kvs.map(({ value }) => String(value)).join() : 'no range';
+    };
+    const watch = (revision: number): unknown =>
+      application.follow?.({ type: 'watch', key: key('k'), revision }, () => true);
+    expect([1, 2, jump + 2, jump + 3, 2 * jump + 3].map(read)).toEqual([
+      '',
+      'first',
+      'first',
+      'second',
+      'second',
+    ]);
+    for (const skipped of [3, jump + 1, jump + 4, 2 * jump + 2]) {
+      expect(() => read(skipped)).toThrow(compacted);
+      expect(() => application.apply({ type: 'txn', success: [range(skipped)] }, context)).toThrow(compacted);
+    }
+    for (const revision of [1, 2, 3, jump + 3, 2 * jump + 2])
+      expect(() => watch(revision)).toThrow(compacted);
+    for (const revision of [0, 2 * jump + 3]) expect(() => watch(revision)).not.toThrow();
+    expect(application.query({ type: 'status' })).toMatchObject({ compacted: 2 * jump + 3 });
+    application.apply({ type: 'compact', revision: jump + 3 }, context);
+    expect(() => read(2)).toThrow(compacted);
+  }
 });

@@ -62,8 +62,10 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
   /**
    * The state goes on in a cluster of its own: from a backup, or from one member that is left. The cluster before may have gone
    * further: numbers that the state gives out, and that nobody may get twice, go on so much higher.
+   *
+   * @param cause `force` if a surviving member was forced to continue alone
    */
-  renumber?(by: number): void;
+  renumber?(by: number, cause?: 'restore' | 'force'): void;
   /**
    * Tells one client of this member about changes, until it is stopped. Where `send` returns false, too much waits for the
    * client: it gets this event, but none after it. Once it has read them, it asks again, from there on.

@@ -110,7 +110,7 @@ async function applyAll({ state, log }: FollowOptions, compared: Comparison): Pr
 
 /** A member has gone on alone: everything counts on from a higher number. */
 function skip(state: Machine, compared: Comparison, count: number): void {
-  state.skip(count);
+  state.skip(count, 'force');
   compared.restart(state.index ?? 0, state.digest);
 }
 

@@ -26,7 +26,7 @@ export interface Machine extends Sessions {
   /** Takes the next command of the log. */
   apply(index: number, entry: Uint8Array): void;
   /** So many commands count as if there had been: others may have had some, and what they were told means nothing else here. */
-  skip(count: number): void;
+  skip(count: number, cause?: 'restore' | 'force'): void;
   /** Returns the application's reply. It may throw a `Refusal`. */
   query(question: unknown): unknown;
   /** Whoever counts the time of the sessions sets it. */
@@ -78,8 +78,8 @@ export function machine(application: Application, observer: Observer = {}): Mach
       applyEntry(index, entry);
       made.index = index;
     },
-    skip(count) {
-      application.renumber?.(count);
+    skip(count, cause) {
+      application.renumber?.(count, cause);
       made.index = (made.index ?? 0) + count;
     },
     query: (question) => application.query(question, { timeToLive: made.timeToLive }),

@@ -85,9 +85,9 @@ export function repeating({ create, differs, large, failed }: RepeatOptions): Ap
       await application.restore(chunks);
       if (!second.isOver) await takeBack(false).catch(giveUp);
     },
-    renumber(by) {
-      application.renumber?.(by);
-      second.later((on) => on.renumber?.(by));
+    renumber(by, cause) {
+      application.renumber?.(by, cause);
+      second.later((on) => on.renumber?.(by, cause));
     },
     ended(session, index) {
       try {

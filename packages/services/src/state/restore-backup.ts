@@ -57,14 +57,14 @@ export async function restoreBackup(
     await backup.close();
   }
   const open = [...state.sessions.keys()];
-  let { index } = backup;
+  // The old cluster may have gone on after the backup, and given out numbers: of sessions, revisions, tokens of locks.
+  // Skip them first, so that the deletion of leased keys does not reuse one of those revisions.
+  state.skip(skippedNumbers, 'restore');
+  let index = backup.index + skippedNumbers;
   for (const session of open) {
     index += 1;
     state.apply(index, encodeEntry({ type: 'close', session }));
   }
-  // The old cluster may have gone on after the backup, and given out numbers: of sessions, revisions, tokens of locks.
-  state.skip(skippedNumbers);
-  index += skippedNumbers;
   const configuration = await foundIn(data, (folder) =>
     foundLog({ folder, node: id, cluster, address }, { index, state: state.snapshot() }),
   );

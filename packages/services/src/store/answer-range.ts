@@ -15,7 +15,7 @@ import {
 import type { Range } from './read-command.js';
 import { countItems, visitItems } from './sorted-items.js';
 import { bytesOf } from './store-bytes.js';
-import { changedItem, changeFrom, itemBefore } from './store-history.js';
+import { changedItem, changeFrom, itemBefore, revisionOf } from './store-history.js';
 import type { State } from './store-state.js';
 
 /** Refuses a revision of which the store has nothing, or not yet. @throws Refusal */
@@ -24,6 +24,22 @@ export function checkRevision({ revision, compacted }: State, asked: number): vo
     throw new Refusal('future-revision', `the store is at revision ${revision}: there is no ${asked} yet.`);
   if (asked !== 0 && asked < compacted)
     throw new Refusal('compacted', `revision ${asked} is forgotten: the oldest one is ${compacted}.`);
+}
+
+/**
+ * Checks the revision of a read. Revisions that a restore skipped are refused too: the old cluster may have used them for changes
+ * that the backup lacks.
+ *
+ * @throws Refusal
+ */
+export function checkReadable(state: State, asked: number): void {
+  checkRevision(state, asked);
+  const { history, restoredAt } = state;
+  // Revision 1 is the empty store, and has no change.
+  if (asked <= 1 || asked >= restoredAt) return;
+  const next = changeFrom(history, asked);
+  if (next < history.end && revisionOf(history, next) <= asked + 1) return;
+  throw new Refusal('compacted', `revision ${asked} is not in the backup from which the store was restored.`);
 }
 
 /** The bytes that an answer may still have. More would hold up everything else for long. */

@@ -154,7 +154,7 @@ export type StoreReply =
 /** How large a store is, and may become. */
 export interface StoreSize {
   readonly revision: number;
-  /** The oldest revision that it remembers. */
+  /** The oldest revision at which a watch can start. After a restore, reads also reach the earlier revisions of the backup. */
   readonly compacted: number;
   /** The bytes of the keys that exist and of their values, with 200 more for each, and the most that they may have. */
   readonly bytes: number;

@@ -1,6 +1,6 @@
 import { Refusal } from '../service-errors.js';
 import type { Application, CommandContext, QuestionContext } from '../state/application.js';
-import { answerRange, checkRevision, roomFor } from './answer-range.js';
+import { answerRange, checkReadable, checkRevision, roomFor } from './answer-range.js';
 import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './commands.js';
 import type { FullAnswer, FullCommand, FullQuestion, FullReply } from './full-commands.js';
 import { isLater, type Request, readCommand, readRange } from './read-command.js';
@@ -9,7 +9,7 @@ import { noLease, runOperation } from './run-operation.js';
 import { bytesOf } from './store-bytes.js';
 import { historyBytes } from './store-history.js';
 import { readSnapshot, snapshotOf } from './store-snapshot.js';
-import { addGrant, compact, endLease, type Grant, State, tidy } from './store-state.js';
+import { addGrant, compact, endLease, type Grant, oldestWatchable, State, tidy } from './store-state.js';
 import { watchers } from './watchers.js';
 
 /**
@@ -51,10 +51,11 @@ export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, 
       state = await readSnapshot(chunks);
       watching.clear();
     },
-    renumber(by) {
+    renumber(by, cause) {
       state.revision += by;
-      // Whoever remembers an older one may have seen more than is here, and must read anew.
-      compact(state, state.revision);
+      state.restoredAt = state.revision;
+      // A forced restart is replayed from the log, and must give the same state as in earlier versions, which compacted here.
+      if (cause === 'force') compact(state, state.revision);
       // They speak of the members of the old cluster.
       state.notes.clear();
     },
@@ -88,14 +89,14 @@ function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown
 }
 
 function answerQuestion(state: State, fields: Fields, context: QuestionContext | undefined): FullReply {
-  const { revision, compacted, bytes, quota, historyQuota, live, leases, grants } = state;
+  const { revision, bytes, quota, historyQuota, live, leases, grants } = state;
   const keysOf = (session: number): Bytes[] => [...(leases.get(session) ?? [])].sort().map(bytesOf);
   const leftOf = ({ session, ttl }: Grant): number => context?.timeToLive(session) ?? ttl;
   switch (fields['type']) {
     case 'range':
     case 'filtered-range': {
       const range = readRange(fields);
-      checkRevision(state, range.revision);
+      checkReadable(state, range.revision);
       return answerRange(state, range, roomFor());
     }
     case 'txn': {
@@ -120,7 +121,7 @@ function answerQuestion(state: State, fields: Fields, context: QuestionContext |
     case 'status':
       return {
         revision,
-        compacted,
+        compacted: oldestWatchable(state),
         bytes,
         quota,
         keys: live.size,

@@ -1,6 +1,6 @@
 import { Refusal } from '../service-errors.js';
 import type { CommandContext } from '../state/application.js';
-import { answerRange, checkRevision, compare, keyValueOf, type Room, takeRoom } from './answer-range.js';
+import { answerRange, checkReadable, compare, keyValueOf, type Room, takeRoom } from './answer-range.js';
 import type { KeyValue, StoreAnswer } from './commands.js';
 import { type Arrays, type Item, leaseIdOf, numberOf, sizeAt, sizeOf, valueOf } from './items.js';
 import type { Condition, Delete, Operation, Put, Range, Transaction } from './read-command.js';
@@ -62,7 +62,7 @@ function decide(state: State, operation: Operation, needs: Needs, isInner = fals
     case 'put':
       return decidePut(state, operation, needs);
     case 'range':
-      checkRevision(state, operation.revision);
+      checkReadable(state, operation.revision);
       answerRange(state, operation, needs.room);
       return operation;
     case 'delete':

@@ -194,20 +194,28 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     notes: new Map(notes),
   });
   for (const [id, session, ttl] of grants) addGrant(state, id, { session, ttl });
+  // Every revision has a change, except for those that a restore skipped.
+  let last = Math.max(compacted, 1);
+  const onChange = (mod: number): void => {
+    if (mod > last + 1) state.restoredAt = mod - 1;
+    last = mod;
+  };
   for (let block = await next(); block.length > 0; block = await next()) {
-    readItems(state, block);
+    readItems(state, block, onChange);
     await turn();
   }
+  if (revision > last) state.restoredAt = revision;
   return state;
 }
 
-function readItems(state: State, bytes: Buffer): void {
+function readItems(state: State, bytes: Buffer, onChange: (revision: number) => void): void {
   for (let at = 0; at < bytes.length; ) {
     const kind = kindAt(bytes, at);
     const item = readStored(bytes, at);
     if (kind === kinds.key) layItem(state, item);
     else if (kind === kinds.put) changeItem(state, item);
     else deleteSpan(state, item.mod, { from: item.key });
+    if (kind !== kinds.key) onChange(item.mod);
     at += storedLength(item);
   }
 }

@@ -32,6 +32,11 @@ export class State {
   revision = 1;
   /** The oldest revision that can be read; 0 if nothing was forgotten yet. */
   compacted = 0;
+  /**
+   * The revision to which the last restore jumped, or 0. Snapshots do not store it, because members of different versions
+   * compare them: it is recovered from the gap in the history.
+   */
+  restoredAt = 0;
   quota: number = 1024 ** 3;
   /** The most bytes that older revisions may take. Beyond it the store forgets the oldest ones by itself. */
   historyQuota: number = 64 * 1024 ** 2;
@@ -184,6 +189,11 @@ function moveLease({ leases }: State, key: string, from: number, to: number): vo
 export function compact(state: State, revision: number): void {
   state.compacted = revision;
   forgetBefore(state.history, revision);
+}
+
+/** The oldest revision at which a watch can start. Changes that the old cluster made after its backup are unknown. */
+export function oldestWatchable({ compacted, restoredAt }: State): number {
+  return Math.max(compacted, restoredAt);
 }
 
 /** Keeps the history within its bounds. It runs after each command. */

@@ -4,7 +4,7 @@ import { itemAt, keyOf } from './items.js';
 import { fieldsOf, flag, readSpan, whole } from './request-fields.js';
 import { getItem } from './sorted-items.js';
 import { changeFrom } from './store-history.js';
-import type { State } from './store-state.js';
+import { oldestWatchable, type State } from './store-state.js';
 import {
   type Change,
   catchUp,
@@ -67,7 +67,7 @@ export function watchers(): Watchers {
       if (isMuch(history, start, all.get(undefined)?.size)) tellSlowly(all, state, late);
       else if (start < history.end) tellAll(all, state, start);
       // A watcher whose line breaks must find the next revision that it wants still there.
-      if (told >= (state.compacted + state.revision) / 2) return;
+      if (told >= (oldestWatchable(state) + state.revision) / 2) return;
       told = state.revision;
       for (const some of all.values()) for (const watcher of some) tellOne(all, state, watcher, []);
     },
@@ -164,5 +164,9 @@ function readWatcher(state: State, question: unknown, send: Watcher['send'], end
   const watcher = { span: readSpan(fields), prevKv, inProcess, send, end };
   // As in etcd, a watch may begin with a revision that is still to come.
   if (revision <= state.revision) checkRevision(state, revision);
+  if (revision !== 0 && revision < state.restoredAt) {
+    const message = `a watch cannot start before the restore: the oldest revision for it is ${state.restoredAt}.`;
+    throw new Refusal('compacted', message);
+  }
   return { ...watcher, from: revision === 0 ? state.revision + 1 : revision };
 }
