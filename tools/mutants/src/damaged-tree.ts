@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { packageFolder } from './compiled-source.js';
 import type { Mutant } from './mutant.js';
+import { notEvaluated } from './mutant-errors.js';
 import { transcribedPackages, transcriptions } from './transcriptions.js';
 
 /** Copies of transcriptions, damaged, in a folder of their own; all else is this repository's. */
@@ -42,6 +44,51 @@ export async function damagedTree(mutants: readonly Mutant[], scratch: string = 
   };
 }
 
+/** A mutant that changes nothing, for a control run on copies of the same packages. */
+export function unapplied(mutant: Mutant): Mutant {
+  return { ...mutant, change: { ...mutant.change, text: mutant.change.before } };
+}
+
+/** Makes a tree for the duration of a call. */
+export async function withTree<T>(
+  mutants: readonly Mutant[],
+  scratch: string | undefined,
+  use: (tree: Tree) => Promise<T>,
+): Promise<T> {
+  const tree = await damagedTree(mutants, scratch);
+  try {
+    return await use(tree);
+  } finally {
+    await tree.remove();
+  }
+}
+
+/** @throws InputError `not-evaluated` if the copy cannot be imported or lacks the export */
+export async function loadSpecification(
+  tree: Tree,
+  module: string,
+  name: string = module,
+): Promise<Specification> {
+  const exported = (await importCopy(tree.urlOf(module), module)) as Record<
+    string,
+    Specification | undefined
+  >;
+  const specification = exported[name];
+  if (specification === undefined) throw notEvaluated(`cannot load ${module}`, `it has no export ${name}`);
+  return specification;
+}
+
+/** @throws InputError `not-evaluated` if the file cannot be imported */
+export async function importCopy(url: string, name: string): Promise<unknown> {
+  try {
+    return await import(url);
+  } catch (error) {
+    // Invalid JavaScript is a bug in the mutation operator.
+    if (error instanceof SyntaxError) throw error;
+    throw notEvaluated(`cannot load ${name}`, error);
+  }
+}
+
 /**
  * Copies compiled packages to a new folder. All else that they import is this repository's.
  *
@@ -72,7 +119,24 @@ export async function copyPackages(
       await symlink(installed(needed, from), place, 'junction');
     }
   }
+  await linkSiblings(names, scope);
   return { folder, scope };
+}
+
+/**
+ * In the installed `synod` package, the packages are folders of `dist` that import each other by relative path. Their manifests
+ * have no name and do not list these dependencies.
+ */
+async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {
+  const sample = packageFolder('tla');
+  const { name } = JSON.parse(await readFile(join(sample, 'package.json'), 'utf8')) as {
+    readonly name?: string;
+  };
+  if (name !== undefined) return;
+  for (const sibling of await readdir(dirname(sample))) {
+    if (!copied.includes(sibling))
+      await symlink(join(dirname(sample), sibling), join(scope, sibling), 'junction');
+  }
 }
 
 /** The folder of a package, as the files in a folder find it. */

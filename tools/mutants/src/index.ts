@@ -24,4 +24,4 @@ export {
 export type { TranscriptionName } from './transcriptions.js';
 export type { Catch, DamagedModel, Host, HostedModel, Judgement } from './try-model.js';
 export { witnesses } from './witnesses/index.js';
-export type { Witness } from './witnesses/mutant-witness.js';
+export type { StateWitness, TestWitness, Witness } from './witnesses/mutant-witness.js';

@@ -9,9 +9,14 @@ import type { Mutant } from './mutant.js';
 import type { WorkerData } from './mutant-worker.js';
 import { transcriptions, triedModels } from './transcriptions.js';
 import type { Judgement, Task } from './try-model.js';
-import type { Witness } from './witnesses/mutant-witness.js';
+import {
+  type StateWitness,
+  type TestWitness,
+  type Witness,
+  withTestFile,
+} from './witnesses/mutant-witness.js';
 
-/** The result for a mutant: a judgement, or that it took too long. */
+/** The result for a mutant: a judgement, or that it took too long or could not be evaluated. */
 export type Outcome = Judgement | { readonly type: 'undecided'; readonly reason: string };
 
 /** A mutant, and what came of it. */
@@ -19,16 +24,7 @@ export interface Result {
   readonly mutant: Mutant;
   readonly outcome: Outcome;
   /** Where it shows, if no model shows it. */
-  readonly witness?: Shown;
-}
-
-/** The reason and the unit test that a witness has for one of its mutants. */
-export interface Shown extends Pick<Witness, 'why' | 'beneath'> {
-  readonly module: string;
-  /** The definition that is damaged. */
-  readonly call: string;
-  /** The unit test that shows it. */
-  readonly test?: { readonly file: string; readonly title: string };
+  readonly witness?: Witness;
 }
 
 /** The results for all mutants. */
@@ -44,7 +40,7 @@ export interface RunOptions {
   /** The mutants to try, of `all`, which the witnesses speak of. */
   readonly mutants: readonly Mutant[];
   readonly all: readonly Mutant[];
-  readonly witnesses: readonly Witness[];
+  readonly witnesses: readonly (StateWitness | TestWitness)[];
   /** The URL of the module whose export `host` gives the models. */
   readonly host: string;
   /** The folder of the project that the models are of. */
@@ -67,7 +63,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
     options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
   );
   const byId = new Map(options.all.map((mutant) => [mutant.id, mutant]));
-  const beneathOf = ({ beneath }: Witness): Mutant | undefined =>
+  const beneathOf = ({ beneath }: StateWitness | TestWitness): Mutant | undefined =>
     beneath === undefined ? undefined : byId.get(beneath);
   const tasks = options.mutants.map((mutant): Task => {
     const witness = witnessOf.get(mutant.id);
@@ -88,7 +84,7 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   const tryOne = async (task: Task): Promise<Result> => {
     const { mutant, witness } = task;
     const outcome = await outcomeOf(task, pool);
-    const result = { mutant, outcome, ...(witness && { witness: shownBy(witness, mutant, outcome) }) };
+    const result = { mutant, outcome, ...(witness && { witness: completed(witness, mutant, outcome) }) };
     options.onResult?.(result, ++done);
     return result;
   };
@@ -107,23 +103,27 @@ export async function runMutants(options: RunOptions): Promise<Report> {
   };
 }
 
-function shownBy({ why, beneath, file }: Witness, mutant: Mutant, outcome: Outcome): Shown {
+/** Fills in the members that a caller's witness lacks. */
+function completed(witness: StateWitness | TestWitness, mutant: Mutant, outcome: Outcome): Witness {
+  if ('call' in witness) return withTestFile(witness);
   const [module = '', call = ''] = mutant.definition.split('!');
-  const path = `packages/${mutant.transcription}/src/${file}`;
+  const file = `packages/${mutant.transcription}/src/${witness.file}`;
   return {
+    ...witness,
     module,
     call,
-    why,
-    ...(outcome.type === 'equivalent' && { test: { file: path, title: outcome.test } }),
-    ...(beneath && { beneath }),
+    constants: {},
+    ...(outcome.type === 'equivalent' && { test: { file, title: outcome.test } }),
   };
 }
+
+const undecidedCodes: ReadonlySet<string> = new Set(['job-timeout', 'needs-clone', 'not-evaluated']);
 
 async function outcomeOf(task: Task, pool: JobPool<Task, Judgement>): Promise<Outcome> {
   try {
     return await pool.run(task);
   } catch (error) {
-    if (!(error instanceof SynodError && ['job-timeout', 'needs-clone'].includes(error.code))) throw error;
+    if (!(error instanceof SynodError && undecidedCodes.has(error.code))) throw error;
     return { type: 'undecided', reason: error.message };
   }
 }

@@ -14,16 +14,18 @@ import {
 import { type Specification, shortestPaths, type TransitionSystem } from '@synod/spec';
 import { key, SynodError } from '@synod/tla';
 import type { Reach } from './damage-reach.js';
-import { damagedTree, type Tree } from './damaged-tree.js';
+import { loadSpecification, type Tree, withTree } from './damaged-tree.js';
 import type { Mutant } from './mutant.js';
-import { triedModels } from './transcriptions.js';
-import type { Witness } from './witnesses/mutant-witness.js';
-import type { Difference, UnitTests } from './witnesses/unit-tests.js';
+import { notEvaluated, rethrowUnlessFromMutant } from './mutant-errors.js';
+import { transcriptionOf, triedModels } from './transcriptions.js';
+import { witnessDifference } from './witnesses/evaluate-witness.js';
+import type { Difference, StateWitness, TestWitness } from './witnesses/mutant-witness.js';
+import type { UnitTests } from './witnesses/unit-tests.js';
 
 /** The first difference by which the check found a mutant. */
 export interface Catch {
   readonly model: string;
-  /** The kind of divergence; `error` if the damaged code cannot be run, or breaks a rule of TLA+. */
+  /** The kind of divergence; `error` if the mutated code throws, or breaks a rule of TLA+. */
   readonly kind: Divergence['type'] | 'error';
   /** The action with its parameters, the operator, the invariant or the refinement; or the error's message. */
   readonly what: string;
@@ -43,22 +45,30 @@ export interface Catch {
  * because evaluating all operators takes most of the time; what the damage cannot reach is left out.
  */
 async function tryModel(model: HostedModel, mutant: Mutant, tree: Tree): Promise<Catch | undefined> {
-  let damaged: DamagedModel;
+  const specification = await loadSpecification(tree, model.module);
+  let damaged: DamagedModel | undefined;
   let first: Divergence | undefined;
   try {
-    const url = tree.urlOf(model.module);
-    const exported = (await import(url)) as { [name: string]: Specification };
-    damaged = await model.open(exported[model.module] as Specification, url);
+    damaged = await model.open(specification, tree.urlOf(model.module));
     first = firstDivergence(damaged.system, model, mutant);
   } catch (error) {
-    // A mutant that is not JavaScript would be caught by anything: that is a defect of its kind of damage.
-    if (error instanceof SyntaxError || error instanceof ReferenceError) throw error;
-    // Whatever else is thrown is thrown by the damage: undamaged, the same models conform.
+    rethrowUnlessFromMutant(error);
+    if (damaged === undefined) await checkOpens(model);
     return { model: model.name, kind: 'error', what: (error as Error).message, decides: [] };
   }
   if (first === undefined) return undefined;
   const decides = await explained(damaged, first);
   return { model: model.name, ...told(first), decides: decides.map(placed) };
+}
+
+/** A model that fails to open is evidence against a mutant only if it opens with the original specification. */
+async function checkOpens(model: HostedModel): Promise<void> {
+  const { specification, url } = transcriptionOf(model.module);
+  try {
+    await model.open(specification, url);
+  } catch (error) {
+    throw notEvaluated(`${model.name} cannot be opened even without the mutant`, error);
+  }
 }
 
 /** The first divergence that the damage can have made. */
@@ -144,9 +154,9 @@ function reached({ path, count }: { path: Path; count: number }): Pick<Catch, 'd
   return { depth: path.steps.length, state: Object.fromEntries(values), count };
 }
 
-/** A conjunct in a copy is said to stand where the copy was made from. */
+/** A conjunct in a copy is reported at its original location. In an installed package, source maps lead to `packages`. */
 function placed({ text, file, line }: Conjunct): Catch['decides'][number] {
-  const inTree = /node_modules\/@synod\/(\w+\/src\/.+)$/.exec(file)?.[1];
+  const inTree = /synod-mutant-\w+\/node_modules\/(?:@synod|packages)\/(\w+\/src\/.+)$/.exec(file)?.[1];
   return { text, file: inTree === undefined ? file : `packages/${inTree}`, line };
 }
 
@@ -220,15 +230,15 @@ export interface Task {
   readonly mutant: Mutant;
   /** The names of the models that may show it. */
   readonly models: readonly string[];
-  /** The tests that show it, if no model does, and the mutant beneath both sides there. */
-  readonly witness?: Witness | undefined;
+  /** The witness that shows it, if no model does, and the mutant beneath both sides there. */
+  readonly witness?: StateWitness | TestWitness | undefined;
   readonly beneath?: Mutant | undefined;
 }
 
 export type Judgement =
   /** A model shows it. */
   | { readonly type: 'caught'; readonly by: Catch }
-  /** No model shows it, and a unit test does. */
+  /** No model shows it, and its witness does. */
   | ({ readonly type: 'equivalent' } & Difference)
   /** Nothing shows it. */
   | { readonly type: 'survived' }
@@ -238,22 +248,22 @@ export type Judgement =
 /** Gives a model by its name. */
 export type Models = (name: string) => Promise<HostedModel>;
 
-/** Tries a mutant on its models, one after the other until one shows it; then on the tests of its witness. */
-export async function judge(
+/** Tries a mutant on its models, one after the other until one shows it; then on its witness. */
+export function judge(
   { mutant, models: names, witness, beneath }: Task,
   models: Models,
   tests: UnitTests,
   scratch?: string,
 ): Promise<Judgement> {
-  const tree = await damagedTree([mutant], scratch);
-  try {
+  return withTree([mutant], scratch, async (tree): Promise<Judgement> => {
     for (const name of names) {
       const by = await tryModel(await models(name), mutant, tree);
       if (by !== undefined) return { type: witness === undefined ? 'caught' : 'stale', by };
     }
-    const difference = witness && (await tests(witness.file, mutant, tree, beneath));
+    if (witness === undefined) return { type: 'survived' };
+    const difference = await ('call' in witness
+      ? witnessDifference(witness, mutant, beneath, scratch)
+      : tests(witness.file, mutant, tree, beneath));
     return difference === undefined ? { type: 'survived' } : { type: 'equivalent', ...difference };
-  } finally {
-    await tree.remove();
-  }
+  });
 }

@@ -3,8 +3,8 @@ import {
   exitCode,
   type Mutant,
   type Report,
+  type RunOptions,
   runMutants,
-  type Witness,
   witnesses,
 } from '@synod/mutants';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -26,10 +26,7 @@ function fake(id: string, text: string): Mutant {
   return { ...model, id: `fake ${id}`, change: { ...model.change, text } };
 }
 
-function run(
-  mutants: readonly Mutant[],
-  options: { witnesses?: readonly Witness[]; timeout?: number } = {},
-): Promise<Report> {
+function run(mutants: readonly Mutant[], options: Partial<RunOptions> = {}): Promise<Report> {
   return runMutants({ mutants, all: [...all, ...mutants], witnesses, host, project, workers: 1, ...options });
 }
 
@@ -105,6 +102,9 @@ describe('trying mutants', { timeout: 120_000 }, () => {
     expect(report.results[0]?.witness).toMatchObject({
       module: 'Consensus',
       call: 'Inv',
+      constants: { Value: '{v1, v2, v3}' },
+      state: { chosen: '{v1, v2}' },
+      mutants: expect.arrayContaining([hidden]),
       test: { file: 'packages/consensus/src/definitions.test.ts', title: 'Inv: two values are chosen' },
     });
   });
@@ -150,6 +150,65 @@ describe('trying mutants', { timeout: 120_000 }, () => {
 
   it('one that is not JavaScript is a defect, and not caught', async () => {
     await expect(run([fake(guard, 'm.bal >')])).rejects.toThrow(/cannot be judged/);
+  });
+
+  it('a witness can be a file of unit tests instead of a call', async () => {
+    const report = await run([mutant(hidden)], {
+      witnesses: [{ why: 'invariant', file: 'definitions.test.ts', mutants: [hidden] }],
+    });
+    expect(report.results).toMatchObject([
+      {
+        outcome: {
+          type: 'equivalent',
+          test: 'Inv: two values are chosen',
+          specified: 'FALSE',
+          damaged: 'TRUE',
+        },
+        witness: { module: 'Consensus', call: 'Inv' },
+      },
+    ]);
+  });
+
+  it('a failure to load or run a check is never a catch: exit code 2', async () => {
+    const variant = (id: string, text = '2'): Mutant => ({ ...fake(hidden, text), id });
+    const base = mutant(hidden);
+    const atTop = (id: string, text: string): Mutant => ({
+      ...base,
+      id,
+      change: { start: 0, end: 0, before: '', text },
+    });
+    const call = { why: '', module: 'Consensus', constants: { Value: '{v1}' }, call: 'Inv' };
+    const cases = [
+      [atTop('missing import', "import './missing.js';"), /cannot load Consensus: Cannot find module/],
+      [atTop('throws on import', "throw new Error('no');"), /cannot load Consensus: no/],
+      [variant('I/O error', "process.chdir('/none')"), /the check could not run/],
+      [variant('missing export'), /no export Other/],
+      [variant('broken witness'), /the witness Choose fails without the mutant/],
+      [variant('missing test file'), /cannot load none\.test\.ts/],
+    ] as const;
+    const report = await run(
+      cases.map(([each]) => each),
+      {
+        witnesses: [
+          { ...call, exported: 'Other', mutants: ['missing export'] },
+          { ...call, call: 'Choose', mutants: ['broken witness'] },
+          { why: '', file: 'none.test.ts', mutants: ['missing test file'] },
+        ],
+      },
+    );
+    expect(report.results.map(({ outcome }) => outcome)).toEqual(
+      cases.map(([, reason]) => ({ type: 'undecided', reason: expect.stringMatching(reason) })),
+    );
+    expect(exitCode(report)).toBe(2);
+  });
+
+  it('a host that cannot open any model catches nothing', async () => {
+    const source = `import { host as real } from '${host}';
+      export const host = { model: async (...args) => ({ ...(await real.model(...args)), open() { throw new Error('down'); } }) };`;
+    const report = await run([mutant(strict)], {
+      host: `data:text/javascript,${encodeURIComponent(source)}`,
+    });
+    expect(report.results.map(({ outcome }) => outcome.type)).toEqual(['undecided']);
   });
 
   it('a project without models is refused', async () => {

@@ -126,6 +126,19 @@ describe('from the tarball, with npm,', () => {
     ['cluster --rounds 1 --seed 1', 0, /^ +traces +1 of 1 instances conform/m],
     ['story highest-ballot', 0, /^ +- p1 is asked for A by a client/m],
     ['mutants --list --only Phase2b', 0, /packages\/paxos\/src\/Phase2b\.ts:\d+/],
+    [
+      'mutants --only Consensus!Inv',
+      0,
+      /^its witness, and no model +4\nMCConsensus, operator +3\n7 mutants, 0 of/m,
+    ],
+    ['mutants --only Consensus!Inv:s.chosen.size<=1→2 --json', 0, /"state": \{\s+"chosen": "\{v1, v2\}"/],
+    [
+      'mutants --only Paxos!Phase2b:m.bal>=→>',
+      0,
+      /decided by: m\.bal >= maxBal\[a\] \(packages\/paxos\/src\/Phase2b\.ts/,
+    ],
+    ['mutants --only Log!Init', 0, /^ +MCLog: initial Init/m],
+    ['mutants --protocol --only store/two-revisions', 0, /a transaction made 2 revisions/],
   ])('synod %s', patient, async (command, exitCode, wanted) => {
     const { status, output } = await synod(...command.split(' '));
     expect(output).toMatch(wanted);

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import * as deployedRoles from '@synod/roles';
 import { deployedLog, type Protocol } from '@synod/simulator';
+import { notEvaluated, rethrowUnlessFromMutant } from '../mutant-errors.js';
 import { checks } from '../services/service-checks.js';
-import type { Parts, ServiceCheck } from '../services/service-parts.js';
+import { Noticed, type Parts } from '../services/service-parts.js';
 import { compacting, loadReplica, loadRoles, loadServices } from './load-copy.js';
 import type { Mistake } from './mistake.js';
 import { witnesses } from './mistakes/hidden-witnesses.js';
@@ -25,7 +26,7 @@ export interface Judgement {
 /**
  * Answers a task.
  *
- * @throws InputError if a patch does not fit
+ * @throws InputError if a patch does not fit, or a check cannot be run
  */
 export async function judge(
   { mistake, bounds }: Task,
@@ -43,26 +44,34 @@ export async function judge(
   const roles = await loadRoles(mistake, scratch);
   const protocol: Protocol = scenario.compacted === true ? compacting(roles) : roles;
   const trial = tryProtocol(protocol, scenario, bounds, guards);
+  // The simulator turns any exception into a crash, and a node that always crashes makes no progress.
+  const crash = trial.violations.crash?.sentence;
+  if (crash?.endsWith(' is not defined') === true) throw notEvaluated(`the patch of ${id} is invalid`, crash);
   const witness = witnesses.get(id);
   return witness === undefined ? { trial } : { trial, witness: witness(roles, deployedRoles) };
 }
 
-/** A check that takes longer has found that nothing goes on, in milliseconds. */
+/** The time limit for a check, in milliseconds. */
 const patience = 20_000;
 
-/** Makes one check of the services. */
+/** Runs one check of the services. Only a failed claim, or an error that the service returns to a client, is a catch. */
 async function tryServices(parts: Parts, name: string): Promise<Trial> {
+  const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
+  if (check === undefined) throw notEvaluated(`cannot run the check "${name}"`, 'there is no such check');
   const late = new AbortController();
   const isLate = async (): Promise<never> => {
     await delay(patience, undefined, { signal: late.signal });
     throw new Error(`nothing happened for ${patience / 1000} s`);
   };
   try {
-    await Promise.race([(checks[name] as ServiceCheck)(parts), isLate()]);
+    await Promise.race([check(parts), isLate()]);
     return { runs: 1, violations: {} };
   } catch (error) {
-    const sentence = error instanceof Error ? error.message : String(error);
-    return { runs: 1, violations: { answer: { seed: 1, sentence } } };
+    rethrowUnlessFromMutant(error);
+    // Each copy of the services has its own class ServiceError.
+    const isFinding = error instanceof Noticed || (error instanceof Error && error.name === 'ServiceError');
+    if (!isFinding) throw notEvaluated(`cannot run the check "${name}"`, error);
+    return { runs: 1, violations: { answer: { seed: 1, sentence: error.message } } };
   } finally {
     late.abort();
   }

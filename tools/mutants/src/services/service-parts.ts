@@ -81,7 +81,7 @@ export type Entry =
     };
 
 /** Something that users of the services would notice. Its message is one sentence. */
-class Noticed extends Error {
+export class Noticed extends Error {
   override readonly name: string = 'Noticed';
 }
 

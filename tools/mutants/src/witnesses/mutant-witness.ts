@@ -1,35 +1,53 @@
-/** Mutants that no model tells from the specification, and the unit tests that do. */
-export interface Witness {
-  /** Why none of the models shows them. */
+/** Evidence for mutants that no bounded model distinguishes from the specification. */
+interface WitnessBase {
+  /** Why no model detects the mutants. */
   readonly why: string;
-  /** The file of the tests, in the `src` of the package that is damaged. One of them fails under each of the mutants, or more. */
-  readonly file: string;
   /**
-   * The id of a mutant that is applied on both sides. What says the same as the specification in every state shows only when
-   * something else is damaged: a theorem is false only if something below it is.
+   * The id of a second mutant that is applied on both sides of the comparison. A mutated theorem, for example, differs from the
+   * original only if a definition that it depends on is broken too.
    */
   readonly beneath?: string;
   /** The ids of the mutants. */
   readonly mutants: readonly string[];
 }
 
-/** Mutants that the tests of a file show. */
-export function shown(why: string, file: string, mutants: readonly string[]): Witness {
-  return { why, file, mutants };
+/** A call whose result the mutants change, in an unreachable state or with constants that no model has. Values are TLA+ text. */
+export interface StateWitness extends WitnessBase {
+  /** A module in `transcriptions`. */
+  readonly module: string;
+  /** The name under which the package exports the specification, if it is not the module's name: `LogByOne`. */
+  readonly exported?: string;
+  /** The unit test that fails under each of the mutants; absent if `beneath` is set. */
+  readonly test?: { readonly file: string; readonly title: string };
+  /** The test file, relative to the package's `src`. Defaults to the file of `test`. */
+  readonly file?: string;
+  /** These need not satisfy the module's assumptions. */
+  readonly constants: { readonly [name: string]: string };
+  readonly state?: { readonly [variable: string]: string };
+  /** An operator (`OneVote`), an action (`VoteFor(a1, 0, v1)`), or `constants` to check the assumptions. */
+  readonly call: string;
 }
 
-/** Mutants that the tests of a file show where another one is beneath both sides. */
-export function shownAbove(beneath: string, why: string, file: string, mutants: readonly string[]): Witness {
-  return { why, file, beneath, mutants };
+/** A file of unit tests that the mutants fail. It can be run only in a clone, because the package contains no tests. */
+export interface TestWitness extends WitnessBase {
+  /** The test file, relative to the `src` of the mutated package. */
+  readonly file: string;
 }
 
-// The reasons that many mutants have in common.
+/** A witness with both a call to evaluate and the file of the corresponding unit tests. */
+export interface Witness extends StateWitness {
+  /** The test file, relative to the `src` of the mutated package. */
+  readonly file: string;
+}
 
-export const typed = 'TypeOK is TRUE in every reachable state, and so is whatever asks less.';
+/** A result that a mutant changes. */
+export interface Difference {
+  /** The title of the unit test, or else the witness's call. */
+  readonly test: string;
+  readonly specified: string;
+  readonly damaged: string;
+}
 
-export const invariant = 'It is an invariant: TRUE in every reachable state, and so is whatever asks less.';
-
-export const assumed = 'The constants of every model are what the module assumes of them.';
-
-export const twoBallots =
-  'With ballots 0 and 1, a vote is reported in ballot 1 at the earliest, and was cast in ballot 0: none is higher than another.';
+export function withTestFile(witness: StateWitness): Witness {
+  return { ...witness, file: witness.file ?? witness.test?.file.replace(/^.*?\/src\//, '') ?? '' };
+}

@@ -2,20 +2,16 @@ import { AssertionError } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { packageFolder } from '../compiled-source.js';
-import { damagedTree, type Tree } from '../damaged-tree.js';
+import { importCopy, type Tree, unapplied, withTree } from '../damaged-tree.js';
 import type { Mutant } from '../mutant.js';
+import { notEvaluated, rethrowUnlessFromMutant } from '../mutant-errors.js';
 import { type TranscriptionName, transcribedPackages } from '../transcriptions.js';
+import type { Difference } from './mutant-witness.js';
 import { takeTests } from './vitest-subset.js';
-
-/** Something that a mutant changes: a unit test, and the value there as specified, and as damaged. */
-export interface Difference {
-  readonly test: string;
-  readonly specified: string;
-  readonly damaged: string;
-}
 
 /**
  * Runs the unit tests of a file with a mutant and without it: the first difference, if there is one.
@@ -23,7 +19,7 @@ export interface Difference {
  * @param file in the `src` of the damaged package: `Inv.test.ts`
  * @param tree has the mutant alone
  * @param beneath is applied both times
- * @throws InputError where there are no tests: in an installed package
+ * @throws InputError if the tests cannot be loaded, as in an installed package
  */
 export type UnitTests = (
   file: string,
@@ -51,32 +47,18 @@ export function unitTests(scratch: string): UnitTests {
     compiled ??= compile(scratch);
     const tests = { compiled, name: mutant.transcription, file };
     const below = beneath === undefined ? [] : [beneath];
-    // What changes nothing has the same packages copied.
-    const nothing = { ...mutant, change: { ...mutant.change, text: mutant.change.before } };
     const which = [tests.name, file, beneath?.id].join(' ');
     const without =
-      before.get(which) ?? (await inTree([nothing, ...below], scratch, (own) => allResults(tests, own)));
+      before.get(which) ??
+      (await withTree([unapplied(mutant), ...below], scratch, (own) => allResults(tests, own)));
     before.set(which, without);
     const broken = without.find(({ failure }) => failure !== undefined);
     if (beneath === undefined && broken !== undefined) {
       throw new Error(`the test "${broken.title}" in ${file} fails without any damage`);
     }
     const compare = (own: Tree): Promise<Difference | undefined> => firstDifference(tests, own, without);
-    return beneath === undefined ? compare(tree) : inTree([mutant, beneath], scratch, compare);
+    return beneath === undefined ? compare(tree) : withTree([mutant, beneath], scratch, compare);
   };
-}
-
-async function inTree<T>(
-  mutants: readonly Mutant[],
-  scratch: string,
-  use: (tree: Tree) => Promise<T>,
-): Promise<T> {
-  const tree = await damagedTree(mutants, scratch);
-  try {
-    return await use(tree);
-  } finally {
-    await tree.remove();
-  }
 }
 
 async function allResults(tests: Tests, tree: Tree): Promise<readonly Result[]> {
@@ -117,10 +99,15 @@ async function* resultsIn({ compiled, name, file }: Tests, tree: Tree): AsyncIte
   const helpers = join(compiled, name, 'test');
   if (existsSync(helpers)) cpSync(helpers, join(copy, 'test'), { recursive: true });
   const script = file.replace(/ts$/, 'js');
-  const text = readFileSync(join(compiled, name, 'src', script), 'utf8');
+  const source = join(compiled, name, 'src', script);
+  if (!existsSync(source))
+    throw notEvaluated(`cannot load ${file}`, `packages/${name}/src has no such test file`);
+  const text = readFileSync(source, 'utf8');
   const vitest = new URL('vitest-subset.js', import.meta.url).href;
   writeFileSync(join(copy, 'dist', script), text.replace("'vitest'", `'${vitest}'`));
-  yield await resultOf('it can be loaded', () => import(join(copy, 'dist', script)));
+  // Discard any tests that a failed import left behind.
+  takeTests();
+  await importCopy(pathToFileURL(join(copy, 'dist', script)).href, file);
   for (const { title, run } of takeTests()) yield await resultOf(title, run);
 }
 
@@ -161,6 +148,7 @@ async function resultOf(title: string, run: () => unknown): Promise<Result> {
     return { title };
   } catch (error) {
     if (error instanceof AssertionError) return { title, failure: error };
+    rethrowUnlessFromMutant(error);
     return { title, failure: { expected: 'no error', actual: `an error: ${(error as Error).message}` } };
   }
 }

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packageFolder } from '../compiled-source.js';
@@ -21,6 +21,17 @@ describe('the witnesses', () => {
       ids.filter((id) => !existsSync(join(packageFolder(mutants.get(id)?.transcription ?? ''), 'src', file))),
     );
     expect(missing).toEqual([]);
+    expect(witnesses.filter(({ file }) => !file.endsWith('.test.ts'))).toEqual([]);
+  });
+
+  it('name an existing unit test, unless they need a second mutant', () => {
+    const root = join(import.meta.dirname, '../../../..');
+    const wrong = witnesses.filter(({ test, beneath }) =>
+      test === undefined
+        ? beneath === undefined
+        : !readFileSync(join(root, test.file), 'utf8').includes(`'${test.title}'`),
+    );
+    expect(wrong.map(({ call, test }) => test?.title ?? call)).toEqual([]);
   });
 });
 
