@@ -5,6 +5,7 @@ import { fieldText, firstFault, shown } from '../trace/read/event-object.js';
 import type { CoverageReport, CoverageSets } from './coverage-report.js';
 import { actionsIn, type Bits, bitsOfText, countsOf, settled, type Tally } from './coverage-tally.js';
 import { graphDigest } from './graph-digest.js';
+import { legacyNumbering, type Numbering, translateTally } from './legacy-numbering.js';
 
 /** A report, and what its sets say. */
 interface MergedReport {
@@ -20,10 +21,8 @@ interface MergedReport {
  */
 export function readReport(json: unknown, graph: StateGraph, against: string, place: Place): MergedReport {
   const report = checkReport(json, place);
-  if (report.graph !== graphDigest(graph)) {
-    const message = `graph: this coverage was counted in another graph than ${against}: count it again there, or name the graph that it was counted in.`;
-    throw new InputError('coverage-graph', message, place);
-  }
+  const numbering =
+    report.graph === graphDigest(graph) ? undefined : numberingOf(report, graph, against, place);
   const tally = tallyOf(report.sets, graph, place);
   const counts = countsOf(tally, graph);
   for (const kind of ['actions', 'steps', 'states'] as const) {
@@ -34,7 +33,16 @@ export function readReport(json: unknown, graph: StateGraph, against: string, pl
       throw damaged(`${kind}.${field}`, `is ${said}, and ${what} ${counted}`, place);
     }
   }
-  return { report, tally };
+  return { report, tally: numbering === undefined ? tally : translateTally(tally, numbering) };
+}
+
+/** @throws InputError unless the report is for the same graph, as an earlier version numbered it */
+function numberingOf(report: ReadReport, graph: StateGraph, against: string, place: Place): Numbering {
+  const isSameSize = report.states.total === graph.size && report.steps.total === graph.targets.length;
+  const numbering = isSameSize ? legacyNumbering(graph, report.graph) : undefined;
+  if (numbering !== undefined) return numbering;
+  const message = `graph: this coverage was counted in another graph than ${against}: count it again there, or name the graph that it was counted in.`;
+  throw new InputError('coverage-graph', message, place);
 }
 
 function checkReport(json: unknown, place: Place): ReadReport {

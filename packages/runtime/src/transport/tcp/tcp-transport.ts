@@ -15,12 +15,14 @@ import {
   type NextMembers,
   type Transport,
 } from '../transport.js';
-import { type Counters, newCounters } from '../transport-statistics.js';
+import { type Counters, newCounters, type RefusalReason, type Statistics } from '../transport-statistics.js';
 import { type Inbound, inbound } from './inbound.js';
 import { type Peer, peer } from './peer.js';
 import { checkOptions, makeContext, nodesOf, type TcpContext, type TcpOptions } from './tcp-context.js';
 
 export interface TcpTransport extends Transport {
+  /** Counts every refusal reason, including those that are optional for other transports. */
+  readonly statistics: Statistics & { readonly refused: Readonly<Record<RefusalReason, number>> };
   readonly channel: ByteChannel;
   /** The address at which the node listens. From `start` on, it has the actual port. */
   readonly address: Address;

@@ -1,0 +1,37 @@
+// `npm run lint` checks the types in this file.
+import { formals, type LogEvent } from '@synod/multipaxos';
+import { type Result, witnesses } from '@synod/mutants';
+import type { TcpTransport } from '@synod/runtime';
+import { expect, expectTypeOf, it } from 'vitest';
+
+it('LogEvent has the action Install', () => {
+  const event = (action: 'Snapshot' | 'Install'): LogEvent => ({ action, params: { a: 'a1', s: 1 } });
+  expect(formals[event('Install').action]).toEqual(['a', 's']);
+});
+
+it('a TCP transport always counts TLS refusals', () => {
+  type Refused = TcpTransport['statistics']['refused'];
+  expectTypeOf<Refused['tls' | 'certificate']>().toEqualTypeOf<number>();
+});
+
+it('witnesses have their call, state and test', () => {
+  const witness: Result['witness'] = witnesses.find(({ mutants }) =>
+    mutants.includes('Consensus!Inv:s.chosen.size<=1→2'),
+  );
+  expect([
+    witness?.module,
+    witness?.call,
+    witness?.constants,
+    witness?.state,
+    witness?.file,
+    witness?.test?.title,
+  ]).toEqual([
+    'Consensus',
+    'Inv',
+    { Value: '{v1, v2, v3}' },
+    { chosen: '{v1, v2}' },
+    'definitions.test.ts',
+    'Inv: two values are chosen',
+  ]);
+  expect(witnesses.map(({ exported }) => exported)).toContain('LogByOne');
+});
