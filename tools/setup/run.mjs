@@ -42,6 +42,9 @@ const commands = {
 /** `npm run conform` checks the models of up to so many states: of each specification in TypeScript there is one. `--all` checks the others too. */
 const quickStates = 4000;
 
+/** MCVoting is larger, but it is the main model of Voting. */
+const isQuick = ({ name, distinct, byName }) => name === 'MCVoting' || (distinct <= quickStates && !byName);
+
 /** Compares the specifications with what TLC found and with the TypeScript: the main job. */
 function conform() {
   const options = rest.filter((argument) => argument !== '--all');
@@ -49,7 +52,7 @@ function conform() {
   if (names(readModels()).some((name) => options.includes(name)))
     return run(process.execPath, [synod, 'check', ...options]);
   const wantsAll = options.length < rest.length;
-  const taken = committed.filter(({ distinct, byName }) => wantsAll || (distinct <= quickStates && !byName));
+  const taken = committed.filter((model) => wantsAll || isQuick(model));
   const others = committed.filter((model) => !taken.includes(model));
   const status = run(process.execPath, [synod, 'check', ...names(taken), ...options]);
   if (others.length > 0) {

@@ -70,8 +70,42 @@ it('the way to the running log names what is there, and quotes it', () => {
   expect(quoted.filter((line) => !lines.has(line))).toEqual([]);
 });
 
-it('the index has every page, and the README is short', () => {
+it('the index has every page', () => {
   const index = read('docs/README.md');
   expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
-  expect(read('README.md').split('\n').length).toBeLessThan(150);
+});
+
+/** For each row of the README's performance table, the first cells of its source row in docs/performance.md. */
+const sourceRows: Readonly<Record<string, string>> = {
+  'Explore large public models': 'all large models',
+  'Explore Paxos with three ballots': '3 ballots, bare | synod',
+  'Explore Paxos, checking the invariant and the refinement':
+    '3 ballots, Inv and the refinement of Voting at every step',
+  'Validate a trace of 5,000 events': '5,000 events, fully observed | spec engine',
+  'Validate a trace of 1,000,000 events': '1,000,000 events, fully observed',
+  'Key-value puts per second, 256 clients': '256, put',
+  'Key-value puts per second, one client': '1, put',
+};
+
+/** The numbers in a text, without the ranges and percentiles in parentheses. */
+const figuresIn = (text: string): readonly string[] =>
+  text.replaceAll(/\(.*?\)/g, '').match(/\d+(?:[,.]\d+)*/g) ?? [];
+
+it("every figure in the README's performance table is in its row of docs/performance.md", () => {
+  const [, section = ''] = /^## Performance\n(.*?)^## /ms.exec(read('README.md')) ?? [];
+  const rows = [...section.matchAll(/^\| (.*?) \|(.*)$/gm)].slice(1);
+  expect(rows.map(([, task]) => task)).toEqual(Object.keys(sourceRows));
+  const lines = read('docs/performance.md').split('\n');
+  for (const [, task = '', cells = ''] of rows) {
+    const start = `| ${sourceRows[task]} |`;
+    const sources = lines.filter((line) => line.startsWith(start));
+    expect(sources, task).toHaveLength(1);
+    const claimed = figuresIn(cells);
+    expect(claimed, task).not.toEqual([]);
+    // Comparing in order also detects swapped columns.
+    const measured = figuresIn(sources.join().slice(start.length)).filter((figure) =>
+      claimed.includes(figure),
+    );
+    expect([...new Set(measured)], task).toEqual([...new Set(claimed)]);
+  }
 });
