@@ -1,5 +1,5 @@
 import type { StateWitness } from '../mutant-witness.js';
-import { three } from './three-acceptors.js';
+import { three } from './witness-constants.js';
 import { assumed } from './witness-reasons.js';
 
 const file = 'packages/voting/src/assumptions.test.ts';

@@ -1,5 +1,5 @@
 import type { StateWitness } from '../mutant-witness.js';
-import { each, three } from './three-acceptors.js';
+import { each, three } from './witness-constants.js';
 import { typed } from './witness-reasons.js';
 
 const file = 'packages/paxos/src/TypeOK.test.ts';
