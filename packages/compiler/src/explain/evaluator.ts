@@ -182,6 +182,7 @@ export function evaluator(
   const holds = ask(({ value, span }, ...at) => truth(value(...at), span));
   const explained = ask(({ why }, ...at) => explain(why(...at), { bindings: {}, guardsOnly: false }));
   const explainGuards = ask(({ why }, ...at) => explain(why(...at), { bindings: {}, guardsOnly: true }));
+  const guards: Evaluator['explainGuards'] = (name, given, before) => explainGuards(name, before, given);
   return {
     variables,
     evaluate: ask(({ value, span }, ...at) => toTla(value(...at), span)),
@@ -190,14 +191,8 @@ export function evaluator(
       const found = explained(name, before, given, after);
       return found.holds ? { holds: true } : { holds: false, conjuncts: found.conjuncts };
     },
-    explainGuards: (name, given, before) => explainGuards(name, before, given),
-    ...eventExplainers(
-      scope,
-      asked,
-      read,
-      (act) => within(() => told(act)),
-      (name, given, before) => explainGuards(name, before, given),
-    ),
+    explainGuards: guards,
+    ...eventExplainers(scope, asked, read, (act) => within(() => told(act)), guards),
     explainValue: (...asking) => {
       const found = explained(...asking);
       return { holds: found.holds, conjuncts: found.conjuncts };
