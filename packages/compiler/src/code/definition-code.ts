@@ -35,8 +35,6 @@ export function writeCall(w: Writer, { definition, arguments: operands }: Formul
     const text = innerText(w, definition);
     return parameters.length === 0 ? text : `${text}(${argumentsOf(w, definition, operands).join(', ')})`;
   }
-  const standing = w.known.get(`${w.at.now} ${definition.id}`);
-  if (standing !== undefined) return standing;
   if (parameters.length === 0 && (body.op === 'constant' || body.op === 'variable')) return w.value(body);
   // Only behind this is it known which parameters stand under a prime.
   const variables = variablesOf(w, definition);

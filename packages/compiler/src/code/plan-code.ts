@@ -1,5 +1,4 @@
-import type { Definition, Formula, Local } from '../formula/formula.js';
-import { memo } from '../formula/formula.js';
+import type { Formula, Local } from '../formula/formula.js';
 import { isFamily } from '../formula/lower-specification.js';
 import { planOf } from '../steps/planner.js';
 import type { Plan, PlanLabel } from '../steps/step-plan.js';
@@ -147,20 +146,17 @@ function leadsTo(
   return `(${text})()`;
 }
 
-/** `ENABLED A`: whether there is a state to which A leads. Variables of instances for which something stands can have any next value. */
+/** `ENABLED A`: whether there is a state to which A leads. */
 export function writeEnabled(w: Writer, { action }: Formula<'enabled'>): string {
   const prefix = `${w.fresh('e')}_`;
-  const numbers = new Map<Definition, number>();
-  const numberOf = (definition: Definition): number | undefined => {
-    if (definition.standsForVariable !== true) return undefined;
-    const number = memo(numbers, definition, () => w.variables.length + numbers.size);
-    w.known.set(`${prefix} ${definition.id}`, `${prefix}${number}`);
-    return number;
-  };
-  const plan = planOf(action, w, 'ENABLED', { get: numberOf });
-  const variables = [...w.state(prefix), ...Array.from(numbers.values(), (number) => `${prefix}${number}`)];
+  const plan = planOf(action, w, 'ENABLED', true);
   const steps = w.with({ at: { now: w.at.now, next: prefix } });
-  return leadsTo(steps, plan, { found: (own) => own.push('return true;'), keeps: new Set() }, variables);
+  return leadsTo(
+    steps,
+    plan,
+    { found: (own) => own.push('return true;'), keeps: new Set() },
+    w.state(prefix),
+  );
 }
 
 /** `A \\cdot B` over a step: whether A leads to a state from which B leads to the next one. */

@@ -11,7 +11,7 @@ export interface Reads {
 
 /**
  * All that evaluating something depends on: names from around it; variables, `x3` of this state and `p3` of the next one; and whether it has
- * `effects`, `asks` TLC something that changes meanwhile, or is `temporal`.
+ * `effects`, `asserts` something, `asks` TLC something that changes meanwhile, or is `temporal`.
  */
 export type Needs = ReadonlySet<Name | string>;
 
@@ -136,6 +136,7 @@ export class Facts {
         return needs.add('temporal');
       case 'builtin':
         if (operations.get(formula.name)?.hasEffects === true) needs.add('effects');
+        if (formula.name === 'Assert') needs.add('asserts');
         return formula.name.startsWith('TLCGet') ? needs.add('asks') : needs;
       case 'call':
         return this.#findCall(formula, of);
@@ -205,9 +206,13 @@ export class Facts {
     return memo(this.#sure, formula, () => this.#findSure(formula), none);
   }
 
-  /** Whether a parameter is evaluated whenever the definition is used. */
+  /**
+   * Whether an argument can be evaluated before the call, because the definition always evaluates it. An Assert or a side effect in the
+   * definition may have to come first.
+   */
   isStrict(definition: Definition, parameter: Local): boolean {
-    return this.surely(definition.body).has(parameter);
+    const needs = this.#needsOf(definition);
+    return !needs.has('effects') && !needs.has('asserts') && this.surely(definition.body).has(parameter);
   }
 
   #findSure(formula: Formula): Needs {

@@ -35,8 +35,6 @@ export interface Definition {
   readonly action?: string;
   /** Whether it is one of a LET, or an argument: it may use names of its surroundings. */
   readonly inner: boolean;
-  /** Whether it is what a variable of an instance stands for: `ENABLED` then asks for some next value of that variable. */
-  readonly standsForVariable?: boolean;
 }
 
 /** `x, y \in S` or `<<x, y>> \in S`. */

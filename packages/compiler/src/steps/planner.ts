@@ -19,7 +19,6 @@ import {
   functionIn,
   join,
   namedArguments,
-  type Places,
   type Planner,
   planGuard,
   planUse,
@@ -41,15 +40,15 @@ import type { Plan } from './step-plan.js';
  * How TLC finds the states that satisfy a formula.
  *
  * @param whole what steps are called that no action within gives a name to; undefined for Init
- * @param places is given for `ENABLED`
+ * @param inEnabled whether the formula is the operand of `ENABLED`
  */
-export function planOf(formula: Formula, tools: Tools, whole: string | undefined, places?: Places): Plan {
+export function planOf(formula: Formula, tools: Tools, whole: string | undefined, inEnabled = false): Plan {
   const { span } = formula;
   const primed = whole !== undefined;
   const effects = effectsFinder(tools.lowering, primed);
   const isLarge = sizeOf(formula, effects) > 20_000;
   const known = { others: new Set<Formula>(), joins: new WeakMap(), ends: new WeakSet<Then>() };
-  const planner: Planner = { ...tools, primed, places, effects, isLarge, ...known };
+  const planner: Planner = { ...tools, primed, inEnabled, effects, isLarge, ...known };
   const way: Way = {
     assigned: new Set(),
     flags: new Map(),
@@ -66,12 +65,11 @@ export function planOf(formula: Formula, tools: Tools, whole: string | undefined
       span,
     }));
   // The first action of `A \cdot B` may leave out variables, and its caller needs to know all of them.
-  const last: Then =
-    places !== undefined
-      ? successor
-      : whole === '\\cdot'
-        ? (end) => splitByFlags(end, span, complete)
-        : complete;
+  const last: Then = inEnabled
+    ? successor
+    : whole === '\\cdot'
+      ? (end) => splitByFlags(end, span, complete)
+      : complete;
   planner.ends.add(last);
   return planStep(planner, formula, way, last);
 }
@@ -125,11 +123,11 @@ function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Pla
  * whether the rest is TRUE, and not in how many ways.
  */
 function isGuard(planner: Planner, formula: Formula, way: Way): boolean {
-  const { variables, effects, places } = planner;
+  const { variables, effects, inEnabled } = planner;
   const { assigned } = way;
   // ENABLED may leave variables unassigned. A condition that mentions one is taken apart, as its evaluation may not reach it.
-  if (places !== undefined && unassignedReads(planner, [formula], way).length > 0) return false;
-  if (places === undefined && assigned.size === variables.length) return true;
+  if (inEnabled && unassignedReads(planner, [formula], way).length > 0) return false;
+  if (!inEnabled && assigned.size === variables.length) return true;
   return [...effects(formula)].every((one) => one !== 'ways' && assigned.has(one));
 }
 
@@ -158,7 +156,7 @@ function planAlternatives(
     }));
   };
   const open = unassigned(planner, way);
-  if (planner.places !== undefined || open.some((index) => !way.flags.has(index))) return search(then);
+  if (planner.inEnabled || open.some((index) => !way.flags.has(index))) return search(then);
   return join(planner, way, then, span, (next) => ({
     step: 'branch',
     condition: { op: 'and', items: [...way.flags.values()], span },
@@ -282,9 +280,9 @@ function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, th
   const second: Then = (middle) => {
     const open = unassigned(planner, middle);
     const { now } = planner.lowering.facts.reads(right);
-    const isNeeded = (index: number): boolean => planner.places === undefined || now.has(index);
+    const isNeeded = (index: number): boolean => !planner.inEnabled || now.has(index);
     const missing = open.filter((index) => !way.assigned.has(index) && isNeeded(index));
-    if (missing.length > 0 && planner.places !== undefined) {
+    if (missing.length > 0 && planner.inEnabled) {
       const message = `the first action of \`${span.text}\` gives no value to a variable that the second one reads`;
       return { step: 'incomplete', variables: missing, label: way.label, message, span };
     }
@@ -307,7 +305,7 @@ function planBuiltin(planner: Planner, formula: Formula<'builtin'>, way: Way, th
     const arms = [{ condition: left, value: right }];
     return planCase(planner, { op: 'case', arms, other: constant(true, span), span }, way, then);
   }
-  if (name === '~' && left.op === 'unchanged' && planner.places !== undefined) {
+  if (name === '~' && left.op === 'unchanged' && planner.inEnabled) {
     // `<<A>>_v` is enabled if A changes one component of v, even if it leaves out others: those are tested last.
     const changes = sameComponents(left, planner.lowering).items.map((same) => builtin('~', [same], span));
     const missing = (change: Formula): number => unassignedReads(planner, [change], way).length;

@@ -20,8 +20,8 @@ export type Tools = Pick<Lowered, 'lowering' | 'variables'>;
 export interface Planner extends Tools {
   /** Whether the variables of the next state are assigned; in Init it is those of the state itself. */
   readonly primed: boolean;
-  /** Defined when the plan is for `ENABLED`. */
-  readonly places: Places | undefined;
+  /** Whether the plan is for `ENABLED`, which needs only some next state and may leave variables without a value. */
+  readonly inEnabled: boolean;
   readonly effects: (formula: Formula) => Effects;
   /** The rest of each `\A` of which the first element has given values to variables. */
   readonly others: Set<Formula>;
@@ -134,13 +134,13 @@ export function unassignedReads(
  * @throws InputError `tla-unsupported` if only the evaluation could show whether they read it
  */
 export function reading(planner: Planner, terms: readonly Formula[], way: Way, span: Span, then: Then): Plan {
-  const { lowering, variables, primed, places } = planner;
+  const { lowering, variables, primed, inEnabled } = planner;
   return requireAssigned(way, unassignedReads(planner, terms, way), span, then, (missing) => {
     const names = missing.map((index) => `${variables[index]}${primed ? "'" : ''}`).join(', ');
     const isRead = terms.some((term) =>
       missing.some((index) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`)),
     );
-    if (places === undefined && !isRead && !missing.some((index) => way.flags.has(index))) {
+    if (!inEnabled && !isRead && !missing.some((index) => way.flags.has(index))) {
       throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
     }
     const message = `${names} ${isRead ? 'is' : 'may be'} used before it has been given a value`;
@@ -313,9 +313,6 @@ export const assignments: ReadonlySet<string> = new Set(['=', '\\in', '\\subsete
 
 const nothing: Effects = new Set();
 const ways: Effects = new Set(['ways']);
-
-/** The numbers of what stands for variables of instances, where these have next values of their own. */
-export type Places = Pick<ReadonlyMap<Definition, number>, 'get'>;
 
 /** Finds the effects of formulas, of definitions only once. @param primed whether the variables of the next state are to get values */
 export function effectsFinder(lowering: Lowering, primed: boolean): (formula: Formula) => Effects {

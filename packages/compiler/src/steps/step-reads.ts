@@ -252,9 +252,10 @@ export function termsOf(actions: readonly Formula[], { facts }: Lowering): reado
     if (formula.op !== 'call')
       return (compositional.has(formula.op) || formula.op === 'operator') && visitParts();
     const { definition, arguments: operands } = formula;
-    const { id, inner, parameters, body, standsForVariable } = definition;
+    const { id, inner, parameters, body } = definition;
     const isOfOneState = facts.reads(formula).next.size === 0;
-    if (standsForVariable && !inner && parameters.length === 0 && isOfOneState) return addTerm(definition);
+    if (formula.replaces !== undefined && !inner && parameters.length === 0 && isOfOneState)
+      return addTerm(definition);
     const primed = operands.filter((_, index) => facts.isPrimed(parameters[index] as Local));
     if (!visitParts() || !primed.every((operand) => visit(operand, 'next'))) return false;
     if (seen.has(`${id} ${when}`)) return true;
