@@ -69,8 +69,11 @@ function headline(ending: ToldEnding): string {
     case 'deadlock':
       return 'the last of these states has no next one: deadlock';
     case 'error':
-      if (ending.assertion === undefined)
+      if (ending.assertion === undefined) {
+        if (ending.assumption !== undefined) return `ASSUME ${ending.assumption} cannot be evaluated`;
+        if (ending.path.length === 0) return 'the initial states cannot be computed';
         return 'the last of these states, or a step from it, cannot be evaluated';
+      }
       return `an assertion fails${ending.path.length === 0 ? '' : ' in the last of these states, or in a step from it'}: ${ending.assertion}`;
     case 'assumption':
       return `ASSUME ${ending.name} is false`;

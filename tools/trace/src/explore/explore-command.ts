@@ -106,17 +106,20 @@ function hasLoops({ engine, unchecked }: CompiledModel): boolean {
   return unchecked.length > 0 && engine.view === undefined && engine.representative === undefined;
 }
 
-/** @throws InputError `options` for a POSTCONDITION under `--simulate` */
+/** @throws InputError `options` for a check that `--simulate` cannot make */
 async function walkCheckerFor(
   model: CompiledModel,
   { postconditions = [] }: Config,
-  { simulate = false }: ExploreOptions,
+  { simulate = false, depth }: ExploreOptions,
 ): Promise<WalkChecker | undefined> {
   if (!simulate) return undefined;
   if (postconditions.length > 0)
     refuse(
       `--simulate cannot check POSTCONDITION ${postconditions.join(', ')}, which needs all states: remove one of the two`,
     );
+  const ofSteps = model.engine.properties.find(({ step }) => step !== undefined);
+  if (depth === 1 && ofSteps !== undefined)
+    refuse(`--simulate cannot check property ${ofSteps.name} with --depth 1, because it takes no step`);
   return model.unchecked.length === 0 ? undefined : (await import('./liveness.js')).walkChecker(model);
 }
 

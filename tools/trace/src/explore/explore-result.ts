@@ -115,7 +115,7 @@ export function exitCodeOf(explored: Explored): 0 | 1 | 2 | 130 {
   if (explored.interrupted && explored.found.ending.type === 'cancelled') return 130;
   switch (explored.found.ending.type) {
     case 'complete':
-      if (explored.until !== undefined) return 1;
+      if (explored.until !== undefined) return (explored.found.left ?? 0) === 0 ? 1 : 2;
       if (falsePostcondition(explored) !== undefined || explored.possible?.verdict === 'false') return 1;
       if (explored.possible?.verdict === 'could not tell') return 2;
       return otherFigures(explored) === undefined && uncheckedOf(explored).length === 0 ? 0 : 2;

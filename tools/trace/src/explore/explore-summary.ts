@@ -33,6 +33,7 @@ function summaryText(explored: Explored): string {
         ],
     ...(found.uncounted ?? []).map((why) => ['unknown', `generated states: ${why}`] as const),
     [walked === undefined ? 'checked' : 'judged', checkedText(explored)],
+    ...skippedNames(explored).map((names) => ['skipped', `${names} (--check)`] as const),
     ['time', `${seconds.toFixed(seconds < 10 ? 2 : 1)} s, ${thousands(rate)} states a second`],
     ['engine', found.threads === 1 ? 'one thread' : `${found.threads} threads`],
     ['memory', `${bytes}${thousands(Math.round(memory / 1e6))} MB in all`],
@@ -54,6 +55,8 @@ export function outcomeText(explored: Explored): string {
   const other = otherFigures(explored);
   switch (found.ending.type) {
     case 'complete':
+      if (explored.until !== undefined && (found.left ?? 0) > 0)
+        return `${name}: could not tell: TLCSet("exit", TRUE) ended the search before ${explored.until} was TRUE`;
       if (explored.until !== undefined)
         return `${name}: ${explored.until} is TRUE in no state: all were explored`;
       if (falsePostcondition(explored) !== undefined) return `${name}: does not hold`;
@@ -108,6 +111,19 @@ function checkedText(explored: Explored): string {
     ...(deadlock ? ['deadlock'] : []),
   ];
   return parts.join('; ') || 'nothing';
+}
+
+/** The checks of the cfg file that `--check` turned off. */
+function skippedNames({ opened: { config }, check, until }: Explored): readonly string[] {
+  if (until !== undefined) return [];
+  const skipped = {
+    invariants: check.invariants ? [] : config.invariants,
+    properties: check.refinement ? [] : config.properties,
+    postconditions: check.invariants || check.refinement ? [] : (config.postconditions ?? []),
+  };
+  return Object.entries(skipped).flatMap(([kind, names]) =>
+    names.length === 0 ? [] : [`${kind} ${names.join(', ')}`],
+  );
 }
 
 interface CheckedNames {

@@ -65,6 +65,8 @@ export type Ending =
       readonly path: readonly PathState[];
       /** The message of an Assert that is FALSE there: no rule is broken then, but something does not hold. */
       readonly assertion?: string;
+      /** The ASSUME that was being evaluated, if it was one. */
+      readonly assumption?: string;
     };
 
 /** A state on a shortest path: the values of the variables. */

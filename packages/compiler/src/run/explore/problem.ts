@@ -42,12 +42,7 @@ export function falseAssumption(engine: Engine): Ending | undefined {
       if (!holds()) return { type: 'assumption', name };
     } catch (thrown) {
       const ending = endingOf(engine, failure(thrown, { row: -1, generated: 0 }), []);
-      if (ending.type !== 'error' || ending.assertion !== undefined) return ending;
-      const { message, place } = ending.error;
-      const error = new EvaluationError(`ASSUME ${name} cannot be evaluated: ${message}`, place, {
-        cause: thrown,
-      });
-      return { ...ending, error };
+      return ending.type === 'error' ? { ...ending, assumption: name } : ending;
     }
   }
   return undefined;
