@@ -53,7 +53,7 @@ export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'u
    */
   readonly threads: (count: number) => ThreadOptions;
   /** @deprecated Nothing is refused here. */
-  readonly refusal: undefined;
+  readonly refusal: string | undefined;
 }
 
 /**

@@ -13,8 +13,7 @@ export type IrBound = FormulaBound;
 export type IrDefinition = Definition;
 export type LoweredAction = ActionName;
 
-export type EngineTable = never;
-export type TableColumn = never;
+export type { EngineTable, TableColumn } from './run/engine.js';
 
 export function printIr(formula: Formula, variables: readonly string[] = []): string {
   const parts = partsOf(formula).map((part) => printIr(part, variables));

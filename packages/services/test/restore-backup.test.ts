@@ -122,7 +122,9 @@ test('history stays readable across two restores and a snapshot, but a watch can
     ]);
     for (const skipped of [3, jump + 1, jump + 4, 2 * jump + 2]) {
       expect(() => read(skipped)).toThrow(compacted);
-      expect(() => application.apply({ type: 'txn', success: [range(skipped)] }, context)).toThrow(compacted);
+      expect(() =>
+        application.apply({ type: 'txn', compare: [], success: [range(skipped)] }, context),
+      ).toThrow(compacted);
     }
     for (const revision of [1, 2, 3, jump + 3, 2 * jump + 2])
       expect(() => watch(revision)).toThrow(compacted);

@@ -1,4 +1,5 @@
 // `npm run lint` checks the types in this file.
+import type { CompiledModel, Engine, ModelPrograms } from '@synod/compiler';
 import { formals, type LogEvent } from '@synod/multipaxos';
 import { type Result, witnesses } from '@synod/mutants';
 import type { TcpTransport } from '@synod/runtime';
@@ -7,6 +8,13 @@ import { expect, expectTypeOf, it } from 'vitest';
 it('LogEvent has the action Install', () => {
   const event = (action: 'Snapshot' | 'Install'): LogEvent => ({ action, params: { a: 'a1', s: 1 } });
   expect(formals[event('Install').action]).toEqual(['a', 's']);
+});
+
+it('deprecated members of the compiler keep their types', () => {
+  expectTypeOf<Engine['variableBits']>().toEqualTypeOf<readonly Int32Array[] | undefined>();
+  expectTypeOf<NonNullable<Engine['table']>['width']>().toEqualTypeOf<number>();
+  expectTypeOf<CompiledModel['refusal']>().toEqualTypeOf<string | undefined>();
+  expectTypeOf<ModelPrograms['packed']>().toEqualTypeOf<ModelPrograms['values'] | undefined>();
 });
 
 it('a TCP transport always counts TLS refusals', () => {

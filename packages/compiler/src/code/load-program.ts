@@ -28,7 +28,7 @@ import type { CodeData } from './writer.js';
 export interface ModelPrograms {
   readonly values: Program;
   /** @deprecated There is one program. */
-  readonly packed: undefined;
+  readonly packed: Program | undefined;
   /** For a thread that takes part in a search: what it shares with the others. */
   readonly joined?: Joined;
 }

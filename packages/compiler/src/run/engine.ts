@@ -9,6 +9,10 @@ import type { Span } from '../parse/syntax.js';
  * A rule of TLA+ that is broken on the way is an EvaluationError with its place and the values involved.
  */
 export interface Engine {
+  /** @deprecated Always absent. Use `decode`. */
+  readonly variableBits?: readonly Int32Array[];
+  /** @deprecated Always absent. Use `operator`. */
+  readonly table?: EngineTable;
   /** The root module. */
   readonly name: string;
   /** @deprecated There is one way to hold states. */
@@ -156,4 +160,18 @@ export interface Behaviour {
   readonly fairness: readonly Temporal[];
   /** The part of each PROPERTY that goes beyond single states and steps, if there is one. */
   readonly liveness: readonly { readonly name: string; readonly formula: Temporal }[];
+}
+
+/** The type of the deprecated `Engine.table`: operators that were evaluated together. */
+export interface EngineTable {
+  readonly width: number;
+  readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
+  column(asked: object): TableColumn | undefined;
+}
+
+/** The position of one operator's value in an `EngineTable`. */
+export interface TableColumn {
+  readonly from: number;
+  readonly words: number;
+  readonly value: (words: Int32Array, at: number) => TlaValue;
 }
