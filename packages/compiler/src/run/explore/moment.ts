@@ -11,6 +11,11 @@ interface Figures {
   readonly table: { readonly rows: number };
 }
 
+interface QueueProperty {
+  readonly name: string;
+  readonly judge: (states: Int32Array, at: number) => 'holds' | 'violated' | 'undecided';
+}
+
 /** Answers `TLCGet` and `TLCSet` while a model is explored, as TLC does with one worker. */
 export class Moment {
   /** In these, everything is evaluated. */
@@ -22,7 +27,9 @@ export class Moment {
   search: Figures | undefined;
   readonly #engine: Engine;
   /** The properties that are judged state by state, as they ask how many states wait. */
-  readonly #matched: readonly StatePredicate[];
+  readonly #matched: readonly QueueProperty[];
+  /** Those of them that one state at a time cannot decide: they are left to the liveness check. */
+  readonly #undecided = new Set<string>();
   readonly #began = performance.now();
   /** 0 for what is evaluated in the state that is expanded, 1 for what is evaluated in a state that it leads to. */
   #ahead = 0;
@@ -39,7 +46,8 @@ export class Moment {
 
   /** The part of a search's result that tells of it. */
   get told(): Pick<EngineExploration, 'judged' | 'registers'> {
-    return { judged: this.#matched.map(({ name }) => name), registers: this.surroundings.registers };
+    const judged = this.#matched.map(({ name }) => name).filter((name) => !this.#undecided.has(name));
+    return { judged, registers: this.surroundings.registers };
   }
 
   /** The engine for a search: what is asked of a new state is evaluated one level further on. */
@@ -71,8 +79,12 @@ export class Moment {
 
   /** Judges a state when its successors have been found. */
   after(states: Int32Array, at: number): Complaint | undefined {
-    const wrong = this.#matched.find(({ holds }) => !holds(states, at));
-    return wrong && { type: 'property', name: wrong.name, part: 'always' };
+    for (const { name, judge } of this.#matched) {
+      const verdict = judge(states, at);
+      if (verdict === 'violated') return { type: 'property', name, part: 'always' };
+      if (verdict === 'undecided') this.#undecided.add(name);
+    }
+    return undefined;
   }
 
   #figure(name: string): TlaValue | undefined {
@@ -97,22 +109,33 @@ export function answersOf(
 /**
  * The properties of the form `[](A => []B)`, where B asks how many states wait: TLC finds them violated as soon as B is false
  * when a state in which A holds has been expanded. Specifications that read a log say so that the log is matched.
+ *
+ * A state in which both A and B are false is undecided: it violates the property only if it follows one in which A holds.
  */
-function queueing({ behaviour, queueProperties }: Engine): readonly StatePredicate[] {
+function queueing({ behaviour, queueProperties }: Engine): readonly QueueProperty[] {
   try {
     const found = behaviour?.();
-    const holds = (one: Temporal, states: Int32Array, at: number): boolean => {
-      if (one.type === 'state') return found?.atoms.state(one.atom, states, at) === true;
-      if (one.type === 'and') return one.items.every((item) => holds(item, states, at));
-      if (one.type === 'or') return one.items.some((item) => holds(item, states, at));
-      return 'of' in one && holds(one.of, states, at) !== (one.type === 'not');
+    const judge = (formula: Temporal, states: Int32Array, at: number): ReturnType<QueueProperty['judge']> => {
+      let isExact = true;
+      // No short-circuiting: `[]B` can be replaced by B only if B holds in every state.
+      const holds = (one: Temporal): boolean => {
+        if (one.type === 'state') return found?.atoms.state(one.atom, states, at) === true;
+        if (one.type === 'and') return one.items.map(holds).every(Boolean);
+        if (one.type === 'or') return one.items.map(holds).some(Boolean);
+        const operand = 'of' in one && holds(one.of);
+        if (one.type === 'not') return !operand;
+        isExact &&= operand;
+        return operand;
+      };
+      if (!holds(formula)) return 'violated';
+      return isExact ? 'holds' : 'undecided';
     };
     return (found?.liveness ?? [])
       .filter(
         ({ name, formula }) => queueProperties?.includes(name) ?? /TLCGet\("queue"\)/.test(formula.span.text),
       )
       .filter(({ formula }) => formula.type === 'always' && isOfStates(formula))
-      .map(({ name, formula }) => ({ name, holds: (...state) => holds(formula, ...state) }));
+      .map(({ name, formula }) => ({ name, judge: (...state) => judge(formula, ...state) }));
   } catch (error) {
     // It is said later that they were not checked.
     if (error instanceof InputError) return [];
