@@ -31,3 +31,29 @@ it.each([
     expect([ending.type, ending.type === 'complete' ? distinct : undefined]).toEqual([type, states]);
   },
 );
+
+const nested = `---- MODULE Nested ----
+EXTENDS Integers
+VARIABLES x, l
+Init == x = 0 /\\ l = 0
+Up == x' = x + 1
+Twice == x' = 2 * x
+Add == x' = x + l
+Next == l < 3 /\\ l' = l + 1 /\\ ((Up \\cdot Add) \\cdot Twice)
+Values == x = <<0, 2, 8, 22>>[l + 1]
+Allowed == [][(Up \\cdot Add) \\cdot Twice]_x
+Forbidden == [][(Up \\cdot Up) \\cdot Twice]_x
+Enabled == l < 3 => ENABLED Next
+====`;
+
+it.each([
+  ['INVARIANT Values Enabled', 'complete'],
+  ['PROPERTY Allowed', 'complete'],
+  ['PROPERTY Forbidden', 'property'],
+])('a composition nested in the first action may leave out the same variables: %s', async (check, type) => {
+  const modules = await loadModules('Nested', async (name) => (name === 'Nested' ? nested : undefined));
+  const config = parseConfig(`INIT Init NEXT Next ${check} CHECK_DEADLOCK FALSE`);
+  const { ending, distinct } = await exploreEngine(compileModel({ modules, root: 'Nested', config }).engine);
+  expect(ending.type).toBe(type);
+  if (type === 'complete') expect(distinct).toBe(4);
+});

@@ -48,7 +48,8 @@ export function planOf(formula: Formula, tools: Tools, whole: string | undefined
   const effects = effectsFinder(tools.lowering, primed);
   const isLarge = sizeOf(formula, effects) > 20_000;
   const known = { others: new Set<Formula>(), joins: new WeakMap(), ends: new WeakSet<Then>() };
-  const planner: Planner = { ...tools, primed, inEnabled, effects, isLarge, ...known };
+  const optional = new Set(whole === '\\cdot' ? tools.variables.keys() : []);
+  const planner: Planner = { ...tools, primed, inEnabled, optional, effects, isLarge, ...known };
   const way: Way = {
     assigned: new Set(),
     flags: new Map(),
@@ -88,7 +89,10 @@ function planStep(planner: Planner, formula: Formula, way: Way, then: Then): Pla
       return planAlternatives(planner, formula, way, then);
     case 'forall': {
       const sets = formula.bounds.map(({ set }) => set);
-      return reading(planner, sets, unnamed, span, (here) => planForall(planner, formula, here, then));
+      return reading(planner, sets, unnamed, span, (here, checked) => {
+        const bounds = formula.bounds.map((bound, index) => ({ ...bound, set: checked[index] as Formula }));
+        return planForall(planner, formula, bounds, here, then);
+      });
     }
     case 'if': {
       const arms = [{ condition: formula.condition, value: formula.consequent }];
@@ -148,9 +152,9 @@ function planAlternatives(
       }));
     }
     const { bound, inner } = outermost(formula);
-    return reading(planner, [bound.set], way, bound.span, (here) => ({
+    return reading(planner, [bound.set], way, bound.span, (here, [set]) => ({
       step: 'each',
-      bound,
+      bound: { ...bound, set },
       next: planStep(planner, inner, here, after),
       span,
     }));
@@ -185,10 +189,16 @@ function planConjunction(planner: Planner, { items }: Formula<'and' | 'or'>, way
   return from(0, way);
 }
 
-/** TLC takes `\A x \in S : A` as the conjunction of its instances. */
-function planForall(planner: Planner, formula: Formula<'forall' | 'exists'>, way: Way, then: Then): Plan {
+/** TLC takes `\A x \in S : A` as the conjunction of its instances. @param bounds those of the formula, with their reads checked */
+function planForall(
+  planner: Planner,
+  formula: Formula<'forall' | 'exists'>,
+  bounds: readonly FormulaBound[],
+  way: Way,
+  then: Then,
+): Plan {
   const { lowering, others } = planner;
-  const { bounds, body, span } = formula;
+  const { body, span } = formula;
   if (!mayAssign(planner, body, way)) {
     const id = lowering.nextId();
     const exits: Way[] = [];
@@ -222,8 +232,8 @@ function planCase(
     if (other !== undefined) return planStep(planner, other, way, then);
     return { step: 'incomplete', variables: [], label: way.label, message, span };
   }
-  const { condition, value } = arm;
-  return reading(planner, [condition], way, span, (here) =>
+  const { value } = arm;
+  return reading(planner, [arm.condition], way, span, (here, [condition]) =>
     join(planner, here, then, span, (next) => ({
       step: 'branch',
       condition,
@@ -277,11 +287,12 @@ function planApply(planner: Planner, formula: Formula<'apply'>, way: Way, then: 
 /** `A \cdot B` */
 function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, then: Then): Plan {
   const { left, right, span } = formula;
+  const optional = new Set([...planner.optional, ...way.assigned]);
   const second: Then = (middle) => {
     const open = unassigned(planner, middle);
     const { now } = planner.lowering.facts.reads(right);
     const isNeeded = (index: number): boolean => !planner.inEnabled || now.has(index);
-    const missing = open.filter((index) => !way.assigned.has(index) && isNeeded(index));
+    const missing = open.filter((index) => !optional.has(index) && isNeeded(index));
     if (missing.length > 0 && planner.inEnabled) {
       const message = `the first action of \`${span.text}\` gives no value to a variable that the second one reads`;
       return { step: 'incomplete', variables: missing, label: way.label, message, span };
@@ -292,7 +303,9 @@ function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, th
     return { step: 'between', part: 'second', kept, next: planStep(planner, right, way, last), span };
   };
   const start: Way = { ...way, assigned: new Set(), label: undefined };
-  const first = planStep(planner, left, start, (middle) => splitByFlags(middle, span, second));
+  const first = planStep({ ...planner, optional }, left, start, (middle) =>
+    splitByFlags(middle, span, second),
+  );
   return { step: 'between', part: 'first', next: first, span };
 }
 
@@ -335,8 +348,7 @@ function planAssignment(
   then: Then,
 ): Plan {
   const { name, span } = formula;
-  const right = formula.arguments[1] as Formula;
-  return reading(planner, [right], way, span, (here) => {
+  return reading(planner, [formula.arguments[1] as Formula], way, span, (here, [right]) => {
     const next = then(withAssigned(here, [variable]));
     const assign = (value: Formula): Plan => ({ step: 'assign', variable, value, next, span });
     if (name === '=') return assign(right);

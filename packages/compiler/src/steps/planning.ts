@@ -13,6 +13,7 @@ import {
 import type { Lowered } from '../formula/lower-specification.js';
 import { type Lowering, sameComponents } from '../formula/place.js';
 import { type Span, unsupportedAt } from '../parse/syntax.js';
+import { withCheckedReads } from './checked-reads.js';
 import { type Plan, type PlanLabel, partsOf, type Rest } from './step-plan.js';
 
 export type Tools = Pick<Lowered, 'lowering' | 'variables'>;
@@ -22,6 +23,8 @@ export interface Planner extends Tools {
   readonly primed: boolean;
   /** Whether the plan is for `ENABLED`, which needs only some next state and may leave variables without a value. */
   readonly inEnabled: boolean;
+  /** Within the first action of `A \cdot B`: the variables that it may leave out, because they get their values outside the composition. */
+  readonly optional: ReadonlySet<number>;
   readonly effects: (formula: Formula) => Effects;
   /** The rest of each `\A` of which the first element has given values to variables. */
   readonly others: Set<Formula>;
@@ -129,32 +132,48 @@ export function unassignedReads(
 }
 
 /**
- * Continues with a plan that evaluates the terms, or ends in an error if they read a variable that has no value.
+ * Continues with a plan that evaluates the terms. Reading a variable that has no value is an error, so `then` must evaluate the terms that
+ * it is given: they check each read that only may happen.
  *
- * @throws InputError `tla-unsupported` if only the evaluation could show whether they read it
+ * @throws InputError `tla-unsupported` if such a read cannot be checked
  */
-export function reading(planner: Planner, terms: readonly Formula[], way: Way, span: Span, then: Then): Plan {
+export function reading<const Terms extends readonly Formula[]>(
+  planner: Planner,
+  terms: Terms,
+  way: Way,
+  span: Span,
+  then: (way: Way, terms: { readonly [Index in keyof Terms]: Formula }) => Plan,
+): Plan {
   const { lowering, variables, primed, inEnabled } = planner;
-  return requireAssigned(way, unassignedReads(planner, terms, way), span, then, (missing) => {
-    const names = missing.map((index) => `${variables[index]}${primed ? "'" : ''}`).join(', ');
-    const isRead = terms.some((term) =>
-      missing.some((index) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`)),
-    );
-    if (!inEnabled && !isRead && !missing.some((index) => way.flags.has(index))) {
+  const nameOf = (index: number): string => `${variables[index]}${primed ? "'" : ''}`;
+  const isRead = (index: number): boolean =>
+    terms.some((term) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`));
+  const fail = (missing: readonly number[]): Plan => {
+    const names = missing.map(nameOf).join(', ');
+    if (!inEnabled && !missing.some((index) => isRead(index) || way.flags.has(index))) {
       throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
     }
-    const message = `${names} ${isRead ? 'is' : 'may be'} used before it has been given a value`;
+    const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it has been given a value`;
     return { step: 'incomplete', variables: missing, label: way.label, message, span };
-  });
+  };
+  const evaluate: Then = (here) => {
+    const reads = unassignedReads(planner, terms, here);
+    const open = new Map(reads.map((index) => [index, { name: nameOf(index), flag: here.flags.get(index) }]));
+    const checked = terms.map((term) => withCheckedReads(term, open, primed, lowering));
+    type Checked = Parameters<typeof then>[1];
+    if (!checked.includes(undefined)) return then(here, checked as Checked);
+    return requireAssigned(here, reads, span, (end) => then(end, terms as Checked), fail);
+  };
+  return requireAssigned(way, unassignedReads(planner, terms, way).filter(isRead), span, evaluate, fail);
 }
 
 /** A formula that is only tested. */
 export function planGuard(planner: Planner, condition: Formula, way: Way, then: Then): Plan {
   if (condition.op === 'constant' && condition.value === true) return then(way);
   const { span } = condition;
-  return reading(planner, [condition], way, span, (here) => ({
+  return reading(planner, [condition], way, span, (here, [checked]) => ({
     step: 'when',
-    condition,
+    condition: checked,
     next: then(here),
     span,
   }));

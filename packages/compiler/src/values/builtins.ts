@@ -68,6 +68,10 @@ export const operations: ReadonlyMap<string, Operation> = new Map(
     Nat: gives.none(() => naturals),
     Int: gives.none(() => integers),
     Any: gives.none(() => anything),
+    // Not an operator of TLA+: the planner puts it in the place of a variable that has no value yet.
+    'unassigned variable': gives.one((name, span) =>
+      fail(span, `${store.textOf(name as Item)} is used before it has been given a value`),
+    ),
     '~': says.one((value, span) => !truth(value, span)),
     '=>': says.two((left, right, span) => !truth(left, span) || truth(right, span)),
     '<=>': says.two((left, right, span) => truth(left, span) === truth(right, span)),

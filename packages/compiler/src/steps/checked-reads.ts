@@ -1,0 +1,65 @@
+import type { Reads } from '../formula/facts.js';
+import { builtin, constant, type Formula } from '../formula/formula.js';
+import { bodyOf, type Lowering, sameComponents } from '../formula/place.js';
+import { rewrite } from './step-plan.js';
+
+/** A variable that may have no value yet. */
+export interface OpenVariable {
+  /** `x'`, or `x` in an initial predicate. */
+  readonly name: string;
+  /** TRUE at run time if it has a value. Undefined if it never has one. */
+  readonly flag: Formula | undefined;
+}
+
+/**
+ * Rewrites a formula so that reading a variable without a value is an evaluation error. Generated code would otherwise read a value left
+ * over from another successor. Definitions that read such a variable are inlined, because calls pass variables by value.
+ *
+ * @param primed whether the open variables are those of the next state
+ * @returns undefined if one of them is read by a recursive operator, ENABLED or `\cdot`, which cannot be rewritten
+ */
+export function withCheckedReads(
+  whole: Formula,
+  open: ReadonlyMap<number, OpenVariable>,
+  primed: boolean,
+  lowering: Lowering,
+): Formula | undefined {
+  const { facts } = lowering;
+  let isComplete = true;
+  const readsOpen = (reads: Reads, state: keyof Reads): boolean =>
+    [...reads[state]].some((index) => open.has(index));
+  const check = (formula: Formula, state: keyof Reads): Formula => {
+    if (!readsOpen(facts.reads(formula), state)) return formula;
+    const { span } = formula;
+    switch (formula.op) {
+      case 'variable':
+      case 'instanceVariable': {
+        const variable = open.get(formula.index);
+        if (variable === undefined) break;
+        const alternative = builtin('unassigned variable', [constant(variable.name, span)], span);
+        if (variable.flag === undefined) return alternative;
+        return { op: 'if', condition: variable.flag, consequent: formula, alternative, span };
+      }
+      case 'prime':
+        return { ...formula, of: check(formula.of, 'now') };
+      case 'unchanged':
+        return check(sameComponents(formula, lowering), state);
+      case 'call': {
+        const { definition, arguments: operands } = formula;
+        if (!facts.isRecursive(definition)) return check(bodyOf(definition, operands, lowering), state);
+        if (readsOpen(facts.readsOf(definition), state)) break;
+        if (definition.parameters.some((parameter) => facts.isPrimed(parameter))) break;
+        return { ...formula, arguments: operands.map((operand) => check(operand, state)) };
+      }
+      case 'enabled':
+      case 'compose':
+        break;
+      default:
+        return rewrite(formula, (inner) => ('op' in inner ? check(inner, state) : inner));
+    }
+    isComplete = false;
+    return formula;
+  };
+  const checked = check(whole, primed ? 'next' : 'now');
+  return isComplete ? checked : undefined;
+}
