@@ -145,6 +145,7 @@ export {
 } from './trace/tlc/trace-module.js';
 export { type EventLog, type Said } from './trace/trace.js';
 export { asksForOperators, eventCount } from './trace/trace-events.js';
+export { gapReason, gapText, isMidRun } from './trace/trace-gap.js';
 export { type Following, followTrace, nextEvents, type SearchContext } from './trace/validate-trace.js';
 export { variablesOf } from './transcription/common-operators.js';
 export { compareWithTlc } from './transcription/tlc-graph.js';

@@ -49,6 +49,11 @@ export interface Recorder {
    */
   receive(clock: VectorClock | undefined): void;
   /**
+   * Reports that later events may depend on steps that no trace contains. The next event gets `midRun` in its `meta`,
+   * which makes a divergence inconclusive. One mark covers the whole trace, so further calls have no effect.
+   */
+  markGap?(): void;
+  /**
    * Hands all recorded events to the operating system. Call it before you send a message that depends on
    * them: then a crash of the process loses nothing that others have heard of.
    *

@@ -55,6 +55,7 @@ export function recorder(options: RecorderOptions): Recorder {
   let seq = resume?.seq ?? 0;
   let first = resume?.header === undefined ? `${traceJson({ ...header, order: 'clock' })}\n` : '';
   let waiting = '';
+  let gap: 'pending' | 'marked' | undefined;
   let failure: { readonly error: unknown } | undefined;
   const flush = (): void => {
     if (failure !== undefined) throw failure.error;
@@ -75,7 +76,8 @@ export function recorder(options: RecorderOptions): Recorder {
     on: true,
     record(event) {
       if (failure !== undefined) return;
-      const said = eventText(event);
+      const said = eventText(gap === 'pending' ? withGapMark(event) : event);
+      if (gap === 'pending') gap = 'marked';
       known.tick();
       waiting += `${begins}${seq},"clock":${JSON.stringify(known.now())},${said}\n`;
       seq += 1;
@@ -83,6 +85,9 @@ export function recorder(options: RecorderOptions): Recorder {
     stamp: () => known.now(),
     receive(clock) {
       if (clock !== undefined) known.merge(clock);
+    },
+    markGap() {
+      gap ??= 'pending';
     },
     flush,
     close() {
@@ -93,6 +98,12 @@ export function recorder(options: RecorderOptions): Recorder {
       }
     },
   };
+}
+
+function withGapMark(event: RecordedEvent): RecordedEvent {
+  const { meta = {} } = event;
+  const isRecord = Object.prototype.toString.call(meta) === '[object Object]';
+  return { ...event, meta: { ...(isRecord ? (meta as object) : { value: meta }), midRun: true } };
 }
 
 /** The fields of an event, as the rest of a JSON object. */

@@ -8,6 +8,7 @@ import { suggestHidden } from '../trace/explain/suggest.js';
 import type { SearchOptions } from '../trace/search-options.js';
 import type { Trace } from '../trace/trace.js';
 import { eventCount } from '../trace/trace-events.js';
+import { gapReason } from '../trace/trace-gap.js';
 import type { TraceReport } from '../trace/trace-report.js';
 import { type Validation, validateTrace } from '../trace/validate-trace.js';
 import type { Model } from './model.js';
@@ -47,7 +48,11 @@ export function judgementOf(
 ): Judgement {
   const warnings = admit?.(trace) ?? [];
   const found = validateTrace(trace, space, options);
-  const reason = beyondModel(found, constants, advice) ?? textKeys(found) ?? damagedBefore(found, trace);
+  const reason =
+    beyondModel(found, constants, advice) ??
+    textKeys(found) ??
+    damagedBefore(found, trace) ??
+    (found.outcome.conforms ? undefined : gapReason(trace));
   const validation = { ...found, warnings: [...found.warnings, ...warnings] };
   return { validation, guards, constants, ...(reason === undefined ? {} : { reason }) };
 }

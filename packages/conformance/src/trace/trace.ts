@@ -29,6 +29,8 @@ export interface TraceHeader {
   readonly order: TraceOrder;
   /** Anything, as it stands there. */
   readonly meta?: Json;
+  /** The header, of this file or of one joined with it, that is marked with `midRun`. */
+  readonly gap?: Place | undefined;
   readonly place: Place;
 }
 
@@ -53,6 +55,8 @@ export interface TraceEvent {
   readonly end: number | undefined;
   /** Both of these as they were written, where numbers have fewer digits: nanoseconds since 1970. */
   readonly exact?: ExactTimes | undefined;
+  /** Set if the event is marked with `midRun`: steps before it were not traced. */
+  readonly midRun?: true;
   /** File and line. */
   readonly place: Place;
 }

@@ -270,10 +270,26 @@ function openTrace(folder: string, options: TraceOptions): OpenedTrace {
     onEvent: ({ action, params }) => followLogTrail(trail, { action, params } as LogAction),
   });
   refuseLoss(id, trail.maxBal, recovered.records);
+  if (ranUntraced(trail, recovered)) recorder.markGap?.();
   for (const { action, params } of swallowedActions(trail, recovered.records, id, cluster))
     recorder.record({ action, params });
   recorder.flush();
   return { recorder, traced: trail.executed, tracedBase: trail.base };
+}
+
+/**
+ * Whether the member voted or executed in a ballot that its trace never entered. Its promise would have been traced
+ * before it was sent, so a crash rarely leaves this state. The proposals of that ballot cannot be restored from the disk.
+ */
+function ranUntraced(
+  { maxBal, executed }: ReturnType<typeof newLogTrail>,
+  { records, snapshot }: LogStore['recovered'],
+): boolean {
+  const isSnapshotAhead = (snapshot?.slot ?? 0) > executed;
+  return records.some(
+    (record) =>
+      record.type !== 'learned' && record.bal > maxBal && (record.type === 'vote' || isSnapshotAhead),
+  );
 }
 
 /** Refuses to start a member that has forgotten what others rely on. */

@@ -202,6 +202,8 @@ export function peers({ cluster, channel, store, others, log }: MemberOptions, r
       try {
         const read = decodePeer(bytes, members);
         recorder.receive(read?.clock);
+        // Only a member that writes no trace sends no clock.
+        if (read?.message.type === 'log' && read.clock === undefined) recorder.markGap?.();
         if (read !== undefined) others.progress(from, read.position);
         return read?.message;
       } catch (error) {

@@ -135,6 +135,8 @@ function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], 
     trace = tracedEvent(id, trace, event);
   });
   refuseLoss(id, instance, records, trace);
+  // A crash rarely loses both the promise and the vote of a ballot: the node ran untraced, and the proposal is missing.
+  if (records.some(({ type, bal }) => type === 'vote' && bal > trace.maxBal)) recorder.markGap?.();
   const missing = missingActions(id, records, trace);
   for (const action of missing) recorder.record(actionEvent(action));
   recorder.flush();

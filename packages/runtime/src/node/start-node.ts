@@ -101,6 +101,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   return { ask, stop: end.stop, stopped: end.ended };
 }
 
+/** These messages follow an event of their sender, so they lack a clock only if the sender writes no trace. */
+const sentAfterEvent: ReadonlySet<string> = new Set(['1a', '1b', '2a', '2b', 'chosen']);
+
 /** Handles the messages of other nodes. */
 function receiver(around: Surroundings, clients: Requests): Transport['onReceive'] {
   const { cluster, known, others, limits, metrics, traces, random, step } = around;
@@ -122,7 +125,7 @@ function receiver(around: Surroundings, clients: Requests): Transport['onReceive
       if (!isBelievable(name, clock)) return metrics.ignored();
       // The clock must be merged before the step: the events of the step come after those of the sender.
       traces?.of(name).receive(clock);
-    }
+    } else if (sentAfterEvent.has(message.type)) traces?.of(name).markGap?.();
     metrics.message('received', message.type);
     const instance = known.of(name);
     step(instance, { type: 'message', from, message, chance: random() });

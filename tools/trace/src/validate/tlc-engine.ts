@@ -1,5 +1,6 @@
 import {
   divergenceOf,
+  gapReason,
   headOf,
   type Judgement,
   judgedBy,
@@ -100,6 +101,8 @@ async function reportOn(
   const strict = strictReason(trace, outcome, context.options);
   if (strict !== undefined) return { ...told, verdict: 'could not tell', reason: strict };
   if (outcome.conforms) return { ...told, verdict: 'conforms' };
+  const gap = gapReason(trace);
+  if (gap !== undefined) return { ...told, verdict: 'could not tell', reason: gap };
   const judgement = target && attempt(target, execution, context);
   if (judgement === undefined) {
     const divergence = await explainByTlc(trace, outcome, {

@@ -37,6 +37,7 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   const positions = logPositions(first.header.order, find);
   for (const event of events) positions.add(event);
   positions.finish();
+  const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
   // Files that name several name none.
   return {
@@ -44,6 +45,7 @@ export function joinTraces(traces: readonly Trace[]): Trace {
       ...first.header,
       model: models.size === 1 ? [...models][0] : undefined,
       init: joinInit(traces),
+      ...(gap && { gap }),
       hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],
     },
     events,

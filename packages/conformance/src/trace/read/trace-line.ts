@@ -4,6 +4,7 @@ import { splitTimes } from '../order.js';
 import type { Pattern } from '../pattern.js';
 import { type PatternReader, readWhole } from '../read-pattern.js';
 import type { EventParameters, TraceEvent, TraceHeader } from '../trace.js';
+import { isMidRun } from '../trace-gap.js';
 import { checkFields, fieldText, shown } from './event-object.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 
@@ -93,6 +94,7 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
     hidden: [...new Set(header.hidden)],
     order: header.order ?? 'total',
     ...(header.meta === undefined ? {} : { meta: header.meta as Json }),
+    ...(isMidRun(header.meta) && { gap: place }),
     place,
   };
 }
@@ -124,6 +126,7 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
     end: event.end,
     place,
   };
+  if (event.clock !== undefined && isMidRun(event.meta)) return { ...read, exact, midRun: true };
   return exact === undefined ? read : { ...read, exact };
 }
 

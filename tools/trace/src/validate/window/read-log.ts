@@ -1,6 +1,7 @@
 import {
   didYouMean,
   graphBytes,
+  isMidRun,
   type LeftOut,
   type Line,
   recogniseExecution,
@@ -41,6 +42,8 @@ export interface LogFile {
   readonly count: number;
   /** The `meta` of these events, where they have one. */
   readonly remarks: readonly unknown[];
+  /** The first line read that is marked with `midRun`. */
+  readonly gap: TraceHeader['gap'];
 }
 
 /**
@@ -62,13 +65,20 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
   let count = 0;
   let isOver = false;
   const remarks: unknown[] = [];
-  const strict = (events: readonly TraceEvent[]): readonly LoggedEvent[] =>
-    events.map((event) => checked(event, count++, reader.header?.order === 'total'));
+  let gap: TraceHeader['gap'];
+  const onMeta = (meta: unknown, { place }: Line): void => {
+    remarks.push(meta);
+    if (isMidRun(meta)) gap ??= place;
+  };
+  const strict = (events: readonly TraceEvent[]): readonly LoggedEvent[] => {
+    gap ??= events.find(({ midRun }) => midRun)?.place;
+    return events.map((event) => checked(event, count++, reader.header?.order === 'total'));
+  };
   const read = function* (found: Iterable<Line>): Generator<LoggedEvent> {
     for (const line of found) {
       const { header: before } = reader;
       const isPlain = reader.header?.order === 'clock' && !reader.inside;
-      const plain = isPlain ? plainEvent(line, count, remarks) : undefined;
+      const plain = isPlain ? plainEvent(line, count, onMeta) : undefined;
       if (plain === undefined) {
         const events = reader.line(line);
         const { header: now } = reader;
@@ -98,6 +108,9 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
     leftOut,
     remarks,
     next: async () => (first.length > 0 ? first.splice(0) : next()),
+    get gap() {
+      return header.gap ?? gap;
+    },
     get count() {
       return count;
     },
@@ -124,7 +137,12 @@ function admit({ spec, hidden, init, order, place }: TraceHeader): void {
 const fields = new Set(['process', 'seq', 'clock', 'action', 'params', 'meta']);
 
 /** An event with everything that the window needs, and nothing else; undefined if the line is to be read strictly. */
-function plainEvent({ text, place, open }: Line, index: number, remarks: unknown[]): LoggedEvent | undefined {
+function plainEvent(
+  source: Line,
+  index: number,
+  onMeta: (meta: unknown, line: Line) => void,
+): LoggedEvent | undefined {
+  const { text, place, open } = source;
   let json: Partial<LoggedEvent & LogEvent & { meta: unknown }> | null;
   try {
     json = JSON.parse(text) as typeof json;
@@ -138,7 +156,7 @@ function plainEvent({ text, place, open }: Line, index: number, remarks: unknown
   const weight = weightOf(clock, process);
   if (weight === undefined || action === undefined || !hasAll(action, params)) return undefined;
   const { file = '', line = 0 } = place;
-  if (json.meta !== undefined) remarks.push(json.meta);
+  if (json.meta !== undefined) onMeta(json.meta, source);
   return {
     event: { action, params } as LogEvent,
     process,

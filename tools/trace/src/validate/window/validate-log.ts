@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path';
 import type { TraceHeader, TraceReport } from '@synod/conformance';
 import {
+  gapText,
   headerConstants,
   joinTraces,
   strictReason,
@@ -163,14 +164,8 @@ async function verdictOf(
       : `the run matches up to here, and of this event it can't be told: ${because}.`;
     return { verdict: 'could not tell', reason: describe(new InputError('window', message, { file, line })) };
   }
-  const late = logs.find(({ header }) => fieldOf(header.meta, 'midRun') === true);
-  if (late !== undefined) {
-    const message = `this trace starts in the middle of a run, so the earlier steps that its events depend on are missing. Enable tracing on all members from their first start.`;
-    return {
-      verdict: 'could not tell',
-      reason: describe(new InputError('window', message, late.header.place)),
-    };
-  }
+  const gap = logs.find((log) => log.gap !== undefined)?.gap;
+  if (gap !== undefined) return { verdict: 'could not tell', reason: gapText(gap) };
   const { specs } = await openProject();
   const path = join(specs, 'ReplicatedLog.tla');
   const module = { file: relative(process.cwd(), path), text: (await readModuleText(path)) ?? '' };

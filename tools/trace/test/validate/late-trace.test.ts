@@ -1,0 +1,115 @@
+import { join } from 'node:path';
+import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
+import { clusterOf } from '@synod/roles';
+import { fileTraces, memoryDisk, memoryNetwork as nodeNetwork, openLedger, startNode } from '@synod/runtime';
+import { describe, expect, it } from 'vitest';
+import { bench, linesOf, slow } from './bench.js';
+
+const { folder, read, write, validate } = bench();
+
+/** For each start of a cluster, the members that write a trace. The disks survive from one start to the next. */
+type Runs = readonly (readonly string[])[];
+
+const both = ['a1', 'a2'];
+const engine = ['--model', 'MCPaxosTiny', '--engine', 'model'];
+
+async function runLog(name: string, members: readonly string[], runs: Runs): Promise<void> {
+  const disks = members.map((id) => ({ id, data: memoryLogDisk() }));
+  for (const traced of runs) {
+    const network = memoryNetwork(members);
+    const logs = await Promise.all(
+      disks.map(({ id, data }) =>
+        openLog({
+          id,
+          members,
+          transport: network.transport(id),
+          data,
+          tick: 10,
+          snapshot: () => ['no state'],
+          ...(traced.includes(id) && { trace: join(folder, name) }),
+        }),
+      ),
+    );
+    for (const log of logs) {
+      void (async () => {
+        for await (const _ of log.entries());
+      })().catch(() => {});
+    }
+    for (const log of logs) await log.propose('command');
+    await Promise.all(logs.map((log) => log.stop()));
+  }
+}
+
+async function runNodes(name: string, runs: Runs): Promise<void> {
+  const cluster = clusterOf(both);
+  const disk = memoryDisk();
+  for (const traced of runs) {
+    const network = nodeNetwork(both);
+    const nodes = await Promise.all(
+      both.map(async (id) =>
+        startNode({
+          id,
+          cluster,
+          ledger: await openLedger(id, { cluster: cluster.name, node: id, disk }),
+          transport: network.transport(id),
+          ...(traced.includes(id) && { traces: fileTraces(join(folder, name), id, cluster) }),
+        }),
+      ),
+    );
+    await network.client('a1').propose('law', 'v1');
+    await Promise.all(nodes.map((node) => node.stop()));
+  }
+}
+
+async function expectInconclusive(args: readonly string[], place: string = '.ndjson:'): Promise<void> {
+  const { status, stderr } = await validate(['--together', ...args]);
+  expect(status).toBe(2);
+  expect(stderr).toContain(place);
+  expect(stderr).toContain('steps before this line were not traced');
+}
+
+describe('a replicated log', slow, () => {
+  it.each([
+    ['starts late', ['a1'], [[], ['a1']]],
+    ['is switched off and on again', ['a1'], [['a1'], [], ['a1']]],
+    ['is never enabled on one member', both, [['a2']]],
+  ])('is inconclusive if tracing %s', async (title, members, runs) => {
+    const name = `log ${title}`;
+    await runLog(name, members, runs);
+    await expectInconclusive([name]);
+  });
+
+  it('conforms after a restart, and diverges if that trace is wrong', async () => {
+    await runLog('log', both, [both, both]);
+    expect((await validate(['--together', 'log'])).status).toBe(0);
+    write('log/a1.ndjson', read('log/a1.ndjson').replace(/("Execute".*"s":)1\b/, '$12'));
+    expect((await validate(['--together', 'log'])).status).toBe(1);
+  });
+});
+
+describe('single-value nodes', slow, () => {
+  it.each([
+    ['starts late', [[], both]],
+    ['is never enabled on one node', [['a2']]],
+  ])('are inconclusive if tracing %s', async (title, runs) => {
+    const name = `nodes ${title}`;
+    await runNodes(name, runs);
+    await expectInconclusive([`${name}/law`, ...engine]);
+  });
+
+  it('conform after a restart, and mark no gap', async () => {
+    await runNodes('nodes', [both, both]);
+    expect(read('nodes/law/a1.ndjson') + read('nodes/law/a2.ndjson')).not.toContain('midRun');
+    expect((await validate(['--together', 'nodes/law', ...engine])).status).toBe(0);
+  });
+});
+
+it('honours midRun in the header of any file, not only the first', slow, async () => {
+  const [header = ''] = linesOf('paxos-clock-forgotten-promise/a1.ndjson');
+  const event = (process: string): string =>
+    JSON.stringify({ process, seq: 0, clock: { [process]: 1 }, action: 'Phase2b', params: { a: process } });
+  const first = write('first.ndjson', [header, event('a1')]);
+  const late = JSON.stringify({ ...(JSON.parse(header) as object), meta: { midRun: true } });
+  await expectInconclusive([first, write('second.ndjson', [late, event('a2')])], 'second.ndjson:1:');
+  expect((await validate([first])).status).toBe(1);
+});
