@@ -3,8 +3,10 @@
 export {
   type JudgedTrace,
   type Judgement,
+  judgeTrace,
+  type ReportOptions,
+  reportTrace,
 } from './model/judge-trace.js';
-export { judgeTrace, type ReportOptions, reportTrace } from './model/judge-with-invariants.js';
 export type { Model } from './model/model.js';
 export { type ModelOfOptions, modelOf, modulesModel } from './model/spec-model.js';
 export { eventReport } from './trace/explain/explain-trace.js';

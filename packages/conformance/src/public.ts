@@ -27,8 +27,7 @@ export { type Degree, type GraphStatistics, graphStatistics } from './graph/grap
 export { readGraph } from './graph/read-any-graph.js';
 export type * from './graph/state-graph-format.js';
 export { behaviourTo, dotText, itfText, jsonText, ndjsonText } from './graph/write-graph.js';
-export type { JudgedTrace } from './model/judge-trace.js';
-export { judgeTrace, type ReportOptions, reportTrace } from './model/judge-with-invariants.js';
+export { type JudgedTrace, judgeTrace, type ReportOptions, reportTrace } from './model/judge-trace.js';
 export type { Keep, Model } from './model/model.js';
 export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model/model-vocabulary.js';
 export { type OpenGraphOptions, openGraph } from './model/open-graph.js';

@@ -135,7 +135,7 @@ async function failureReport(
 async function traceReport(model: Model, lines: readonly string[]): Promise<TraceReport | undefined> {
   if (lines.length < 2) return undefined;
   const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'run' });
-  const { report } = judgeTrace(withoutPlaces(trace), model, []);
+  const { report } = judgeTrace(withoutPlaces(trace), model, [], { invariants: false });
   return report.verdict === 'diverges' ? report : undefined;
 }
 

@@ -1,10 +1,12 @@
 import type { Constants } from '@synod/spec';
 import { describe, InputError, type TlaValue } from '@synod/tla';
+import { checkInvariants, type InvariantOptions } from '../trace/check-invariants.js';
 import { beyondModel, damagedBefore, nearBound, textKeys } from '../trace/explain/beyond-model.js';
 import { explainTrace } from '../trace/explain/explain-trace.js';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
 import { shrinkTrace } from '../trace/explain/shrink.js';
 import { suggestHidden } from '../trace/explain/suggest.js';
+import { withInvariants } from '../trace/invariant-report.js';
 import type { SearchOptions } from '../trace/search-options.js';
 import type { Trace } from '../trace/trace.js';
 import { eventCount } from '../trace/trace-events.js';
@@ -58,17 +60,17 @@ export function judgementOf(
 }
 
 /**
- * Holds an execution against a model.
+ * Validates a trace against a model, and evaluates the model's invariants along it.
  *
- * @param files what the execution is called in messages
- * @throws InputError if it cannot be told: the trace names what the specification does not have, is one of another
- *   specification or with other constants, goes beyond the bounds of the model, diverges after a damaged line, or (code `limit`) allows too much
+ * @param files the name of the execution in messages
+ * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
+ *   damaged line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
  */
 export function judgeTrace(
   trace: Trace,
   model: Model<Vocabulary>,
   files: readonly string[],
-  options: SearchOptions = {},
+  options: InvariantOptions = {},
 ): JudgedTrace {
   const started = performance.now();
   const { validation, reason, guards } = judgementOf(trace, model, options);
@@ -79,7 +81,7 @@ export function judgeTrace(
     throw new InputError(isBeyond ? 'beyond-model' : code, reason, first?.place);
   }
   const divergence = conforms ? undefined : explainTrace(validation, guards, options);
-  const report: TraceReport = {
+  const steps: TraceReport = {
     files,
     spec: trace.header.spec ?? '',
     against: model.name,
@@ -91,6 +93,8 @@ export function judgeTrace(
     ...(divergence === undefined ? { verdict: 'conforms' } : { verdict: 'diverges', divergence }),
     seconds: (performance.now() - started) / 1000,
   };
+  const report = withInvariants(steps, checkInvariants(validation, options), options.invariants);
+  if (report.verdict === 'could not tell') throw new InputError('invariant', report.reason as string);
   return { validation, report };
 }
 
@@ -100,7 +104,7 @@ export interface Judging extends Pick<Model, 'name' | 'warnings'> {
 }
 
 /** How an execution is judged, and what is said of it. */
-export interface ReportOptions extends SearchOptions {
+export interface ReportOptions extends InvariantOptions {
   /** Whether an execution does not conform if something of it was left out or could not be compared. */
   readonly strict?: boolean | undefined;
   /** Whether it is looked for a step that the log lacks, and with which a divergence would be none. */
@@ -138,11 +142,18 @@ export function reportTrace(
     matched = validation.outcome.matched;
     warnings.push(...model.warnings, ...validation.warnings);
     const told = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
+    // The engine `model` has no cfg file, and its invariants are theorems that are slow to evaluate with many ballots.
+    const skipsInvariants =
+      judgement.reason !== undefined || ('judge' in model && options.invariants !== true);
+    const finish = (result: Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>): TraceReport => {
+      const invariants = skipsInvariants ? [] : checkInvariants(validation, options);
+      return withInvariants({ ...told, ...result, seconds: seconds() }, invariants, options.invariants);
+    };
     const reason = judgement.reason ?? strictReason(trace, { ...validation, conforms }, options);
-    if (reason !== undefined) return { ...told, verdict: 'could not tell', reason, seconds: seconds() };
-    if (conforms) return { ...told, verdict: 'conforms', seconds: seconds() };
+    if (reason !== undefined) return finish({ verdict: 'could not tell', reason });
+    if (conforms) return finish({ verdict: 'conforms' });
     const divergence = divergenceOf(judgement, options, (warning) => warnings.push(warning));
-    return { ...told, verdict: 'diverges', divergence, seconds: seconds() };
+    return finish({ verdict: 'diverges', divergence });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return { ...common, matched, warnings, ...refusal(error), seconds: seconds() };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { modelOfText, traceOfLines } from '../../test/text-model.js';
 import { invariantCases, tillConfig, tillModule } from '../../test/till.js';
-import { reportTrace } from '../model/judge-with-invariants.js';
+import { reportTrace } from '../model/judge-trace.js';
 import '../vitest/index.js';
 
 const model = await modelOfText(tillModule, tillConfig);

@@ -4,8 +4,7 @@ import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/cov
 import { coverageSuite } from '../coverage/suite.js';
 import { missedThresholds, rateText, type Thresholds } from '../coverage/thresholds.js';
 import { pathOf } from '../engine/open-engine.js';
-import type { JudgedTrace } from '../model/judge-trace.js';
-import { judgeTrace } from '../model/judge-with-invariants.js';
+import { type JudgedTrace, judgeTrace } from '../model/judge-trace.js';
 import type { Model } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import type { Vocabulary } from '../model/model-vocabulary.js';
