@@ -103,3 +103,20 @@ describe('a recorder', () => {
     expect(noRecorder.stamp()).toBeUndefined();
   });
 });
+
+it.each([
+  [undefined, { midRun: true }],
+  [{ host: 'h' }, { host: 'h', midRun: true }],
+  ['note', { value: 'note', midRun: true }],
+])('marks a gap once, in the next event, and keeps its meta %j', (meta, marked) => {
+  let text = '';
+  const sink = { write: (lines: string): void => void (text += lines), close: (): void => {} };
+  const trace = recorder({ process: 'p', header: { trace: 1, spec: 'S' }, sink });
+  for (let i = 0; i < 3; i++) {
+    trace.record({ action: 'Step', meta });
+    trace.markGap?.();
+  }
+  trace.flush();
+  const events = text.trim().split('\n').slice(1);
+  expect(events.map((line) => (JSON.parse(line) as { meta?: unknown }).meta)).toEqual([meta, marked, meta]);
+});

@@ -102,8 +102,11 @@ export function recorder(options: RecorderOptions): Recorder {
 
 function withGapMark(event: RecordedEvent): RecordedEvent {
   const { meta = {} } = event;
-  const isRecord = Object.prototype.toString.call(meta) === '[object Object]';
-  return { ...event, meta: { ...(isRecord ? (meta as object) : { value: meta }), midRun: true } };
+  return { ...event, meta: { ...(isRecord(meta) ? meta : { value: meta }), midRun: true } };
+}
+
+function isRecord(value: unknown): value is object {
+  return Object.prototype.toString.call(value) === '[object Object]';
 }
 
 /** The fields of an event, as the rest of a JSON object. */

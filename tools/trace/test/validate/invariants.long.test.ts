@@ -54,6 +54,13 @@ it('evaluates invariants with TLC', slow, async () => {
   ]);
 });
 
+it('honours midRun with TLC', slow, async () => {
+  const rejected = { action: 'Pay', params: [1], state: { cash: 2 } };
+  const late = writeTrace('late.ndjson', [{ ...till, meta: { midRun: true } }, rejected]);
+  const reports = await byTlc([late, writeTrace('whole.ndjson', [till, rejected]), '--spec', 'Till.tla']);
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['could not tell', 'diverges']);
+});
+
 it('compares {} with TLC', { timeout: 180_000 }, async () => {
   const files = emptyObjectCases.map(({ header, events }, i) =>
     writeTrace(`shelf${i}.ndjson`, [{ trace: 1, spec: 'Shelf', ...header }, ...events]),

@@ -13,7 +13,12 @@ type Runs = readonly (readonly string[])[];
 const both = ['a1', 'a2'];
 const engine = ['--model', 'MCPaxosTiny', '--engine', 'model'];
 
-async function runLog(name: string, members: readonly string[], runs: Runs): Promise<void> {
+async function runLog(
+  name: string,
+  members: readonly string[],
+  runs: Runs,
+  snapshotEvery?: number,
+): Promise<void> {
   const disks = members.map((id) => ({ id, data: memoryLogDisk() }));
   for (const traced of runs) {
     const network = memoryNetwork(members);
@@ -26,6 +31,7 @@ async function runLog(name: string, members: readonly string[], runs: Runs): Pro
           data,
           tick: 10,
           snapshot: () => ['no state'],
+          ...(snapshotEvery !== undefined && { snapshotEvery }),
           ...(traced.includes(id) && { trace: join(folder, name) }),
         }),
       ),
@@ -79,6 +85,11 @@ describe('a replicated log', slow, () => {
     await expectInconclusive([name]);
   });
 
+  it('marks the gap if a snapshot has replaced the untraced votes', async () => {
+    await runLog('snapshots', ['a1'], [['a1'], [], ['a1']], 1);
+    expect(read('snapshots/a1.ndjson')).toContain('"midRun":true');
+  });
+
   it('conforms after a restart, and diverges if that trace is wrong', async () => {
     await runLog('log', both, [both, both]);
     expect((await validate(['--together', 'log'])).status).toBe(0);
@@ -90,6 +101,7 @@ describe('a replicated log', slow, () => {
 describe('single-value nodes', slow, () => {
   it.each([
     ['starts late', [[], both]],
+    ['is switched off and on again', [both, [], both]],
     ['is never enabled on one node', [['a2']]],
   ])('are inconclusive if tracing %s', async (title, runs) => {
     const name = `nodes ${title}`;
