@@ -226,23 +226,13 @@ interface TraceOptions {
   readonly recovered: LogStore['recovered'];
 }
 
-function logTraceHeader(
-  cluster: Cluster,
-  { configuration, before, recovered }: TraceOptions,
-): RecordedHeader {
-  // The header is written only to a new trace, which lacks the steps that led to the state on the disk.
-  const isLate = recovered.records.length > 0 || (recovered.snapshot?.slot ?? 0) > 0;
+function logTraceHeader(cluster: Cluster, { configuration, before }: TraceOptions): RecordedHeader {
   const { trace, constants } = traceHeader(cluster);
   return {
     trace,
     spec: 'ReplicatedLog',
     constants: { ...constants, Noop: 'noop' },
-    meta: {
-      cluster: cluster.name,
-      configuration,
-      ...(before !== undefined && { before }),
-      ...(isLate && { midRun: true }),
-    },
+    meta: { cluster: cluster.name, configuration, ...(before !== undefined && { before }) },
   };
 }
 

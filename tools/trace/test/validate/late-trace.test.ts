@@ -17,7 +17,7 @@ async function runLog(
   name: string,
   members: readonly string[],
   runs: Runs,
-  snapshotEvery?: number,
+  compacts: boolean = false,
 ): Promise<void> {
   const disks = members.map((id) => ({ id, data: memoryLogDisk() }));
   for (const traced of runs) {
@@ -31,7 +31,6 @@ async function runLog(
           data,
           tick: 10,
           snapshot: () => ['no state'],
-          ...(snapshotEvery !== undefined && { snapshotEvery }),
           ...(traced.includes(id) && { trace: join(folder, name) }),
         }),
       ),
@@ -41,7 +40,12 @@ async function runLog(
         for await (const _ of log.entries());
       })().catch(() => {});
     }
-    for (const log of logs) await log.propose('command');
+    for (const log of logs) {
+      await log.applied(await log.propose('command'));
+      if (!compacts || traced.length > 0) continue;
+      log.takeSnapshot();
+      await expect.poll(() => log.status().snapshot, slow).toBeGreaterThan(0);
+    }
     await Promise.all(logs.map((log) => log.stop()));
   }
 }
@@ -85,9 +89,12 @@ describe('a replicated log', slow, () => {
     await expectInconclusive([name]);
   });
 
-  it('marks the gap if a snapshot has replaced the untraced votes', async () => {
-    await runLog('snapshots', ['a1'], [['a1'], [], ['a1']], 1);
-    expect(read('snapshots/a1.ndjson')).toContain('"midRun":true');
+  it.each([
+    ['late', [[], ['a1']]],
+    ['resumed', [['a1'], [], ['a1']]],
+  ])('is inconclusive if a snapshot replaced the votes that a %s trace lacks', async (name, runs) => {
+    await runLog(name, ['a1'], runs, true);
+    await expectInconclusive([name]);
   });
 
   it('conforms after a restart, and diverges if that trace is wrong', async () => {
