@@ -269,11 +269,20 @@ function isDefinitionNext(reader: Reader): boolean {
   return reader.ahead(count).type === '==';
 }
 
+/** Rejects a literal or an operator expression after HIDE, as SANY does. Names in proofs are not resolved. */
+function requireFactName(fact: Expression): void {
+  const isOperation =
+    fact.type === 'apply' && fact.path.length === 0 && fact.arguments.length > 0 && operators.has(fact.name);
+  if (fact.type !== 'literal' && !isOperation) return;
+  throw wrongAt(fact.span, `HIDE takes names of theorems, assumptions and steps, not \`${fact.span.text}\``);
+}
+
 /** `BY a, MODULE M DEF b`, USE and HIDE. */
 function readFacts(reader: Reader): void {
-  reader.take();
+  const isHide = reader.take().type === 'HIDE';
   reader.skip('ONLY');
   const fact = (): unknown => (reader.skip('MODULE') ? reader.word() : operand(reader));
-  if (!/^DEFS?$/.test(reader.next())) reader.listed(fact);
+  const hidden = (): unknown => (reader.next() === 'MODULE' ? fact() : requireFactName(operand(reader)));
+  if (!/^DEFS?$/.test(reader.next())) reader.listed(isHide ? hidden : fact);
   if (reader.skip('DEF') || reader.skip('DEFS')) reader.listed(fact);
 }
