@@ -232,7 +232,9 @@ function temporalText(w: Writer, formula: Formula, close: Close = (inner) => inn
   };
   if (!w.facts.isTemporal(formula)) {
     const isStep = w.facts.reads(close(formula)).next.size > 0;
-    return node(isStep ? 'step' : 'state', { atom: `atom(${w.predicate(close(formula))})` });
+    const isAngle = formula.op === 'and' && isChangingStep(formula);
+    const atom = `atom(${w.predicate(close(isAngle ? subscriptFirst(formula) : formula))})`;
+    return node(isStep ? 'step' : 'state', { atom });
   }
   switch (formula.op) {
     case 'always':
@@ -240,8 +242,9 @@ function temporalText(w: Writer, formula: Formula, close: Close = (inner) => inn
       return node(formula.op, { of: inner(formula.of) });
     case 'fair': {
       // Steps of the action that change the subscript, and whether one is possible.
-      const action = close(changingStep(formula.action, formula.subscript, span));
-      const tests = [w.predicate(action), w.predicate({ op: 'enabled', action, span })];
+      const step = changingStep(formula.action, formula.subscript, span);
+      const taken = close(subscriptFirst(step));
+      const tests = [w.predicate(taken), w.predicate({ op: 'enabled', action: close(step), span })];
       return node('fair', { kind: JSON.stringify(formula.kind), atom: `atom(${tests.join(', ')})` });
     }
     case 'and':
@@ -284,4 +287,17 @@ function instances(w: Writer, { bounds, body, span }: Formula<'forall' | 'exists
   return writeParts(w, { op: 'map', bounds: sets.toReversed(), body, span }, (inner, part) =>
     temporalText(inner, part, close),
   );
+}
+
+/** Whether a conjunction has the form of `<<A>>_v`. */
+function isChangingStep({ items }: Formula<'and' | 'or'>): boolean {
+  const [, last] = items;
+  return (
+    items.length === 2 && last?.op === 'builtin' && last.name === '~' && last.arguments[0]?.op === 'unchanged'
+  );
+}
+
+/** Tests the subscript of `<<A>>_v` before the action, as TLC does: the action may be undefined on a stuttering step. */
+function subscriptFirst(step: Formula<'and' | 'or'>): Formula {
+  return { ...step, items: step.items.toReversed() };
 }
