@@ -1,15 +1,14 @@
 import { type Config, InputError } from '@synod/tla';
 import { load, type ModelPrograms } from './code/load-program.js';
 import { emitProgram } from './code/program-code.js';
-import { definitionsIn, reachable } from './formula/facts.js';
-import { constant, type Formula } from './formula/formula.js';
+import { constant } from './formula/formula.js';
 import { lower } from './formula/lower.js';
 import type { Lowered } from './formula/lower-specification.js';
+import { readsFigure, refuseChangingConstants } from './formula/search-figures.js';
 import type { Modules } from './resolve/load-modules.js';
 import type { AskedOperator, Engine } from './run/engine.js';
 import type { ThreadOptions } from './run/explore/exploration.js';
 import { askable } from './steps/asked/askable.js';
-import { partsOf } from './steps/step-plan.js';
 import { nowhere } from './values/show.js';
 import { symmetryOfConstants } from './values/symmetry.js';
 
@@ -71,6 +70,7 @@ export function compileModel({
   memo,
 }: CompileOptions): CompiledModel {
   const plain = lower(modules, root, config);
+  refuseChangingConstants(plain, modules, config);
   const whole = constantsSymmetry ? symmetric(plain) : plain;
   const lowered = asked === undefined ? whole : askable(whole, asked);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
@@ -98,17 +98,9 @@ export function compileModel({
 
 /** The properties that read `TLCGet("queue")`, directly or through definitions. */
 function queueProperties({ properties }: Lowered): readonly string[] {
-  const readsQueue = (formula: Formula): boolean => {
-    const [name] = formula.op === 'builtin' && formula.name === 'TLCGet' ? formula.arguments : [];
-    return (name?.op === 'constant' && name.value === 'queue') || partsOf(formula).some(readsQueue);
-  };
   return properties
-    .filter(({ temporal }) => temporal.flatMap(withDefinitions).some(readsQueue))
+    .filter(({ temporal }) => temporal.some((part) => readsFigure(part, 'queue')))
     .map(({ name }) => name);
-}
-
-function withDefinitions(formula: Formula): readonly Formula[] {
-  return [formula, ...Array.from(reachable(definitionsIn(formula)), ({ body }) => body)];
 }
 
 /** The module that loads a program in a thread. It is named late: a bundle for a browser may have no URL. */

@@ -1,6 +1,7 @@
 import { definitionsIn, reachable } from '../formula/facts.js';
 import type { Definition, Formula, Local } from '../formula/formula.js';
 import { call, localUse, newLocal } from '../formula/formula.js';
+import { readsFigure } from '../formula/search-figures.js';
 import { unsupportedAt } from '../parse/syntax.js';
 import { partsOf } from '../steps/step-plan.js';
 import { rows } from '../values/builtins.js';
@@ -72,8 +73,20 @@ export function argumentsOf(
     if (operand.op === 'lambda') return [writeLambda(w, operand)];
     const text = w.facts.isStrict(definition, parameter) ? w.value(operand) : argumentText(w, operand);
     if (!w.facts.isPrimed(parameter)) return [text];
-    return [text, w.at.next === undefined ? text : argumentText(w.primed(), operand)];
+    if (w.at.next === undefined) return [text, text];
+    if (!readsLevel(w, operand)) return [text, argumentText(w.primed(), operand)];
+    return [text, argumentText(w, { op: 'prime', of: operand, span: operand.span })];
   });
+}
+
+/** Writes `formula'`. The level is not a variable, so a formula that reads it is told at run time that it is primed. */
+export function writePrimed(w: Writer, formula: Formula, ask: Ask): string {
+  if (!readsLevel(w, formula)) return ask(w.primed(), formula);
+  return w.run('atNextLevel', w.primed().later(formula, ask), formula.span);
+}
+
+function readsLevel({ facts }: Writer, formula: Formula): boolean {
+  return facts.hasEffects(formula) && readsFigure(formula, 'level');
 }
 
 /** An argument that may not be evaluated: what costs nothing and cannot fail is, of the rest a function is passed. */

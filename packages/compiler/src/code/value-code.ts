@@ -15,7 +15,15 @@ import {
   writeQuantifier,
   writeRecord,
 } from './collections.js';
-import { kept, writeCall, writeLambda, writeLet, writeLocal, writeOperatorUse } from './definition-code.js';
+import {
+  kept,
+  writeCall,
+  writeLambda,
+  writeLet,
+  writeLocal,
+  writeOperatorUse,
+  writePrimed,
+} from './definition-code.js';
 import { inlinedForEnabled, writeInstanceVariable, writeModuleEnabled } from './enabled-code.js';
 import { writeCompose } from './plan-code.js';
 import { type Ask, itself, type Specification, storedOf, truthOf, valueOf, Writer } from './writer.js';
@@ -63,7 +71,7 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   if: writeIf,
   case: writeCase,
   let: writeLet,
-  prime: (w, { of }, ask) => ask(w.primed(), of),
+  prime: (w, { of }, ask) => writePrimed(w, of, ask),
   unchanged: (w, formula) => writeJunction(w, sameComponents(formula, w.lowering)),
   enabled: writeModuleEnabled,
   compose: (w, formula) => {

@@ -160,6 +160,7 @@ export class Facts {
       if (exposed.has('prime')) for (const need of primed) given.add(need);
     }
     for (const need of given) needs.add(need);
+    if (isCache(definition) && of(operands[1] as Formula).size === 0) needs.delete('asks');
     return inner ? needs.add(definition) : needs;
   }
 
@@ -247,6 +248,11 @@ export class Facts {
   }
 }
 
+/** Whether it is the library's `TLCCache`. With a constant key, TLC evaluates the cached expression once, even if it reads registers. */
+function isCache({ name, action, inner }: Definition): boolean {
+  return name === 'TLCCache' && action === undefined && !inner;
+}
+
 function localsIn(formula: Formula): readonly Local[] {
   return [...('local' in formula ? [formula.local] : []), ...partsOf(formula).flatMap(localsIn)];
 }
@@ -292,7 +298,7 @@ const whole: ReadonlySet<string> = new Set(
 const oneByOne: ReadonlySet<string> = new Set('and or choose filter except if case'.split(' '));
 
 /** The formulas directly within one that are evaluated whenever it is. */
-function firstIn(formula: Formula): readonly Formula[] {
+export function firstIn(formula: Formula): readonly Formula[] {
   if (whole.has(formula.op)) return partsOf(formula);
   if (oneByOne.has(formula.op)) return partsOf(formula).slice(0, 1);
   if ('bounds' in formula) return formula.bounds.map(({ set }) => set);

@@ -22,7 +22,7 @@ import {
 import * as members from './set.js';
 import { concrete, elementsOf, equal, isIn } from './set.js';
 import * as sets from './sets.js';
-import { beyond, fail, needInteger, show } from './show.js';
+import { beyond, fail, needInteger, show, surroundedBy } from './show.js';
 import * as store from './store.js';
 import { internFunction, shapeOn, sortedSet } from './store.js';
 import { tlcOperations } from './tlc.js';
@@ -166,6 +166,9 @@ export const runtime: Readonly<Record<string, unknown>> = {
   fail,
   unionOfParts: sets.unionOfParts,
   lazily,
+  // A lazy value would be evaluated after the prime has ended.
+  atNextLevel: (evaluate: () => Value, span: Span) =>
+    surroundedBy({ isPrimed: true }, () => concrete(evaluate(), span)),
   elementsOfTuple,
   isBetween,
   lazyFunction: (domain: Value, compute: LazyFunction['compute']) => new LazyFunction(domain, compute),

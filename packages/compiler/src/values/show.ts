@@ -32,6 +32,8 @@ export interface Surroundings {
   readonly warnings?: Map<string, string>;
   /** The figures of the search that `TLCGet` is asked for by a name, as far as they are known. */
   readonly figure?: ((name: string) => TlaValue | undefined) | undefined;
+  /** Whether a primed expression is being evaluated, in which `TLCGet("level")` is the level of the next state. */
+  readonly isPrimed?: boolean;
   /** The values that `TLCSet` has put somewhere, by the text of the register's name. */
   readonly registers: Map<string, TlaValue>;
 }

@@ -14,7 +14,7 @@ import {
   says,
   type Value,
 } from './item.js';
-import { concrete, elementsOf, fromTla, setOf, toTla } from './set.js';
+import { concrete, elementsOf, fromTla, functionOf, setOf, toTla } from './set.js';
 import { fail, needText, show, surroundings, warn, wholeText } from './show.js';
 import { internFunction, modelItem, shapeOn, sortedSet, stringItem, textOf, tupleOf } from './store.js';
 
@@ -32,6 +32,12 @@ export class FailedAssertion extends EvaluationError {
 function registered(name: Value, span: Span): Value | undefined {
   const known = surroundings.registers.get(key(toTla(name, span)));
   return known === undefined ? undefined : fromTla(known, span);
+}
+
+/** `TLCGet("all")`: maps each numbered register to the sequence of its values in all workers, of which there is one. */
+function allRegisters(span: Span): Value {
+  const numbered = [...surroundings.registers].filter(([name]) => /^\d+$/.test(name));
+  return functionOf(new Map(numbered.map(([name, value]) => [Number(name), fromTla([value], span)])), span);
 }
 
 /** The whole text of a value. An interval that is known as one is written so; of sets in variables nobody knows what they were. */
@@ -73,7 +79,10 @@ export const tlcOperations: Operations = {
     if (known !== undefined) return known;
     if (!isString(name)) return fail(span, `TLCGet(${show(name)}): nothing was put there by TLCSet`);
     const figure = surroundings.figure?.(textOf(name));
+    if (typeof figure === 'number' && textOf(name) === 'level' && surroundings.isPrimed === true)
+      return figure + 1;
     if (figure !== undefined) return fromTla(figure, span);
+    if (textOf(name) === 'all' && surroundings.figure !== undefined) return allRegisters(span);
     // Specifications with `A \cdot B` ask whether TLC was started with what it needs for that.
     if (textOf(name) === '-Dtlc2.tool.impl.Tool.cdot') return stringItem('true');
     throw unsupportedAt(`\`TLCGet(${show(name)})\` in this place`, span);

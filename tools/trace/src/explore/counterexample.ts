@@ -76,7 +76,9 @@ export function labelOf(engine: Engine, from: PathState, to: PathState): Label |
       if (engine.successor.every((word, index) => word === wanted[index])) label = engine.label(number);
     });
   } catch (error) {
-    if (!(error instanceof EvaluationError || error instanceof RangeError)) throw error;
+    // An action that reads `TLCGet("level")` cannot be evaluated after the search. The counterexample is shown without its label.
+    const isUnsupported = error instanceof InputError && error.code === 'tla-unsupported';
+    if (!(isUnsupported || error instanceof EvaluationError || error instanceof RangeError)) throw error;
   }
   return label;
 }

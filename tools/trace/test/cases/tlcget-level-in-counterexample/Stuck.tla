@@ -1,0 +1,6 @@
+---- MODULE Stuck ----
+EXTENDS Naturals, TLC
+VARIABLE n
+Init == n = 0
+Next == TLCGet("level") < 3 /\ n' = n + 1
+====

@@ -1,0 +1,5 @@
+---- MODULE Bound ----
+EXTENDS Naturals, TLC
+CONSTANT Max
+Seen == TLCGet("distinct")
+====
