@@ -25,7 +25,7 @@ export function withCheckedReads(
   lowering: Lowering,
 ): Formula | undefined {
   const { facts } = lowering;
-  let isComplete = true;
+  const unchecked: Formula[] = [];
   const readsOpen = (reads: Reads, state: keyof Reads): boolean =>
     [...reads[state]].some((index) => open.has(index));
   const check = (formula: Formula, state: keyof Reads): Formula => {
@@ -57,9 +57,9 @@ export function withCheckedReads(
       default:
         return rewrite(formula, (inner) => ('op' in inner ? check(inner, state) : inner));
     }
-    isComplete = false;
+    unchecked.push(formula);
     return formula;
   };
   const checked = check(whole, primed ? 'next' : 'now');
-  return isComplete ? checked : undefined;
+  return unchecked.length === 0 ? checked : undefined;
 }

@@ -47,13 +47,17 @@ Enabled == l < 3 => ENABLED Next
 ====`;
 
 it.each([
-  ['INVARIANT Values Enabled', 'complete'],
-  ['PROPERTY Allowed', 'complete'],
+  ['INVARIANT Values Enabled', 4],
+  ['PROPERTY Allowed', 4],
   ['PROPERTY Forbidden', 'property'],
-])('a composition nested in the first action may leave out the same variables: %s', async (check, type) => {
-  const modules = await loadModules('Nested', async (name) => (name === 'Nested' ? nested : undefined));
-  const config = parseConfig(`INIT Init NEXT Next ${check} CHECK_DEADLOCK FALSE`);
-  const { ending, distinct } = await exploreEngine(compileModel({ modules, root: 'Nested', config }).engine);
-  expect(ending.type).toBe(type);
-  if (type === 'complete') expect(distinct).toBe(4);
-});
+])(
+  'a composition nested in the first action may leave out the same variables: %s',
+  async (check, outcome) => {
+    const modules = await loadModules('Nested', async (name) => (name === 'Nested' ? nested : undefined));
+    const config = parseConfig(`INIT Init NEXT Next ${check} CHECK_DEADLOCK FALSE`);
+    const { ending, distinct } = await exploreEngine(
+      compileModel({ modules, root: 'Nested', config }).engine,
+    );
+    expect(ending.type === 'complete' ? distinct : ending.type).toBe(outcome);
+  },
+);

@@ -116,7 +116,7 @@ function queueing({ behaviour, queueProperties }: Engine): readonly QueuePropert
   try {
     const found = behaviour?.();
     const judge = (formula: Temporal, states: Int32Array, at: number): ReturnType<QueueProperty['judge']> => {
-      let isExact = true;
+      const underAlways: boolean[] = [];
       // No short-circuiting: `[]B` can be replaced by B only if B holds in every state.
       const holds = (one: Temporal): boolean => {
         if (one.type === 'state') return found?.atoms.state(one.atom, states, at) === true;
@@ -124,11 +124,11 @@ function queueing({ behaviour, queueProperties }: Engine): readonly QueuePropert
         if (one.type === 'or') return one.items.map(holds).some(Boolean);
         const operand = 'of' in one && holds(one.of);
         if (one.type === 'not') return !operand;
-        isExact &&= operand;
+        underAlways.push(operand);
         return operand;
       };
       if (!holds(formula)) return 'violated';
-      return isExact ? 'holds' : 'undecided';
+      return underAlways.every(Boolean) ? 'holds' : 'undecided';
     };
     return (found?.liveness ?? [])
       .filter(
