@@ -291,6 +291,7 @@ function lowerOnce<Key>(
   const { lowering } = around;
   const locals = parameters.map((one) => newLocal(lowering, one.name, one.arity));
   const made = { ...newDefinition(lowering, name, constant(false, span)), parameters: locals, ...more };
+  addDeprecatedMembers(made, lowering);
   known.set(key, made);
   const inner = withLocals(around, locals);
   withinStack(placeOf(span), () => {
@@ -300,6 +301,18 @@ function lowerOnce<Key>(
     made.body = isFunction && lowered.op === 'function' ? { ...lowered, self } : lowered;
   });
   return made;
+}
+
+/** They are computed on demand and are not enumerable, so that copying a definition does not compute them before it has a body. */
+function addDeprecatedMembers(definition: Definition, lowering: Lowering): void {
+  const level = (): number => {
+    const { now, next } = lowering.facts.readsOf(definition);
+    return next.size > 0 ? 2 : Math.min(now.size, 1);
+  };
+  Object.defineProperties(definition, {
+    recursive: { get: () => lowering.facts.isRecursive(definition) },
+    level: { get: level },
+  });
 }
 
 function callOf(definition: Definition, expression: Application, place: Place): Formula {

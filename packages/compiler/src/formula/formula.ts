@@ -35,6 +35,10 @@ export interface Definition {
   readonly action?: string;
   /** Whether it is one of a LET, or an argument: it may use names of its surroundings. */
   readonly inner: boolean;
+  /** @deprecated Only the definitions written in a specification have it. Inspect the calls in `body` instead. */
+  readonly recursive?: boolean;
+  /** @deprecated Only the definitions written in a specification have it: 0 constant, 1 state, 2 action. Inspect `body` instead. */
+  readonly level?: 0 | 1 | 2;
 }
 
 /** `x, y \in S` or `<<x, y>> \in S`. */

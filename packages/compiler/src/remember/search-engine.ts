@@ -63,13 +63,13 @@ export function searchEngine(
         again(() => meaning.catchUp());
         return act(...given);
       };
-    const { constraints, actionConstraints, behaviour, decode } = made.engine;
+    const { constraints, actionConstraints, behaviour } = made.engine;
     return {
       ...made.engine,
       constraints: constraints.map((one) => ({ ...one, holds: caughtUp(one.holds) })),
       actionConstraints: actionConstraints.map((one) => ({ ...one, holds: caughtUp(one.holds) })),
       ...(behaviour && { behaviour: caughtUp(behaviour) }),
-      decode: caughtUp(decode),
+      decode: caughtUp((states: Int32Array, at: number) => made.engine.decode(states, at)),
       ...rememberedChecks(made.engine, made.parts, parts, within),
       get multiplicity() {
         return successors.multiplicity;

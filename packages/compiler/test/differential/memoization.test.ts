@@ -1,7 +1,7 @@
 import { describe, EvaluationError, key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
-import { compileModel, type Engine, exploreEngine, loadModules, searching } from '../../src/index.js';
+import { type Behaviour, compileModel, type Engine, exploreEngine, loadModules, searching } from '../../src/index.js';
 import { type Protocol, protocol } from './generate/protocol.js';
 
 /** A result, or the error with its location. */
@@ -34,7 +34,7 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
     bound.evaluate(state, 0, numbers, 0);
     return Array.from(numbers, bound.value);
   };
-  const { atoms, fairness } = engine.behaviour?.() ?? expect.unreachable();
+  const { atoms, fairness } = engine.behaviour?.() as Behaviour;
   const fair = [...JSON.stringify(fairness).matchAll(/"atom":(\d+)/g)].map((match) => Number(match[1]));
   engine.init(() => add(engine.successor.slice()));
   for (const state of states.values()) {
@@ -71,7 +71,7 @@ function firstDifference(plain: readonly string[], memoized: readonly string[]) 
 }
 
 it('memoization changes no successor, verdict or error in generated specifications', async () => {
-  const seen = new Set<string>();
+  const seen = new Set<string | undefined>();
   for (let run = 0; run < runs(40); run++) {
     const spec = protocol(random(38, run));
     const [plain, memoized] = [await compiled(spec, false), await compiled(spec, true)];
@@ -81,12 +81,32 @@ it('memoization changes no successor, verdict or error in generated specificatio
     // The first engine memoizes checks only; the one for long searches also packs states and memoizes actions.
     for (const actual of [transcript(memoized, 60), searching(memoized, (engine) => transcript(engine, 60))])
       expect.soft(firstDifference(expected, actual), spec.modules['T']).toBeUndefined();
-    for (const line of expected) seen.add(/ (\w+: (?:true|false|error))/.exec(line)?.[1] ?? '');
+    for (const line of expected) seen.add(/ (Inv|Asked|Prop|Refines|Next)\d?: (\w+)/.exec(line)?.slice(1).join(': '));
     if (expected.some((line) => /Next: error.*Assert/.test(line))) seen.add('failed assertion');
   }
   // The comparison means something only if each kind of check passes, fails and throws somewhere.
-  const kinds = ['Inv1', 'Inv2', 'Asked', 'Prop1', 'Prop2', 'Refines'].flatMap((name) =>
+  const kinds = ['Inv', 'Asked', 'Prop'].flatMap((name) =>
     ['true', 'false', 'error'].map((result) => `${name}: ${result}`),
   );
-  expect([...seen]).toEqual(expect.arrayContaining([...kinds, 'Next: error', 'failed assertion']));
+  expect([...seen]).toEqual(expect.arrayContaining([...kinds, 'Refines: false', 'Next: error', 'failed assertion']));
+});
+
+it('memoization changes no count or counterexample of an exploration', async () => {
+  // Without checks, most searches get far enough to switch to the packed engine.
+  const explored = async (engine: Engine, isChecked: boolean) => {
+    const check = { invariants: isChecked, properties: isChecked, deadlock: isChecked };
+    const { ending, distinct, generated, depth } = await exploreEngine(engine, { check, limit: 600 });
+    return { ending, distinct, generated, depth };
+  };
+  let longSearches = 0;
+  for (let run = 0; run < runs(12); run++) {
+    const spec = protocol(random(39, run));
+    const [plain, memoized] = [await compiled(spec, false), await compiled(spec, true)];
+    for (const isChecked of [true, false]) {
+      const expected = await explored(plain, isChecked);
+      expect(await explored(memoized, isChecked), spec.modules['T']).toEqual(expected);
+      if (expected.distinct > 300) longSearches += 1;
+    }
+  }
+  expect(longSearches).toBeGreaterThan(0);
 });

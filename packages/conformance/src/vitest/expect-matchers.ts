@@ -13,7 +13,7 @@ import { divergenceText } from '../trace/text/divergence-text.js';
 import { shorten } from '../trace/text/wrap-text.js';
 import type { Trace } from '../trace/trace.js';
 import type { TraceReport } from '../trace/trace-report.js';
-import { observationWithWholeMaps, replaceCollection, withWholeMaps } from './collections.js';
+import { observationWithWholeMaps, replaceCollection, withWholeMaps } from './maps-and-sets.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions {

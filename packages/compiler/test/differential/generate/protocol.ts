@@ -62,7 +62,7 @@ function numberOf(scope: Scope): string {
     () => guarded(`${p} # First`, `f[Parent[${p}]]`),
     () => '(Total % 3)',
     () => '(Cardinality(msgs) % 3)',
-    () => `At(LAMBDA x : f[x], ${p})`,
+    () => `At(LAMBDA y : f[y], ${p})`,
     () => `At(Level, ${p})`,
     () => `(LET t${scope.depth} == ${inner()} IN IF n = 1 THEN t${scope.depth} ELSE 0)`,
     ...scope.messages.map((m) => () => guarded(`${m}.type = "ack"`, `${m}.val`)),
@@ -106,7 +106,12 @@ function matchOf(m: string, scope: Scope): readonly string[] {
           () => `(${m}.type = "req" \\/ ${m}.val = 1)`,
         ),
     );
-  return Array.from({ length: 1 + random.below(3) }, conjunct);
+  // A conjunct that can fail, in front of one that rejects the message.
+  const unguarded = [
+    random.pick([`${m}.val >= n`, `Assert(n < 2 /\\ f[${m}.from] = 0, "stale message")`]),
+    `${m}.type = ${random.pick(['"ack"', '"other"'])}`,
+  ];
+  return random.below(6) === 0 ? unguarded : Array.from({ length: 1 + random.below(3) }, conjunct);
 }
 
 function conditionOf(scope: Scope): string {
@@ -188,6 +193,7 @@ function stepPropertyOf(scope: Scope): string {
     () => `Primed(Level, ${processOf(scope)}) >= n`,
     () => `log # <<>> => Newest' >= Newest`,
     () => `n' \\in Above`,
+    () => 'Abstract!Fits',
     () => `(${conditionOf(scope)})' \\/ n' = n`,
     () => `(ENABLED Bump(First)) => ${value()} <= n'`,
     () => `Abstract!Rise \\/ Of(${processOf(scope)})!Rise`,
@@ -197,10 +203,10 @@ function stepPropertyOf(scope: Scope): string {
 
 const abstract = `---- MODULE Counter ----
 EXTENDS Integers
-VARIABLES count, last
+VARIABLES count, last, allowed
 Grows(v) == v' >= v
 Rise == Grows(count) /\\ (count > 0 => last' >= last)
-Step == count < 2 /\\ count' = count + 1 /\\ last' = last
+Fits == count' \\in allowed
 Spec == count >= 0 /\\ [][Rise]_count
 ====`;
 
@@ -230,8 +236,8 @@ Keeps(v) == UNCHANGED v
 Assign(v, e) == v' = e
 Send(m) == msgs' = msgs \\cup {m}
 Bump(x) == f[x] < 2 /\\ f' = [f EXCEPT ![x] = @ + 1] /\\ UNCHANGED <<g, msgs, log, n>>
-Abstract == INSTANCE Counter WITH count <- ${numberOf({ ...top, depth: 1 })}, last <- ${last}
-Of(p) == INSTANCE Counter WITH count <- f[p], last <- ${numberOf({ ...own, depth: 1 })}
+Abstract == INSTANCE Counter WITH count <- ${numberOf({ ...top, depth: 1 })}, last <- ${last}, allowed <- Above
+Of(p) == INSTANCE Counter WITH count <- f[p], last <- ${numberOf({ ...own, depth: 1 })}, allowed <- {n}
 Init == f = [x \\in S |-> 0] /\\ g = [x \\in S |-> x] /\\ msgs = {} /\\ log = <<>> /\\ n = 0
 ${actions.map((name) => `${name}(p) == ${actionOf(own)}`).join('\n')}
 Request(p) == Send([type |-> "req", from |-> p]) /\\ UNCHANGED <<f, g, log, n>>
