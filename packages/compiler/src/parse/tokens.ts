@@ -74,7 +74,7 @@ infix 14-14 ^, ^^
 postfix 15-15 ', ^+ ⁺, ^*, ^#`;
 
 /** Each spelling in a list, with the name of what it stands for. */
-export function spellingsIn(list: string): readonly (readonly [spelling: string, name: string])[] {
+function spellingsIn(list: string): readonly (readonly [spelling: string, name: string])[] {
   return list.split(', ').flatMap((written) => {
     const spellings = written.split(' ');
     return spellings.map((spelling) => [spelling, spellings[0] as string] as const);

@@ -19,7 +19,8 @@ function combinations(elements: readonly Stored[], k: number): readonly Item[] {
   const subsets: Item[] = [];
   const indices = Array.from({ length: k }, (_, index) => index);
   const slack = elements.length - k;
-  while (slack >= 0) {
+  if (slack < 0) return subsets;
+  for (;;) {
     subsets.push(sortedSet(indices.map((index) => elements[index] as Stored)));
     const movable = indices.findLastIndex((index, position) => index < position + slack);
     if (movable < 0) break;

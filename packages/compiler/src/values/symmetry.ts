@@ -184,9 +184,9 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
   const sets: (readonly Stored[])[] = [];
   for (const value of values) {
     const elements = isEnumerated(value) ? value.items : [];
-    const moved = sets.flat();
+    const moved = new Set(sets.flat());
     // Of sets that share elements, the first: the others follow it, or are none that stay as they are.
-    if (elements.length > 1 && elements.every((each) => isModel(each) && !moved.includes(each)))
+    if (elements.length > 1 && elements.every((each) => isModel(each) && !moved.has(each)))
       sets.push(elements);
   }
   const keeps = (permutation: Images): boolean => {

@@ -1,7 +1,14 @@
 import { describe, EvaluationError, key, modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
-import { type Behaviour, compileModel, type Engine, exploreEngine, loadModules, searching } from '../../src/index.js';
+import {
+  type Behaviour,
+  compileModel,
+  type Engine,
+  exploreEngine,
+  loadModules,
+  searching,
+} from '../../src/index.js';
 import { type Protocol, protocol } from './generate/protocol.js';
 
 /** A result, or the error with its location. */
@@ -81,14 +88,17 @@ it('memoization changes no successor, verdict or error in generated specificatio
     // The first engine memoizes checks only; the one for long searches also packs states and memoizes actions.
     for (const actual of [transcript(memoized, 60), searching(memoized, (engine) => transcript(engine, 60))])
       expect.soft(firstDifference(expected, actual), spec.modules['T']).toBeUndefined();
-    for (const line of expected) seen.add(/ (Inv|Asked|Prop|Refines|Next)\d?: (\w+)/.exec(line)?.slice(1).join(': '));
+    for (const line of expected)
+      seen.add(/ (Inv|Asked|Prop|Refines|Next)\d?: (\w+)/.exec(line)?.slice(1).join(': '));
     if (expected.some((line) => /Next: error.*Assert/.test(line))) seen.add('failed assertion');
   }
   // The comparison means something only if each kind of check passes, fails and throws somewhere.
   const kinds = ['Inv', 'Asked', 'Prop'].flatMap((name) =>
     ['true', 'false', 'error'].map((result) => `${name}: ${result}`),
   );
-  expect([...seen]).toEqual(expect.arrayContaining([...kinds, 'Refines: false', 'Next: error', 'failed assertion']));
+  expect([...seen]).toEqual(
+    expect.arrayContaining([...kinds, 'Refines: false', 'Next: error', 'failed assertion']),
+  );
 });
 
 it('memoization changes no count or counterexample of an exploration', async () => {

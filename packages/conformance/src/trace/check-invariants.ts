@@ -139,15 +139,15 @@ class Evaluations {
   }
 
   #evaluate(state: number): readonly Failure[] {
-    let failures = noFailures;
+    const failures: Failure[] = [];
     for (const invariant of this.#invariants) {
       const failure = evaluate(invariant, state);
       if (failure === undefined) continue;
-      failures = [...failures, failure];
+      failures.push(failure);
       this.failed.add(failure.name);
       if (failure.error !== undefined) this.errors.push(failure);
     }
-    return failures;
+    return failures.length === 0 ? noFailures : failures;
   }
 }
 

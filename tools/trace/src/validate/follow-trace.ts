@@ -40,68 +40,8 @@ export async function followCommand(
   const timer = timeout === undefined ? undefined : setTimeout(() => stop.abort('late'), timeout * 1000);
   const progress = terminalProgress();
   try {
-    const hooks: { atEnd?: () => void } = {};
-    const losses = new Set<string>();
-    const listener = { onIdle: () => hooks.atEnd?.(), onLoss: (message: string) => void losses.add(message) };
-    const chunks =
-      file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
-    const name = file === '-' ? standardInput : file;
-    const { header, events, warnings, leftOut } = await streamWith(options.map, { chunks, file: name });
-    const seen: TraceEvent[] = [];
-    let isRejected = false;
-    const trace = (): Trace => ({
-      header,
-      events: seen,
-      warnings: [...warnings, ...losses],
-      leftOut: isRejected ? before(seen.at(-1) as TraceEvent, leftOut) : leftOut,
-    });
-    const choice = await chooser(openProject, options)(trace());
-    const { target } = choice;
-    if (target === undefined)
-      throw new InputError('options', 'to follow a trace, a graph or a model is needed: name one');
-    const search = searchOptions(options);
-    const push = pusher(header, target, search);
-    const reportNow = (): ReturnType<typeof reportTrace> =>
-      // What was followed is judged whole, even if no time is left.
-      reportTrace(trace(), target, [file], {
-        ...options,
-        ...search,
-        expired: () => false,
-        engine: choice.engine,
-      });
-    let satisfies = options.invariants === false ? undefined : invariantPusher(header, target, search);
-    let judged = 0;
-    hooks.atEnd = () => {
-      // In a partial order, a process whose log lags may yet make possible what is not possible now.
-      if (push !== undefined || header.order !== 'total' || judged === seen.length) return;
-      judged = seen.length;
-      const { outcome } = judgedBy(target, trace(), search).validation;
-      if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
-        stop.abort();
-    };
-    for await (const event of events) {
-      seen.push(event);
-      isRejected = push !== undefined && !push(event);
-      if (isRejected) break;
-      if (satisfies?.(event) === false) {
-        satisfies = undefined;
-        const { verdict, invariants = [] } = reportNow();
-        if (verdict === 'diverges') break;
-        progress.done();
-        for (const { message } of visible(invariants)) console.error(`synod: warning: ${message}`);
-      }
-      progress(`${name}: ${seen.length} events, and a behaviour that takes them all; waiting for more`);
-      // Who interrupts wants to know of all that has been written; whose time is over does not.
-      if (stop.signal.reason === 'late') break;
-    }
-    progress.done();
-    const report = reportNow();
-    const late = `${name}: time ran out after ${counted(seen.length, 'event')}: give a longer --timeout`;
-    const [loss] = options.strict === true ? losses : [];
-    const reason = stop.signal.reason === 'late' ? late : loss;
-    const isOpen = reason !== undefined && report.verdict === 'conforms';
-    const told = isOpen ? { ...report, verdict: 'could not tell' as const, reason } : report;
-    return await printReports([told], options, colours(options.color));
+    const report = await follow(openProject, file, options, stop, progress);
+    return await printReports([report], options, colours(options.color));
   } finally {
     progress.done();
     clearTimeout(timer);
@@ -111,6 +51,84 @@ export async function followCommand(
     process.removeListener('SIGINT', interrupt);
     process.removeListener('SIGTERM', interrupt);
   }
+}
+
+type Report = ReturnType<typeof reportTrace>;
+
+/** Validates events as they arrive, until one is rejected or `stop` is aborted. */
+async function follow(
+  openProject: () => Promise<Project>,
+  file: string,
+  options: ValidateOptions,
+  stop: AbortController,
+  progress: ReturnType<typeof terminalProgress>,
+): Promise<Report> {
+  const hooks: { atEnd?: () => void } = {};
+  const losses = new Set<string>();
+  const listener = { onIdle: () => hooks.atEnd?.(), onLoss: (message: string) => void losses.add(message) };
+  const chunks =
+    file === '-' ? untilAborted(graphBytes(file), stop.signal) : tail(file, stop.signal, listener);
+  const name = file === '-' ? standardInput : file;
+  const { header, events, warnings, leftOut } = await streamWith(options.map, { chunks, file: name });
+  const seen: TraceEvent[] = [];
+  let isRejected = false;
+  const trace = (): Trace => ({
+    header,
+    events: seen,
+    warnings: [...warnings, ...losses],
+    leftOut: isRejected ? before(seen.at(-1) as TraceEvent, leftOut) : leftOut,
+  });
+  const choice = await chooser(openProject, options)(trace());
+  const { target } = choice;
+  if (target === undefined)
+    throw new InputError('options', 'to follow a trace, a graph or a model is needed: name one');
+  const search = searchOptions(options);
+  const push = pusher(header, target, search);
+  const reportNow = (): Report =>
+    // What was followed is judged whole, even if no time is left.
+    reportTrace(trace(), target, [file], {
+      ...options,
+      ...search,
+      expired: () => false,
+      engine: choice.engine,
+    });
+  let satisfies = options.invariants === false ? undefined : invariantPusher(header, target, search);
+  let judged = 0;
+  hooks.atEnd = () => {
+    // In a partial order, a process whose log lags may yet make possible what is not possible now.
+    if (push !== undefined || header.order !== 'total' || judged === seen.length) return;
+    judged = seen.length;
+    const { outcome } = judgedBy(target, trace(), search).validation;
+    if (!outcome.conforms || (options.invariants === true && reportNow().verdict === 'diverges'))
+      stop.abort();
+  };
+  for await (const event of events) {
+    seen.push(event);
+    isRejected = push !== undefined && !push(event);
+    if (isRejected) break;
+    if (satisfies?.(event) === false) {
+      satisfies = undefined;
+      const { verdict, invariants = [] } = reportNow();
+      if (verdict === 'diverges') break;
+      progress.done();
+      for (const { message } of visible(invariants)) console.error(`synod: warning: ${message}`);
+    }
+    progress(`${name}: ${seen.length} events, and a behaviour that takes them all; waiting for more`);
+    // Who interrupts wants to know of all that has been written; whose time is over does not.
+    if (stop.signal.reason === 'late') break;
+  }
+  progress.done();
+  if (stop.signal.reason !== 'late')
+    return unlessIncomplete(reportNow(), options.strict === true ? [...losses][0] : undefined);
+  const late = `${name}: time ran out after ${counted(seen.length, 'event')}: give a longer --timeout`;
+  return unlessIncomplete(reportNow(), late);
+}
+
+/** A trace that conforms so far is inconclusive if there is a reason why part of it was not read. */
+function unlessIncomplete(report: Report, reason: string | undefined): Report {
+  return reason !== undefined && report.verdict === 'conforms'
+    ? { ...report, verdict: 'could not tell', reason }
+    : report;
 }
 
 /** Reading stops at a rejected event, so a damaged line with a higher number must belong to an earlier file. */
