@@ -3,7 +3,7 @@ import { shorten } from '../level/level.js';
 import { type Span, unsupportedAt, wrongAt } from '../parse/syntax.js';
 import type { Engine } from '../run/engine.js';
 import { type ActionName, type Plan, partsOf, subplans } from '../steps/step-plan.js';
-import type { Facts } from './facts.js';
+import { definitionsIn, type Facts, reachable } from './facts.js';
 import { builtin, constant, type Definition, type Formula } from './formula.js';
 import type { Lowering } from './place.js';
 import { bodyOf, componentsOf } from './place.js';
@@ -98,9 +98,10 @@ export function propertyOf(
       initial.push(stateFormula(name, close(formula), lowering));
     } else if (formula.op === 'and') {
       for (const item of formula.items) look(item, close, within, quantified);
-    } else if (formula.op === 'let' || formula.op === 'forall') {
-      const isQuantified = quantified || formula.op === 'forall';
-      look(formula.body, (body) => close({ ...formula, body }), within, isQuantified);
+    } else if (formula.op === 'let') {
+      look(formula.body, (body) => close(withUsedDefinitions(formula, body)), within, quantified);
+    } else if (formula.op === 'forall') {
+      look(formula.body, (body) => close({ ...formula, body }), within, true);
     } else if (formula.op === 'call' && !facts.isRecursive(formula.definition)) {
       const { definition, arguments: operands } = formula;
       look(bodyOf(definition, operands, lowering), close, definition.action ?? within, quantified);
@@ -118,6 +119,13 @@ export function propertyOf(
   };
   look(whole, (formula) => formula, undefined, false);
   return { name, span: whole.span, initial, always, steps, temporal };
+}
+
+/** Wraps one conjunct of a LET's body in the definitions that it uses. The others may have a higher level than the conjunct. */
+function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
+  const used = reachable(definitionsIn(body));
+  const definitions = formula.definitions.filter((definition) => used.has(definition));
+  return definitions.length === 0 ? body : { ...formula, definitions, body };
 }
 
 /** @throws InputError `tla-level` for an action, which says nothing of a behaviour */

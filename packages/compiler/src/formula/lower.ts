@@ -44,10 +44,8 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
     const one = (name: string | undefined): Named | undefined =>
       name === undefined ? undefined : named(name);
     const specified = one(config.specification);
-    const moves =
-      specified === undefined
-        ? movesOf(config, (name) => named(name).body, linked)
-        : specificationOf(specified, variables, lowering);
+    const specification = specified && specificationOf(specified, variables, lowering);
+    const moves = movesOf(config, specification, (name) => named(name).body, linked);
     // Newer versions of TLC ask of these names that they are definitions without parameters, and so do we. They change nothing that is explored.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
       definitionNamed(name, scope, config);
@@ -108,17 +106,30 @@ function refuseRecursion(formula: Formula, { facts }: Lowering): void {
   });
 }
 
-/** The behaviour of a model whose cfg file has no SPECIFICATION. */
-function movesOf(config: Config, use: (name: string) => Formula, linked: Linked): Specification {
+/** The behaviour of a model: its SPECIFICATION, or else its INIT and NEXT. */
+function movesOf(
+  config: Config,
+  specification: Specification | undefined,
+  use: (name: string) => Formula,
+  linked: Linked,
+): Specification {
   const { scope, variables } = linked;
   const { init, next, file } = config;
   const rest = { fairness: [], warnings: [] };
   const checked = [config.invariants, config.properties, config.constraints, config.actionConstraints].flat();
-  if (init === undefined && next === undefined && checked.length === 0 && variables.length === 0) {
+  const hasInit = specification?.init.op === 'and' && specification.init.items.length > 0;
+  if (
+    !hasInit &&
+    init === undefined &&
+    next === undefined &&
+    checked.length === 0 &&
+    variables.length === 0
+  ) {
     // A model without a behaviour is there for its assumptions: it has no states.
     const span = startOf(scope.module.file);
     return { init: constant(false, span), next: undefined, nextName: 'Next', ...rest };
   }
+  if (specification !== undefined) return specification;
   if (init === undefined || next === undefined) {
     const has =
       init === next ? 'neither SPECIFICATION nor INIT and NEXT' : init === undefined ? 'no INIT' : 'no NEXT';

@@ -401,6 +401,8 @@ export function variableIn(
       return primed ? undefined : formula.index;
     case 'prime':
       return primed ? variableIn(formula.of, false, argumentFor) : undefined;
+    case 'let':
+      return variableIn(formula.body, primed, argumentFor);
     case 'local':
       return formula.local.isParameter ? argumentFor(formula.local, primed) : undefined;
     case 'call': {

@@ -1,0 +1,4 @@
+---- MODULE Idle ----
+ASSUME TRUE
+Spec == [][TRUE]_<<>>
+====
