@@ -290,8 +290,9 @@ function planCompose(planner: Planner, formula: Formula<'compose'>, way: Way, th
   const optional = new Set([...planner.optional, ...way.assigned]);
   const second: Then = (middle) => {
     const open = unassigned(planner, middle);
-    const { now } = planner.lowering.facts.reads(right);
-    const isNeeded = (index: number): boolean => !planner.inEnabled || now.has(index);
+    const { now, next } = planner.lowering.facts.reads(right);
+    // A variable that the second action does not mention may get its value from a later conjunct.
+    const isNeeded = (index: number): boolean => now.has(index) || (!planner.inEnabled && next.has(index));
     const missing = open.filter((index) => !optional.has(index) && isNeeded(index));
     if (missing.length > 0 && planner.inEnabled) {
       const message = `the first action of \`${span.text}\` gives no value to a variable that the second one reads`;
