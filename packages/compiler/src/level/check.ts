@@ -133,8 +133,10 @@ function checkConfig({ names, context }: Scope, config: Config, operator: Place[
       if (name === undefined || entity?.type !== 'definition') continue;
       const found = operator(entity).body();
       const place = at ?? config.places.get(name) ?? placeOf(entity.definition.span);
-      if (found.level > most)
-        throw levelError(`${kind} ${name} must be ${describe(most)} at most`, place, found);
+      if (found.level <= most) continue;
+      // TLC accepts it until it is evaluated, which it never is without an initial state.
+      const refusal = kind === 'NEXT' ? 'a temporal formula as NEXT is not supported: ' : '';
+      throw levelError(`${refusal}${kind} ${name} must be ${describe(most)} at most`, place, found);
     }
   };
   check('INIT', [config.init], 1);

@@ -62,6 +62,8 @@ export async function loadModules(
     const module = await find(name);
     if (module === undefined) {
       if (standardModules.has(name)) return;
+      if (name === '_Possible')
+        throw new InputError('tla-unsupported', "TLC's module _Possible is not supported", place);
       const where = `: it is not built in, and no ${name}.tla lies beside the specification or in a --library`;
       const message = `there is no module ${name}${place.line === undefined ? '' : where}`;
       throw new InputError('tla-unknown-module', message, place);

@@ -1,0 +1,3 @@
+---- MODULE Idle ----
+EXTENDS _Possible
+====
