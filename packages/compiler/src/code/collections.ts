@@ -1,5 +1,5 @@
 import type { Formula, FormulaBound } from '../formula/formula.js';
-import { singly } from '../formula/formula.js';
+import { builtin, constant, singly } from '../formula/formula.js';
 import { partsOf } from '../steps/step-plan.js';
 import { bind } from './definition-code.js';
 import { type Ask, listOf, storedOf, valueOf, type Writer } from './writer.js';
@@ -89,6 +89,8 @@ export function writeListing(
   w: Writer,
   { op, elements, span }: Formula<'set' | 'tuple' | 'product'>,
 ): string {
+  if (op === 'set' && elements.some((element) => element.op === 'builtin' && endless.has(element.name)))
+    return w.value(builtin('unsupported', [constant('a set that contains an infinite set', span)], span));
   const texts = listOf(elements.map((element) => (op === 'product' ? w.value(element) : w.stored(element))));
   if (op === 'product') return w.run('productOf', texts, span);
   if (op === 'tuple') return w.run('tupleOf', texts);
@@ -166,16 +168,17 @@ export function writeExcept(w: Writer, formula: Formula<'except'>): string {
     const update = (f: string, [argument, ...deeper]: readonly Formula[], target: string): void => {
       if (argument === undefined) {
         w.locals.set(old, { text: f, later: false });
-        return w.push(`${target} = ${w.stored(value)};`);
+        return w.push(`${target} = ${w.value(value)};`);
       }
       const item = w.fresh('f');
-      w.push(`const ${item} = ${target} = ${w.run('needFunction', `'EXCEPT'`, f, span)};`);
-      const position = w.named(w.run('placeIn', item, w.value(argument), span), 'k');
+      w.push(`const ${item} = ${target} = ${w.run('updatable', f, span)};`);
+      const key = w.named(w.value(argument), 'key');
+      const position = w.named(w.run('placeIn', item, key, span), 'k');
       w.block(`if (${position} >= 0)`, () => {
-        const [before, after] = [w.named(`${item}.items[${position}]`, 'old'), w.fresh('new')];
+        const [before, after] = [w.named(w.run('itemAt', item, position, key, span), 'old'), w.fresh('new')];
         w.push(`let ${after};`);
         update(before, deeper, after);
-        w.push(`${target} = ${w.run('withItem', item, position, after)};`);
+        w.push(`${target} = ${w.run('withItem', item, position, key, after, span)};`);
       });
     };
     update(current, path, result);
@@ -187,12 +190,24 @@ export function writeExcept(w: Writer, formula: Formula<'except'>): string {
 /** `[a |-> e]` or `[a : S]` */
 export function writeRecord(w: Writer, { op, fields, span }: Formula<'record' | 'recordSet'>): string {
   const isSet = op === 'recordSet';
-  const texts = new Map(fields.map(({ name, value }) => [name, isSet ? w.value(value) : w.stored(value)]));
+  const mayBeLazy = !isSet && fields.some(({ value }) => mayBeInfiniteFunction(w, value));
+  const ask = isSet || mayBeLazy ? valueOf : storedOf;
+  const texts = new Map(fields.map(({ name, value }) => [name, ask(w, value)]));
   const names = [...texts.keys()].toSorted(w.order);
   const keys = listOf(names.map((name) => w.constant(name)));
   const items = listOf(names.map((name) => texts.get(name)));
   if (isSet) return w.run('recordSet', keys, items, span);
+  if (mayBeLazy) return w.run('recordWithLazyFields', shapeOf(w, keys), items, span);
   return w.run('internFunction', shapeOf(w, keys), items);
+}
+
+/** Whether a formula is written as a function over a set that may be infinite, or as a record that contains one. */
+function mayBeInfiniteFunction(w: Writer, formula: Formula): boolean {
+  if (formula.op === 'function') return formula.bounds.some(({ set }) => mayBeEndless(set));
+  if (formula.op === 'record') return formula.fields.some(({ value }) => mayBeInfiniteFunction(w, value));
+  if (formula.op === 'except') return mayBeInfiniteFunction(w, formula.function);
+  if (formula.op !== 'call' || formula.arguments.length > 0) return false;
+  return !w.facts.isRecursive(formula.definition) && mayBeInfiniteFunction(w, formula.definition.body);
 }
 
 /** The shape of records with these fields, which is made once. */

@@ -1,3 +1,4 @@
+import { EvaluationError } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 import {
   endless,
@@ -8,11 +9,12 @@ import {
   isTuple,
   LazyFunction,
   type Operations,
+  type Shape,
   type Stored,
   says,
   type Value,
 } from './item.js';
-import { applyLazy, concrete, equal, evaluated, functionOf, isIn } from './set.js';
+import { applyLazy, concrete, equal, evaluated, functionOf, isIn, sizeOf } from './set.js';
 import { needSet } from './sets.js';
 import { fail, needInteger, show, warn } from './show.js';
 import { internFunction, positionIn, store, stringItem, textOf, tupleOf } from './store.js';
@@ -48,11 +50,18 @@ export function field(f: Value, name: Item, span: Span): Value {
   return index < 0 ? fail(span, `${show(f)} has no field ${textOf(name)}`) : (f.items[index] as Stored);
 }
 
+/** The function that EXCEPT updates. It stays lazy if its domain cannot be enumerated. @public */
+export function updatable(value: Value, span: Span): Item | LazyFunction {
+  if (value instanceof LazyFunction && !Number.isFinite(sizeOf(value.domain))) return value;
+  return needFunction('EXCEPT', value, span);
+}
+
 /**
- * Where the value for an argument stands; -1 outside the domain, where EXCEPT changes nothing. It is an error if the argument is of another
+ * Where the value for an argument stands (0 in a lazy function); -1 outside the domain, where EXCEPT changes nothing. It is an error if the argument is of another
  * kind than those of the domain, which is not known of an empty one. @public
  */
-export function placeIn(f: Item, argument: Value, span: Span): number {
+export function placeIn(f: Item | LazyFunction, argument: Value, span: Span): number {
+  if (f instanceof LazyFunction) return isIn(argument, f.domain, span) ? 0 : -1;
   const { kind, size } = f.shape;
   const index = positionIn(f.shape, concrete(argument, span));
   if (index >= 0) return index;
@@ -65,9 +74,39 @@ export function placeIn(f: Item, argument: Value, span: Span): number {
   return index;
 }
 
-/** The function with another value at a position. @public */
-export function withItem(f: Item, index: number, value: Stored): Item {
-  return f.items[index] === value ? f : internFunction(f.shape, f.items.with(index, value));
+/** The value of `@` for an argument, whose position {@link placeIn} has found. @public */
+export function itemAt(f: Item | LazyFunction, index: number, argument: Value, span: Span): Value {
+  return f instanceof LazyFunction ? applyLazy(f, concrete(argument, span)) : (f.items[index] as Stored);
+}
+
+/** The function with another value for that argument. @public */
+export function withItem(
+  f: Item | LazyFunction,
+  index: number,
+  argument: Value,
+  value: Value,
+  span: Span,
+): Value {
+  if (f instanceof LazyFunction) {
+    const updated = concrete(argument, span);
+    return new LazyFunction(f.domain, (other) => (other === updated ? value : applyLazy(f, other)));
+  }
+  const item = concrete(value, span);
+  return f.items[index] === item ? f : internFunction(f.shape, f.items.with(index, item));
+}
+
+/** A record whose fields may be functions over infinite sets. If one cannot be evaluated, the record is lazy too. @public */
+export function recordWithLazyFields(shape: Shape, fields: readonly Value[], span: Span): Value {
+  try {
+    const items = fields.map((value) => concrete(value, span));
+    return internFunction(shape, items);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return new LazyFunction(
+      store.values[shape.id] as Item,
+      (name) => fields[positionIn(shape, name)] as Value,
+    );
+  }
 }
 
 export function sequence(operator: string, value: Value, span: Span): readonly Stored[] {

@@ -114,7 +114,9 @@ function listed(value: LazySet, span: Span, isGoneThrough = false): Item {
   const count = value.set?.items.length ?? size();
   if (list === undefined || count === Infinity)
     return fail(span, `${show(value)} has no end and cannot be enumerated`);
-  if (count > limit && !isGoneThrough)
+  // TLC's limit does not apply to SUBSET S.
+  const isExempt = isGoneThrough || (value.known.powersetOf !== undefined && count <= mostGoneThrough);
+  if (count > limit && !isExempt)
     fail(span, `${show(value)} is too large to be enumerated: it has more than ${limit} elements`);
   if (value.set === undefined && count > mostGoneThrough) {
     const what = `going through ${show(value)}, which has more than ${mostGoneThrough} elements,`;
