@@ -17,7 +17,7 @@ import { terminalProgress } from '../output/terminal.js';
 import { type Checked, type Explored, type ExploreOptions, exitCodeOf } from './explore-result.js';
 import { print } from './explore-summary.js';
 import { onInterrupt, prepareInterrupt } from './interruption.js';
-import type { WalkChecker } from './liveness.js';
+import type { EarlyChecker, WalkChecker } from './liveness.js';
 import { type Opened, openForExploring } from './open-module.js';
 import type { SearchPossible } from './possible.js';
 import type { Judged } from './postcondition.js';
@@ -49,6 +49,7 @@ export async function exploreCommand(
   const onPrint = options.json === true ? console.error : console.log;
   const looked = { invariants: check.invariants, properties: check.refinement, deadlock, until };
   const walkChecker = await walkCheckerFor(model, config, options);
+  const early = await earlyCheckerFor(model, options);
   const { found, interrupted } = await untilStopped(deadline, async (limits, onProgress) => {
     const given = { ...limits, check: looked, onPrint };
     const limited = options.limit === undefined ? {} : { limit: options.limit };
@@ -57,6 +58,7 @@ export async function exploreCommand(
     const searched = await exploreEngine(model.engine, {
       ...given,
       steps: hasLoops(model),
+      onPartialGraph: early?.onPartialGraph,
       threads: threadsFor(model, options),
       onProgress,
       ...limited,
@@ -64,7 +66,8 @@ export async function exploreCommand(
     return withWholeGraph(model, searched, { ...limits, ...limited });
   });
   const possible = await possibleOf(search, found, options, deadline);
-  const liveness = walkChecker?.result() ?? (await livenessOf(model, found, options, deadline));
+  const liveness =
+    walkChecker?.result() ?? early?.violation() ?? (await livenessOf(model, found, options, deadline));
   if (found.ending.type === 'walked' && until === undefined) requireJudged(found, liveness);
   const ending = liveness?.ending ?? found.ending;
   const seconds = (performance.now() - started) / 1000;
@@ -104,6 +107,15 @@ function requireTarget({ engine }: CompiledModel, root: string, name: string): v
 /** Whether there are loops to be searched for: then all steps are kept. */
 function hasLoops({ engine, unchecked }: CompiledModel): boolean {
   return unchecked.length > 0 && engine.view === undefined && engine.representative === undefined;
+}
+
+/** `--always-possible` needs all states, so a violation must not end its search. */
+async function earlyCheckerFor(
+  model: CompiledModel,
+  { alwaysPossible }: ExploreOptions,
+): Promise<EarlyChecker | undefined> {
+  if (!hasLoops(model) || alwaysPossible !== undefined) return undefined;
+  return (await import('./liveness.js')).earlyChecker();
 }
 
 /** @throws InputError `options` for a check that `--simulate` cannot make */

@@ -102,6 +102,31 @@ export function walkChecker({ unchecked }: CompiledModel): WalkChecker {
   };
 }
 
+/** Looks for violations while the search is still running, which it may be forever. */
+export interface EarlyChecker {
+  /** Returns whether the search should continue. */
+  readonly onPartialGraph: (graph: FoundGraph) => boolean;
+  readonly violation: () => Liveness | undefined;
+}
+
+/** As on random walks, a fair lasso in a part of the graph is a behaviour of the model. Finding none proves nothing. */
+export function earlyChecker(): EarlyChecker {
+  let violation: Liveness | undefined;
+  return {
+    onPartialGraph(graph) {
+      try {
+        const liveness = searched(graph, []);
+        if (liveness.ending !== undefined) violation = liveness;
+      } catch (error) {
+        // The check of the complete graph reports it.
+        if (!(error instanceof EvaluationError || error instanceof InputError)) throw error;
+      }
+      return violation === undefined;
+    },
+    violation: () => violation,
+  };
+}
+
 function hasFairLasso(graph: FoundGraph): boolean {
   const behaviour = graph.engine.behaviour?.();
   if (behaviour === undefined) return false;

@@ -84,6 +84,11 @@ export interface EngineExploreOptions extends TimeLimit {
   readonly check?: CheckOptions;
   /** Keeps all steps to other states: 4 bytes for each. */
   readonly steps?: boolean | undefined;
+  /**
+   * With `steps`, is given the graph found so far, at the end of a level: first at 100,000 states, then whenever their number has grown
+   * eightfold. Returning false cancels the exploration. It is not called for a model with side effects.
+   */
+  readonly onPartialGraph?: ((graph: FoundGraph) => boolean) | undefined;
   /** Ends the exploration when more states than this have been found. */
   readonly limit?: number;
   /** The most bytes for states: unless given, half of the machine's memory. */

@@ -14,6 +14,10 @@ import type { Ahead, Team } from './team.js';
 const firstPiece = 16;
 const largestPiece = 1024;
 
+/** The sizes at which the partial graph is offered grow geometrically, so checking them all takes linear time. */
+const firstCheckpoint = 100_000;
+const checkpointGrowth = 8;
+
 type Highest = NonNullable<EngineExploration['highest']>;
 
 /** A search through all states, breadth first. It can be interrupted, and goes on from there. */
@@ -36,6 +40,8 @@ export class Search {
   #piece = firstPiece;
   /** Where what is found depends on the moment, rows are expanded one by one. */
   readonly #moment: Moment | undefined;
+  readonly #onPartialGraph: EngineExploreOptions['onPartialGraph'];
+  #checkpoint = firstCheckpoint;
   /** Others that help where there is enough to do. */
   team: Team | undefined;
 
@@ -44,6 +50,7 @@ export class Search {
     moment.search = this;
     this.#moment = model.hasEffects === true ? moment : undefined;
     this.#engine = engine;
+    this.#onPartialGraph = model.hasEffects === true ? undefined : options.onPartialGraph;
     const keys = keysOf(engine);
     const checks = checksOf(engine, options.check);
     const table = new StateTable(keys.layout);
@@ -134,14 +141,22 @@ export class Search {
   }
 
   /** Expands some states. @returns how it ends, if all are expanded or something is wrong */
-  step(): Problem | 'complete' | undefined {
+  step(): Problem | 'complete' | 'cancelled' | undefined {
     if (this.#next === this.#end) {
       this.#end = this.table.rows;
       if (this.#next === this.#end) return 'complete';
+      if (!this.#passesCheckpoint()) return 'cancelled';
       this.depth++;
       this.#levelStarts.push(this.#end);
     }
     return this.#moment === undefined ? this.#together() : this.#inItsMoment(this.#moment);
+  }
+
+  #passesCheckpoint(): boolean {
+    const { table } = this;
+    if (table.rows < this.#checkpoint || this.#steps === undefined) return true;
+    this.#checkpoint = table.rows * checkpointGrowth;
+    return this.#onPartialGraph?.(this.#steps.graph(this.#engine, table)) ?? true;
   }
 
   #inItsMoment(moment: Moment): Problem | 'complete' | undefined {
