@@ -7,6 +7,7 @@ export type { ModelPrograms } from './code/load-program.js';
 export type { Program } from './code/program-code.js';
 export { type CompiledModel, type CompileOptions, compileModel } from './compile.js';
 export type { Lowered, Unchecked } from './formula/lower-specification.js';
+export { refuseUnavailableFigures } from './formula/search-figures.js';
 export type { Module } from './parse/syntax.js';
 export { loadModules, type Modules, type ModuleText, type ReadModule } from './resolve/load-modules.js';
 export type { Engine } from './run/engine.js';

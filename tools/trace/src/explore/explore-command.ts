@@ -7,6 +7,7 @@ import {
   type EngineExploreOptions,
   exploreEngine,
   inTime,
+  refuseUnavailableFigures,
   type SimulationOptions,
   simulateEngine,
   type TimeLimit,
@@ -41,6 +42,7 @@ export async function exploreCommand(
   const config = lookedAt(opened.config, check);
   const ofConstants = options.symmetry === true && config.symmetry === undefined;
   const model = compiled({ ...opened, config }, options, ofConstants, deadline);
+  refuseUnavailableFigures(model.lowered, config);
   if (until !== undefined) requireTarget(model, opened.root, until);
   const search = await toSearch(opened, options);
   const checksAny = check.invariants || check.refinement;
