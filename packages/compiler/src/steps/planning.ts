@@ -66,7 +66,7 @@ export function withAssigned(way: Way, variables: readonly number[]): Way {
 }
 
 /** Whether each variable has a value, as Booleans to pass to a shared plan. */
-export function flagsOf(
+function flagsOf(
   { assigned, flags }: Way,
   variables: readonly number[],
   span: Span,
@@ -75,7 +75,7 @@ export function flagsOf(
 }
 
 /** The path into a shared plan, which takes a flag for each of the variables as a parameter. */
-export function withFlags(
+function withFlags(
   { lowering }: Planner,
   way: Way,
   variables: readonly number[],
