@@ -273,7 +273,7 @@ describe('values', () => {
       f,
       false,
     ],
-    ['nothing at all', {}, 7, true],
+    ['an empty object is not a scalar', {}, 7, false],
     ['a tuple', { '#tup': [0, 'v1'] }, [0, modelValue('v1')], true],
     ['a tuple is written whole', [0], [0, 1], false],
     ['a tuple at one place', { '#map': [[2, 1]] }, [0, 1], true],
