@@ -2,7 +2,7 @@ import { InputError } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { parseModule } from '../src/index.js';
 import { operations } from '../src/values/builtins.js';
-import { elementsOf, toTla } from '../src/values/set.js';
+import { concrete, elementsOf } from '../src/values/set.js';
 import { enter, Store } from '../src/values/store.js';
 import { compiledUnits } from './support.js';
 
@@ -26,13 +26,14 @@ it('what doubles each time is refused where it is given more than values', async
   });
 });
 
-it('the subsets of a set may be more than a set can have where they are only gone through', () => {
+it('SUBSET S is exempt from the limit of a million elements, as in TLC', () => {
   const previous = enter(new Store([]));
   const run = (name: string, ...values: unknown[]): never =>
     (operations.get(name) as unknown as { run: (...all: unknown[]) => never }).run(...values);
   const span = { file: 'M.tla', line: 3, column: 5, endLine: 3, endColumn: 9, text: 'here' };
   const subsets = run('SUBSET', run('..', 1, 20, span), span);
   expect(elementsOf(subsets, span)).toHaveLength(2 ** 20);
-  expect(() => toTla(subsets)).toThrow(/more than 1000000 elements/);
+  expect(concrete(subsets, span)).toHaveProperty('items.length', 2 ** 20);
+  expect(() => concrete(run('..', 1, 2 ** 20, span), span)).toThrow(/more than 1000000 elements/);
   enter(previous);
 });

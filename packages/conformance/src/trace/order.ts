@@ -85,12 +85,15 @@ function refuseMissingEvents(
     for (const [process, count] of clock) {
       const last = latest.get(process);
       if (count <= (last ?? 0)) continue;
+      // Process names are often short, and then all look alike: only another capitalization is a likely typo.
+      const respelled = processes.filter((name) => name.toLowerCase() === process.toLowerCase());
+      const hint = didYouMean(
+        process,
+        respelled.map((name) => printable(name)),
+      );
       const problem =
         last === undefined
-          ? `but the trace has no events of that process${didYouMean(
-              process,
-              processes.map((name) => printable(name)),
-            )}. Correct the name, or pass the logs of all processes with --together`
+          ? `but the trace has no events of that process${hint}. Correct the name, or pass the logs of all processes with --together`
           : `but its last event in the trace is ${last}. Its log is truncated, or one of its files is missing`;
       const message = `clock: this event depends on event ${count} of process ${shown(process)}, ${problem}.`;
       throw new InputError('missing-events', message, place);

@@ -33,6 +33,7 @@ describe('an execution that diverges', () => {
     expect(report.divergence).not.toHaveProperty('shrunk');
     expect(report.warnings).toEqual([
       '--shrink gave up: time ran out when 1 event had been matched: give a longer --timeout.',
+      expect.stringContaining('the invariants could not be checked: time ran out'),
     ]);
   });
 });

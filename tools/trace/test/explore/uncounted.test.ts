@@ -35,7 +35,8 @@ Next == x < 3 /\\ Known /\\ x' = x + 1`;
   expect(replaced.stdout).toContain('  states   4, generated not known, depth 4\n');
 });
 
-it('a postcondition that needs this number cannot be told', async () => {
-  const { status } = await explored(units, `${cfg} POSTCONDITION Many`);
-  expect(status).toBe(2);
+it('a postcondition that needs this number is refused before exploration', async () => {
+  await expect(explored(units, `${cfg} POSTCONDITION Many`)).rejects.toMatchObject({
+    code: 'tla-unsupported',
+  });
 });

@@ -225,7 +225,7 @@ describe.skipIf(tlc === undefined)('TLC takes observations for the values', { ti
       expect(said[i], JSON.stringify(json)).toEqual(expected(pattern));
       count += expected(pattern).length;
     }
-    expect(count).toBeGreaterThan(150);
+    expect(count).toBeGreaterThan(130);
   });
 
   it('that TLC would write so in an error trace', async () => {

@@ -26,14 +26,10 @@ describe('several files as one execution', () => {
     expectConforms(await validate([a1, a2, p0, '--together']));
   });
 
-  it('are nothing by themselves', slow, async () => {
-    const { status, stdout } = await validate([a1, a2, p0]);
-    expect(status).toBe(1);
-    expect(rows(stdout).map((line) => line.replace(/^.* MCPaxosTiny, compiled /, ''))).toEqual([
-      '4 0 spec diverges',
-      '3 0 spec diverges',
-      '4 1 spec diverges',
-    ]);
+  it('are inconclusive by themselves, because their clocks refer to each other', slow, async () => {
+    const { status, stdout, stderr } = await validate([a1, a2, p0]);
+    expect(status).toBe(2);
+    expect(stdout + stderr).toMatch(/a1\.ndjson:2.*p0/);
   });
 
   it('may have the log of one process in two parts, and come from standard input', slow, async () => {
@@ -50,13 +46,20 @@ describe('several files as one execution', () => {
 
   it('hide what any of them hides', slow, async () => {
     const hidden = header.replace('"order"', '"hidden":["Phase1a","Phase2a"],"order"');
-    const { status, stdout } = await validate([
-      write('hiding.ndjson', [hidden, ...events]),
-      a2,
+    // The proposer is not traced, so no clock may refer to it.
+    const withoutProposer = (lines: readonly string[]) =>
+      lines.map((line) =>
+        JSON.stringify(JSON.parse(line), (name, value) => (name === 'p0' ? undefined : value)),
+      );
+    const second = write('second.ndjson', withoutProposer(linesOf('paxos-clock/a2.ndjson')));
+    const hiding = write('hiding.ndjson', withoutProposer([hidden, ...events]));
+    const { status, stdout } = await validate([hiding, second, '--together']);
+    expect(status, stdout).toBe(0);
+    const open = await validate([
+      write('a1.ndjson', withoutProposer([header, ...events])),
+      second,
       '--together',
     ]);
-    expect(status, stdout).toBe(0);
-    const open = await validate([a1, a2, '--together']);
     expect(open.status).toBe(1);
     expect(open.stdout).toMatch(
       /a1\.ndjson:2: Paxos does not allow Phase1b\(a1\) here \(process a1, seq 0; 0 of 7/,
@@ -113,8 +116,6 @@ describe('files that are no one execution', () => {
   it('are refused: by a total order, which says nothing of two files', slow, async () => {
     const [one, two] = ['one.ndjson', 'two.ndjson'].map((name) => write(name, total));
     const { stderr } = await validate([one ?? '', two ?? '', '--together']);
-    expect(stderr).toBe(
-      'synod: two.ndjson:1: order: with "total", nothing says which step of this file and of one.ndjson came first: files that are one execution need "clock" or "interval".\n',
-    );
+    expect(stderr).toMatch(/^synod: two\.ndjson:1: order: with "total".*one\.ndjson.*"clock" or "interval"/);
   });
 });
