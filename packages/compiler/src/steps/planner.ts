@@ -251,7 +251,12 @@ function planCall(planner: Planner, formula: Formula<'call'>, way: Way, then: Th
   const { definition, arguments: operands, span } = formula;
   const { name, action, parameters, body } = definition;
   if (facts.isRecursive(definition)) {
-    if (!mayAssign(planner, formula, way)) return planGuard(planner, formula, way, then);
+    // In an initial predicate, it may assign a variable through a parameter.
+    const isOpen = (operand: Formula): boolean =>
+      operand.op === 'variable' && !way.assigned.has(operand.index) && !way.flags.has(operand.index);
+    const isGivenOpenVariable = !planner.primed && operands.some(isOpen);
+    if (!isGivenOpenVariable && !mayAssign(planner, formula, way))
+      return planGuard(planner, formula, way, then);
     throw unsupportedAt(`\`${name}\`, a recursive operator that gives values to variables,`, span);
   }
   const { values, definitions } = namedArguments(parameters, operands, lowering);

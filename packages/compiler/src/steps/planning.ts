@@ -66,11 +66,7 @@ export function withAssigned(way: Way, variables: readonly number[]): Way {
 }
 
 /** Whether each variable has a value, as Booleans to pass to a shared plan. */
-function flagsOf(
-  { assigned, flags }: Way,
-  variables: readonly number[],
-  span: Span,
-): readonly Formula[] {
+function flagsOf({ assigned, flags }: Way, variables: readonly number[], span: Span): readonly Formula[] {
   return variables.map((variable) => flags.get(variable) ?? constant(assigned.has(variable), span));
 }
 
