@@ -41,7 +41,7 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
     bound.evaluate(state, 0, numbers, 0);
     return Array.from(numbers, bound.value);
   };
-  const { atoms, fairness } = engine.behaviour?.() as Behaviour;
+  const { atoms, fairness } = (engine.behaviour as () => Behaviour)();
   const fair = [...JSON.stringify(fairness).matchAll(/"atom":(\d+)/g)].map((match) => Number(match[1]));
   engine.init(() => add(engine.successor.slice()));
   for (const state of states.values()) {

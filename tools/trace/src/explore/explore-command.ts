@@ -45,8 +45,7 @@ export async function exploreCommand(
   refuseUnavailableFigures(model.lowered, config);
   if (until !== undefined) requireTarget(model, opened.root, until);
   const search = await toSearch(opened, options);
-  const checksAny = check.invariants || check.refinement;
-  const deadlock = checksAny && model.engine.checkDeadlock;
+  const deadlock = (check.invariants || check.refinement) && model.engine.checkDeadlock;
   // A result in JSON stands alone.
   const onPrint = options.json === true ? console.error : console.log;
   const looked = { invariants: check.invariants, properties: check.refinement, deadlock, until };
