@@ -1,7 +1,7 @@
 import { chosenFrom, forsake, respond, settle, tell } from './answers.js';
 import { stopLeading } from './following.js';
 import { type Batch, batchName, bytesOf, isSameBatch, type LogMessage, type NodeId } from './message.js';
-import { type Core, isDiskBehind, send, write } from './replica-state.js';
+import { type Core, isThrottled, send, write } from './replica-state.js';
 
 /**
  * A leader says that all slots up to `chosen` are chosen. Where this member has voted in the leader's ballot,
@@ -81,7 +81,7 @@ function land(core: Core, slot: number, batch: Batch): void {
 /** Asks a node that is further for what is missing here. One question is under way at a time. */
 export function fetch(core: Core, from: NodeId): void {
   const { state } = core;
-  if (state.fetching !== undefined || from === core.id || isDiskBehind(core)) return;
+  if (state.fetching !== undefined || from === core.id || isThrottled(core)) return;
   const first = state.executed + 1;
   state.fetching = { from, first, waited: 0 };
   send(core, from, { type: 'fetch', from: first });

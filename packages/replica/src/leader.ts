@@ -5,6 +5,7 @@ import { type Batch, batchName, bytesOf, type LogMessage, type NodeId, noop, typ
 import {
   type Core,
   isDiskBehind,
+  isThrottled,
   type Leading,
   type Member,
   type Request,
@@ -93,6 +94,7 @@ export function flush(core: Core): void {
   const { role } = state;
   if (role.type !== 'leading') return;
   while (state.waiting.length > 0 && role.flights.size < limits.inFlight && !role.isEnding) {
+    if (isThrottled(core)) return;
     const requests: Request[] = [];
     const commands: Uint8Array[] = [];
     let bytes = 0;

@@ -35,7 +35,7 @@ export interface ReplicaLimits {
   readonly keptBytes: number;
   /**
    * The most bytes that may wait for this member's disk, or that it may vote for while it can't execute them
-   * yet. Beyond it, it takes in nothing that it would have to write, and doesn't lead.
+   * yet. Beyond it, it neither proposes nor accepts batches, and steps down if its disk hangs.
    */
   readonly behindBytes: number;
 }

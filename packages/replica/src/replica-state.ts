@@ -137,6 +137,8 @@ export class ReplicaState {
   synced = 0;
   /** The tick of that question. */
   askedAt = 0;
+  /** The tick since which the host has throttled this member, if it does. */
+  throttledAt: number | undefined;
   /** The ticks since the start. */
   now = 0;
 }
@@ -209,6 +211,15 @@ export function setVote(state: ReplicaState, slot: number, vote: Vote): void {
  * is only slow gets on with its work, and a leader that stepped down would make it begin anew.
  */
 export function isDiskBehind({ state, limits, timing }: Core): boolean {
-  const { written, asked, synced, askedAt, now } = state;
+  const { written, asked, synced, askedAt, throttledAt, now } = state;
+  if (throttledAt !== undefined && now - throttledAt >= timing.outcome) return true;
   return asked > synced && now - askedAt >= timing.outcome && written - synced > limits.behindBytes;
+}
+
+/**
+ * Whether the log must wait for this member's disk. A leader then holds proposals back, and a follower drops batches,
+ * which are retransmitted or fetched later. Heartbeats, elections and reads continue.
+ */
+export function isThrottled({ state, limits }: Core): boolean {
+  return state.throttledAt !== undefined || state.written - state.synced > limits.behindBytes;
 }

@@ -18,6 +18,7 @@ import type { Recovered, ReplicaOptions } from './replica-options.js';
 import {
   type Core,
   isDiskBehind,
+  isThrottled,
   newCore,
   type ReplicaState,
   type Request,
@@ -78,6 +79,8 @@ export function openReplica(
     step(...inputs) {
       for (const input of inputs) react(core, input);
       flush(core);
+      // Waiting for the next tick would throttle a disk that has kept up.
+      if (core.state.written - core.state.synced > core.limits.behindBytes / 2) probeDisk(core);
       askForReaders(core);
       sendAnswers(core);
       return collected(core);
@@ -136,6 +139,9 @@ function react(core: Core, input: LogInput): void {
       return snapshotTaken(core, input.slot);
     case 'install':
       return install(core, input.slot, input.index);
+    case 'throttle':
+      core.state.throttledAt = input.isOn ? (core.state.throttledAt ?? core.state.now) : undefined;
+      return;
     case 'hand-over':
       return handOver(core, input.to);
     case 'lead':
@@ -144,7 +150,7 @@ function react(core: Core, input: LogInput): void {
 }
 
 function tick(core: Core, chance: number): void {
-  const { id, state, timing } = core;
+  const { state, timing } = core;
   state.now += 1;
   if (state.fetching !== undefined) {
     state.fetching.waited += 1;
@@ -152,18 +158,23 @@ function tick(core: Core, chance: number): void {
   }
   if (state.role.type === 'leading') tickLeader(core, state.role);
   else tickElection(core, chance);
-  if (state.written > state.asked && state.asked === state.synced) {
-    // A sign of life to itself, by way of the disk: it tells how much of what was written is durable.
-    state.asked = state.written;
-    state.askedAt = state.now;
-    sendDurably(core, id, { type: 'alive', bal: 0, round: state.asked, executed: state.executed });
-  }
+  probeDisk(core);
   giveUp(core);
+}
+
+/** Sends itself a message that waits for the disk: its arrival tells how many of the written bytes are durable. */
+function probeDisk(core: Core): void {
+  const { id, state } = core;
+  if (state.written === state.asked || state.asked !== state.synced) return;
+  state.asked = state.written;
+  state.askedAt = state.now;
+  sendDurably(core, id, { type: 'alive', bal: 0, round: state.asked, executed: state.executed });
 }
 
 function hear(core: Core, from: NodeId, message: LogMessage): void {
   // What it doesn't hear can't be said to have been promised. The sender asks again.
-  if (isDiskBehind(core) && ['1a', '2a', 'chosen'].includes(message.type)) return;
+  if (message.type === '1a' && isDiskBehind(core)) return;
+  if ((message.type === '2a' || message.type === 'chosen') && isThrottled(core)) return;
   switch (message.type) {
     case '1a':
       return promise(core, from, message);

@@ -21,6 +21,8 @@ export type LogInput =
   | { readonly type: 'snapshot'; readonly slot: number; readonly index: number }
   /** This node has received the snapshot of another one, and it is durable. */
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
+  /** Backpressure from the host. While it is on, this member neither proposes nor accepts batches. */
+  | { readonly type: 'throttle'; readonly isOn: boolean }
   /** This node is about to stop: if it leads, this member is to begin a ballot at once. */
   | { readonly type: 'hand-over'; readonly to: NodeId }
   /** Nobody leads yet, and this node is to begin: others need not be asked whether they hear of a leader. */

@@ -19,7 +19,7 @@ describe('a leader', () => {
     a1.hangs = true;
     a1.take(propose(1, 'x'.repeat(2000)));
     const beat = (): void => a1.hear('a2', { type: 'alive', bal, round: 1, executed: 0 });
-    for (let tick = 0; tick < 20; tick += 1) {
+    for (let tick = 0; tick < 19; tick += 1) {
       a1.wait(1);
       beat();
     }

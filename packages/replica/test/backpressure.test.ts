@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import { batch, lead, member, propose } from './member.js';
+
+const command = 'x'.repeat(400);
+const limits = { behindBytes: 2000, batchBytes: 400 };
+
+describe('a slow disk', () => {
+  it('makes the leader hold proposals back until the backlog is written, and loses none', () => {
+    const a1 = member({ limits });
+    const bal = lead(a1);
+    const acknowledge = (): void => {
+      for (let sent = a1.sent('2a'); sent.length > 0; sent = a1.sent('2a')) {
+        for (const { to, slot } of sent) a1.hear(to, { type: '2b', bal, slot });
+      }
+    };
+    a1.hangs = true;
+    for (let id = 1; id <= 20; id += 1) a1.take(propose(id, command));
+    acknowledge();
+    expect(a1.replica.status).toMatchObject({ role: 'leading', slot: 4, waiting: 16 });
+    a1.hangs = false;
+    a1.take();
+    acknowledge();
+    expect(a1.replica.status).toMatchObject({ role: 'leading', index: 20, waiting: 0 });
+  });
+
+  it.each(['2a', 'chosen'] as const)('makes a follower drop %s messages, but answer heartbeats', (type) => {
+    const a1 = member({ limits });
+    const send = (slot: number): void => {
+      const value = batch(1, slot, command);
+      if (type === 'chosen') a1.hear('a2', { type, from: slot, batches: [value] });
+      else a1.hear('a2', { type, bal: 1, slot, batch: value, chosen: slot - 1 });
+    };
+    a1.hangs = true;
+    for (let slot = 1; slot <= 20; slot += 1) send(slot);
+    expect(a1.records).toHaveLength(4);
+    a1.hear('a2', { type: 'heartbeat', bal: 1, chosen: 20, round: 7 });
+    expect(a1.sent('alive')).toMatchObject([{ to: 'a2', round: 7 }]);
+    a1.hangs = false;
+    a1.take();
+    for (let slot = 5; slot <= 20; slot += 1) send(slot);
+    expect(a1.records).toHaveLength(20);
+  });
+});
+
+describe('a leader that its host throttles', () => {
+  it('delays writes but not reads', () => {
+    const a1 = member();
+    const bal = lead(a1);
+    a1.take({ type: 'throttle', isOn: true }, propose(1), { type: 'barrier', id: 2 });
+    a1.hear('a2', { type: 'alive', bal, round: 9, executed: 0 });
+    expect(a1.answers()).toEqual({ 2: 'executed' });
+    expect(a1.sent('2a')).toEqual([]);
+    a1.take({ type: 'throttle', isOn: false });
+    expect(a1.sent('2a')).toHaveLength(2);
+  });
+
+  it('steps down if the throttle is never released', () => {
+    const a1 = member({ timing: { outcome: 5 } });
+    lead(a1);
+    a1.take({ type: 'throttle', isOn: true });
+    a1.wait(4);
+    expect(a1.replica.status.role).toBe('leading');
+    a1.wait(1);
+    expect(a1.replica.status.role).toBe('follower');
+  });
+});
