@@ -19,7 +19,8 @@ export function overTcp({ id, log, tls }: LogOptions, { cluster, addresses, list
     id,
     cluster,
     addresses,
-    limits: room,
+    // Only the connection limit of the process applies.
+    limits: { ...room, connections: Number.POSITIVE_INFINITY },
     logConfiguration: 1,
     ...(listen && { listen }),
     ...(log && { log }),

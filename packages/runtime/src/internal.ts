@@ -12,6 +12,7 @@ export { attempt } from './storage/disk-files.js';
 export { type FilePlace, replaceFile, writeDurably } from './storage/disk-ledger.js';
 export { type Space, spaceOn } from './storage/node-disk.js';
 export { encodeAll, type Turns, total, turns, WriteQueue } from './storage/write-queue.js';
+export { connectionLimiter, type GuardedPort } from './transport/connection-limiter.js';
 export { callerProblem, credentials, filesFor, pathsFrom } from './transport/tls/credentials.js';
 export { tlsServer } from './transport/tls/tls-server.js';
 export { logSparingly } from './transport/transport.js';

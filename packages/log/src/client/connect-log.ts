@@ -27,6 +27,7 @@ const known: Kinds<LogClientOptions> = {
   connectTimeout: 'time',
   requestTimeout: 'time',
   tls: 'object',
+  admin: 'flag',
 };
 
 /** A connection of a client to one member of a log. Any member will do: it passes commands on to the leader. */

@@ -14,7 +14,7 @@ export async function statusAt(
 ): Promise<LogStatus | undefined> {
   try {
     const options = { cluster, connectTimeout: patience, requestTimeout: patience, ...(tls && { tls }) };
-    const client = await connectLog(address, options);
+    const client = await connectLog(address, { ...options, admin: true });
     try {
       return await client.status();
     } finally {

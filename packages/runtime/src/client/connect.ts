@@ -15,7 +15,7 @@ import { newCounters } from '../transport/transport-statistics.js';
 import { encodeFrame, headerLength } from '../transport/wire/codec.js';
 import { readRequest } from '../transport/wire/read-frame.js';
 import { Malformed, nameProblem } from '../transport/wire/shape.js';
-import { type NodeHello, wireVersion } from '../transport/wire/wire-frame.js';
+import { type ClientHello, type NodeHello, wireVersion } from '../transport/wire/wire-frame.js';
 import { type Client, type ClientRequest, type ClientResponse, clientOf } from './client.js';
 
 /** Options for connecting as a client. Times are in milliseconds. */
@@ -28,6 +28,11 @@ export interface ConnectOptions {
   readonly requestTimeout?: number;
   /** The certificates of this client (default: none, and nothing is encrypted). */
   readonly tls?: TlsFiles;
+  /**
+   * Marks a short administrative connection, such as a status check. A node at its connection limit still serves it, but
+   * may close it to make room for newer ones.
+   */
+  readonly admin?: boolean;
 }
 
 /** Options for connecting with a protocol of one's own. */
@@ -36,8 +41,8 @@ export interface ChannelOptions extends Omit<ConnectOptions, 'requestTimeout'> {
   readonly limits?: Partial<Pick<Limits, 'frame' | 'queue' | 'heartbeat'>>;
 }
 
-const names = namesOf<ConnectOptions>()('cluster connectTimeout tls requestTimeout');
-const channelNames = namesOf<ChannelOptions>()('cluster connectTimeout tls limits');
+const names = namesOf<ConnectOptions>()('cluster connectTimeout tls admin requestTimeout');
+const channelNames = namesOf<ChannelOptions>()('cluster connectTimeout tls admin limits');
 
 /**
  * Connects to a node as a client.
@@ -119,25 +124,40 @@ async function reach<T>(
   begin: (link: Connection, hello: NodeHello) => T,
   signal?: AbortSignal,
 ): Promise<T> {
-  const { cluster, connectTimeout = 5000 } = options;
+  const { cluster } = options;
   const problem = addressProblem(address);
   if (problem !== undefined) throw new RuntimeError('bad-address', `A client cannot connect: ${problem}.`);
   const wrong = cluster === undefined ? undefined : nameProblem(cluster);
   if (wrong !== undefined)
     throw new RuntimeError('bad-name', `The name of the cluster cannot be used: ${wrong}.`);
-  const limits = { ...defaultLimits, ...options.limits, patience: connectTimeout };
   const greeting = { type: 'hello', as: 'client', version: wireVersion } as const;
   const hello = cluster === undefined ? greeting : { ...greeting, cluster };
+  try {
+    return await call(address, hello, options, begin, signal);
+  } catch (error) {
+    if (options.admin !== true || !(error instanceof RuntimeError) || error.code !== 'too-many') throw error;
+    return call(address, { ...hello, admin: true }, options, begin, signal);
+  }
+}
+
+function call<T>(
+  address: Address,
+  hello: ClientHello,
+  options: ChannelOptions,
+  begin: (link: Connection, hello: NodeHello) => T,
+  signal: AbortSignal | undefined,
+): Promise<T> {
+  const limits = { ...defaultLimits, ...options.limits, patience: options.connectTimeout ?? 5000 };
   const tls = options.tls && callOptions(clientCredentials(options.tls), address);
   const givenUp = (): RuntimeError =>
     new RuntimeError('cannot-connect', `The call to ${addressText(address)} was given up.`);
   if (signal?.aborted === true) throw givenUp();
   return new Promise((resolve, reject) => {
     const giveUp = (): void => {
-      call.abort();
+      dialling.abort();
       reject(givenUp());
     };
-    const call = dial(address, hello, limits, newCounters(), tls, (dialled) => {
+    const dialling = dial(address, hello, limits, newCounters(), tls, (dialled) => {
       signal?.removeEventListener('abort', giveUp);
       const error = connectError(dialled, address, options);
       if (dialled.type === 'greeted' && error === undefined)

@@ -151,7 +151,7 @@ export interface Limits {
   readonly frame: number;
   /** The frames that may wait for one connection. For a client, these are answers that it does not read. */
   readonly queue: number;
-  /** The number of connections that others may have to this node at one time. */
+  /** The number of client connections to this node. The file descriptor limit of the process may allow fewer. */
   readonly connections: number;
   /** The number of requests of one client that may be under way. */
   readonly requests: number;

@@ -225,14 +225,3 @@ describe('who is slow is not waited for', () => {
     await check();
   });
 });
-
-it('no more connections are taken than allowed', async () => {
-  const { n1, check } = await undisturbed({ limits: { connections: 2 } });
-  const second = await raw(n1.transport.address);
-  const third = await raw(n1.transport.address);
-  await third.closed;
-  expect(refused(n1)).toEqual({ 'too-many': 1 });
-  second.say({ type: 'hello', as: 'client', version: 1 });
-  await second.heard.until(({ type }) => type === 'hello');
-  await check();
-});

@@ -21,7 +21,7 @@ export interface MemberReport {
   readonly problem?: string;
 }
 
-export interface AskOptions extends Omit<ChannelOptions, 'limits' | 'connectTimeout'> {
+export interface AskOptions extends Omit<ChannelOptions, 'limits' | 'connectTimeout' | 'admin'> {
   /** The time that each member has, in milliseconds. */
   readonly timeout: number;
 }
@@ -39,7 +39,7 @@ export async function askMembers(
 ): Promise<readonly MemberReport[]> {
   checkOptions(wanted, known, 'askMembers');
   const { timeout, ...channel } = wanted;
-  const options = { ...channel, connectTimeout: timeout };
+  const options = { ...channel, connectTimeout: timeout, admin: true };
   const askLog = async (address: string): Promise<LogStatus> => {
     const client = await connectLog(address, { ...options, requestTimeout: timeout });
     try {

@@ -12,7 +12,7 @@ import { type Dial, dialWith, type Follow, linkOver, statusOver } from './member
 import { checkAddresses, unlessAborted } from './service-client-options.js';
 
 /** Options of a backup. Times are in milliseconds. */
-export interface BackUpOptions extends Omit<ChannelOptions, 'limits'> {
+export interface BackUpOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
   /** A member that gives nothing for so long is given up, and the next one is asked (default 30000). */
   readonly timeout?: number;
   /** Gives the backup up: then it rejects with the reason of the signal. */

@@ -78,8 +78,8 @@ export async function connectService<Command, Answer, Question, Reply>(
   return serviceOver(members, dial, { ttl, timeout });
 }
 
-/** The errors of members that may be on their way: nobody listens, or nobody answers yet. */
-const absent: ReadonlySet<string> = new Set(['cannot-connect', 'time-out', 'not-a-service']);
+/** The errors of members that may be on their way: nobody listens, nobody answers yet, or no connection is free. */
+const absent: ReadonlySet<string> = new Set(['cannot-connect', 'time-out', 'not-a-service', 'too-many']);
 
 /** Waits until members can be reached, and have met. @throws RuntimeError if they can't be by then */
 export async function untilUp(members: Members, wait: number): Promise<void> {

@@ -2,7 +2,7 @@ import { type ChannelOptions, parseAddress, RuntimeError } from '@synod/runtime'
 import type { Kinds } from '@synod/runtime/internal';
 
 /** Options of a client. Times are in milliseconds. */
-export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits'> {
+export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
   /** The life of the client's session without a sign of life (default 10000). */
   readonly ttl?: number;
   /** The time after which a caller is told that there is no answer (default 30000). */

@@ -17,6 +17,7 @@ async function withLog<T>(
 ): Promise<T> {
   const client = await connectLog(address, {
     ...member.parts.others,
+    admin: true,
     connectTimeout: 1000,
     requestTimeout: requestTime,
   });

@@ -1,17 +1,27 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createServer, type ServerResponse } from 'node:http';
+import type { ServerResponse } from 'node:http';
 import type { LogMetrics } from '@synod/log';
-import { addressText, parseAddress, RuntimeError, type Statistics, type TlsFiles } from '@synod/runtime';
+import {
+  addressText,
+  type NodeLog,
+  parseAddress,
+  RuntimeError,
+  type Statistics,
+  type TlsFiles,
+} from '@synod/runtime';
+import { connectionLimiter } from '@synod/runtime/internal';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { within } from '../client/service-client-options.js';
 import type { Service } from './answer-clients.js';
+import { limitedHttpServer } from './limited-http-server.js';
 import { problemIn } from './member-condition.js';
 
 export interface ObservationOptions extends MetricsOptions {
   /** `HOST:PORT` */
   readonly http: string;
+  readonly log?: NodeLog | undefined;
 }
 
 /** Answers others over HTTP, at `/health`, `/ready` and `/metrics`. */
@@ -28,10 +38,14 @@ const late = `its state was not current within ${patience / 1000} s`;
  *
  * @throws RuntimeError if the address cannot be used
  */
-export async function observation({ http, ...options }: ObservationOptions): Promise<Observation> {
+export async function observation({
+  http,
+  log = () => {},
+  ...options
+}: ObservationOptions): Promise<Observation> {
   const metrics = serviceMetrics(options);
   let service: Service | undefined;
-  const server = createServer(({ url = '', method = '' }, response) => {
+  const server = limitedHttpServer(log, ({ url = '', method = '' }, response) => {
     const path = url.replace(/\?.*$/s, '');
     if (method !== 'GET' && method !== 'HEAD') say(response, 405, 'Only GET is answered here.');
     else if (path === '/health') say(response, 200, `${options.id} lives.`);
@@ -140,6 +154,7 @@ function serviceMetrics(options: MetricsOptions): ServiceMetrics {
     registers,
   });
   const gauges = gaugesIn(registry, options);
+  registerConnectionMetrics(registry);
   return {
     log: {
       connections: gauges.connections,
@@ -184,6 +199,36 @@ function serviceMetrics(options: MetricsOptions): ServiceMetrics {
     },
     contentType: registry.contentType,
   };
+}
+
+function registerConnectionMetrics(registry: Registry): void {
+  const registers = [registry];
+  new Gauge({
+    name: 'synod_connections',
+    help: 'Open client connections to this process.',
+    registers,
+    collect() {
+      this.set(connectionLimiter.open);
+    },
+  });
+  new Gauge({
+    name: 'synod_connections_limit',
+    help: 'The maximum number of client connections.',
+    registers,
+    collect() {
+      this.set(connectionLimiter.limit);
+    },
+  });
+  new Counter({
+    name: 'synod_connections_rejected_total',
+    help: 'Connections refused or closed because of the connection limit.',
+    labelNames: ['port'],
+    registers,
+    collect() {
+      this.reset();
+      for (const [port, count] of connectionLimiter.rejected) this.inc({ port }, count);
+    },
+  });
 }
 
 interface Gauges {

@@ -16,6 +16,7 @@ import { openMember, type Replicated } from '../state/replicate.js';
 import type { ReplicateOptions } from '../state/replicate-options.js';
 import type { StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from '../store/commands.js';
 import { store } from '../store/key-value-store.js';
+import { limitConnections } from './client-limits.js';
 import type { Figures } from './http.js';
 
 export type StoreMember = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
@@ -28,7 +29,9 @@ export interface ServedStore extends StoreMember {
 
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
-const names = namesOf<ServeOptions>()('id cluster members data http tls listen program etcd etcdProgress');
+const names = namesOf<ServeOptions>()(
+  'id cluster members data http tls listen program etcd etcdProgress maxConnections',
+);
 
 /**
  * Runs one member of a key-value store, which clients reach over TCP: what `synod serve` does.
@@ -37,6 +40,22 @@ const names = namesOf<ServeOptions>()('id cluster members data http tls listen p
  */
 export async function serveStore(configuration: ServeOptions, log: NodeLog): Promise<ServedStore> {
   refuseUnknown(configuration, names, 'serveStore');
+  const { maxConnections, ...others } = configuration;
+  const restoreLimit = limitConnections(maxConnections, log);
+  try {
+    const served = await startStore(others, log);
+    served.stopped.then(restoreLimit, restoreLimit);
+    return served;
+  } catch (error) {
+    restoreLimit();
+    throw error;
+  }
+}
+
+async function startStore(
+  configuration: Omit<ServeOptions, 'maxConnections'>,
+  log: NodeLog,
+): Promise<ServedStore> {
   let member: StoreMember | undefined;
   const figures = (): Figures => {
     const status = member?.readStale({ type: 'status' });
@@ -99,6 +118,11 @@ export interface ServerConfiguration {
   readonly etcd?: string | undefined;
   /** The seconds after which a quiet watch of etcd's clients hears how far the store is, if it wants to (default 3). */
   readonly etcdProgress?: number | undefined;
+  /**
+   * The maximum number of client connections to this process, on all its ports together (default: what the file descriptor
+   * limit allows, up to 32768).
+   */
+  readonly maxConnections?: number | undefined;
 }
 
 export interface MemberConfiguration extends ServerConfiguration {
@@ -132,6 +156,7 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   http: address.optional(),
   etcd: address.optional(),
   etcdProgress: z.number().optional(),
+  maxConnections: z.number().optional(),
 });
 
 /** Health and metrics are at the port of the member and so many more, where nothing else is said. */

@@ -158,7 +158,7 @@ async function withMember<T>(
   work: (client: LogClient) => Promise<T>,
   requestTimeout: number = patience,
 ): Promise<T> {
-  const own = { ...(cluster && { cluster }), ...(tls && { tls }) };
+  const own = { admin: true, ...(cluster && { cluster }), ...(tls && { tls }) };
   const client = await connectLog(address, { connectTimeout: patience, requestTimeout, ...own });
   try {
     return await work(client);

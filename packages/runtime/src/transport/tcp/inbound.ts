@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { NodeId } from '@synod/roles';
 import { answerClient, failed } from '../answer-client.js';
+import type { GuardedPort } from '../connection-limiter.js';
 import { callerProblem, memberProblem } from '../tls/credentials.js';
 import { encodeFrame, headerLength } from '../wire/codec.js';
 import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/wire-frame.js';
@@ -24,12 +25,12 @@ export interface Inbound {
 type Peers = Map<TcpContext, Map<NodeId, Connection>>;
 
 /**
- * Accepts connections with a valid hello: one of each node, and any number of clients.
+ * Accepts connections with a valid hello: one of each node, and clients up to the connection limit.
  *
  * @param contexts those of the transports at this port, the latest last
  * @param context the first of them
  */
-export function inbound(contexts: readonly TcpContext[], context: TcpContext): Inbound {
+export function inbound(contexts: readonly TcpContext[], context: TcpContext, port: GuardedPort): Inbound {
   const peers: Peers = new Map();
   const links = new Set<Connection>();
   const latest = (): TcpContext => contexts.at(-1) ?? context;
@@ -62,8 +63,8 @@ export function inbound(contexts: readonly TcpContext[], context: TcpContext): I
         if (reason !== undefined) logRefused(context, link, reason, detail);
       };
       link.onFrame = (frame) => {
-        if (frame.type === 'hello' && frame.as === 'client') greet(forClients, peers, link, frame);
-        else greet(contextFor(frame, contexts) ?? latest(), peers, link, frame);
+        if (frame.type === 'hello' && frame.as === 'client') greet(forClients, peers, port, link, frame);
+        else greet(contextFor(frame, contexts) ?? latest(), peers, port, link, frame);
       };
       const problem = securityProblem(context, socket);
       if (problem !== undefined) refuse(context, link, problem);
@@ -93,19 +94,29 @@ function certificateProblem(id: NodeId, problem: string): HelloProblem {
   };
 }
 
-function greet(context: TcpContext, peers: Peers, link: Connection, frame: Heard): void {
+function greet(context: TcpContext, peers: Peers, port: GuardedPort, link: Connection, frame: Heard): void {
   if (frame.type === 'other-version') refuse(context, link, versionProblem(context.id, frame.version));
   else if (frame.type !== 'hello') link.close('unexpected', `a frame "${frame.type}" came before a hello`);
   else {
     const problem = helloProblem(frame, context) ?? impostorProblem(context, link, frame);
     if (problem !== undefined) refuse(context, link, problem);
-    else if (frame.as === 'node') void admit(context, peersOf(context, peers), link, frame);
-    else {
-      link.write(context.hello);
-      link.trust();
-      serveClient(context, link);
-    }
+    else if (frame.as === 'node') void admit(context, peersOf(context, peers), port, link, frame);
+    else admitClient(context, port, link, frame);
   }
+}
+
+function admitClient(context: TcpContext, port: GuardedPort, link: Connection, { admin }: ClientHello): void {
+  // An administrative connection needs no slot. Without one it stays in the overflow pool, until newer sockets evict it.
+  const refusal = admin === true ? undefined : port.refusal(link.socket);
+  if (refusal === undefined) {
+    link.write(context.hello);
+    link.trust();
+    serveClient(context, link);
+    return;
+  }
+  const message = `${context.id} has ${refusal}. Close idle connections, or try again later.`;
+  // The limiter has counted and logged the refusal.
+  link.close(undefined, message, [{ type: 'refused', reason: 'too-many', message }]);
 }
 
 function peersOf(context: TcpContext, peers: Peers): Map<NodeId, Connection> {
@@ -134,6 +145,7 @@ function impostorProblem(
 async function admit(
   context: TcpContext,
   peers: Map<NodeId, Connection>,
+  port: GuardedPort,
   link: Connection,
   { node, version }: NodeHello,
 ): Promise<void> {
@@ -149,6 +161,7 @@ async function admit(
   }
   if (!link.open) return;
   peers.set(node, link);
+  port.exempt(link.socket);
   link.onClose = ({ reason, detail }) => {
     if (peers.get(node) === link) peers.delete(node);
     if (reason !== undefined) logRefused(context, link, reason, detail, node);

@@ -3,6 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { Greeting, NodeId } from '@synod/roles';
 import { RuntimeError } from '../../runtime-error.js';
 import { notReady } from '../answer-client.js';
+import { connectionLimiter } from '../connection-limiter.js';
 import { byteSender, sender } from '../sender.js';
 import { tlsServer } from '../tls/tls-server.js';
 import {
@@ -127,12 +128,10 @@ function portAt(wanted: Address): Port {
   const begin = async (
     context: TcpContext,
   ): Promise<{ readonly server: Server; readonly others: Inbound }> => {
-    const others = inbound(contexts, context);
-    const server = serverFor(context, others);
+    const { server, others } = serverFor(contexts, context);
     address = await listen(server, context.id, wanted);
     const fields = { node: context.id, address: addressText(address) };
     context.log({ level: 'info', event: 'listening', fields });
-    watch(server, context);
     return { server, others };
   };
   return {
@@ -159,30 +158,30 @@ function portAt(wanted: Address): Port {
   };
 }
 
-function serverFor(context: TcpContext, { accept, notSecure }: Inbound): Server {
-  const { credentials, limits, track } = context;
+/** Creates the server of a port, and the handler of its connections. */
+function serverFor(
+  contexts: readonly TcpContext[],
+  context: TcpContext,
+): { readonly server: Server; readonly others: Inbound } {
+  const { credentials, counters, limits, log, track } = context;
+  const server = createServer();
+  const port = connectionLimiter.guard(server, {
+    name: 'native',
+    log,
+    maxSlots: limits.connections,
+    onRejected() {
+      counters.refused['too-many'] += 1;
+    },
+  });
+  const others = inbound(contexts, context, port);
+  const { accept, notSecure } = others;
   const take =
     credentials === undefined ? accept : tlsServer(credentials, limits, { accept, failed: notSecure });
-  return createServer((socket) => {
+  server.on('connection', (socket) => {
     track(socket);
     take(socket);
   });
-}
-
-/**
- * Logs connections that the server cannot accept, because there are more than allowed or than the system has
- * files for. The server goes on.
- */
-function watch(server: Server, { counters, limits, logSparingly }: TcpContext): void {
-  server.maxConnections = limits.connections;
-  server.on('drop', () => {
-    counters.refused['too-many'] += 1;
-    const fields = { reason: 'too-many', detail: `more than ${limits.connections} connections` };
-    logSparingly('too-many', { level: 'warn', event: 'refused', fields });
-  });
-  server.on('error', ({ message }) => {
-    logSparingly('accept', { level: 'error', event: 'cannot-accept', fields: { detail: message } });
-  });
+  return { server, others };
 }
 
 /** Resolves when the server listens. @throws RuntimeError with the reason if it cannot */

@@ -69,6 +69,7 @@ export function credentials(
 ): CurrentCredentials {
   refuseUnknown(files, fileNames, 'The option "tls"');
   let seen = stampOf(files);
+  let reported: string | undefined;
   let read = readCredentials(files, member);
   return () => {
     const now = stampOf(files);
@@ -78,12 +79,22 @@ export function credentials(
       read = readCredentials(files, member);
       log({ level: 'info', event: 'certificates-read', fields: { file: files.cert } });
     } catch (error) {
-      if (!(error instanceof RuntimeError)) throw error;
-      const detail = `${error.message} The old certificates stay in use.`;
-      log({ level: 'error', event: 'certificates-kept', fields: { detail } });
+      const { message, cause } = error as Error;
+      // The files may be fine, so the next connection tries again.
+      if (lacksDescriptors(cause)) seen = '';
+      if (reported !== now) {
+        const detail = `${message} The old certificates stay in use.`;
+        log({ level: 'error', event: 'certificates-kept', fields: { detail } });
+      }
+      reported = now;
     }
     return read;
   };
+}
+
+function lacksDescriptors(error: unknown): boolean {
+  const code = (error as NodeJS.ErrnoException | undefined)?.code;
+  return code === 'EMFILE' || code === 'ENFILE';
 }
 
 /** To read and check the files takes some milliseconds, and a program may have many connections. */

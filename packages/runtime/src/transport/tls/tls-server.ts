@@ -32,7 +32,11 @@ export function tlsServer(
     handshakeTimeout: patience,
   });
   server.on('secureConnection', accept);
-  server.on('tlsClientError', ({ message }) => failed(message));
+  server.on('tlsClientError', ({ message }, socket) => {
+    // Node leaves the socket open when a handshake times out.
+    socket.destroy();
+    failed(message);
+  });
   return (socket) => {
     const now = current();
     if (now !== used) server.setSecureContext(now.options);

@@ -85,11 +85,17 @@ const nodeHello = shape<NodeHello>({
   node: name,
 });
 
+const truth: Read<boolean> = (value) => {
+  if (typeof value !== 'boolean') throw new Malformed('true or false is missing');
+  return value;
+};
+
 const clientHello = shape<ClientHello>({
   type: exactly('hello'),
   as: exactly('client'),
   version,
   cluster: optional(name),
+  admin: optional((value) => truth(value) || undefined),
 });
 
 export const readRequest: Read<ClientRequest> = oneOf<ClientRequest>({
@@ -111,11 +117,6 @@ export const readResponse: Read<ClientResponse> = oneOf<ClientResponse>({
   status: shape({ type: exactly('status'), status: mapOf(scalar, 1000) }),
   failed: shape({ type: exactly('failed'), code: name, message: sentence }),
 });
-
-const truth: Read<boolean> = (value) => {
-  if (typeof value !== 'boolean') throw new Malformed('true or false is missing');
-  return value;
-};
 
 const greeting = shape<Frame & { readonly type: 'greeting' }>({
   type: exactly('greeting'),

@@ -25,6 +25,8 @@ export interface ClientHello {
   readonly as: 'client';
   readonly version: typeof wireVersion;
   readonly cluster?: string;
+  /** Asks to be served beyond the connection limit. Sent only after a `too-many` refusal, because older nodes reject it. */
+  readonly admin?: true;
 }
 
 /** All frames that can go over a connection. Either side answers a ping with a pong. */

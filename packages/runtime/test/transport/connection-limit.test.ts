@@ -1,0 +1,28 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { connect } from '../../src/client/connect.js';
+import { raw, startNode } from './nodes.js';
+import { refused, undisturbed } from './undisturbed.js';
+
+it('at its connection limit, a node refuses clients but accepts peers and administrators', async () => {
+  const { n1, check, addresses } = await undisturbed({ limits: { connections: 1 } });
+  const { address } = n1.transport;
+  n1.transport.onRequest = async () => ({ type: 'status', status: { up: true } });
+  const first = await connect(address);
+  onTestFinished(() => first.close());
+  await expect(connect(address)).rejects.toMatchObject({
+    code: 'too-many',
+    message: expect.stringContaining('n1 has too many connections (the limit is 1)'),
+  });
+  expect(refused(n1)).toEqual({ 'too-many': 1 });
+
+  // More than any overflow pool holds.
+  const oldest = await raw(address);
+  for (let n = 0; n < 260; n += 1) await raw(address);
+  await oldest.closed;
+  const n3 = await startNode('n3', addresses);
+  await n3.event('connected', { node: 'n1' });
+  const admin = await connect(address, { admin: true });
+  onTestFinished(() => admin.close());
+  expect([await admin.status(), await first.status()]).toEqual([{ up: true }, { up: true }]);
+  await check();
+});
