@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
+import { constants, createServer as createHttp2Server, type Http2Session } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type Address, addressText, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
@@ -7,8 +8,7 @@ import { callerProblem, credentials, logSparingly, tlsServer } from '@synod/runt
 import type { Begin } from './etcd-methods.js';
 import { type Answer, answerHttp1 } from './exchange.js';
 import { answerGrpc } from './grpc.js';
-import { Http2Connection, preface } from './http2-connection.js';
-import { Http2Error } from './http2-frames.js';
+import { http2Server } from './http2-server.js';
 import { answerJson, type Pages } from './json-gateway.js';
 
 export interface PortOptions {
@@ -38,13 +38,17 @@ const patience = 10_000;
  */
 export async function openPort(options: PortOptions): Promise<Port> {
   const { id, address, tls, log, begin, pages } = options;
-  const connections = new Set<Http2Connection>();
+  const sessions = new Set<Http2Session>();
   const sockets = new Set<Socket>();
   const asJson: Answer = (exchange) => answerJson(exchange, begin, pages);
   const answer: Answer = (exchange) =>
     exchange.headers['content-type']?.startsWith('application/grpc') === true
       ? answerGrpc(exchange, begin)
       : asJson(exchange);
+  const http2 = http2Server(answer).on('session', (session) => {
+    sessions.add(session);
+    session.once('close', () => sessions.delete(session));
+  });
   // The request of a watch has no end.
   const http1 = createHttpServer({ requestTimeout: 0 }, (request, response) => {
     request.socket.setTimeout(0);
@@ -64,11 +68,8 @@ export async function openPort(options: PortOptions): Promise<Port> {
       if (problem !== undefined) {
         refused(problem);
         turnAway(socket, isHttp2, `synod: ${problem}.`);
-      } else if (isHttp2) {
-        const connection = new Http2Connection(socket, answer);
-        connections.add(connection);
-        socket.once('close', () => connections.delete(connection));
-      } else http1.emit('connection', socket.setTimeout(patience));
+      } else if (isHttp2) http2.emit('connection', socket);
+      else http1.emit('connection', socket.setTimeout(patience));
     });
   const calls = { accept, failed: refused, protocols: ['h2', 'http/1.1'] };
   const take = tls === undefined ? accept : tlsServer(credentials(tls, { member: id }), { patience }, calls);
@@ -91,13 +92,15 @@ export async function openPort(options: PortOptions): Promise<Port> {
     port: (server.address() as AddressInfo).port,
     sendAway() {
       server.close();
-      for (const connection of connections) connection.sendAway();
+      for (const session of sessions) session.close();
     },
     close() {
       for (const socket of sockets) socket.destroy();
     },
   };
 }
+
+const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 
 /** Tells by the first bytes which version a caller talks. They stay there to be read. */
 function whenKnown(socket: Socket, known: (isHttp2: boolean) => void): void {
@@ -125,7 +128,12 @@ function problemOf(socket: Socket): string | undefined {
 
 /** Says why, and reads nothing of what the caller has sent. */
 function turnAway(socket: Socket, isHttp2: boolean, reason: string): void {
-  if (isHttp2) return new Http2Connection(socket, () => undefined).fail(new Http2Error('security', reason));
-  socket.end(`HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n${reason}\n`).resume();
+  if (isHttp2)
+    createHttp2Server()
+      .on('session', (session) =>
+        session.goaway(constants.NGHTTP2_INADEQUATE_SECURITY, 0, Buffer.from(reason)),
+      )
+      .emit('connection', socket);
+  else socket.end(`HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n${reason}\n`).resume();
   setTimeout(() => socket.destroy(), 1000).unref();
 }

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Headers } from './hpack.js';
+
+export type Headers = Readonly<Record<string, string | undefined>>;
 
 /** Hears what becomes of a request. */
 export interface Receiver {
@@ -12,7 +13,7 @@ export interface Receiver {
   closed(): void;
 }
 
-/** The head of an answer, or what follows its body. Nobody changes one: so its bytes are made once. */
+/** Response headers or trailers. */
 export type Head = Readonly<Record<string, string>>;
 
 /** A request over HTTP of either version, and the way back. Nothing is sent once it is closed. */
@@ -24,7 +25,7 @@ export interface Exchange {
   /** Asks the client to send no more, or to go on. Some may still come. */
   pause(is: boolean): void;
   /** @param head has `:status` */
-  respond(head: Head): void;
+  respond(head: Head, hasTrailers?: boolean): void;
   write(bytes: Uint8Array): void;
   /** @param trailers in HTTP/2 only. Where nothing was sent yet, they are the head, too */
   end(trailers?: Head): void;

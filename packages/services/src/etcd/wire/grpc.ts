@@ -95,7 +95,7 @@ class GrpcLine implements Line {
   }
 
   open(): void {
-    if (!this.#isOpen) this.#exchange.respond(head);
+    if (!this.#isOpen) this.#exchange.respond(head, true);
     this.#isOpen = true;
   }
 
