@@ -109,25 +109,24 @@ export interface FilePlace {
   readonly fresh: string;
 }
 
-/** Writes all pieces, in as many parts as the system wants, and waits until they are durable. */
+/**
+ * Writes all pieces, in as many parts as the system wants, and waits until they are durable.
+ *
+ * @param maxWriteBytes the most that one system call writes. Each call takes a turn of the event loop
+ */
 export async function writeDurably(
   file: DiskFile,
   pieces: readonly Uint8Array[],
   position: number,
   path: string,
+  maxWriteBytes: number = pieceLength,
 ): Promise<void> {
   const { writeThrough } = file;
-  if (writeThrough !== undefined && isShort(pieces))
-    return await writeAll({ write: writeThrough }, pieces, position, path);
-  await writeAll(file, pieces, position, path);
+  // What fits in one write needs no sync of its own.
+  if (writeThrough !== undefined && total(pieces) <= maxWriteBytes)
+    return await writeAll({ write: writeThrough }, pieces, position, path, maxWriteBytes);
+  await writeAll(file, pieces, position, path, maxWriteBytes);
   await attempt(path, 'synced', () => file.sync());
-}
-
-/** Whether they are written in one part, so that one call makes them durable. */
-function isShort(pieces: readonly Uint8Array[]): boolean {
-  let length = 0;
-  for (const piece of pieces) length += piece.length;
-  return length <= pieceLength;
 }
 
 function writeAll(
@@ -135,12 +134,13 @@ function writeAll(
   pieces: readonly Uint8Array[],
   position: number,
   path: string,
+  maxWriteBytes: number = pieceLength,
 ): Promise<void> {
   let at = position;
   return attempt(path, 'written', async () => {
     for (const bytes of joined(pieces)) {
       for (let done = 0; done < bytes.length; ) {
-        const written = await file.write(bytes.subarray(done, done + pieceLength), at);
+        const written = await file.write(bytes.subarray(done, done + maxWriteBytes), at);
         if (written === 0) throw new Error('nothing was written');
         done += written;
         at += written;

@@ -1,7 +1,18 @@
 import { execFile } from 'node:child_process';
 import { constants, mkdirSync, statSync, write } from 'node:fs';
-import { type FileHandle, open, readdir, realpath, rename, rm, rmdir, stat, statfs } from 'node:fs/promises';
+import {
+  type FileHandle,
+  open as openFile,
+  readdir,
+  realpath,
+  rename,
+  rm,
+  rmdir,
+  stat,
+  statfs,
+} from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { RuntimeError } from '../runtime-error.js';
 import type { DiskFile, DiskReader, LogDisk } from './disk-files.js';
@@ -16,12 +27,37 @@ export const nodeDisk: LogDisk = {
   create: async (file) => diskFile(file, await open(file, 'w')),
   rename,
   syncFolder,
-  lock: lockFolder,
-  list: async (folder) => (await ifThere(() => readdir(folder))) ?? [],
+  lock: (folder) => withDescriptor(folder, () => lockFolder(folder)),
+  list: async (folder) => (await ifThere(() => withDescriptor(folder, () => readdir(folder)))) ?? [],
   remove: (file) => rm(file, { force: true }),
   openToRead,
   free: async (folder) => (await spaceOn(folder)).free,
 };
+
+/** How often an operation is retried while no file descriptor is free, and after how many retries a warning is emitted. */
+const retryIntervalMs = 20;
+const retriesBeforeWarning = 50;
+
+/** Runs an operation that needs a file descriptor, and waits until one is free: the disk is not at fault, and nothing was written. */
+async function withDescriptor<T>(path: string, operation: () => Promise<T>): Promise<T> {
+  for (let retries = 0; ; retries += 1) {
+    try {
+      return await operation();
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code !== 'EMFILE' && code !== 'ENFILE') throw error;
+      if (retries === retriesBeforeWarning) {
+        const message = `Waiting for a free file descriptor to open ${path} (${code}). Raise the limit on open files.`;
+        process.emitWarning(message, { type: 'SynodWarning', code: 'no-file-descriptor' });
+      }
+    }
+    await sleep(retryIntervalMs);
+  }
+}
+
+function open(path: string, flags: string | number): Promise<FileHandle> {
+  return withDescriptor(path, () => openFile(path, flags));
+}
 
 async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
   const opened: DiskFile = {

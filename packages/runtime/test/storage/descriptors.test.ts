@@ -1,0 +1,44 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+
+/** Takes all descriptors before each operation, and releases them when the operation has had time to fail. */
+const script = `
+import { closeSync, openSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { nodeDisk as disk } from '@synod/runtime';
+const folder = process.argv[1];
+const file = folder + '/file';
+const operations = {
+  create: async () => (await disk.create(file)).close(),
+  open: async () => (await disk.open(file)).close(),
+  read: () => disk.read(file),
+  openToRead: async () => (await disk.openToRead(file)).close(),
+  list: () => disk.list(folder),
+  syncFolder: () => disk.syncFolder(folder),
+  lock: async () => (await disk.lock(folder))(),
+};
+const results = {};
+for (const [name, operation] of Object.entries(operations)) {
+  const taken = [];
+  try { for (;;) taken.push(openSync('/dev/null')); } catch {}
+  const result = operation().then(() => 'done', (error) => error.code);
+  await sleep(50);
+  for (const descriptor of taken) closeSync(descriptor);
+  results[name] = await result;
+}
+console.log(JSON.stringify(results));
+`;
+
+it.skipIf(process.platform === 'win32')('waits for a file descriptor instead of failing', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-descriptors-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const node = [process.execPath, '--input-type=module', '-e', script, folder];
+  const output = execFileSync('sh', ['-c', 'ulimit -n 256 && exec "$@"', 'sh', ...node], {
+    cwd: import.meta.dirname,
+    encoding: 'utf8',
+  });
+  expect(Object.values(JSON.parse(output))).toEqual(Array.from({ length: 7 }, () => 'done'));
+});
