@@ -19,7 +19,8 @@ export interface StoredSnapshot extends SnapshotPlace {
 
 /** A snapshot that is being written. It counts only once it is whole and durable. */
 export interface SnapshotWriter {
-  write(chunk: Uint8Array): Promise<void>;
+  /** @param isUrgent whether to favour the throughput of the snapshot over the latency of the log's own syncs */
+  write(chunk: Uint8Array, isUrgent?: boolean): Promise<void>;
   /** Makes it durable, and the latest one. */
   commit(): Promise<void>;
   /** Gives it up. */
@@ -40,13 +41,13 @@ export interface LogStore {
   readonly beginning?: Beginning | undefined;
   /** The identity of this ledger, and its records about other members. */
   readonly origin: LedgerOrigin;
-  /** Adds records that the next sync writes. @throws RuntimeError if too much waits for the disk */
+  /** Adds records that the next sync writes. The caller must bound how many bytes wait for it. */
   append(records: readonly LogRecord[]): void;
   /** Resolves when all that was added is durable. Calls during a sync share the next one. */
   sync(): Promise<void>;
   /**
-   * Begins a new segment with these records, which stand for everything before them. Once they are durable
-   * (with the next sync), the older segments are deleted.
+   * Compacts the log after a snapshot. These records and the latest snapshot stand for everything that was appended. A store
+   * may replace its log with them (durably at the next sync), or keep the newest part of the log as it is.
    */
   checkpoint(records: readonly LogRecord[]): void;
   /** Begins a snapshot beside the latest one. */

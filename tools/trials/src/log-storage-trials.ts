@@ -52,7 +52,7 @@ export const logStorage: TriedStorage<WrittenLog> = {
         written.appended = slot;
         storage.append([voteFor(slot)]);
         if (slot % 2 === 0) await acknowledge(storage, written);
-        if (slot % 6 === 3) await takeSnapshot(storage, written);
+        if (slot % 6 === 3) await takeSnapshot(storage, written, slot % 12 === 3 ? 1 : 3);
         if (slot % 6 === 5) {
           await storage.close();
           storage = await openLogOn(disk);
@@ -79,15 +79,15 @@ async function acknowledge(storage: LogStorage, written: WrittenLog): Promise<vo
   written.acknowledged = upTo;
 }
 
-/** Takes a snapshot of all but the last slot, for which the new segment has a vote. */
-async function takeSnapshot(storage: LogStorage, written: WrittenLog): Promise<void> {
-  const slot = written.appended - 1;
+/** Takes a snapshot of all but the last slots. The checkpoint rewrites a tail of one vote, and leaves a longer one in place. */
+async function takeSnapshot(storage: LogStorage, written: WrittenLog, tail: number): Promise<void> {
+  const slot = written.appended - tail;
   written.begun = slot;
   const writer = await storage.writeSnapshot({ slot, index: 2 * slot });
   await writer.write(stateAt(slot));
   await writer.commit();
   written.snapshot = slot;
-  storage.checkpoint([voteFor(slot + 1)]);
+  storage.checkpoint(Array.from({ length: tail }, (_, at) => voteFor(slot + 1 + at)));
 }
 
 /** Compares what a member finds with what was written. @returns what is wrong, in words; undefined if nothing is */
@@ -98,6 +98,8 @@ async function problemIn(storage: LogStorage, written: WrittenLog): Promise<stri
   if (base > written.begun) return `there is a snapshot of ${base} slots`;
   let last = base;
   for (const record of records) {
+    // It stands for the votes of the segments that were dropped.
+    if (isDeepStrictEqual(record, { type: 'promise', bal: 300 })) continue;
     const slot = record.type === 'vote' ? record.slot : 0;
     if (!isDeepStrictEqual(record, voteFor(slot))) return `a record is ${JSON.stringify(record)}`;
     if (slot > last + 1) return `the vote for slot ${last + 1} is gone`;

@@ -1,22 +1,24 @@
-import { join } from 'node:path';
 import type { LogRecord } from '@synod/replica';
 import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
-import type { DiskFile, LedgerOrigin } from '@synod/runtime';
-import { encodeAll, replaceFile, total, WriteQueue, writeDurably } from '@synod/runtime/internal';
-import { type LogFolder, segmentName } from './recover.js';
-import { encodeLogRecord, encodeMark, encodeSegmentHead, type SegmentHead } from './segment.js';
+import type { LedgerOrigin } from '@synod/runtime';
+import { encodeAll, WriteQueue } from '@synod/runtime/internal';
+import { encodeLogRecord, highestOf, mergeHighest, type SegmentHead } from './segment.js';
+import { type SegmentWriterOptions, segmentWriter } from './segment-writer.js';
 
 /** The records of a log, on their way to its segments. */
 export interface Journal {
   readonly origin: LedgerOrigin;
-  /** @throws RuntimeError `too-large`, `disk-behind`, `closed`, or the failure of the disk */
+  /** @throws RuntimeError `too-large`, `closed`, or the failure of the disk */
   append(records: readonly LogRecord[]): void;
   /**
-   * Adds records that stand for all before them. The next sync begins a segment with them.
+   * Compacts the log after a snapshot, given records that stand for all before them. If they are few, the next sync
+   * begins a segment with them. Otherwise they stay where they are, and only whole segments before them are dropped.
    *
    * @param snapshot the number of slots of the latest snapshot, which they rely on
    */
   checkpoint(records: readonly LogRecord[], snapshot: number): void;
+  /** Drops the segments that a snapshot of so many slots covers completely. */
+  dropCovered(snapshot: number): Promise<void>;
   sync(): Promise<void>;
   /** Ends the log after a failure elsewhere: nothing is written after it. */
   fail(error: Error): Promise<void>;
@@ -32,28 +34,35 @@ export interface JournalOptions extends Omit<SegmentWriterOptions, 'acquaintance
   readonly acquaintances: readonly AcquaintanceRecord[];
 }
 
+/** A checkpoint rewrites at most this fraction of a segment: 4 MiB by default. */
+const maxCheckpointShare = 1 / 16;
+
 /**
  * Begins a segment, and goes on with it.
  */
 export async function beginJournal(options: JournalOptions): Promise<Journal> {
-  const { head, records } = options;
+  const { head, records, segmentBytes } = options;
   const known = new Map<string, AcquaintanceRecord>();
   for (const record of options.acquaintances) keep(known, record);
   const segments = segmentWriter({ ...options, acquaintances: () => known.values() });
-  await segments.begin(head, records.map(encodeLogRecord));
+  await segments.begin(head, { pieces: records.map(encodeLogRecord), ...highestOf(records) });
   /** The fields of the next segment's head, if the next write begins one. */
   let begins: Pick<SegmentHead, 'snapshot' | 'position'> | undefined;
+  let queued = highestOf([]);
   const queue = new WriteQueue({
     file: () => segments.file,
     position: head.position + records.length,
+    // The replica bounds the backlog by backpressure. A limit here could only end the member.
+    most: Infinity,
     async write(pieces) {
-      const begun = begins;
-      begins = undefined;
-      if (begun !== undefined) await segments.begin({ ...head, ...begun }, pieces);
-      else if (pieces.length > 0) await segments.write(pieces, queue.durable);
+      const [begun, encoded] = [begins, { pieces, maxSlot: queued.maxSlot, maxBal: queued.maxBal }];
+      [begins, queued] = [undefined, highestOf([])];
+      if (begun !== undefined) await segments.begin({ ...head, ...begun }, encoded);
+      else if (pieces.length > 0) await segments.write(encoded, queue.durable);
     },
     close: () => segments.close(),
   });
+  const dropCovered = (snapshot: number): Promise<void> => queue.take(() => segments.dropCovered(snapshot));
   return {
     origin: {
       identity: head.identity,
@@ -66,13 +75,20 @@ export async function beginJournal(options: JournalOptions): Promise<Journal> {
         keep(known, record);
       },
     },
-    append: (more) => queue.push(encodeAll(more, encodeLogRecord), more.length),
+    append(more) {
+      queue.push(encodeAll(more, encodeLogRecord), more.length);
+      queued = mergeHighest(queued, highestOf(more));
+    },
     checkpoint(all, snapshot) {
       queue.check();
-      const pieces = encodeAll(all, encodeLogRecord);
+      const pieces = encodeWithin(all, maxCheckpointShare * segmentBytes);
+      // The queue remembers a failure, and the next append or sync throws it.
+      if (pieces === undefined) return void dropCovered(snapshot).catch(() => {});
       begins = { snapshot, position: queue.added };
-      queue.replace(pieces, all.length);
+      queued = highestOf(all);
+      return queue.replace(pieces, all.length);
     },
+    dropCovered,
     sync: () => queue.sync(),
     async fail(cause) {
       const failed = async (): Promise<void> => {
@@ -93,74 +109,15 @@ function keep(known: Map<string, AcquaintanceRecord>, record: AcquaintanceRecord
   if (record.type !== 'known' || !known.has(key)) known.set(key, record);
 }
 
-/** A segment that has so many bytes is continued in a new one. */
-const longestSegment: number = 64 * 1024 ** 2;
-
-/** The segment at the end of a log. */
-interface SegmentWriter {
-  /** Begins a segment. Its head and these records are durable before it has its name. */
-  begin(head: SegmentHead, records: readonly Uint8Array[]): Promise<void>;
-  /**
-   * Writes records durably. Call it only when all earlier writes have succeeded.
-   *
-   * @param position the number of records that were written before
-   */
-  write(records: readonly Uint8Array[], position: number): Promise<void>;
-  /** The number of bytes that a node would read if it started now. */
-  readonly size: number;
-  readonly file: string;
-  close(): Promise<void>;
-}
-
-interface SegmentWriterOptions {
-  readonly place: LogFolder;
-  /** The records about other members that the log has so far. Each segment begins with all of them. */
-  readonly acquaintances: () => Iterable<AcquaintanceRecord>;
-  readonly nextNumber: () => number;
-  /** Called when a segment is durable that makes all earlier ones superfluous. */
-  readonly tidy: (number: number) => void;
-  /** The number of bytes after which a segment is continued in a new one (default: 64 MiB). */
-  readonly longest?: number | undefined;
-}
-
-function segmentWriter(options: SegmentWriterOptions): SegmentWriter {
-  const { place, acquaintances, nextNumber, tidy, longest = longestSegment } = options;
-  let current: { readonly opened: DiskFile; readonly head: SegmentHead; readonly file: string } | undefined;
-  let size = 0;
-  /** The bytes of the segments that this one continues. */
-  let before = 0;
-  const begin = async (head: SegmentHead, records: readonly Uint8Array[]): Promise<void> => {
-    const number = nextNumber();
-    const file = join(place.folder, segmentName(number));
-    const pieces = [encodeSegmentHead(head), ...Array.from(acquaintances(), encodeAcquaintance), ...records];
-    const opened = await replaceFile({ ...place, file, fresh: `${file}.new` }, pieces);
-    const old = current;
-    before = head.snapshot === undefined ? before + size : 0;
-    size = total(pieces);
-    current = { opened, head, file };
-    await old?.opened.close();
-    if (head.snapshot !== undefined) tidy(number);
-  };
-  return {
-    begin,
-    async write(records, position) {
-      if (current === undefined) throw new Error('no segment has begun');
-      const { opened, head, file } = current;
-      if (size > longest) {
-        const { snapshot: _, ...continued } = head;
-        await begin({ ...continued, position }, records);
-        return;
-      }
-      const pieces = [encodeMark(position), ...records];
-      await writeDurably(opened, pieces, size, file);
-      size += total(pieces);
-    },
-    get size() {
-      return before + size;
-    },
-    get file() {
-      return current?.file ?? place.folder;
-    },
-    close: async () => current?.opened.close(),
-  };
+/** Encodes records, or returns undefined as soon as they exceed `maxBytes`. */
+function encodeWithin(records: readonly LogRecord[], maxBytes: number): Uint8Array[] | undefined {
+  const pieces: Uint8Array[] = [];
+  let bytes = 0;
+  for (const record of records) {
+    const [piece] = encodeAll([record], encodeLogRecord) as [Uint8Array];
+    bytes += piece.length;
+    if (bytes > maxBytes) return undefined;
+    pieces.push(piece);
+  }
+  return pieces;
 }

@@ -85,7 +85,14 @@ export async function openLogStorage(options: LogStorageOptions): Promise<LogSto
 
 async function open(
   place: LogFolder,
-  { cluster, node, configuration = 1, segmentBytes, first, hasEnded = false }: LogStorageOptions,
+  {
+    cluster,
+    node,
+    configuration = 1,
+    segmentBytes = 64 * 1024 ** 2,
+    first,
+    hasEnded = false,
+  }: LogStorageOptions,
   release: () => Promise<void>,
 ): Promise<LogStorage> {
   const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
@@ -104,7 +111,8 @@ async function open(
     place,
     acquaintances,
     nextNumber,
-    longest: segmentBytes,
+    needed,
+    segmentBytes,
     tidy: (number) => sweeper.remove((old) => old.segments.filter((one) => one < number).map(segmentName)),
   });
   const snapshots = openSnapshots({
@@ -116,9 +124,10 @@ async function open(
     tidy: () =>
       sweeper.remove((old) => old.snapshots.filter((one) => !snapshots.isNeeded(one)).map(snapshotName)),
   });
-  const keep = new Set(needed.map(segmentName));
-  const all = [...files.segments.map(segmentName), ...files.snapshots.map(snapshotName), ...files.unfinished];
-  sweeper.remove(() => all.filter((name) => !keep.has(name)));
+  // The previous process was interrupted while it dropped segments, perhaps before the checkpoint had a durable name.
+  if (files.segments.some((number) => number < (needed[0]?.number ?? 0)))
+    await journal.dropCovered(latest?.slot ?? 0);
+  sweeper.remove(() => obsoleteFiles(files, needed));
   let recovered = { snapshot: latest && { slot: latest.slot, index: latest.index }, records };
   return {
     get recovered() {
@@ -151,6 +160,15 @@ async function open(
       }
     },
   };
+}
+
+/** The files of the previous process that a started log no longer needs. Its latest snapshot has a new name by then. */
+function obsoleteFiles(
+  { segments, snapshots, unfinished }: LogFiles,
+  needed: RecoveredLog['needed'],
+): readonly string[] {
+  const unused = segments.filter((one) => !needed.some(({ number }) => number === one));
+  return [...unused.map(segmentName), ...snapshots.map(snapshotName), ...unfinished];
 }
 
 /** Begins the journal. If the disk is full, that may be because of files that a crash has left: they go first then. */

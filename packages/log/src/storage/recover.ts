@@ -5,6 +5,8 @@ import { type LogDisk, RuntimeError } from '@synod/runtime';
 import { attempt } from '@synod/runtime/internal';
 import type { SnapshotPlace } from '../log-store.js';
 import {
+  type Highest,
+  highestOf,
   type LogOwner,
   readSegment,
   type SegmentHead,
@@ -53,6 +55,14 @@ export interface NumberedSnapshot extends SnapshotPlace {
   readonly number: number;
 }
 
+/** A segment file, as far as compaction needs to know it. */
+export interface SegmentInfo extends Highest {
+  readonly number: number;
+  /** The number of records that were written before its first. */
+  readonly position: number;
+  readonly size: number;
+}
+
 /** Everything that the files of a log say. */
 export interface RecoveredLog {
   readonly acquaintances: readonly AcquaintanceRecord[];
@@ -64,7 +74,7 @@ export interface RecoveredLog {
   readonly next: { readonly head: SegmentHead; readonly records: readonly LogRecord[] };
   /** The segments that were read, and those of them that are needed beside the next one. */
   readonly segments: readonly number[];
-  readonly needed: readonly number[];
+  readonly needed: readonly SegmentInfo[];
 }
 
 /**
@@ -112,20 +122,25 @@ function beginNext(
   read: readonly Segment[],
 ): Pick<RecoveredLog, 'next' | 'segments' | 'needed'> {
   const segments = read.map(({ number }) => number);
+  const needed = read.map(infoOf);
   // Nothing of the last segment is certain, not even its name: the next one takes its place.
   if (synced === 0) {
     return {
       next: { head, records },
       segments,
-      needed: head.snapshot === undefined ? segments.slice(0, -1) : [],
+      needed: head.snapshot === undefined ? needed.slice(0, -1) : [],
     };
   }
   const { snapshot: _, ...continued } = head;
   return {
     next: { head: { ...continued, position: head.position + synced }, records: records.slice(synced) },
     segments,
-    needed: segments,
+    needed,
   };
+}
+
+function infoOf({ number, head, reading, records }: Segment): SegmentInfo {
+  return { number, position: head.position, size: reading.at, ...highestOf(records) };
 }
 
 /** A segment, and those of its records that count. */

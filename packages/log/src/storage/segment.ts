@@ -58,6 +58,25 @@ export interface SegmentReading {
   readonly reason?: string;
 }
 
+/** The highest slot (or 0) and the highest ballot (or -1) in some records. */
+export interface Highest {
+  readonly maxSlot: number;
+  readonly maxBal: number;
+}
+
+export function highestOf(records: readonly LogRecord[]): Highest {
+  let [maxSlot, maxBal] = [0, -1];
+  for (const record of records) {
+    if (record.type !== 'promise') maxSlot = Math.max(maxSlot, record.slot);
+    if (record.type !== 'learned') maxBal = Math.max(maxBal, record.bal);
+  }
+  return { maxSlot, maxBal };
+}
+
+export function mergeHighest(one: Highest, other: Highest): Highest {
+  return { maxSlot: Math.max(one.maxSlot, other.maxSlot), maxBal: Math.max(one.maxBal, other.maxBal) };
+}
+
 /** The first bytes of a segment. Payloads that begin with `{` are JSON, and the others records of the log. */
 export function encodeSegmentHead(head: SegmentHead): Uint8Array {
   return framedJson(head);

@@ -30,12 +30,15 @@ function encodeEnd(bytes: number): Uint8Array {
 /** About so many bytes are made durable at a time: votes on the same disk wait for all of them. */
 const syncEvery = 512 * 1024;
 
+/** The same for an urgent snapshot, whose throughput matters more than the latency of votes. */
+const urgentSyncEvery = 4 * 1024 * 1024;
+
 /** A block and the end always have room behind what is to be written. */
 const roomAhead: number = blockLength + frameLength + longestEnd + frameLength;
 
 /** Writes the bytes of a snapshot to a new file. */
 export interface SnapshotFileWriter {
-  write(chunk: Uint8Array): Promise<void>;
+  write(chunk: Uint8Array, isUrgent?: boolean): Promise<void>;
   /** Ends the file, which is whole and durable then. */
   end(): Promise<void>;
   /** Waits for what is being written, and closes the file. */
@@ -63,20 +66,20 @@ export async function createSnapshotFile(
     const position = written;
     written += end;
     end = 0;
-    await writeDurably(file, [piece], position, path);
+    await writeDurably(file, [piece], position, path, piece.length);
   };
   const endBlock = (): void => {
     end = frameWithin(memory, end, filled);
     filled = 0;
   };
-  const makeRoom = async (): Promise<void> => {
+  const makeRoom = async (syncBytes: number): Promise<void> => {
+    if (end >= syncBytes) return flush();
     if (end + roomAhead <= memory.length) return;
-    if (end >= syncEvery) return flush();
-    const larger = Buffer.allocUnsafeSlow(syncEvery + start.length + roomAhead);
+    const larger = Buffer.allocUnsafeSlow(syncBytes + roomAhead);
     memory.copy(larger, 0, 0, end);
     memory = larger;
   };
-  const add = async (chunk: Uint8Array): Promise<void> => {
+  const add = async (chunk: Uint8Array, syncBytes: number): Promise<void> => {
     for (let from = 0; from < chunk.length; ) {
       const part = chunk.subarray(from, from + blockLength - filled);
       memory.set(part, end + frameHeaderLength + filled);
@@ -85,14 +88,14 @@ export async function createSnapshotFile(
       bytes += part.length;
       if (filled < blockLength) continue;
       endBlock();
-      await makeRoom();
+      await makeRoom(syncBytes);
     }
   };
   // Whoever does not wait for the last chunk would change the memory that is being written.
   const chunks = turns();
   const settled = (): Promise<void> => chunks.take(async () => {});
   return {
-    write: (chunk) => chunks.take(() => add(chunk)),
+    write: (chunk, isUrgent = false) => chunks.take(() => add(chunk, isUrgent ? urgentSyncEvery : syncEvery)),
     async end() {
       await settled();
       if (filled > 0) endBlock();

@@ -138,6 +138,65 @@ describe('the storage of a log', () => {
   });
 });
 
+describe('a checkpoint after much traffic during the snapshot', () => {
+  const segmentBytes = 2000;
+
+  /** Writes a promise and 50 votes, then `tail` more during a snapshot of those. @returns the bytes that the checkpoint wrote */
+  async function checkpointAfter(tail: number, fault?: (operation: DiskOperation) => void) {
+    let written: number | undefined;
+    const disk = memoryDisk({
+      fault(operation) {
+        if (written === undefined) return;
+        if (operation.type === 'write') written += operation.length;
+        fault?.(operation);
+      },
+    });
+    const storage = await openOn(disk, { segmentBytes });
+    for (const record of [{ type: 'promise', bal: 7 } as const, ...votes(1, 50 + tail, 200)]) {
+      storage.append([record]);
+      await storage.sync();
+    }
+    await takeSnapshot(storage, 50, Uint8Array.of(1));
+    written = 0;
+    storage.checkpoint([...votes(51, tail, 200), { type: 'promise', bal: 7 }]);
+    await storage.close();
+    return { disk, written, position: storage.origin.position };
+  }
+
+  it('costs the same however long the tail is', async () => {
+    const [short, long] = [await checkpointAfter(20), await checkpointAfter(500)];
+    expect(short.written).toBeGreaterThan(0);
+    expect(long.written).toBe(short.written);
+  });
+
+  it('drops the covered segments, and keeps the tail, the highest ballot and the position', async () => {
+    const { disk, position } = await checkpointAfter(100);
+    for (let start = 0; start < 2; start += 1) {
+      const storage = await openOn(disk, { segmentBytes });
+      const [promise, ...rest] = storage.recovered.records;
+      expect(promise).toEqual({ type: 'promise', bal: 7 });
+      expect(rest.slice(-100)).toEqual(votes(51, 100, 200));
+      // At most one segment of covered votes remains.
+      expect(rest.length).toBeLessThanOrEqual(100 + segmentBytes / 200);
+      expect(storage.origin.position).toBe(position);
+      await storage.close();
+    }
+    expect(await disk.list('data')).not.toContain('segment.1');
+  });
+
+  it('finishes at the next start if the covered segments were not deleted', async () => {
+    let isFailing = true;
+    const { disk } = await checkpointAfter(20, ({ type }) => {
+      if (isFailing && type === 'remove') throw new Error('interrupted');
+    });
+    expect(await disk.list('data')).toContain('segment.1');
+    isFailing = false;
+    await (await openOn(disk, { segmentBytes })).close();
+    expect(await disk.list('data')).not.toContain('segment.1');
+    expect((await openOn(disk)).recovered.records.slice(-20)).toEqual(votes(51, 20, 200));
+  });
+});
+
 describe('a log that is closed', () => {
   it('gives no name to a snapshot that is finished later: the folder may be in use again', async () => {
     const disk = memoryDisk();

@@ -113,7 +113,7 @@ async function beginFile(
     await named();
   };
   return {
-    write: (chunk) => orFail(options, () => file.write(chunk)),
+    write: (chunk, isUrgent) => orFail(options, () => file.write(chunk, isUrgent)),
     commit: () => orFail(options, commit),
     discard: giveUp,
   };
