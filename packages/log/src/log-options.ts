@@ -50,7 +50,7 @@ export interface LogOptions {
    */
   readonly onRequest?: AnswerBytes;
   /**
-   * A snapshot is taken after so many bytes of commands, or more if the last one was larger (default 16 MiB). Members take
+   * A snapshot is taken after so many bytes of commands, or a third of the last snapshot if that is more (default 16 MiB). Members take
    * theirs at different times: the last of three after five thirds of it.
    */
   readonly snapshotEvery?: number;

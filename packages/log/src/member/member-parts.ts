@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { noRecorder, openRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
 import {
+  defaultReplicaLimits,
   followLogTrail,
   type LogAction,
   type LogRecord,
@@ -117,6 +118,7 @@ export function partsOf(given: MemberOptions, perform: (effect: OuterEffect) => 
     state: snapshot,
     isAside: options.snapshotAside === true,
     every: snapshotEvery,
+    maxLeadBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 2,
     factor: 1 + cluster.acceptors.indexOf(id) / cluster.acceptors.length,
     send: (member, message) => to.send(member, message),
     flush: () => recorder.flush(),

@@ -150,6 +150,7 @@ function performIn(
     case 'send':
       return to.send(effect.to, { type: 'log', message: effect.message });
     case 'execute':
+      kept.onExecute(effect.batch);
       return program.execute(effect, source);
     case 'restore':
       return program.restore(effect, source);

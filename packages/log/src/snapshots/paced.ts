@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { refuseUnknown } from '@synod/runtime/internal';
 import type { SnapshotWriter } from '../log-store.js';
 
@@ -15,6 +15,8 @@ export interface PacedOptions {
    * memory again (default: no).
    */
   readonly areCopied?: boolean;
+  /** While it returns true, there are no pauses: other work only gets one turn of the event loop after each time slice. */
+  readonly isUrgent?: () => boolean;
 }
 
 /**
@@ -25,8 +27,12 @@ export async function* paced(
   chunks: Chunks,
   options: PacedOptions = {},
 ): AsyncGenerator<Uint8Array | string, void, undefined> {
-  const { areCopied = false } = options;
-  refuseUnknown(options, { areCopied: true } satisfies Record<keyof PacedOptions, true>, 'paced');
+  const { areCopied = false, isUrgent = () => false } = options;
+  refuseUnknown(
+    options,
+    { areCopied: true, isUrgent: true } satisfies Record<keyof PacedOptions, true>,
+    'paced',
+  );
   const iterator =
     Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
   let begun = performance.now();
@@ -35,8 +41,8 @@ export async function* paced(
     for (; next.done !== true; next = await iterator.next(areCopied ? next.value : undefined)) {
       yield next.value;
       const took = performance.now() - begun;
-      if (took < work) continue;
-      await sleep(Math.min(took, longest));
+      if (took < (isUrgent() ? longest : work)) continue;
+      await (isUrgent() ? nextTurn() : sleep(Math.min(took, longest)));
       begun = performance.now();
     }
   } finally {

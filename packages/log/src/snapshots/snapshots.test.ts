@@ -24,11 +24,13 @@ function given(state: () => Chunks, more: Partial<SnapshotOptions> = {}): Tested
         if (input.type === 'snapshot') told.push(input.slot);
         then();
       },
+      take: () => {},
       checkpoint: () => {},
     },
     state,
     isAside: true,
     every: 10,
+    maxLeadBytes: 100,
     factor: 1,
     send: () => {},
     flush: () => {},
@@ -82,6 +84,13 @@ test('a program gets its pieces back once they are copied, to use their memory a
   await made.atRest({ slot: 1, index: 1 }, 10);
   while (told.length === 0) await turn();
   expect(back.map((piece) => pieces.indexOf(piece))).toEqual([0, 1]);
+});
+
+test('the next snapshot starts when the log has reached a third of the last one', async () => {
+  const { made } = given(() => ['x'.repeat(3000)], { isAside: false });
+  expect(await made.atRest({ slot: 1, index: 1 }, 10)).toBe(true);
+  expect(await made.atRest({ slot: 2, index: 2 }, 999)).toBe(false);
+  expect(await made.atRest({ slot: 3, index: 3 }, 1000)).toBe(true);
 });
 
 test('a state that cannot be written ends the member', async () => {

@@ -1,19 +1,23 @@
+import type { Batch } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../log-store.js';
 import type { Host } from '../member/member-host.js';
 import type { PeerMessage } from '../member/member-wire.js';
 import { type Chunks, paced, writeChunks } from './paced.js';
+import { SnapshotPace } from './snapshot-pace.js';
 import { type Transfers, transfers } from './transfers.js';
 
 export interface SnapshotOptions {
   readonly store: LogStore;
-  readonly host: Pick<Host, 'takeInTurn' | 'checkpoint'>;
+  readonly host: Pick<Host, 'take' | 'takeInTurn' | 'checkpoint'>;
   /** Returns the state of the program. Without it, this member takes no snapshots. */
   readonly state: (() => Chunks) | undefined;
   /** Whether the program may go on while its state is written. */
   readonly isAside: boolean;
-  /** The bytes of commands after which a snapshot is taken: more if the last one was larger. */
+  /** The bytes of commands after which a snapshot is taken: more if the last one was large. */
   readonly every: number;
+  /** The bytes of commands that may be executed during a snapshot before the log has to wait for it. */
+  readonly maxLeadBytes: number;
   /** This is multiplied by it: each member has another factor, so that they don't all write at once. */
   readonly factor: number;
   readonly send: (to: NodeId, message: PeerMessage) => void;
@@ -22,6 +26,12 @@ export interface SnapshotOptions {
   readonly executed: () => number;
   readonly fail: (error: unknown) => void;
 }
+
+/**
+ * The log is kept in memory until a snapshot covers it, so a snapshot starts when the log has reached this fraction of the
+ * last one. A smaller fraction would save memory and write more to disk.
+ */
+const logShare = 1 / 3;
 
 /** The snapshots of one member: its own, and those that go from member to member. */
 export class Snapshots {
@@ -37,6 +47,7 @@ export class Snapshots {
   #named: Promise<unknown> = Promise.resolve();
   /** The one that is being written. */
   #taking: Promise<boolean> | undefined;
+  #pace: SnapshotPace | undefined;
   #isOver = false;
 
   constructor(options: SnapshotOptions) {
@@ -82,16 +93,21 @@ export class Snapshots {
   async atRest(place: SnapshotPlace, bytes: number): Promise<boolean> {
     const { state, isAside, factor, every, fail } = this.#options;
     if (state === undefined || this.#taking !== undefined || this.#isOver) return false;
-    if (bytes < factor * Math.max(every, this.#size)) return false;
+    if (bytes < factor * Math.max(every, logShare * this.#size)) return false;
     // Somebody wants one, and the latest has everything.
     if (place.slot <= this.#latest) return true;
     const chunks = state();
-    this.#taking = this.#take(place, isAside ? paced(chunks, { areCopied: true }) : chunks).finally(() => {
+    this.#taking = (isAside ? this.#takeAside(place, chunks) : this.#take(place, chunks)).finally(() => {
       this.#taking = undefined;
     });
     if (!isAside) return this.#taking;
     this.#taking.catch(fail);
     return true;
+  }
+
+  /** Call it for each executed batch, so that a snapshot in progress keeps pace with the log. */
+  onExecute({ commands }: Batch): void {
+    this.#pace?.addLog(commands.reduce((sum, { length }) => sum + length, 0));
   }
 
   /** Gives up the snapshots that are being written. */
@@ -101,11 +117,25 @@ export class Snapshots {
     await this.transfers.end();
   }
 
+  async #takeAside(place: SnapshotPlace, chunks: Chunks): Promise<boolean> {
+    const { host, maxLeadBytes } = this.#options;
+    const pace = new SnapshotPace(maxLeadBytes, (isOn) => host.take({ type: 'throttle', isOn }));
+    this.#pace = pace;
+    try {
+      return await this.#take(place, paced(chunks, { areCopied: true, isUrgent: () => pace.isUrgent }), pace);
+    } finally {
+      this.#pace = undefined;
+      pace.end();
+    }
+  }
+
   /** Writes a state down. @returns whether it is the latest snapshot now */
-  async #take(place: SnapshotPlace, chunks: Chunks): Promise<boolean> {
+  async #take(place: SnapshotPlace, chunks: Chunks, pace?: SnapshotPace): Promise<boolean> {
     const writer = await this.#options.store.writeSnapshot(place);
-    const size = await writeChunks(writer, chunks, () => this.#isOver);
-    if (this.#isOver) {
+    // A snapshot from another member may have overtaken this one.
+    const isObsolete = (): boolean => this.#isOver || place.slot <= this.#latest;
+    const size = await writeChunks(pace?.track(writer) ?? writer, chunks, isObsolete);
+    if (isObsolete()) {
       await writer.discard();
       return false;
     }

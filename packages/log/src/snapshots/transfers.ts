@@ -29,13 +29,20 @@ export interface Transfers {
   end(): Promise<void>;
 }
 
-const pieceLength = 262_144;
+/**
+ * Pieces are requested one at a time, and a busy member takes long to answer. So they grow while the round trip is shorter
+ * than `targetTicks`, and shrink on a slow link, where they would delay heartbeats.
+ */
+const pieceBytes = { min: 262_144, max: 4_194_304 };
+const targetTicks = 4;
 
 /** The ticks after which a piece is asked for again, and after which the other side counts as gone. */
 const patience = { again: 20, gone: 200 };
 
 interface Sending {
   readonly stored: StoredSnapshot;
+  pieceBytes: number;
+  isReading: boolean;
   quiet: number;
 }
 
@@ -112,7 +119,7 @@ function sendSnapshots({ store, send, offered }: TransferOptions): {
       opening.delete(to);
       if (stored === undefined) return;
       if (stored.slot > offered()) return await stored.close();
-      open.set(to, { stored, quiet: 0 });
+      open.set(to, { stored, pieceBytes: pieceBytes.min, isReading: false, quiet: 0 });
     }
     const { slot, index, size } = stored;
     send(to, { type: 'offer', slot, index, size });
@@ -126,14 +133,20 @@ function sendSnapshots({ store, send, offered }: TransferOptions): {
         await offer(to);
         return;
       }
+      // A slow disk must not collect a read for each repeated request.
+      if (sending.isReading) return;
+      const scaled = sending.pieceBytes * (from > 0 && sending.quiet <= targetTicks ? 2 : 1 / 2);
+      sending.pieceBytes = Math.min(Math.max(scaled, pieceBytes.min), pieceBytes.max);
       sending.quiet = 0;
-      const bytes = await sending.stored.read(from, pieceLength);
+      sending.isReading = true;
+      const bytes = await sending.stored.read(from, sending.pieceBytes);
+      sending.isReading = false;
       send(to, { type: 'piece', slot, from, bytes });
     },
     async tick() {
       for (const [to, sending] of open) {
         sending.quiet += 1;
-        if (sending.quiet >= patience.gone) await close(to);
+        if (sending.quiet >= patience.gone && !sending.isReading) await close(to);
       }
     },
     async end() {
@@ -189,7 +202,7 @@ function receiveSnapshots({ store, send, executed, install }: TransferOptions): 
       )
         return;
       now.busy = true;
-      await now.writer.write(bytes);
+      await now.writer.write(bytes, true);
       now.busy = false;
       now.at += bytes.length;
       now.quiet = 0;

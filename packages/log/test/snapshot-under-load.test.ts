@@ -1,0 +1,56 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
+import { expect, onTestFinished, test, vi } from 'vitest';
+
+const commandBytes = 1000;
+const maxLeadBytes = 10_000;
+
+test('writes wait for a slow snapshot, advance with it, and all succeed', async () => {
+  // The snapshot produces a chunk only when the test grants one.
+  let granted = 0;
+  let isStarted = false;
+  const log = await openLog({
+    id: 'a1',
+    members: ['a1'],
+    transport: memoryNetwork(['a1']).transport('a1'),
+    data: memoryLogDisk(),
+    tick: 10,
+    timing: { outcome: 30_000 },
+    limits: { behindBytes: 2 * maxLeadBytes },
+    snapshotEvery: commandBytes,
+    snapshotAside: true,
+    async *snapshot() {
+      isStarted = true;
+      for (let chunk = 1; chunk <= 3; chunk += 1) {
+        await vi.waitUntil(() => granted >= chunk, { timeout: 60_000, interval: 1 });
+        yield new Uint8Array(30 * commandBytes);
+      }
+    },
+  });
+  onTestFinished(() => {
+    granted = Infinity;
+    return log.stop();
+  });
+  void (async () => {
+    for await (const _ of log.entries());
+  })();
+  await log.propose(new Uint8Array(commandBytes));
+  await vi.waitUntil(() => isStarted, { timeout: 60_000 });
+
+  let acknowledged = 0;
+  const writing = (async () => {
+    for (; acknowledged < 100; acknowledged += 1) await log.propose(new Uint8Array(commandBytes));
+  })();
+  const expectStallAt = async (count: number): Promise<void> => {
+    await vi.waitUntil(() => acknowledged >= count, { timeout: 60_000 });
+    // Reads are still served, and give a write that is not held back the time to complete.
+    for (let read = 0; read < 20; read += 1) await log.barrier().then(() => nextTurn());
+    expect(acknowledged).toBe(count);
+  };
+  await expectStallAt(11);
+  granted = 1;
+  await expectStallAt(21);
+  granted = Infinity;
+  await writing;
+  expect(log.status()).toMatchObject({ role: 'leading', index: 101 });
+});
