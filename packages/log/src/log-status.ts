@@ -27,7 +27,7 @@ export interface MemberStatus {
   readonly full?: true;
   /** True while the disks of so many members are nearly full that only room may be made. */
   readonly short?: true;
-  /** The latest version of the ledger that all members know, as far as this one has heard: 2 lets members change, 3 lets services upgrade. */
+  /** The latest version of the ledger that all members know, as far as this one has heard: 2 lets members change, 3 lets services upgrade, 4 enables the store's settings. */
   readonly ledger?: number;
   /**
    * Set as long as the member has no state, and takes no part: the bytes of the state that is coming, and those that are

@@ -41,7 +41,7 @@ export function commandLine(
     .helpOption('-h, --help', 'show this help')
     .configureHelp({
       subcommandTerm: (command) => command.name(),
-      minWidthToWrap: 30,
+      minWidthToWrap: 20,
       optionDescription,
       ...(listsAll ? {} : { formatHelp: shortHelp }),
     });

@@ -105,7 +105,7 @@ it('a watch says how far it is, if it is asked to', async () => {
 
 it('the size of a store is printed, and its limits are set', async () => {
   const [, text] = await synod('kv', 'quota');
-  expect(text).toMatch(/^keys and values: \d+ of 1073741824 bytes\nolder revisions: \d+ of 67108864 bytes$/);
+  expect(text).toMatch(/^keys and values: \d+ of 1073741824 bytes\nolder revisions: \d+ of \d+ bytes$/);
   expect(await synod('kv', 'quota', '5000000000', '--history', '1000000')).toEqual([
     0,
     expect.stringMatching(/ of 5000000000 bytes\n.* of 1000000 bytes$/),

@@ -32,9 +32,10 @@ export interface Versions {
 
 /**
  * From the second version on, members can change, and a leader can hand over. With the third of the records, the services on a
- * log know commands that earlier programs refuse.
+ * log know commands that earlier programs refuse. With the fourth, the key-value store manages its history and has configurable
+ * limits.
  */
-const ownVersions: Versions = { wire: 2, ledger: 3 };
+const ownVersions: Versions = { wire: 2, ledger: 4 };
 
 /** The first byte of each message, and its numbers in their order. */
 const kinds = {

@@ -1,3 +1,4 @@
+import type { RetentionReply } from '../store/full-commands.js';
 import type { EtcdMember } from './etcd-member.js';
 import { untilKnown } from './member-changes.js';
 import { idIn } from './member-notes.js';
@@ -37,10 +38,16 @@ export function checkAlarms(member: EtcdMember): void {
     throw etcdError('corrupt');
 }
 
-/** The size that etcd's quota is for: older revisions count, too. */
+/** The size of the store as etcd reports it: older revisions count, too. */
 export function usedBy(member: EtcdMember): number {
   const { bytes, history } = member.size();
   return bytes + history;
+}
+
+/** Under automatic retention the history is compacted to make room, so only the store's own check of the quota applies. */
+function historyCounts(member: EtcdMember): boolean {
+  const { fixedLimit, settings } = member.ask({ type: 'retention' }) as RetentionReply;
+  return fixedLimit !== undefined || settings.autoCompaction === false;
 }
 
 /**
@@ -49,12 +56,17 @@ export function usedBy(member: EtcdMember): number {
  * @throws EtcdError
  */
 export async function checkSpace(member: EtcdMember, bytes: number): Promise<void> {
-  const hasRoom = (): boolean => raised(member).length === 0 && usedBy(member) + bytes <= member.size().quota;
+  const hasRoom = (): boolean =>
+    raised(member).length === 0 && (usedBy(member) + bytes <= member.size().quota || !historyCounts(member));
   checkAlarms(member);
   if (hasRoom()) return;
   // Room may have been made through another member just now.
   await member.current();
-  if (hasRoom()) return;
+  if (!hasRoom()) await refuseForSpace(member);
+}
+
+/** Raises the alarm NOSPACE. @throws EtcdError always */
+export async function refuseForSpace(member: EtcdMember): Promise<never> {
   if (raised(member).length > 0) throw etcdError('no-space');
   await member.execute({
     type: 'note',

@@ -8,7 +8,7 @@ import type {
   FullTransaction,
 } from '../store/full-commands.js';
 import { wholeRange, withBounds } from '../store/range-pages.js';
-import { checkAlarms, checkSpace, usedBy } from './etcd-alarms.js';
+import { checkAlarms, checkSpace, refuseForSpace, usedBy } from './etcd-alarms.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
@@ -105,6 +105,7 @@ export async function write<Type extends Write['type']>(
   try {
     return await member.execute<Type>(command, call);
   } catch (error) {
+    if (hasCode(error, 'no-space')) return refuseForSpace(member);
     if (!hasCode(error, 'too-large') || (error as Error).message.startsWith('a request')) throw error;
     return member.execute<Type>({ ...command, large: true }, call);
   }

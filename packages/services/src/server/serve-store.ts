@@ -14,10 +14,18 @@ import {
 import * as z from 'zod';
 import { openMember, type Replicated } from '../state/replicate.js';
 import type { ReplicateOptions } from '../state/replicate-options.js';
-import type { StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from '../store/commands.js';
-import { store } from '../store/key-value-store.js';
+import type {
+  StoreAnswer,
+  StoreCommand,
+  StoreQuestion,
+  StoreReply,
+  StoreSettings,
+} from '../store/commands.js';
+import { fullStore, type store } from '../store/key-value-store.js';
 import { limitConnections } from './client-limits.js';
+import { splitSettings } from './configured-settings.js';
 import type { Figures } from './http.js';
+import { maintainStore } from './maintain-store.js';
 
 export type StoreMember = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
 
@@ -30,7 +38,7 @@ export interface ServedStore extends StoreMember {
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
 const names = namesOf<ServeOptions>()(
-  'id cluster members data http tls listen program etcd etcdProgress maxConnections',
+  'id cluster members data http tls listen program etcd etcdProgress maxConnections quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
 );
 
 /**
@@ -63,7 +71,7 @@ async function startStore(
       ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
       : {};
   };
-  const { etcd, etcdProgress, ...others } = configuration;
+  const [settings, { etcd, etcdProgress, ...others }] = splitSettings(configuration);
   const server =
     etcd === undefined
       ? undefined
@@ -79,7 +87,11 @@ async function startStore(
     figures,
     check: false,
   } as ReplicateOptions;
-  const opened = await openMember(store, options).catch(async (error: unknown) => {
+  // Earlier versions refuse the snapshot, and so cannot replay the following commands differently.
+  const create = (): unknown => fullStore(() => setImmediate(() => member?.takeSnapshot()));
+  const opened = await openMember(create as typeof store, options, (service, stopped) =>
+    maintainStore(service, settings, log, stopped),
+  ).catch(async (error: unknown) => {
     await server?.close();
     throw error;
   });
@@ -101,7 +113,7 @@ async function startStore(
 }
 
 /** The configuration of a store that is served: one file, the same on all machines. */
-export interface ServerConfiguration {
+export interface ServerConfiguration extends StoreSettings {
   /** The name of the cluster. Members and clients of another one are refused. */
   readonly cluster: string;
   /** All members, each with the address at which the others and clients reach it. */
@@ -157,6 +169,12 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   etcd: address.optional(),
   etcdProgress: z.number().optional(),
   maxConnections: z.number().optional(),
+  quotaBytes: z.number().optional(),
+  historyBytes: z.number().optional(),
+  historyRetentionSeconds: z.number().optional(),
+  autoCompaction: z.boolean().optional(),
+  maxRequestBytes: z.number().optional(),
+  maxTxnOps: z.number().optional(),
 });
 
 /** Health and metrics are at the port of the member and so many more, where nothing else is said. */

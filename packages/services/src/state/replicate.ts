@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
-import { lastingSession } from '../client/client-session.js';
+import { type LastingSession, lastingSession } from '../client/client-session.js';
 import { copyData } from '../data.js';
 import { answerClients, type Service, type ServiceStatus } from '../server/answer-clients.js';
 import type { Observation } from '../server/http.js';
@@ -67,10 +67,15 @@ export interface OpenMember<Command, Answer, Question, Reply> {
   readonly log: Pick<ReplicatedLog, 'handOver'>;
 }
 
-/** Does the work of `replicate`. */
+/**
+ * Does the work of `replicate`.
+ *
+ * @param extend starts the application's background work, and returns the service that clients get
+ */
 export async function openMember<Command, Answer, Question, Reply>(
   create: () => Application<Command, Answer, Question, Reply>,
   options: ReplicateOptions,
+  extend: (service: Service, stopped: Promise<void>) => Service = (same) => same,
 ): Promise<OpenMember<Command, Answer, Question, Reply>> {
   const ofLog = logOptionsIn(options);
   const events = new EventEmitter<ServiceEvents>();
@@ -105,16 +110,13 @@ export async function openMember<Command, Answer, Question, Reply>(
     different: () => told.different,
     condition: watch.condition,
   });
-  const made = observed?.measure(plain) ?? plain;
-  service = made;
   // Comparisons and ends of sessions are no requests of clients: they would count as failed, for they have no answer.
   const following = follow({ state, log, told, send: plain.send, options });
+  const extended = extend(plain, following.stopped);
+  const made = observed?.measure(extended) ?? extended;
+  service = made;
   const end = endOf(following.stopped, told, () => observed?.close());
-  const session = lastingSession(
-    // Nobody waits for a member that has stopped.
-    async (entry) => (end.isOver ? { type: 'ended' } : made.send(entry)),
-    { ttl: ownTtl, timeout: options.timeout ?? 30_000, why: () => unmetBy(made.status()) },
-  );
+  const session = ownSession(made, end, options.timeout);
   const member: Replicated<Command, Answer, Question, Reply> = {
     async execute(command) {
       if (end.error !== undefined) throw end.error;
@@ -136,6 +138,14 @@ export async function openMember<Command, Answer, Question, Reply>(
     stopped: following.stopped,
   };
   return { member, service: made, log };
+}
+
+function ownSession({ send, status }: Service, end: Readonly<End>, timeout = 30_000): LastingSession {
+  return lastingSession(
+    // Nobody waits for a member that has stopped.
+    async (entry) => (end.isOver ? { type: 'ended' } : send(entry)),
+    { ttl: ownTtl, timeout, why: () => unmetBy(status()) },
+  );
 }
 
 interface End {

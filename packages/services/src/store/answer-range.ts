@@ -58,8 +58,10 @@ const smallestItem = sizeOf({ key: '', value: '' });
 
 /** @throws Refusal if there is no room for the item */
 export function takeRoom(room: Room, size: number): void {
+  // With a raised request limit, one value can exceed the limit of an answer. It must still be readable.
+  const isFirst = room.left === room.all;
   room.left -= size;
-  if (room.left >= 0) return;
+  if (room.left >= 0 || isFirst || size === 0) return;
   throw new Refusal(
     'too-large',
     `the answer would have more than ${room.all} bytes: set a limit, and go on after the last key.`,

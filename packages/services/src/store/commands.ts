@@ -58,8 +58,8 @@ export type StoreCommand =
   /** Forgets how the store was before this revision. */
   | { readonly type: 'compact'; readonly revision: number }
   /**
-   * The most bytes that keys and values may have (at first 1 GiB): beyond it, the store takes deletions only. And the most
-   * that older revisions may take (64 MiB): beyond it, the store forgets the oldest by itself. What is left out stays.
+   * The most bytes that keys and values may have (at first 1 GiB): beyond it, the store takes deletions only. And a fixed
+   * limit for older revisions, which replaces automatic retention: beyond it, the oldest are compacted. What is left out stays.
    */
   | {
       readonly type: 'quota';
@@ -163,4 +163,22 @@ export interface StoreSize {
   /** The bytes that older revisions take, and the most that they may. */
   readonly history: number;
   readonly historyQuota: number;
+  /** The other settings, if any were configured. */
+  readonly settings?: Omit<StoreSettings, 'quotaBytes' | 'historyBytes'>;
+}
+
+/** Cluster-wide settings. A member applies one when it starts with a value that differs from its previous configuration. */
+export interface StoreSettings {
+  /** The maximum size of all keys and values, plus 200 bytes per key (default 1 GiB). */
+  readonly quotaBytes?: number | undefined;
+  /** A fixed size limit for the history (default: the part of the quota that is free, and at least 64 MiB). */
+  readonly historyBytes?: number | undefined;
+  /** Revisions older than this are compacted (default: 600, but the latest 64 MiB are kept at any age). */
+  readonly historyRetentionSeconds?: number | undefined;
+  /** If false, only clients compact, and writes are refused when data and history fill the quota (default true). */
+  readonly autoCompaction?: boolean | undefined;
+  /** The maximum size of the keys and values in one request (default 1.5 MiB, up to 16 MiB). */
+  readonly maxRequestBytes?: number | undefined;
+  /** The maximum number of conditions, and of operations in each branch, of a transaction (default 128, up to 32768). */
+  readonly maxTxnOps?: number | undefined;
 }

@@ -10,6 +10,7 @@ import type {
   StoreCommand,
   StoreQuestion,
   StoreReply,
+  StoreSettings,
   WatchReply,
 } from './commands.js';
 
@@ -49,7 +50,12 @@ export type AnyRange = RangeQuestion | FilteredRange;
 export type FullCommand =
   /** With `large`, the answer may count 60 MiB instead of 8. All members stand still while they make it. */
   | (Exclude<FullOperation, AnyRange> & { readonly large?: boolean | undefined })
-  | Extract<StoreCommand, { type: 'compact' | 'quota' }>
+  | Extract<StoreCommand, { type: 'compact' }>
+  /**
+   * With `mode`, `history` is not a fixed limit: `managed` marks the commands of automatic retention, and `auto` returns to
+   * automatic retention. Earlier versions ignore it, and it changes neither answers nor snapshots.
+   */
+  | (Extract<StoreCommand, { type: 'quota' }> & { readonly mode?: 'managed' | 'auto' | undefined })
   /**
    * Opens a lease that belongs to nobody. It ends after `ttl` milliseconds without `renew`, or with `revoke`. Its id is a whole
    * number of 64 bits with a sign, in decimal digits, and not 0.
@@ -72,6 +78,7 @@ export type FullQuestion =
   /** The time of a lease that was granted, and its keys if they are wanted. */
   | { readonly type: 'grant'; readonly id: string; readonly keys?: boolean | undefined }
   | { readonly type: 'grants' | 'notes' }
+  | { readonly type: 'retention'; readonly keep?: number | undefined }
   /** A watcher in the process of the store is told when it falls behind, and a revision may have any size for it. */
   | (Extract<StoreQuestion, { type: 'watch' }> & KeyRange & { readonly inProcess: true });
 
@@ -89,7 +96,18 @@ export interface GrantReply {
   readonly keys: readonly Bytes[];
 }
 
+export interface RetentionReply {
+  readonly revision: number;
+  /** Compacting at this revision leaves at most `keep` bytes of history, or only the latest revision. */
+  readonly oldest: number;
+  /** The history limit that the state machine enforces, and the one that an operator has set. */
+  readonly limit: number;
+  readonly fixedLimit: number | undefined;
+  readonly settings: StoreSettings;
+}
+
 export type FullReply =
+  | RetentionReply
   | StoreReply
   | FullWatchReply
   | Extract<StoreAnswer, { readonly type: 'txn' }>

@@ -1,13 +1,15 @@
 import { Refusal } from '../service-errors.js';
 import type { Application, CommandContext, QuestionContext } from '../state/application.js';
 import { answerRange, checkReadable, checkRevision, roomFor } from './answer-range.js';
-import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './commands.js';
+import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply, StoreSize } from './commands.js';
 import type { FullAnswer, FullCommand, FullQuestion, FullReply } from './full-commands.js';
+import { effectiveHistoryLimit, retentionOf } from './history-limit.js';
 import { isLater, type Request, readCommand, readRange } from './read-command.js';
 import { bad, type Fields, fieldsOf, flag, leaseId, whole } from './request-fields.js';
 import { noLease, runOperation } from './run-operation.js';
 import { bytesOf } from './store-bytes.js';
-import { historyBytes } from './store-history.js';
+import { freeForgotten, historyBytes } from './store-history.js';
+import { hasGatedSettings, settingsIn } from './store-settings.js';
 import { readSnapshot, snapshotOf } from './store-snapshot.js';
 import { addGrant, compact, endLease, type Grant, oldestWatchable, State, tidy } from './store-state.js';
 import { watchers } from './watchers.js';
@@ -20,19 +22,39 @@ export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, S
   return fullStore() as ReturnType<typeof store>;
 }
 
-/** The same, with the types of all that it takes. */
-export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, FullReply> {
+/** The number of compacted changes whose memory is freed in one turn of the event loop. */
+const freedPerTurn = 2000;
+
+/**
+ * The same, with the types of all that it takes.
+ *
+ * @param onFormatChange called when a command makes the state unreadable for earlier versions
+ */
+export function fullStore(
+  onFormatChange?: () => void,
+): Application<FullCommand, FullAnswer, FullQuestion, FullReply> {
   let state = new State();
   const watching = watchers();
+  let freeing: NodeJS.Immediate | undefined;
+  // Commands free too little after a large compaction, and an idle store has none.
+  const freeLater = (): void => {
+    if (freeing !== undefined || state.history.freed >= state.history.start) return;
+    freeing = setImmediate(() => {
+      freeing = undefined;
+      freeForgotten(state.history, state.gone, freedPerTurn);
+      freeLater();
+    });
+  };
   const changed = (before: number): void => {
     watching.tell(state, state.revision > before);
     tidy(state);
+    freeLater();
   };
   return {
     apply(command, context) {
-      const { revision } = state;
+      const { revision, settings } = state;
       const { isOld = false } = context;
-      const request = readCommand(command, isOld);
+      const request = readCommand(command, settings, isOld);
       const answer = runCommand(
         state,
         request,
@@ -40,6 +62,8 @@ export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, 
         !isOld && 'large' in command && command.large === true,
       );
       changed(revision);
+      if (state.settings !== settings && hasGatedSettings(state.settings) && !hasGatedSettings(settings))
+        onFormatChange?.();
       return answer;
     },
     needsNoRoom: (command, context) => needsNoRoom(fieldsOf(command, 'The command'), context?.isOld === true),
@@ -58,6 +82,7 @@ export function fullStore(): Application<FullCommand, FullAnswer, FullQuestion, 
       if (cause === 'force') compact(state, state.revision);
       // They speak of the members of the old cluster.
       state.notes.clear();
+      state.settings = {};
     },
     ended(session) {
       const { revision } = state;
@@ -89,7 +114,7 @@ function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown
 }
 
 function answerQuestion(state: State, fields: Fields, context: QuestionContext | undefined): FullReply {
-  const { revision, bytes, quota, historyQuota, live, leases, grants } = state;
+  const { revision, leases, grants } = state;
   const keysOf = (session: number): Bytes[] => [...(leases.get(session) ?? [])].sort().map(bytesOf);
   const leftOf = ({ session, ttl }: Grant): number => context?.timeToLive(session) ?? ttl;
   switch (fields['type']) {
@@ -100,7 +125,7 @@ function answerQuestion(state: State, fields: Fields, context: QuestionContext |
       return answerRange(state, range, roomFor());
     }
     case 'txn': {
-      const request = readCommand(fields);
+      const request = readCommand(fields, state.settings);
       if (request.type !== 'txn' || !hasOnly(fields, ['range', 'filtered-range', 'txn']))
         throw bad('A transaction that writes', 'is no question');
       return runOperation(state, request, roomFor(), () => false) as FullReply;
@@ -119,20 +144,29 @@ function answerQuestion(state: State, fields: Fields, context: QuestionContext |
     case 'notes':
       return { revision, notes: [...state.notes] };
     case 'status':
-      return {
-        revision,
-        compacted: oldestWatchable(state),
-        bytes,
-        quota,
-        keys: live.size,
-        history: historyBytes(state.history),
-        historyQuota,
-      };
+      return sizeOfStore(state);
+    case 'retention':
+      return retentionOf(state, fields['keep'] == null ? Infinity : whole(fields, 'keep', ''));
     case 'watch':
       throw new Refusal('bad-request', 'a watch has no single answer: follow it.');
     default:
       throw new Refusal('bad-request', 'type is no question of the store.');
   }
+}
+
+function sizeOfStore(state: State): StoreSize {
+  const { revision, bytes, quota, live } = state;
+  const { quotaBytes: _quota, historyBytes: _history, ...settings } = state.settings;
+  return {
+    revision,
+    compacted: oldestWatchable(state),
+    bytes,
+    quota,
+    keys: live.size,
+    history: historyBytes(state.history),
+    historyQuota: effectiveHistoryLimit(state),
+    ...(Object.keys(settings).length > 0 && { settings }),
+  };
 }
 
 function grantOf({ grants }: State, id: string): Grant {
@@ -163,6 +197,8 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
     case 'quota':
       state.quota = request.bytes ?? state.quota;
       state.historyQuota = request.history ?? state.historyQuota;
+      if (request.history !== undefined && request.mode !== 'managed')
+        state.requestedHistory = request.mode ?? request.history;
       return { type: 'quota', revision: state.revision };
     case 'grant': {
       const { id, ttl } = request;
@@ -187,6 +223,7 @@ function runCommand(state: State, request: Request, context: CommandContext, isL
       if (text === undefined) state.notes.delete(name);
       else if ([...state.notes, [name, text]].join().length <= longestNotes) state.notes.set(name, text);
       else throw new Refusal('too-large', `all notes together may have ${longestNotes} characters.`);
+      state.settings = settingsIn(state.notes);
       return { type: 'note', revision: state.revision };
     }
     default:

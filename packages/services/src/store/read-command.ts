@@ -1,6 +1,6 @@
 import { Refusal } from '../service-errors.js';
 import { mostTtl } from '../state/entry.js';
-import type { RangeQuestion } from './commands.js';
+import type { RangeQuestion, StoreSettings } from './commands.js';
 import type { FullCommand, FullComparison } from './full-commands.js';
 import {
   bad,
@@ -17,6 +17,7 @@ import {
   whole,
 } from './request-fields.js';
 import { isWithin, type Span } from './store-bytes.js';
+import { defaultSettings } from './store-settings.js';
 
 /** A part of a request as it is carried out: every member is there and has its type, and keys are texts. */
 type Whole<Given> = {
@@ -54,10 +55,6 @@ export interface Transaction {
 
 export type Request = Operation | Exclude<FullCommand, { type: Operation['type'] }>;
 
-/** The limits of etcd: the bytes of a request, and the operations of each part of a transaction. */
-const largestRequest = 1.5 * 1024 * 1024;
-const mostOperations = 128;
-
 /** The limits for transactions within others: MessagePack writes nothing much deeper, and more operations hold up all others. */
 const deepestTransaction = 32;
 const mostInAll = 8192;
@@ -90,25 +87,33 @@ function isLaterCondition(condition: unknown): boolean {
  * @param isOld reads it as earlier versions do: some members may have one, or had it when the command came into the log
  * @throws Refusal
  */
-export function readCommand(given: unknown, isOld = false): Request {
-  const request = readRequest(fieldsOf(given, 'The command'), isOld);
-  if (sizeOf(request) <= largestRequest) return request;
-  throw new Refusal('too-large', `a request may have ${largestRequest} bytes: send less at a time.`);
+export function readCommand(given: unknown, settings: StoreSettings, isOld = false): Request {
+  const { maxRequestBytes = defaultSettings.maxRequestBytes, maxTxnOps = defaultSettings.maxTxnOps } =
+    settings;
+  const request = readRequest(fieldsOf(given, 'The command'), isOld, maxTxnOps);
+  // A low limit must not block the note that raises it.
+  const limit = request.type === 'note' ? defaultSettings.maxRequestBytes : maxRequestBytes;
+  if (sizeOf(request) <= limit) return request;
+  throw new Refusal('too-large', `a request may have ${limit} bytes: send less at a time.`);
 }
 
-function readRequest(command: Fields, isOld: boolean): Request {
+function readRequest(command: Fields, isOld: boolean, maxTxnOps: number): Request {
   const type = isOld && laterCommands.has(command['type']) ? undefined : command['type'];
   const optional = <T>(name: string, read: (fields: Fields, name: string, at: string) => T): T | undefined =>
     command[name] == null ? undefined : read(command, name, '');
   switch (type) {
     case 'txn':
     case 'put':
-    case 'delete':
-      return readOperation(command, '', { isOld, most: mostOperations, depth: 0, seen: { count: 0 } });
+    case 'delete': {
+      const seen = { count: 0, max: Math.max(mostInAll, 4 * maxTxnOps) };
+      return readOperation(command, '', { isOld, most: maxTxnOps, depth: 0, seen });
+    }
     case 'compact':
       return { type, revision: whole(command, 'revision', '') };
-    case 'quota':
-      return { type, bytes: optional('bytes', whole), history: optional('history', whole) };
+    case 'quota': {
+      const mode = (['managed', 'auto'] as const).find((known) => known === command['mode']);
+      return { type, bytes: optional('bytes', whole), history: optional('history', whole), mode };
+    }
     case 'grant': {
       const ttl = whole(command, 'ttl', '');
       if (ttl > mostTtl) throw bad('ttl', `may be ${mostTtl} at most`);
@@ -130,13 +135,13 @@ interface Level {
   /** The entries that each list of a transaction may have here. */
   readonly most: number;
   readonly depth: number;
-  /** The entries of all lists so far. */
-  readonly seen: { count: number };
+  /** The entries of all lists so far, and their limit. */
+  readonly seen: { count: number; readonly max: number };
 }
 
 function readTransaction(command: Fields, at: string, { isOld, most, depth, seen }: Level): Transaction {
-  if (depth >= deepestTransaction || seen.count > mostInAll) {
-    const message = `transactions may be ${deepestTransaction} deep, and have ${mostInAll} entries in all.`;
+  if (depth >= deepestTransaction || seen.count > seen.max) {
+    const message = `transactions may be ${deepestTransaction} deep, and have ${seen.max} entries in all.`;
     throw new Refusal('too-many-operations', message);
   }
   const listOf = (name: string): readonly unknown[] => {
@@ -167,24 +172,31 @@ function readTransaction(command: Fields, at: string, { isOld, most, depth, seen
  */
 function writesOf(operations: readonly Operation[]): { readonly put: Set<string>; readonly deleted: Span[] } {
   const put = new Set<string>();
-  const deleted: Span[] = [];
+  // Single keys are looked up in a set: comparing all pairs is too slow for thousands of operations.
+  const deletedKeys = new Set<string>();
+  const deletedRanges: Span[] = [];
+  const isDeleted = (key: string): boolean =>
+    deletedKeys.has(key) || deletedRanges.some((span) => isWithin(span, key));
+  const hasPut = (span: Span): boolean =>
+    span.to === undefined ? put.has(span.from) : [...put].some((key) => isWithin(span, key));
   for (const operation of operations) {
     const keys = operation.type === 'put' ? [operation.key] : [];
     const spans = operation.type === 'delete' ? [operation.span] : [];
     // Only one of its two parts runs.
     for (const part of operation.type === 'txn' ? [operation.success, operation.failure] : []) {
       const inner = writesOf(part);
-      keys.push(...inner.put);
-      spans.push(...inner.deleted);
+      for (const key of inner.put) keys.push(key);
+      for (const span of inner.deleted) spans.push(span);
     }
-    const isDouble =
-      keys.some((key) => put.has(key) || deleted.some((span) => isWithin(span, key))) ||
-      spans.some((span) => [...put].some((key) => isWithin(span, key)));
+    const isDouble = keys.some((key) => put.has(key) || isDeleted(key)) || spans.some(hasPut);
     if (isDouble) throw new Refusal('duplicate-key', 'a transaction may write each key once.');
     for (const key of keys) put.add(key);
-    deleted.push(...spans);
+    for (const span of spans) {
+      if (span.to === undefined) deletedKeys.add(span.from);
+      else deletedRanges.push(span);
+    }
   }
-  return { put, deleted };
+  return { put, deleted: [...Array.from(deletedKeys, (from) => ({ from })), ...deletedRanges] };
 }
 
 function readOperation(fields: Fields, at: string, level: Level): Operation {

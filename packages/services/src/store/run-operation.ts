@@ -5,6 +5,7 @@ import type { KeyValue, StoreAnswer } from './commands.js';
 import { type Arrays, type Item, leaseIdOf, numberOf, sizeAt, sizeOf, valueOf } from './items.js';
 import type { Condition, Delete, Operation, Put, Range, Transaction } from './read-command.js';
 import { countItems, getItem, visitItems } from './sorted-items.js';
+import { historyBytes } from './store-history.js';
 import { deleteSpan, putItem, type State } from './store-state.js';
 
 /** An operation of which all is decided: the parts of transactions that run, and what is put. */
@@ -26,10 +27,16 @@ export function runOperation(
   isOpen: CommandContext['isOpen'],
 ): StoreAnswer {
   const { bytes, quota, revision } = state;
-  const needs = { room, growth: 0, visits: 0, isOpen };
+  const needs = { room, growth: 0, written: 0, visits: 0, isOpen };
   const step = decide(state, operation, needs);
   if (needs.growth > 0 && bytes + needs.growth > quota)
     throw new Refusal('no-space', `the store is full (${quota} bytes): delete keys, or raise its quota.`);
+  const isFull = needs.written > 0 && bytes + historyBytes(state.history) + needs.written > quota;
+  if (isFull && state.settings.autoCompaction === false)
+    throw new Refusal(
+      'no-space',
+      `the store is full (${quota} bytes): compact its history, or raise its quota.`,
+    );
   const run = { next: revision + 1, now: revision, room: { left: Infinity, all: room.all } };
   const answer = take(state, step, run);
   state.revision = run.now;
@@ -44,6 +51,8 @@ export function noLease(lease: number | string): Refusal {
 interface Needs {
   readonly room: Room;
   growth: number;
+  /** The bytes of all puts. The values that they replace move to the history. */
+  written: number;
   /** The keys that inner transactions go through. */
   visits: number;
   readonly isOpen: CommandContext['isOpen'];
@@ -104,6 +113,7 @@ function decidePut({ live, slabs: { arrays }, grants }: State, put: Put, needs: 
   const size = old === 0 ? 0 : sizeAt(arrays, old);
   if (prevKv) takeRoom(needs.room, size);
   needs.growth += sizeOf(step) - size;
+  needs.written += sizeOf(step);
   return step;
 }
 

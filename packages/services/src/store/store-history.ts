@@ -147,13 +147,10 @@ export function forgetBefore(history: History, revision: number): void {
   history.start = start;
 }
 
-/** The changes whose memory one command frees at most: a million at once would take long. */
-const mostFreed = 200;
-
 /** Frees the memory of what is forgotten, some of it at a time. Nobody sees from outside how far this is. */
-export function freeForgotten(history: History, gone: SortedItems): void {
+export function freeForgotten(history: History, gone: SortedItems, maxChanges: number): void {
   const { slabs } = gone;
-  const end = Math.min(history.start, history.freed + mostFreed);
+  const end = Math.min(history.start, history.freed + maxChanges);
   for (; history.freed < end; history.freed += 1) {
     const before = itemBefore(history, history.freed);
     if (before === 0) continue;
@@ -163,7 +160,5 @@ export function freeForgotten(history: History, gone: SortedItems): void {
     }
     freePiece(slabs, before);
   }
-  if (history.freed - history.first < blockLength) return;
-  history.blocks.shift();
-  history.first += blockLength;
+  for (; history.freed - history.first >= blockLength; history.first += blockLength) history.blocks.shift();
 }

@@ -17,6 +17,7 @@ import {
 import { copyArrays } from './slabs.js';
 import { copyItems } from './sorted-items.js';
 import { changedItem, type History, historyNow, itemBefore, revisionOf } from './store-history.js';
+import { hasGatedSettings, settingsIn } from './store-settings.js';
 import { addGrant, changeItem, deleteSpan, layItem, State } from './store-state.js';
 
 /**
@@ -35,7 +36,8 @@ interface Head {
   readonly notes?: readonly (readonly [name: string, text: string])[];
 }
 
-const format = 1;
+/** Format 1.1 has the same layout. It keeps earlier versions away from a store with settings that they would ignore. */
+const formats = { first: 1, gated: 1.1 };
 
 /** The first byte of an item. */
 const kinds = { key: 0, put: 1, delete: 2 } as const;
@@ -51,7 +53,7 @@ export type Pieces = AsyncGenerator<Uint8Array, void, unknown>;
 export function snapshotOf(state: State): Pieces {
   const { revision, compacted, quota, historyQuota, grants, notes } = state;
   const head: Head = {
-    format,
+    format: hasGatedSettings(state.settings) ? formats.gated : formats.first,
     revision,
     compacted,
     quota,
@@ -181,10 +183,10 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
   const next = async (): Promise<Buffer> => read((await read(4)).readUInt32BE());
   const head = decodeData(await next()) as Head;
   const { format: written, revision, compacted, quota, historyQuota, grants = [], notes } = head;
-  if (written !== format)
+  if (written !== formats.first && written !== formats.gated)
     throw new ServiceError(
       'unknown-format',
-      `the store on disk has format ${written}, and this version knows only ${format}: use the version that wrote it.`,
+      `the store on disk has format ${written}, and this version knows only ${formats.first} and ${formats.gated}: use the version that wrote it.`,
     );
   const state = Object.assign(new State(), {
     revision,
@@ -192,6 +194,7 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     quota,
     historyQuota,
     notes: new Map(notes),
+    settings: settingsIn(new Map(notes)),
   });
   for (const [id, session, ttl] of grants) addGrant(state, id, { session, ttl });
   // Every revision has a change, except for those that a restore skipped.

@@ -1,4 +1,5 @@
 import { type Block, longestBlock } from './blocks.js';
+import type { StoreSettings } from './commands.js';
 import { addItem, type Item, keyLength, keyOf, numberOf, sizeAt, sizeOf, valueLength } from './items.js';
 import { noSlabs, type Slabs } from './slabs.js';
 import {
@@ -25,6 +26,7 @@ import {
   historyBytes,
   revisionWithin,
 } from './store-history.js';
+import { defaultSettings } from './store-settings.js';
 
 /** The whole state of a store. All members have the same, so nothing in it depends on anything but commands. */
 export class State {
@@ -37,9 +39,13 @@ export class State {
    * compare them: it is recovered from the gap in the history.
    */
   restoredAt = 0;
-  quota: number = 1024 ** 3;
+  quota: number = defaultSettings.quotaBytes;
   /** The most bytes that older revisions may take. Beyond it the store forgets the oldest ones by itself. */
-  historyQuota: number = 64 * 1024 ** 2;
+  historyQuota: number = defaultSettings.historyBytes;
+  /** The history limit that an operator last asked for. Snapshots do not store it, so no command may depend on it. */
+  requestedHistory: number | 'auto' | undefined;
+  /** The settings in `notes`, parsed. */
+  settings: StoreSettings = {};
   /** The bytes of all keys that exist. */
   bytes = 0;
   slabs: Slabs = noSlabs();
@@ -196,11 +202,14 @@ export function oldestWatchable({ compacted, restoredAt }: State): number {
   return Math.max(compacted, restoredAt);
 }
 
+/** Freeing a million changes at once would stall the member. */
+const freedPerCommand = 200;
+
 /** Keeps the history within its bounds. It runs after each command. */
 export function tidy(state: State): void {
   if (historyBytes(state.history) > state.historyQuota) {
     const revision = Math.min(state.revision, revisionWithin(state.history, state.historyQuota));
     if (revision > state.compacted) compact(state, revision);
   }
-  freeForgotten(state.history, state.gone);
+  freeForgotten(state.history, state.gone, freedPerCommand);
 }

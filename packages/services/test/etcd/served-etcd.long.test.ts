@@ -78,7 +78,7 @@ it('raises an alarm when keys and history fill the quota, which stops only the c
   const { call, members } = await alone();
   const client = await connectStore(Object.values(members));
   onTestFinished(() => client.close());
-  await client.quota({ bytes: 10_000 });
+  await client.quota({ bytes: 10_000, history: 1_000_000 });
   const put = () => call('Put', { key: b('a'), value: Buffer.alloc(3000) });
   for (let count = 0; count < 3; count += 1) await put();
   await expect(put()).rejects.toThrow('8: etcdserver: mvcc: database space exceeded');

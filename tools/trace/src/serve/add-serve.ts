@@ -1,7 +1,9 @@
 import type { LogLevel } from '@synod/runtime';
+import type { StoreSettings } from '@synod/services';
 import type { Command } from 'commander';
 import { explain, type Run } from '../commands/command-parts.js';
 import { logLevels } from '../node/add-node.js';
+import { parseBytes, parseRetention, type SettingsFlags } from './settings-flags.js';
 
 const help = `
 Runs one member of a replicated key-value store, with locks and variables, until it is told to stop. "synod kv" talks to it. Exit code 2: it cannot start, or cannot go on.
@@ -9,6 +11,10 @@ Runs one member of a replicated key-value store, with locks and variables, until
 --id <name>            which member this is (default: the one with an address of this machine)
 --etcd <address>       also answer etcd's clients there, such as 127.0.0.1:2379; with --dev, at the next two ports, too
 --etcd-progress <seconds>  tell quiet watches of etcd's clients so often how far the store is (default: 3)
+--quota-backend-bytes <bytes>  the size limit of the store (default: 1073741824)
+--max-request-bytes <bytes>    the size limit of a request (default: 1572864)
+--max-txn-ops <n>      the maximum number of operations in a transaction (default: 128)
+--auto-compaction-retention <time>  how long to keep history, such as 30m; 0 leaves compaction to clients (default: at least 10m)
 --dev                  run three members on this machine, to try things
 --data <folder>        with --dev: keep their data there (default: it is removed at the end)
 --log-level <level>    how much to log (default: info; with --dev only who leads)
@@ -21,6 +27,9 @@ export function addServe(serve: Command, run: Run): void {
   explain(serve, help, {
     'log-level': (option) => option.choices(logLevels),
     'log-format': (option) => option.choices(logFormats),
+    'quota-backend-bytes': (option) => option.argParser(parseBytes),
+    'max-request-bytes': (option) => option.argParser(parseBytes),
+    'auto-compaction-retention': (option) => option.argParser(parseRetention),
   }).action((options: ServeCommandOptions) =>
     run(async () => {
       const program = serve.parent?.version() ?? '';
@@ -40,7 +49,7 @@ export interface EtcdOptions {
   readonly etcdProgress?: number;
 }
 
-export interface ServeCommandOptions extends EtcdOptions {
+export interface ServeCommandOptions extends EtcdOptions, SettingsFlags {
   readonly config?: string;
   readonly id?: string;
   readonly logLevel?: LogLevel;
@@ -51,7 +60,7 @@ export interface ServeCommandOptions extends EtcdOptions {
 }
 
 /** The options of one member in a process of its own. */
-export interface ServerOptions extends EtcdOptions {
+export interface ServerOptions extends EtcdOptions, StoreSettings {
   readonly config: string;
   readonly id?: string;
   readonly logLevel: LogLevel;

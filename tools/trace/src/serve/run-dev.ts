@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve as absolute, join } from 'node:path';
 import type { logText, NodeLogLine } from '@synod/runtime';
+import type { StoreSettings } from '@synod/services';
 import { InputError } from '@synod/tla';
 import { untilInterrupted } from '@synod/tlc';
 import { type Child, listen, startProcess, stopChildren, writeCluster } from '../cluster/local-cluster.js';
@@ -10,7 +11,7 @@ import { withUserErrors } from '../node/user-errors.js';
 import type { ServeCommandOptions, ServerOptions } from './add-serve.js';
 
 type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program' | 'etcd' | 'etcdProgress'> &
-  Pick<ServerOptions, 'logFormat'>;
+  Pick<ServerOptions, 'logFormat'> & { readonly settings: StoreSettings };
 
 /** A line of a member's log, as JSON has it. */
 type Line = Readonly<Record<string, string | number>>;
@@ -35,7 +36,7 @@ export function runDev(options: DevOptions): Promise<0> {
 
 async function run(
   cluster: DevCluster,
-  { logLevel, logFormat, program, etcd, etcdProgress }: DevOptions,
+  { logLevel, logFormat, program, etcd, etcdProgress, settings }: DevOptions,
   signal: AbortSignal,
 ): Promise<0> {
   const { config, members } = cluster;
@@ -46,6 +47,7 @@ async function run(
   const etcdAt = etcdAddresses(etcd, runtime);
   const children = Object.keys(members).map((id, at) => {
     const options: ServerOptions & { readonly id: string } = {
+      ...settings,
       config,
       id,
       logLevel: logLevel ?? 'info',

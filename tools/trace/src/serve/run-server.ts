@@ -22,7 +22,7 @@ export function runServer({
   logFormat,
   program,
   withParent,
-  ...etcd
+  ...overrides
 }: ServerOptions): Promise<0> {
   setFlagsFromString(heapGrowth);
   return withUserErrors<0>(async () => {
@@ -33,7 +33,7 @@ export function runServer({
     const configuration = await ownMember(config, id);
     const { cluster, members, http } = configuration;
     const log = await (logFormat === 'text' ? textLog : pinoLog)(configuration.id, logLevel);
-    const own = { ...configuration, ...etcd, ...(program !== undefined && { program }) };
+    const own = { ...configuration, ...overrides, ...(program !== undefined && { program }) };
     const serving = services.serveStore(own, (line) => {
       // Whoever started it has something to do now.
       if (line.event === 'joining') console.log(`${line.message} --config ${config}`);

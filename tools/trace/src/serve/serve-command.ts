@@ -1,5 +1,6 @@
 import { InputError } from '@synod/tla';
 import type { ServeCommandOptions } from './add-serve.js';
+import { settingsFrom } from './settings-flags.js';
 
 /** `synod serve`: a member of a key-value store, or with `--dev` three of them. @returns the exit code */
 export async function serveCommand(options: ServeCommandOptions): Promise<0> {
@@ -11,6 +12,7 @@ export async function serveCommand(options: ServeCommandOptions): Promise<0> {
     ...(etcd !== undefined && { etcd }),
     ...(etcdProgress !== undefined && { etcdProgress }),
   };
+  const settings = settingsFrom(options);
   if (dev === true) {
     if (config !== undefined || id !== undefined)
       throw new InputError(
@@ -19,7 +21,12 @@ export async function serveCommand(options: ServeCommandOptions): Promise<0> {
       );
     if (data === '') throw new InputError('options', '--data is empty: give a folder.');
     const { runDev } = await import('./run-dev.js');
-    return runDev({ ...common, ...(logLevel && { logLevel }), ...(data === undefined ? {} : { data }) });
+    return runDev({
+      ...common,
+      settings,
+      ...(logLevel && { logLevel }),
+      ...(data === undefined ? {} : { data }),
+    });
   }
   if (config === undefined) {
     const message = 'give --config FILE to run a member, or --dev to run three on this machine.';
@@ -28,5 +35,11 @@ export async function serveCommand(options: ServeCommandOptions): Promise<0> {
   if (data !== undefined)
     throw new InputError('options', '--data is for --dev: otherwise the configuration names the folder.');
   const { runServer } = await import('./run-server.js');
-  return runServer({ ...common, config, logLevel: logLevel ?? 'info', ...(id === undefined ? {} : { id }) });
+  return runServer({
+    ...common,
+    ...settings,
+    config,
+    logLevel: logLevel ?? 'info',
+    ...(id === undefined ? {} : { id }),
+  });
 }

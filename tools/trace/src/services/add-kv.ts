@@ -46,7 +46,7 @@ compact <revision>  delete the history of the store before a revision
 synod kv compact 1000
 
 quota [bytes]  print the size of the store and its limit, or set the limit
---history <bytes>  set the most that older revisions may take
+--history <bytes>  set a fixed limit for older revisions, or "auto" to return to automatic retention
 synod kv quota 4000000000`;
 
 /** The commands that neither take nor print a value: they accept `--base64`, as all others do, and it changes nothing. */

@@ -144,14 +144,23 @@ export function compact(options: KvOptions, revision: string): Promise<0> {
 
 /** Sets the most bytes that the store may have, if some are given, and prints its size. */
 export function quota(options: KvOptions, bytes?: string): Promise<0> {
+  const resetHistory = options.history === 'auto';
   const limits = {
+    resetHistory,
     bytes: bytes === undefined ? undefined : numberOf(bytes, 'number of bytes'),
-    history: options.history === undefined ? undefined : numberOf(options.history, 'number of bytes'),
+    history:
+      options.history === undefined || resetHistory
+        ? undefined
+        : numberOf(options.history, 'number of bytes'),
   };
   return withStore<0>(options, async (store) => {
     const size = await store.quota(limits);
-    const text = `keys and values: ${size.bytes} of ${size.quota} bytes\nolder revisions: ${size.history} of ${size.historyQuota} bytes`;
-    return tell(options.json, 0, size, text);
+    const lines = [
+      `keys and values: ${size.bytes} of ${size.quota} bytes`,
+      `older revisions: ${size.history} of ${size.historyQuota} bytes`,
+      ...Object.entries(size.settings ?? {}).map(([name, value]) => `${name}: ${value}`),
+    ];
+    return tell(options.json, 0, size, lines.join('\n'));
   });
 }
 

@@ -12,6 +12,7 @@ import type {
   FullTransaction,
 } from '../../store/full-commands.js';
 import { type AskRange, pagesOf, wholeRange, withBounds } from '../../store/range-pages.js';
+import { defaultSettings } from '../../store/store-settings.js';
 import type { ClientSession } from '../client-session.js';
 import { connectService, type ServiceClient } from '../connect-service.js';
 import type { ServiceClientOptions } from '../service-client-options.js';
@@ -134,9 +135,11 @@ export function storeOver(service: StoreService): StoreClient {
       });
     },
     async quota(limits = {}) {
-      checkFields(limits, { bytes: 'number', history: 'number' }, 'quota');
-      const { bytes, history } = limits;
-      if (bytes !== undefined || history !== undefined)
+      checkFields(limits, { bytes: 'number', history: 'number', resetHistory: 'flag' }, 'quota');
+      const { bytes, history, resetHistory } = limits;
+      if (resetHistory === true && history === undefined)
+        await service.execute({ type: 'quota', bytes, history: defaultSettings.historyBytes, mode: 'auto' });
+      else if (bytes !== undefined || history !== undefined)
         await service.execute({ type: 'quota', bytes, history });
       return (await service.read({ type: 'status' })) as StoreSize;
     },

@@ -95,7 +95,10 @@ export interface WatchOptions {
 /** In bytes. What is left out stays as it is. */
 export interface QuotaLimits {
   readonly bytes?: number | undefined;
+  /** A fixed limit for older revisions. It replaces automatic retention. */
   readonly history?: number | undefined;
+  /** Removes the fixed limit. */
+  readonly resetHistory?: boolean | undefined;
 }
 
 /** All changes of one revision; or none, to say how far a watch is. `kv` of a deletion has no value. */

@@ -1,0 +1,41 @@
+import type { RetentionReply } from './full-commands.js';
+import { historyBytes, revisionWithin } from './store-history.js';
+import { defaultSettings } from './store-settings.js';
+import type { State } from './store-state.js';
+
+/** The value of `historyQuota` while the leader or the clients compact the history, and the state machine does not. */
+export const noHistoryLimit: number = Number.MAX_SAFE_INTEGER;
+
+/** Whether automatic retention also uses this limit. If an operator chooses it, a note has to record that. */
+export function isManagedLimit(bytes: number): boolean {
+  return bytes === defaultSettings.historyBytes || bytes === noHistoryLimit;
+}
+
+/** The history limit that an operator has set, if any. */
+export function fixedHistoryLimit({ requestedHistory, historyQuota, settings }: State): number | undefined {
+  if (requestedHistory !== undefined) return requestedHistory === 'auto' ? undefined : requestedHistory;
+  return !isManagedLimit(historyQuota) || settings.historyBytes === historyQuota ? historyQuota : undefined;
+}
+
+/** The most bytes that the history may take now. */
+export function effectiveHistoryLimit(state: State): number {
+  const { historyQuota, quota, bytes, settings } = state;
+  const fixed = fixedHistoryLimit(state);
+  if (fixed !== undefined) return fixed;
+  if (settings.autoCompaction === false) return Math.max(0, quota - bytes);
+  return historyQuota === noHistoryLimit
+    ? Math.max(defaultSettings.historyBytes, quota - bytes)
+    : historyQuota;
+}
+
+/** @param keep the bytes of history for which the reply names the oldest revision */
+export function retentionOf(state: State, keep: number): RetentionReply {
+  const { history, revision, compacted, historyQuota, settings } = state;
+  return {
+    revision,
+    oldest: historyBytes(history) > keep ? Math.min(revision, revisionWithin(history, keep)) : compacted,
+    limit: historyQuota,
+    fixedLimit: fixedHistoryLimit(state),
+    settings,
+  };
+}

@@ -1,0 +1,38 @@
+import type { StoreSettings } from '@synod/services';
+import { InvalidArgumentError } from 'commander';
+
+/** The flags of `synod serve` for the store's settings. They have etcd's names. */
+export interface SettingsFlags {
+  readonly quotaBackendBytes?: number;
+  readonly maxRequestBytes?: number;
+  readonly maxTxnOps?: number;
+  /** In seconds. 0 turns automatic compaction off. */
+  readonly autoCompactionRetention?: number;
+}
+
+/** The fields of the configuration that the flags override. */
+export function settingsFrom(flags: SettingsFlags): StoreSettings {
+  const { quotaBackendBytes, maxRequestBytes, maxTxnOps, autoCompactionRetention: retention } = flags;
+  return {
+    ...(quotaBackendBytes !== undefined && { quotaBytes: quotaBackendBytes }),
+    ...(maxRequestBytes !== undefined && { maxRequestBytes }),
+    ...(maxTxnOps !== undefined && { maxTxnOps }),
+    ...(retention !== undefined && {
+      autoCompaction: retention > 0,
+      historyRetentionSeconds: retention > 0 ? retention : undefined,
+    }),
+  };
+}
+
+export function parseBytes(text: string): number {
+  if (/^\d{1,15}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('it must be a whole number of bytes.');
+}
+
+/** Parses a duration into seconds. As in etcd, a number without a unit means hours. */
+export function parseRetention(text: string): number {
+  const found = /^(?=.)(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(/^\d+$/.test(text) ? `${text}h` : text);
+  if (found === null) throw new InvalidArgumentError('it must be a duration such as 30m or 1h30m, or 0.');
+  const [, hours = 0, minutes = 0, seconds = 0] = found;
+  return 3600 * Number(hours) + 60 * Number(minutes) + Number(seconds);
+}
