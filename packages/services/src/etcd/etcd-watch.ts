@@ -205,7 +205,7 @@ class Watch {
     this.#next = Math.max(this.#next, revision + 1);
     if (isBehind === true) behind.add(this);
     const hasCaughtUp = events.length === 0 && isBehind !== true && behind.delete(this);
-    this.#hold(events, revision);
+    this.#hold(events);
     const { revisions, bytes } = this.#held;
     const isFull = behind.has(this)
       ? bytes >= (revisions >= batch.revisions ? batch.least : batch.most)
@@ -229,20 +229,17 @@ class Watch {
     });
   }
 
-  #hold(events: readonly StoreEvent[], revision: number): void {
+  #hold(events: readonly StoreEvent[]): void {
     if (events.length === 0) return;
-    const { filters, prev_kv: wantsBefore } = this.request;
-    // As in etcd, the value before is gone with its revision.
-    const hasBefore = wantsBefore && revision > this.#stream.member.size().compacted;
+    const { filters } = this.request;
     for (const { type, kv, prevKv } of events) {
       if (filters.includes(type === 'put' ? 'NOPUT' : 'NODELETE')) continue;
-      const before = hasBefore ? prevKv : undefined;
       this.#unsent.push({
         type: type === 'put' ? 'PUT' : 'DELETE',
         kv: keyValueOf(kv),
-        prev_kv: before && keyValueOf(before),
+        prev_kv: prevKv && keyValueOf(prevKv),
       });
-      const bytes = sizeOf(kv) + sizeOf(before);
+      const bytes = sizeOf(kv) + sizeOf(prevKv);
       this.#held.bytes += bytes;
       this.#stream.held += bytes;
     }
