@@ -16,15 +16,17 @@ export class LogError extends Error {
   }
 }
 
-/** The most bytes that a command may have. */
-const longestCommand = 8_388_608;
+export const defaultMaxCommandBytes = 8_388_608;
 
 /** The error for a command that is too long; undefined if it is not. */
-export function lengthError({ length }: Uint8Array): LogError | undefined {
-  if (length <= longestCommand) return undefined;
+export function lengthError(
+  { length }: Uint8Array,
+  limit: number = defaultMaxCommandBytes,
+): LogError | undefined {
+  if (length <= limit) return undefined;
   return new LogError(
     'not-executed',
-    `the command has ${length} bytes, and may have ${longestCommand}: store it elsewhere, and propose its name.`,
+    `the command has ${length} bytes, and may have ${limit}: store it elsewhere, and propose its name.`,
   );
 }
 

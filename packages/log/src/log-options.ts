@@ -15,6 +15,7 @@ import {
   type Transport,
 } from '@synod/runtime';
 import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
+import { defaultMaxCommandBytes } from './log-errors.js';
 import type { LogMetrics } from './log-status.js';
 import type { MemoryLogDisk } from './memory-store.js';
 import type { Chunks } from './snapshots/paced.js';
@@ -64,6 +65,8 @@ export interface LogOptions {
    * until it has room, as long as the others can go on without it.
    */
   readonly reserve?: number;
+  /** The size limit of a command that this member proposes, from 8 MiB (the default) to 20 MiB. */
+  readonly maxCommandBytes?: number;
   /** The address at which the member listens, if others reach it at a different one. */
   readonly listen?: string;
   /**
@@ -87,15 +90,23 @@ export interface LogOptions {
 }
 
 const names = namesOf<LogOptions>()(
-  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve listen tls trace transport tick timing limits log onLeader metrics',
+  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log onLeader metrics',
 );
 
-/** @throws RuntimeError `unknown-option`, or `bad-option` if there are none */
+/** A promise in an election reports all batches in flight, and must fit into one frame. */
+const largestCommandBytes = 20_971_520;
+
+/** @throws RuntimeError `unknown-option`, or `bad-option` if there are none or one is out of range */
 export function checkLogOptions(options: LogOptions): void {
   needOptions(options, 'openLog');
   refuseUnknown(options, names, 'openLog');
   refuseUnknown(options.timing, defaultReplicaTiming, 'The option "timing"');
   refuseUnknown(options.limits, defaultReplicaLimits, 'The option "limits"');
+  const { maxCommandBytes = defaultMaxCommandBytes } = options;
+  if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= largestCommandBytes)) {
+    const range = `from ${defaultMaxCommandBytes} to ${largestCommandBytes}`;
+    throw new RuntimeError('bad-option', `maxCommandBytes must be ${range}, but is ${maxCommandBytes}.`);
+  }
 }
 
 /** The members of a log, as its parts need them. */

@@ -127,7 +127,7 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
     fail(error);
     await end.ended;
   }
-  return logOf(line as Succession, reader, end);
+  return logOf(line as Succession, reader, end, options.maxCommandBytes);
 }
 
 /** The members that the disk knows, as options would name them. Where this one listens, only the options know: it may have moved. */
@@ -155,10 +155,15 @@ function diskOf({ data, id, cluster = 'log', transport }: LogOptions): MemberDis
   return typeof data === 'string' ? diskIn(data, id, cluster) : diskInMemory(data ?? memoryLogDisk());
 }
 
-function logOf(line: Succession, reader: Program, end: ReturnType<typeof ending>): ReplicatedLog {
+function logOf(
+  line: Succession,
+  reader: Program,
+  end: ReturnType<typeof ending>,
+  maxCommandBytes: number | undefined,
+): ReplicatedLog {
   const ask = (command?: Uint8Array): Promise<number> =>
     new Promise((resolve, reject) => {
-      const wrong = command && lengthError(command);
+      const wrong = command && lengthError(command, maxCommandBytes);
       const errorFor = command === undefined ? barrierError : outcomeError;
       if (end.begun || wrong !== undefined)
         return reject(wrong ?? errorFor(line.status.member, 'not-executed'));

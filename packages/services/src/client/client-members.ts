@@ -28,6 +28,8 @@ export interface Members {
   readonly problem?: () => RuntimeError | undefined;
   /** Returns a sentence that says why the member to which this client is connected can answer nothing, if that is known. */
   readonly why?: () => string | undefined;
+  /** Returns the size limit for log entries that the last member reported. */
+  readonly maxCommandBytes?: () => number | undefined;
   close(): Promise<void>;
 }
 
@@ -125,6 +127,7 @@ function connectionTo(scout: Scout, timing: MembersTiming): Members {
       return finding;
     },
     problem: () => scout.problem,
+    maxCommandBytes: () => current?.status.maxCommandBytes,
     why: () => (current?.link.isOpen === true ? unmetBy(current.status) : undefined),
     async close() {
       isClosed = true;

@@ -16,6 +16,8 @@ export interface SessionOptions {
   readonly why?: () => string | undefined;
   /** Aborted when the members have begun a new cluster, in which nobody knows the session: it has ended then. */
   readonly over?: AbortSignal | undefined;
+  /** Returns the member's size limit for log entries, if it is not the default. */
+  readonly maxCommandBytes?: () => number | undefined;
 }
 
 /**
@@ -84,12 +86,8 @@ async function openCommandSession(send: Send, options: SessionOptions): Promise<
   });
 }
 
-function sessionOf(
-  send: Send,
-  id: number,
-  opened: number,
-  { ttl, timeout, over: cluster }: SessionOptions,
-): CommandSession {
+function sessionOf(send: Send, id: number, opened: number, options: SessionOptions): CommandSession {
+  const { ttl, timeout, over: cluster } = options;
   const over = new AbortController();
   const renewals = renewalsOver(send);
   let confirmed = opened;
@@ -102,7 +100,7 @@ function sessionOf(
     clearTimeout(lapsing);
     over.abort(cluster?.aborted === true ? cluster.reason : endedAfter(ttl));
   };
-  const commands = new CommandQueue({ session: id, send, timeout, alive, ended: end, over: cluster });
+  const commands = new CommandQueue({ ...options, session: id, send, alive, ended: end });
   const lapse = (): void => {
     const left = confirmed + ttl - performance.now();
     if (left > 0) lapsing = setTimeout(lapse, Math.min(left, longestTimer)).unref();

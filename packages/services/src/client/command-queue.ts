@@ -18,6 +18,7 @@ export interface QueueOptions {
   readonly ended: () => void;
   /** Aborted when the members have begun a new cluster, where no command of the session ever runs. */
   readonly over?: AbortSignal | undefined;
+  readonly maxCommandBytes?: (() => number | undefined) | undefined;
 }
 
 /** The most commands that may be under way, and that may wait, and the bytes of all of them. */
@@ -31,8 +32,9 @@ const mostBytesUnderWay = 4_194_304;
 /** The time for which one who closes waits for members that can run nothing, in milliseconds. */
 const closing = 2000;
 
-/** The longest command. An entry of the log may have 8 MiB, and has some numbers before the command. */
-const longestCommand = 8_388_544;
+/** The default size limit of a log entry, and the part of it that is reserved for the numbers before the command. */
+const defaultEntryBytes = 8_388_608;
+const entryHeaderBytes = 64;
 
 interface Command {
   readonly bytes: Uint8Array;
@@ -116,6 +118,7 @@ export class CommandQueue {
 
   #problemOf({ length }: Uint8Array): ServiceError | undefined {
     if (this.#isOver) return this.#endedError(false);
+    const longestCommand = (this.#options.maxCommandBytes?.() ?? defaultEntryBytes) - entryHeaderBytes;
     if (length > longestCommand) {
       const message = `the command has ${length} bytes, and may have ${longestCommand}: send it in parts.`;
       return new ServiceError('too-large', message);

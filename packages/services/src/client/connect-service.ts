@@ -101,7 +101,7 @@ export async function untilUp(members: Members, wait: number): Promise<void> {
 interface Part {
   readonly members: Members;
   readonly send: Send;
-  readonly options: Pick<SessionOptions, 'timeout' | 'why' | 'over'>;
+  readonly options: Pick<SessionOptions, 'timeout' | 'why' | 'over' | 'maxCommandBytes'>;
   /** The one for its commands. */
   readonly session: LastingSession;
 }
@@ -113,7 +113,12 @@ function partWith(members: Members, { ttl, timeout }: Times): Part {
     over.abort(newCluster());
     renewalsOver(send).end();
   };
-  const options = { timeout, why: () => members.why?.(), over: over.signal };
+  const options = {
+    timeout,
+    why: () => members.why?.(),
+    over: over.signal,
+    maxCommandBytes: () => members.maxCommandBytes?.(),
+  };
   return { members, send, options, session: lastingSession(send, { ...options, ttl }) };
 }
 

@@ -51,7 +51,8 @@ export class EtcdMember {
     this.status = service.status();
     // Nobody waits for a member that stops. Its session ends by itself.
     const send: Service['send'] = async (entry) => (this.#isClosed ? { type: 'ended' } : service.send(entry));
-    this.#session = lastingSession(send, { ttl: 30_000, timeout: requestTime });
+    const maxCommandBytes = (): number | undefined => this.status.maxCommandBytes;
+    this.#session = lastingSession(send, { ttl: 30_000, timeout: requestTime, maxCommandBytes });
     this.#renewals = lastingSession(send, { ttl: 30_000, timeout: requestTime });
     this.look();
   }

@@ -22,6 +22,8 @@ export interface ServiceStatus extends LogStatus, Condition {
   readonly addresses: Readonly<Record<string, string>>;
   /** Whether it knows the requests `glance` and `confirm`. Older programs don't say so, and would not answer. */
   readonly glances?: true;
+  /** The size limit of a log entry, if it is not the default. */
+  readonly maxCommandBytes?: number;
 }
 
 /** Everything that serves clients, in this process or over TCP. */

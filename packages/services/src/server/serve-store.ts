@@ -22,6 +22,7 @@ import type {
   StoreSettings,
 } from '../store/commands.js';
 import { fullStore, type store } from '../store/key-value-store.js';
+import { maxStoreCommandBytes } from '../store/store-settings.js';
 import { limitConnections } from './client-limits.js';
 import { splitSettings } from './configured-settings.js';
 import type { Figures } from './http.js';
@@ -86,6 +87,7 @@ async function startStore(
     log: server === undefined ? log : hear,
     figures,
     check: false,
+    maxCommandBytes: maxStoreCommandBytes,
   } as ReplicateOptions;
   // Earlier versions refuse the snapshot, and so cannot replay the following commands differently.
   const create = (): unknown => fullStore(() => setImmediate(() => member?.takeSnapshot()));

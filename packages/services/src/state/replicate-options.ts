@@ -28,7 +28,7 @@ export interface ReplicateOptions
 
 /** Those of the log, and those that only a replicated state has. */
 const ofLog = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & keyof LogOptions>>()(
-  'id members cluster data snapshotEvery unread reserve listen tls trace transport tick timing limits log',
+  'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log',
 );
 const own = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
   'program timeout http figures check compareEvery remember',

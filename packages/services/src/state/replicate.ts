@@ -116,7 +116,7 @@ export async function openMember<Command, Answer, Question, Reply>(
   const made = observed?.measure(extended) ?? extended;
   service = made;
   const end = endOf(following.stopped, told, () => observed?.close());
-  const session = ownSession(made, end, options.timeout);
+  const session = ownSession(made, end, options);
   const member: Replicated<Command, Answer, Question, Reply> = {
     async execute(command) {
       if (end.error !== undefined) throw end.error;
@@ -140,11 +140,15 @@ export async function openMember<Command, Answer, Question, Reply>(
   return { member, service: made, log };
 }
 
-function ownSession({ send, status }: Service, end: Readonly<End>, timeout = 30_000): LastingSession {
+function ownSession(
+  { send, status }: Service,
+  end: Readonly<End>,
+  { timeout = 30_000, maxCommandBytes }: ReplicateOptions,
+): LastingSession {
   return lastingSession(
     // Nobody waits for a member that has stopped.
     async (entry) => (end.isOver ? { type: 'ended' } : send(entry)),
-    { ttl: ownTtl, timeout, why: () => unmetBy(status()) },
+    { ttl: ownTtl, timeout, why: () => unmetBy(status()), maxCommandBytes: () => maxCommandBytes },
   );
 }
 

@@ -10,6 +10,7 @@ import type { Machine } from './machine.js';
 
 export interface ServiceOptions {
   readonly members: Readonly<Record<string, string>> | readonly string[];
+  readonly maxCommandBytes?: number;
   readonly different: () => Difference | undefined;
   readonly condition: () => Condition;
 }
@@ -18,7 +19,7 @@ export interface ServiceOptions {
 export function serviceOf(
   state: Machine,
   log: Pick<ReplicatedLog, 'propose' | 'applied' | 'barrier' | 'status' | 'standing'>,
-  { members, different, condition }: ServiceOptions,
+  { members, different, condition, maxCommandBytes }: ServiceOptions,
 ): Service {
   const first = Array.isArray(members) ? {} : (members as Readonly<Record<string, string>>);
   const send: Service['send'] = async (entry) => {
@@ -51,6 +52,7 @@ export function serviceOf(
         addresses,
         sessions,
         glances: true,
+        ...(maxCommandBytes !== undefined && { maxCommandBytes }),
         ...(found && { different: found }),
       };
     },

@@ -19,7 +19,6 @@ const ranges = {
   quotaBytes: [1, Number.MAX_SAFE_INTEGER],
   historyBytes: [0, Number.MAX_SAFE_INTEGER],
   historyRetentionSeconds: [1, 365 * 86_400],
-  // A promise in an election reports all batches in flight, and must fit into one frame.
   maxRequestBytes: [1024, 16 * 1024 ** 2],
   maxTxnOps: [1, 32_768],
 } as const;
