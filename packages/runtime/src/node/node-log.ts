@@ -25,7 +25,7 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
 
 /**
  * Writes a node's log as lines of JSON on standard error, by pino. Lines are written at once, so that a crash
- * loses none.
+ * loses none, unless standard error is congested: see `lossy`.
  *
  * @param level the lowest level that is written
  */
@@ -34,14 +34,42 @@ export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
   if (level === 'silent') return () => {};
   const { default: pino } = await import('pino');
   const options = { level, base: { node }, timestamp: pino.stdTimeFunctions.isoTime };
-  const logger: Logger = pino.pino(options, pino.destination({ dest: 2, sync: true }));
-  return ({ level: at, event, fields, message }) => {
+  const logger: Logger = pino.pino(options, { write: (line) => void process.stderr.write(line) });
+  return lossy(level, ({ level: at, event, fields, message }) => {
     // A line has each field once: `node` is the node that writes it, so another node goes into `peer`.
     const { node: peer, ...others } = fields;
     const about = peer === undefined || peer === node ? others : { peer, ...others };
     logger[at]({ event, ...about }, message ?? event);
+  });
+}
+
+/** The bytes that may wait for a reader of standard error. */
+const maxPendingBytes = 1_048_576;
+
+/**
+ * Drops lines while standard error is congested, and ignores its errors, because a stalled log collector or a full log
+ * disk must not stop a node or fill its memory. The number of dropped lines is logged afterwards.
+ */
+function lossy(level: LogLevel, write: NodeLog): NodeLog {
+  const { stderr } = process;
+  stderr.off('error', ignore).on('error', ignore);
+  let dropped = 0;
+  return (line) => {
+    if (order.indexOf(line.level) < order.indexOf(level)) return;
+    if (stderr.writableLength > maxPendingBytes) {
+      dropped += 1;
+      return;
+    }
+    if (dropped > 0) {
+      const message = `dropped ${dropped} log lines because standard error was not being read`;
+      write({ level: 'error', event: 'log-dropped', fields: { lines: dropped }, message });
+      dropped = 0;
+    }
+    write(line);
   };
 }
+
+function ignore(): void {}
 
 type Fields = NodeLogLine['fields'];
 
@@ -104,7 +132,5 @@ const order: readonly LogLevel[] = ['debug', 'info', 'warn', 'error', 'silent'];
  * @param level the lowest level that is written
  */
 export function textLog(id: string, level: LogLevel): NodeLog {
-  return (line) => {
-    if (order.indexOf(line.level) >= order.indexOf(level)) console.error(logText(id, line));
-  };
+  return lossy(level, (line) => console.error(logText(id, line)));
 }

@@ -25,6 +25,8 @@ export function runServer({
   ...overrides
 }: ServerOptions): Promise<0> {
   setFlagsFromString(heapGrowth);
+  // Other commands end when their output cannot be written. A member has only a notice to print.
+  process.stdout.removeAllListeners('error').on('error', () => {});
   return withUserErrors<0>(async () => {
     const [services, { pinoLog, textLog }] = await Promise.all([
       import('@synod/services'),
@@ -53,5 +55,10 @@ export function runServer({
       console.log(error.message);
     }
     return 0;
-  });
+  }).finally(exitDespiteUnreadLog);
+}
+
+/** Log lines that nobody reads would keep the process alive after the member has stopped. */
+function exitDespiteUnreadLog(): void {
+  if (process.stderr.writableLength > 0) setTimeout(() => process.exit(), 1000).unref();
 }
