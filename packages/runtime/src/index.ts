@@ -30,6 +30,7 @@ export type {
   AnswerBytes,
   AnswerRequest,
   ByteChannel,
+  ClientFlow,
   Envelope,
   Log,
   LogLine,

@@ -16,4 +16,5 @@ export { connectionLimiter, type GuardedPort } from './transport/connection-limi
 export { callerProblem, credentials, filesFor, pathsFrom } from './transport/tls/credentials.js';
 export { tlsServer } from './transport/tls/tls-server.js';
 export { logSparingly } from './transport/transport.js';
+export { structureProblem } from './transport/wire/codec.js';
 export { packed, unpacked } from './transport/wire/packed-numbers.js';

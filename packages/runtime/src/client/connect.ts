@@ -106,6 +106,7 @@ function channelOver(link: Connection, hello: NodeHello): ClientChannel {
   };
   link.onFrame = (frame) => {
     if (frame.type === 'bytes') channel.onAnswer(frame.bytes);
+    else if (frame.type === 'refused') link.close(undefined, frame.message);
     else link.close('unexpected', `a frame "${frame.type}" came where only answers do`);
   };
   link.onClose = ({ detail }) => channel.onClose(detail);

@@ -18,16 +18,27 @@ export interface Envelope {
  */
 export type AnswerRequest = (request: ClientRequest, gone: AbortSignal) => Promise<ClientResponse>;
 
+/** One client's share of the memory that a node has for all its clients. */
+export interface ClientFlow {
+  /** Reserves memory for a request until it is answered. @returns false if the request must be refused */
+  reserve(bytes: number): boolean;
+  release(bytes: number): void;
+  /** Whether a response of this size fits now. If not, it should wait until clients have read earlier ones. */
+  canSend(bytes: number): boolean;
+}
+
 /**
  * Takes the bytes that a client has sent.
  *
  * @param answer sends bytes to this client, as often as you like
  * @param gone aborted when the client's connection ends
+ * @param flow undefined if the transport does not limit the memory of clients
  */
 export type AnswerBytes = (
   request: Uint8Array,
   answer: (response: Uint8Array) => void,
   gone: AbortSignal,
+  flow?: ClientFlow,
 ) => void;
 
 /** Carries bytes of a protocol that the transport knows nothing of. It loses and keeps order as a transport does. */

@@ -2,8 +2,9 @@ import type { Socket } from 'node:net';
 import { addressText, helloLimit, type Limits } from '../transport.js';
 import type { Counters, RefusalReason } from '../transport-statistics.js';
 import { decodeFrame, encodeFrame } from '../wire/codec.js';
-import { frameReader } from '../wire/frame-reader.js';
+import { type FrameReader, frameReader } from '../wire/frame-reader.js';
 import type { Decoded, Frame } from '../wire/wire-frame.js';
+import { frameWriter } from './frame-writer.js';
 
 /** A frame that a connection hands on. It handles pings, pongs and malformed frames itself. */
 export type Heard = Exclude<Decoded, { readonly type: 'malformed' | 'ping' | 'pong' }>;
@@ -22,6 +23,8 @@ export interface Connection {
   onFrame: (frame: Heard) => void;
   /** Called once, at the end. */
   onClose: (closed: Closed) => void;
+  /** Called when the bytes of an unfinished frame or of unsent frames may have changed; with zeros at the end. */
+  onBuffered: (unfinished: number, unsent: number) => void;
   /**
    * Writes a frame, together with all others that this callback writes. If too much waits, the connection is
    * closed.
@@ -53,7 +56,10 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
   const clock = patience(limits.patience, () => made.close('slow', 'it did not complete what it began'));
   let heart: Pulse | undefined;
   let closed: Closed | undefined;
-  const output = gathered(socket);
+  const report = (): void => {
+    if (closed === undefined) made.onBuffered(input.heldBytes, output.unsent);
+  };
+  const output = frameWriter(socket, report);
   const frameLimit = (): number => (heart === undefined ? Math.min(helloLimit, limits.frame) : limits.frame);
 
   const made: Connection = {
@@ -61,13 +67,15 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
     remote: addressText({ host: socket.remoteAddress ?? '?', port: socket.remotePort ?? 0 }),
     onFrame: () => undefined,
     onClose: () => undefined,
+    onBuffered: () => undefined,
     get open() {
       return closed === undefined;
     },
     write(frame) {
       if (closed !== undefined || !socket.writable) return;
-      const waiting = output.add(encodeFrame(frame));
-      if (waiting > limits.queue) made.close('slow', 'it does not read what it is sent');
+      output.add(encodeFrame(frame));
+      if (output.unsent > limits.queue) made.close('slow', 'it does not read what it is sent');
+      report();
     },
     trust() {
       clock.stop();
@@ -84,22 +92,24 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
       if (reason !== undefined) counters.refused[reason] += 1;
       clock.stop();
       heart?.stop();
+      input.stop();
       if (last === undefined) socket.destroy();
       else {
         output.flush();
         endWith(socket, Buffer.concat(last.map(encodeFrame)), limits.patience);
       }
+      output.clear();
+      made.onBuffered(0, 0);
       made.onClose(closed);
     },
   };
 
   socket.setNoDelay(true);
-  readFrames(socket, {
+  const input = readFrames(socket, {
     limit: frameLimit,
     frame: (bytes) => {
-      if (closed === undefined) hear(made, heart, bytes);
+      hear(made, heart, bytes);
       if (heart !== undefined) clock.stop();
-      return closed === undefined;
     },
     tooLarge: (first) => {
       if (first === tlsBegins && heart === undefined) made.close('tls', noTls, [talksNoTls]);
@@ -108,40 +118,14 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
     came: (bytes) => {
       counters.bytesReceived += bytes;
     },
-    partial: () => clock.start(),
+    read: (isPartial) => {
+      if (isPartial) clock.start();
+      report();
+    },
     ended: (detail) => made.close(undefined, detail),
   });
   clock.start();
   return made;
-}
-
-/**
- * Gathers the frames that are written in one go, and hands them to the socket in one piece: a write of its own for
- * each costs more than the frame.
- */
-function gathered(socket: Socket): {
-  /** Adds a frame. @returns the number of bytes that wait, here and in the socket */
-  readonly add: (frame: Buffer) => number;
-  readonly flush: () => void;
-} {
-  let frames: Buffer[] = [];
-  let size = 0;
-  const flush = (): void => {
-    const all = frames.length === 1 ? frames[0] : Buffer.concat(frames, size);
-    frames = [];
-    size = 0;
-    if (all !== undefined && all.length > 0 && socket.writable) socket.write(all);
-  };
-  return {
-    add(frame) {
-      // Promises that are settled by one callback go on before the next tick, so all their frames go together.
-      if (frames.length === 0) process.nextTick(flush);
-      frames.push(frame);
-      size += frame.length;
-      return size + socket.writableLength;
-    },
-    flush,
-  };
 }
 
 /** @param heart set once the connection is trusted */
@@ -170,35 +154,59 @@ interface FrameListener {
   /** Returns the longest length of a frame. */
   limit(): number;
   came(bytes: number): void;
-  /** Called with each complete frame. Returns whether more may come. */
-  frame(bytes: Buffer): boolean;
+  /** Called with each complete frame. */
+  frame(bytes: Buffer): void;
   /** Called with the first byte of what came, if the length of a frame is above the limit. Nothing more is read. */
   tooLarge(first: number | undefined): void;
-  /** Called when a frame has begun but is not complete. */
-  partial(): void;
+  /** Called after each chunk, with whether it ended inside a frame. */
+  read(isPartial: boolean): void;
   /** Called, perhaps more than once, with the reason for which nothing more will come. */
   ended(detail: string): void;
 }
 
-/** Reads frames from a socket until the listener wants no more. */
-function readFrames(socket: Socket, listener: FrameListener): void {
-  const reader = frameReader();
-  let done = false;
+/** A chunk with more frames than this ends the socket's turn. Node would read up to 32 chunks before it runs a timer. */
+const maxFramesPerTurn = 1000;
+
+interface FrameInput {
+  /** The memory that an unfinished frame occupies. */
+  readonly heldBytes: number;
+  /** Drops that frame, and everything that comes later. */
+  stop(): void;
+}
+
+/** Reads frames from a socket until it is stopped. */
+function readFrames(socket: Socket, listener: FrameListener): FrameInput {
+  let reader: FrameReader | undefined = frameReader();
+  const isStopped = (): boolean => reader === undefined;
   socket.on('data', (chunk: Buffer) => {
     // Bytes after the end are read and thrown away. If they stayed unread, the other side could not read the
     // last frames.
-    if (done) return;
+    if (reader === undefined) return;
     listener.came(chunk.length);
+    let frames = 0;
     for (const frame of reader.read(chunk, () => listener.limit())) {
       if (frame === 'too-large') listener.tooLarge(chunk[0]);
-      done = frame === 'too-large' || !listener.frame(frame);
-      if (done) return;
+      else listener.frame(frame);
+      if (isStopped()) return;
+      frames += 1;
     }
-    if (reader.partial) listener.partial();
+    if (frames > maxFramesPerTurn) {
+      socket.pause();
+      setImmediate(() => socket.resume());
+    }
+    listener.read(reader.partial);
   });
   socket.on('error', (error) => listener.ended(error.message));
   socket.on('end', () => listener.ended('the other side ended it'));
   socket.on('close', () => listener.ended('the connection was lost'));
+  return {
+    get heldBytes() {
+      return reader?.heldBytes ?? 0;
+    },
+    stop() {
+      reader = undefined;
+    },
+  };
 }
 
 /** Tells whether the other side of a connection is alive. */

@@ -5,8 +5,10 @@ import type { NodeId } from '@synod/roles';
 import { answerClient, failed } from '../answer-client.js';
 import type { GuardedPort } from '../connection-limiter.js';
 import { callerProblem, memberProblem } from '../tls/credentials.js';
+import type { ClientFlow } from '../transport.js';
 import { encodeFrame, headerLength } from '../wire/codec.js';
 import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/wire-frame.js';
+import { type ClientMemory, clientMemory, defaultBudgetBytes, sweepIntervalMs } from './client-memory.js';
 import { type Connection, connection, type Heard } from './connection.js';
 import { type HelloProblem, helloProblem, type TcpContext, versionProblem } from './tcp-context.js';
 
@@ -24,6 +26,13 @@ export interface Inbound {
 /** The connections that nodes have made to each transport. */
 type Peers = Map<TcpContext, Map<NodeId, Connection>>;
 
+/** The state that all connections to a port share. */
+interface Shared {
+  readonly peers: Peers;
+  readonly port: GuardedPort;
+  readonly memory: ClientMemory;
+}
+
 /**
  * Accepts connections with a valid hello: one of each node, and clients up to the connection limit.
  *
@@ -32,6 +41,9 @@ type Peers = Map<TcpContext, Map<NodeId, Connection>>;
  */
 export function inbound(contexts: readonly TcpContext[], context: TcpContext, port: GuardedPort): Inbound {
   const peers: Peers = new Map();
+  const memory = clientMemory(Math.max(defaultBudgetBytes, context.limits.queue, 2 * context.limits.frame));
+  const shared = { peers, port, memory };
+  const sweeping = setInterval(() => memory.sweep(), sweepIntervalMs).unref();
   const links = new Set<Connection>();
   const latest = (): TcpContext => contexts.at(-1) ?? context;
   const forClients: TcpContext = {
@@ -44,6 +56,7 @@ export function inbound(contexts: readonly TcpContext[], context: TcpContext, po
   };
   return {
     stop() {
+      clearInterval(sweeping);
       for (const link of links) link.close(undefined, 'stopped', []);
     },
     leave(left) {
@@ -63,8 +76,8 @@ export function inbound(contexts: readonly TcpContext[], context: TcpContext, po
         if (reason !== undefined) logRefused(context, link, reason, detail);
       };
       link.onFrame = (frame) => {
-        if (frame.type === 'hello' && frame.as === 'client') greet(forClients, peers, port, link, frame);
-        else greet(contextFor(frame, contexts) ?? latest(), peers, port, link, frame);
+        if (frame.type === 'hello' && frame.as === 'client') greet(forClients, shared, link, frame);
+        else greet(contextFor(frame, contexts) ?? latest(), shared, link, frame);
       };
       const problem = securityProblem(context, socket);
       if (problem !== undefined) refuse(context, link, problem);
@@ -94,24 +107,30 @@ function certificateProblem(id: NodeId, problem: string): HelloProblem {
   };
 }
 
-function greet(context: TcpContext, peers: Peers, port: GuardedPort, link: Connection, frame: Heard): void {
+function greet(context: TcpContext, shared: Shared, link: Connection, frame: Heard): void {
   if (frame.type === 'other-version') refuse(context, link, versionProblem(context.id, frame.version));
   else if (frame.type !== 'hello') link.close('unexpected', `a frame "${frame.type}" came before a hello`);
   else {
     const problem = helloProblem(frame, context) ?? impostorProblem(context, link, frame);
     if (problem !== undefined) refuse(context, link, problem);
-    else if (frame.as === 'node') void admit(context, peersOf(context, peers), port, link, frame);
-    else admitClient(context, port, link, frame);
+    else if (frame.as === 'node')
+      void admit(context, peersOf(context, shared.peers), shared.port, link, frame);
+    else admitClient(context, shared, link, frame);
   }
 }
 
-function admitClient(context: TcpContext, port: GuardedPort, link: Connection, { admin }: ClientHello): void {
+function admitClient(
+  context: TcpContext,
+  { port, memory }: Shared,
+  link: Connection,
+  { admin }: ClientHello,
+): void {
   // An administrative connection needs no slot. Without one it stays in the overflow pool, until newer sockets evict it.
   const refusal = admin === true ? undefined : port.refusal(link.socket);
   if (refusal === undefined) {
     link.write(context.hello);
     link.trust();
-    serveClient(context, link);
+    serveClient(context, link, memory.track(link));
     return;
   }
   const message = `${context.id} has ${refusal}. Close idle connections, or try again later.`;
@@ -218,7 +237,7 @@ function hearNode(
 }
 
 /** Answers the requests of an accepted client, in the order in which the answers are ready. */
-function serveClient(context: TcpContext, link: Connection): void {
+function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): void {
   const { limits, counters } = context;
   const gone = new AbortController();
   setMaxListeners(0, gone.signal);
@@ -236,11 +255,21 @@ function serveClient(context: TcpContext, link: Connection): void {
     before(closed);
   };
   const answerBytes = (bytes: Uint8Array): void => link.write({ type: 'bytes', bytes });
+  const takeBytes = (bytes: Uint8Array): void => {
+    try {
+      if (!context.channel.onRequest(bytes, answerBytes, gone.signal, flow))
+        link.close('unexpected', 'a client of a replicated log came to a node that keeps none');
+    } catch (error) {
+      // Only this client is affected, and it learns that no answer will come.
+      const fields = { remote: link.remote, detail: String(error) };
+      context.logSparingly('request-failed', { level: 'error', event: 'request-failed', fields });
+      link.close(undefined, 'a request failed');
+    }
+  };
   link.onFrame = (frame) => {
     if (frame.type === 'bytes') {
       counters.requests += 1;
-      if (!context.channel.onRequest(frame.bytes, answerBytes, gone.signal))
-        link.close('unexpected', 'a client of a replicated log came to a node that keeps none');
+      takeBytes(frame.bytes);
       return;
     }
     if (frame.type !== 'request') return link.close('unexpected', `a client sent a frame "${frame.type}"`);

@@ -85,6 +85,36 @@ export function countElements(bytes: Uint8Array, most: number): number {
   return expected;
 }
 
+/** The encoder stops at 100 levels. */
+const maxDepth = 128;
+
+/**
+ * Checks MessagePack from a client before it is decoded. The decoder allocates each array as soon as it reads the
+ * length, so a few hundred bytes of false lengths could exhaust the heap.
+ *
+ * @returns the reason to refuse it; undefined if decoding takes memory in proportion to its size
+ */
+export function structureProblem(bytes: Uint8Array): string | undefined {
+  const outer: number[] = [];
+  let left = 1;
+  for (let at = 0; at < bytes.length; ) {
+    const { length, size, each, within } = forms[bytes[at] as number] as Form;
+    const number = numberAt(bytes, at + 1, size);
+    at += length + size + (each === 0 ? number : 0);
+    left -= 1;
+    const children = within + each * number;
+    if (children > 0) {
+      if (outer.push(left) > maxDepth) return `it is nested more than ${maxDepth} levels deep`;
+      left = children;
+    }
+    while (left === 0) {
+      if (outer.length === 0) return undefined;
+      left = outer.pop() as number;
+    }
+  }
+  return 'it is truncated';
+}
+
 /** The form of an element, as its first byte tells it. */
 interface Form {
   /** The fixed number of bytes, without those of `size`. */

@@ -12,6 +12,8 @@ export interface FrameReader {
   read(chunk: Buffer, limit: () => number): Generator<Buffer | 'too-large'>;
   /** Whether a frame has begun that is not complete. */
   readonly partial: boolean;
+  /** The memory that the incomplete frame occupies. */
+  readonly heldBytes: number;
 }
 
 /**
@@ -65,6 +67,9 @@ export function frameReader(): FrameReader {
     },
     get partial() {
       return size > 0;
+    },
+    get heldBytes() {
+      return size > 0 ? held.length : 0;
     },
   };
 }

@@ -1,0 +1,115 @@
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { setImmediate as turn } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { defaultLimits } from '../transport.js';
+import { newCounters } from '../transport-statistics.js';
+import { encodeFrame } from '../wire/codec.js';
+import { type ClientMemory, clientMemory } from './client-memory.js';
+import { type Closed, connection } from './connection.js';
+
+const MiB = 1_048_576;
+const limits = { ...defaultLimits, frame: 64 * MiB, queue: 128 * MiB, patience: 60_000, heartbeat: 60_000 };
+
+/** Connects a client that reads nothing until the test resumes it. */
+async function clientOf(memory: ClientMemory) {
+  const server = createServer();
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {});
+  const [accepted] = (await once(server, 'connection')) as [Socket];
+  server.close();
+  const link = connection(accepted, limits, newCounters());
+  link.trust();
+  const closed = new Promise<Closed>((resolve) => {
+    link.onClose = resolve;
+  });
+  onTestFinished(() => {
+    link.close();
+    socket.destroy();
+  });
+  return {
+    socket,
+    link,
+    closed,
+    flow: memory.track(link),
+    respond: (bytes: number) => link.write({ type: 'bytes', bytes: Buffer.alloc(bytes) }),
+    async send(bytes: Buffer) {
+      const total = socket.bytesWritten + bytes.length;
+      socket.write(bytes);
+      while (accepted.bytesRead < total && link.open) await turn();
+    },
+  };
+}
+
+it('greedy connections together stay within the request budget, and leave room for a small request', async () => {
+  const memory = clientMemory(8 * MiB);
+  const granted: number[] = [];
+  for (let n = 0; n < 6; n += 1) {
+    const { flow } = await clientOf(memory);
+    let count = 0;
+    while (flow.reserve(MiB)) count += 1;
+    granted.push(count);
+  }
+  expect(granted).toEqual([3, 2, 1, 0, 0, 0]);
+  expect((await clientOf(memory)).flow.reserve(100_000)).toBe(true);
+});
+
+it('a released request makes room for the next', async () => {
+  const { flow } = await clientOf(clientMemory(8 * MiB));
+  expect([flow.reserve(4 * MiB), flow.reserve(4 * MiB)]).toEqual([true, false]);
+  flow.release(4 * MiB);
+  expect(flow.reserve(4 * MiB)).toBe(true);
+});
+
+it('too many unfinished bytes close the connection that stalled first, with the reason', async () => {
+  const memory = clientMemory(MiB);
+  const frame = encodeFrame({ type: 'bytes', bytes: Buffer.alloc(900_000) });
+  const clients = [await clientOf(memory), await clientOf(memory), await clientOf(memory)] as const;
+  for (const client of clients) await client.send(frame.subarray(0, -1));
+  expect(clients.map(({ link }) => link.open)).toEqual([false, true, true]);
+  expect(String(await once(clients[0].socket, 'data'))).toContain(
+    'unfinished requests of all clients exceed',
+  );
+  // Finished frames count no more.
+  for (let n = 0; n < 3; n += 1)
+    await clients[2].send(Buffer.concat([frame.subarray(-1), frame.subarray(0, -1)]));
+  expect(clients.map(({ link }) => link.open)).toEqual([false, true, true]);
+});
+
+it('unread responses hold back large responses to others, but not small ones, until they are read', async () => {
+  const memory = clientMemory(32 * MiB);
+  const [slow, other] = [await clientOf(memory), await clientOf(memory)];
+  slow.respond(32 * MiB);
+  expect([slow.flow.canSend(1), other.flow.canSend(MiB), other.flow.canSend(1000)]).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  slow.socket.resume();
+  while (!slow.flow.canSend(1)) await turn();
+  expect(other.flow.canSend(16 * MiB)).toBe(true);
+});
+
+it('at the hard limit, the connection with the most unread bytes is closed', async () => {
+  const memory = clientMemory(MiB);
+  const [largest, other] = [await clientOf(memory), await clientOf(memory)];
+  largest.respond(1.5 * MiB);
+  other.respond(MiB);
+  expect(await largest.closed).toMatchObject({ reason: 'slow' });
+  expect(other.link.open).toBe(true);
+});
+
+it('a connection that stops reading is closed only when memory is short', async () => {
+  const memory = clientMemory(100 * MiB);
+  const stalled = await clientOf(memory);
+  const sweep = async (): Promise<void> => {
+    await turn();
+    memory.sweep();
+  };
+  stalled.respond(30 * MiB);
+  for (let n = 0; n < 20; n += 1) await sweep();
+  expect(stalled.link.open).toBe(true);
+  stalled.respond(30 * MiB);
+  while (stalled.link.open) await sweep();
+  expect((await stalled.closed).detail).toContain('does not read its responses');
+});

@@ -1,0 +1,59 @@
+import type { Socket } from 'node:net';
+
+/** Batches the frames of one tick into a single write, because a write costs more than a small frame. */
+export interface FrameWriter {
+  add(frame: Buffer): void;
+  /** The bytes that the operating system has not taken yet, apart from a small remainder in the socket. */
+  readonly unsent: number;
+  /** Hands everything to the socket, even if it is congested. */
+  flush(): void;
+  /** Drops what the socket does not have yet. */
+  clear(): void;
+}
+
+/** The socket reports only completed writes. Slices make the progress of a slow reader visible. */
+const sliceBytes = 1_048_576;
+
+/** @param onWritten called when `unsent` may have dropped */
+export function frameWriter(socket: Socket, onWritten: () => void): FrameWriter {
+  let batch: Buffer[] = [];
+  let backlog: Buffer[] = [];
+  let next = 0;
+  let queued = 0;
+  const write = (isForced: boolean): void => {
+    if (batch.length > 0) backlog.push(batch.length === 1 ? (batch[0] as Buffer) : Buffer.concat(batch));
+    batch = [];
+    while (next < backlog.length && socket.writable && (isForced || !socket.writableNeedDrain)) {
+      const bytes = backlog[next] as Buffer;
+      const isLast = bytes.length <= sliceBytes;
+      backlog[next] = isLast ? empty : bytes.subarray(sliceBytes);
+      if (isLast) next += 1;
+      queued -= Math.min(bytes.length, sliceBytes);
+      socket.write(isLast ? bytes : bytes.subarray(0, sliceBytes));
+    }
+    if (2 * next >= backlog.length) {
+      backlog = backlog.slice(next);
+      next = 0;
+    }
+    onWritten();
+  };
+  const writeWhileFree = (): void => write(false);
+  socket.on('drain', writeWhileFree);
+  return {
+    add(frame) {
+      // Promises that one callback settles continue before the next tick, so their frames share a write.
+      if (batch.length === 0) process.nextTick(writeWhileFree);
+      batch.push(frame);
+      queued += frame.length;
+    },
+    get unsent() {
+      return queued + (socket.writableNeedDrain ? socket.writableLength : 0);
+    },
+    flush: () => write(true),
+    clear() {
+      [batch, backlog, next, queued] = [[], [], 0, 0];
+    },
+  };
+}
+
+const empty = Buffer.alloc(0);

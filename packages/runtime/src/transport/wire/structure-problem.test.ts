@@ -1,0 +1,22 @@
+import { encode } from '@msgpack/msgpack';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { structureProblem } from './codec.js';
+
+it('accepts everything that the encoder writes', () => {
+  const values = fc.anything({ withDate: true, withTypedArray: true, maxDepth: 5 });
+  fc.assert(
+    fc.property(values, (value) => structureProblem(encode(value)) === undefined),
+    { seed: 1 },
+  );
+  const deepest = Array.from({ length: 99 }).reduce<unknown>((inner) => [inner], 0);
+  expect(structureProblem(encode(deepest))).toBeUndefined();
+});
+
+it.each([
+  ['false array lengths', 'dd01c9c380'.repeat(100), 'truncated'],
+  ['a false map length', 'df01c9c380a161', 'truncated'],
+  ['deep nesting', `${'91'.repeat(1000)}00`, 'nested'],
+])('refuses %s', (_, hex, problem) => {
+  expect(structureProblem(Buffer.from(hex, 'hex'))).toContain(problem);
+});
