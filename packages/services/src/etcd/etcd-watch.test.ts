@@ -8,7 +8,8 @@ import { store } from '../store/key-value-store.js';
 import { EtcdMember, type MemberParts } from './etcd-member.js';
 import { WatchStream } from './etcd-watch.js';
 import { Call } from './wire/call.js';
-import { emptyMessage, type Incoming, type Outgoing } from './wire/etcd-messages.js';
+import type { Incoming, Outgoing } from './wire/etcd-messages.js';
+import { decodeMessage } from './wire/protobuf.js';
 
 /** A stream of watches on a store without a log. Its client takes answers only while it is not `slow`. */
 function watched(every = 2 ** 30) {
@@ -38,7 +39,8 @@ function watched(every = 2 ** 30) {
     call,
     heard,
     send,
-    watch: (options: object) => send({ create_request: { ...emptyMessage('WatchCreate'), ...options } }),
+    watch: (options: object) =>
+      send({ create_request: { ...decodeMessage('WatchCreate', Buffer.of()), ...options } }),
     execute: (command: object) => {
       sequence += 1;
       machine.apply(sequence + 1, run(1, sequence, command, sequence - 1));

@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { type ServedStore, serveStore } from '@synod/services';
 import { onTestFinished, vi } from 'vitest';
 import { grpcMethods } from '../../src/etcd/wire/etcd-methods.js';
-import { decodeMessage, encodeMessage } from '../../src/etcd/wire/protobuf.js';
+import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import { decodeMessage } from '../../src/etcd/wire/protobuf.js';
 
 export async function freeAddress(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1');
@@ -51,13 +52,7 @@ export function eventually<T>(work: () => Promise<T>): Promise<T> {
   return vi.waitFor(work, { timeout: 120_000, interval: 20 });
 }
 
-export function framed(name: Parameters<typeof encodeMessage>[0], message: object): Buffer {
-  const steps = encodeMessage(name, message, 5);
-  let step = steps.next();
-  while (step.done !== true) step = steps.next();
-  step.value.writeUIntBE(step.value.length - 5, 0, 5);
-  return step.value;
-}
+export const framed: typeof frameMessage = frameMessage;
 
 export interface Calling {
   readonly headers?: object;
@@ -92,7 +87,9 @@ export function caller(url: string) {
         throw new Error(`${String(status['grpc-status'])}: ${String(status['grpc-message'])}`);
       const answers = [];
       for (; rest.length > 0; rest = rest.subarray(5 + rest.readUInt32BE(1)))
-        answers.push(decodeMessage(method?.response ?? 'Empty', rest.subarray(5, 5 + rest.readUInt32BE(1))));
+        answers.push(
+          decodeMessage(method?.response ?? 'Empty', rest.subarray(5, 5 + rest.readUInt32BE(1)), Infinity),
+        );
       return answers;
     } finally {
       session.destroy();

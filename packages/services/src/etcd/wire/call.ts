@@ -1,10 +1,11 @@
+import { runInSlices, type Steps, schedule } from '../time-slices.js';
 import { asEtcdError, type EtcdError } from './etcd-errors.js';
-import type { Steps } from './etcd-messages.js';
 import type { Exchange, Receiver } from './exchange.js';
+import type { Chunks } from './message-pages.js';
 
 /** The way back to a client: gRPC, or the JSON gateway. */
 export interface Line {
-  encode(message: object): Steps<Uint8Array>;
+  encode(message: object): Chunks;
   write(bytes: Uint8Array): void;
   finish(error: EtcdError | undefined): void;
   /** The bytes that the client has not taken yet. */
@@ -23,8 +24,10 @@ export class Call<Response extends object = object> {
   readonly needsLeader: boolean;
   /** Nothing more can be sent: it has ended, or its client is gone. */
   isOver = false;
+  /** While `stream` waits for the client to read: the time at which it began to wait. */
+  stalledSince: number | undefined;
   readonly #line: Line;
-  readonly #unwritten: Steps<Uint8Array>[] = [];
+  readonly #unwritten: Chunks[] = [];
   #ending: { readonly error: EtcdError | undefined } | undefined;
   readonly #whenOver = new Set<() => void>();
   readonly #whenFree: (() => void)[] = [];
@@ -41,6 +44,27 @@ export class Call<Response extends object = object> {
 
   send(message: Response): void {
     if (!this.isOver && this.#unwritten.push(this.#line.encode(message)) === 1) this.#write();
+  }
+
+  /** Sends the only response of a call, encoding it no faster than the client reads. Resolves early if the call ends. */
+  async stream(message: Response): Promise<void> {
+    const chunks = this.#line.encode(message);
+    while (!(await runInSlices(this.#writeUntilCongested(chunks)))) {
+      this.stalledSince = performance.now();
+      await new Promise<void>((resolve) => this.whenFree(resolve));
+      this.stalledSince = undefined;
+    }
+  }
+
+  /** @returns whether nothing is left to write */
+  *#writeUntilCongested(chunks: Chunks): Steps<boolean> {
+    while (!this.isOver && !this.isCongested) {
+      const { value, done } = chunks.next();
+      if (value !== undefined) this.#line.write(value);
+      if (done === true) return true;
+      yield;
+    }
+    return this.isOver;
   }
 
   /** Ends the call, after the answers that were sent. */
@@ -97,9 +121,9 @@ export class Call<Response extends object = object> {
         this.#line.finish(asEtcdError(error));
         return this.closed();
       }
-      if (step.done !== true) return void setImmediate(() => this.#write());
-      this.#unwritten.shift();
-      this.#line.write(step.value);
+      if (step.done === true) this.#unwritten.shift();
+      if (step.value !== undefined) this.#line.write(step.value);
+      if (step.done !== true) return schedule(() => this.#write());
       if (this.#ending !== undefined && this.#unwritten.length === 0) this.#line.finish(this.#ending.error);
     }
     // Whoever has sent this may be in the middle of a command.

@@ -1,153 +1,184 @@
 /**
- * The messages of etcd's protocol, version 3.6: the name and the type of each field. Fields have the numbers from 1 on in their
- * order, unless `numbers` says otherwise. Messages that have the same fields stand here once.
+ * The proto3 schema of etcd's API, version 3.6. A field is `name: [number, type]`; `[]` marks a repeated field, and `oneof` the
+ * members of the message's oneof. Messages that have the same fields share an entry. Both the protobufjs types and the TypeScript
+ * types are derived from this table.
  */
-const messages = {
+export const messages = {
   Empty: {},
-  Header: { cluster_id: 'int', member_id: 'int', revision: 'int', raft_term: 'int' },
-  Done: { header: 'Header' },
+  Header: {
+    cluster_id: [1, 'uint64'],
+    member_id: [2, 'uint64'],
+    revision: [3, 'int64'],
+    raft_term: [4, 'uint64'],
+  },
+  Done: { header: [1, 'Header'] },
   KeyValue: {
-    key: 'bytes',
-    create_revision: 'int',
-    mod_revision: 'int',
-    version: 'int',
-    value: 'bytes',
-    lease: 'id',
+    key: [1, 'bytes'],
+    create_revision: [2, 'int64'],
+    mod_revision: [3, 'int64'],
+    version: [4, 'int64'],
+    value: [5, 'bytes'],
+    lease: [6, 'int64String'],
   },
 
   RangeRequest: {
-    key: 'bytes',
-    range_end: 'bytes',
-    limit: 'int',
-    revision: 'int',
-    sort_order: 'SortOrder',
-    sort_target: 'SortTarget',
-    serializable: 'bool',
-    keys_only: 'bool',
-    count_only: 'bool',
-    min_mod_revision: 'int',
-    max_mod_revision: 'int',
-    min_create_revision: 'int',
-    max_create_revision: 'int',
+    key: [1, 'bytes'],
+    range_end: [2, 'bytes'],
+    limit: [3, 'int64'],
+    revision: [4, 'int64'],
+    sort_order: [5, 'SortOrder'],
+    sort_target: [6, 'SortTarget'],
+    serializable: [7, 'bool'],
+    keys_only: [8, 'bool'],
+    count_only: [9, 'bool'],
+    min_mod_revision: [10, 'int64'],
+    max_mod_revision: [11, 'int64'],
+    min_create_revision: [12, 'int64'],
+    max_create_revision: [13, 'int64'],
   },
-  RangeResponse: { header: 'Header', kvs: 'KeyValue[]', more: 'bool', count: 'int' },
+  RangeResponse: { header: [1, 'Header'], kvs: [2, 'KeyValue[]'], more: [3, 'bool'], count: [4, 'int64'] },
   PutRequest: {
-    key: 'bytes',
-    value: 'bytes',
-    lease: 'id',
-    prev_kv: 'bool',
-    ignore_value: 'bool',
-    ignore_lease: 'bool',
+    key: [1, 'bytes'],
+    value: [2, 'bytes'],
+    lease: [3, 'int64String'],
+    prev_kv: [4, 'bool'],
+    ignore_value: [5, 'bool'],
+    ignore_lease: [6, 'bool'],
   },
-  PutResponse: { header: 'Header', prev_kv: 'KeyValue' },
-  DeleteRequest: { key: 'bytes', range_end: 'bytes', prev_kv: 'bool' },
-  DeleteResponse: { header: 'Header', deleted: 'int', prev_kvs: 'KeyValue[]' },
+  PutResponse: { header: [1, 'Header'], prev_kv: [2, 'KeyValue'] },
+  DeleteRequest: { key: [1, 'bytes'], range_end: [2, 'bytes'], prev_kv: [3, 'bool'] },
+  DeleteResponse: { header: [1, 'Header'], deleted: [2, 'int64'], prev_kvs: [3, 'KeyValue[]'] },
   Compare: {
-    result: 'CompareResult',
-    target: 'CompareTarget',
-    key: 'bytes',
-    version: 'int',
-    create_revision: 'int',
-    mod_revision: 'int',
-    value: 'bytes',
-    lease: 'id',
-    range_end: 'bytes',
+    result: [1, 'CompareResult'],
+    target: [2, 'CompareTarget'],
+    key: [3, 'bytes'],
+    version: [4, 'int64', 'oneof'],
+    create_revision: [5, 'int64', 'oneof'],
+    mod_revision: [6, 'int64', 'oneof'],
+    value: [7, 'bytes', 'oneof'],
+    lease: [8, 'int64String', 'oneof'],
+    range_end: [64, 'bytes'],
   },
   RequestOp: {
-    request_range: 'RangeRequest',
-    request_put: 'PutRequest',
-    request_delete_range: 'DeleteRequest',
-    request_txn: 'TxnRequest',
+    request_range: [1, 'RangeRequest', 'oneof'],
+    request_put: [2, 'PutRequest', 'oneof'],
+    request_delete_range: [3, 'DeleteRequest', 'oneof'],
+    request_txn: [4, 'TxnRequest', 'oneof'],
   },
   ResponseOp: {
-    response_range: 'RangeResponse',
-    response_put: 'PutResponse',
-    response_delete_range: 'DeleteResponse',
-    response_txn: 'TxnResponse',
+    response_range: [1, 'RangeResponse', 'oneof'],
+    response_put: [2, 'PutResponse', 'oneof'],
+    response_delete_range: [3, 'DeleteResponse', 'oneof'],
+    response_txn: [4, 'TxnResponse', 'oneof'],
   },
-  TxnRequest: { compare: 'Compare[]', success: 'RequestOp[]', failure: 'RequestOp[]' },
-  TxnResponse: { header: 'Header', succeeded: 'bool', responses: 'ResponseOp[]' },
-  AtRevision: { revision: 'int' },
+  TxnRequest: { compare: [1, 'Compare[]'], success: [2, 'RequestOp[]'], failure: [3, 'RequestOp[]'] },
+  TxnResponse: { header: [1, 'Header'], succeeded: [2, 'bool'], responses: [3, 'ResponseOp[]'] },
+  AtRevision: { revision: [1, 'int64'] },
 
-  WatchRequest: { create_request: 'WatchCreate', cancel_request: 'WatchCancel', progress_request: 'Empty' },
+  WatchRequest: {
+    create_request: [1, 'WatchCreate', 'oneof'],
+    cancel_request: [2, 'WatchCancel', 'oneof'],
+    progress_request: [3, 'Empty', 'oneof'],
+  },
   WatchCreate: {
-    key: 'bytes',
-    range_end: 'bytes',
-    start_revision: 'int',
-    progress_notify: 'bool',
-    filters: 'Filter[]',
-    prev_kv: 'bool',
-    watch_id: 'id',
-    fragment: 'bool',
+    key: [1, 'bytes'],
+    range_end: [2, 'bytes'],
+    start_revision: [3, 'int64'],
+    progress_notify: [4, 'bool'],
+    filters: [5, 'Filter[]'],
+    prev_kv: [6, 'bool'],
+    watch_id: [7, 'int64String'],
+    fragment: [8, 'bool'],
   },
-  WatchCancel: { watch_id: 'id' },
+  WatchCancel: { watch_id: [1, 'int64String'] },
   WatchResponse: {
-    header: 'Header',
-    watch_id: 'id',
-    created: 'bool',
-    canceled: 'bool',
-    compact_revision: 'int',
-    cancel_reason: 'text',
-    fragment: 'bool',
-    events: 'Event[]',
+    header: [1, 'Header'],
+    watch_id: [2, 'int64String'],
+    created: [3, 'bool'],
+    canceled: [4, 'bool'],
+    compact_revision: [5, 'int64'],
+    cancel_reason: [6, 'string'],
+    fragment: [7, 'bool'],
+    events: [11, 'Event[]'],
   },
-  Event: { type: 'EventType', kv: 'KeyValue', prev_kv: 'KeyValue' },
+  Event: { type: [1, 'EventType'], kv: [2, 'KeyValue'], prev_kv: [3, 'KeyValue'] },
 
-  GrantRequest: { TTL: 'int', ID: 'id' },
-  Lease: { ID: 'id' },
-  LeaseResponse: { header: 'Header', ID: 'id', TTL: 'int' },
-  TimeToLiveRequest: { ID: 'id', keys: 'bool' },
-  TimeToLiveResponse: { header: 'Header', ID: 'id', TTL: 'int', grantedTTL: 'int', keys: 'bytes[]' },
-  LeasesResponse: { header: 'Header', leases: 'Lease[]' },
+  GrantRequest: { TTL: [1, 'int64'], ID: [2, 'int64String'] },
+  Lease: { ID: [1, 'int64String'] },
+  LeaseResponse: { header: [1, 'Header'], ID: [2, 'int64String'], TTL: [3, 'int64'] },
+  TimeToLiveRequest: { ID: [1, 'int64String'], keys: [2, 'bool'] },
+  TimeToLiveResponse: {
+    header: [1, 'Header'],
+    ID: [2, 'int64String'],
+    TTL: [3, 'int64'],
+    grantedTTL: [4, 'int64'],
+    keys: [5, 'bytes[]'],
+  },
+  LeasesResponse: { header: [1, 'Header'], leases: [2, 'Lease[]'] },
 
-  LockRequest: { name: 'bytes', lease: 'id' },
-  LockResponse: { header: 'Header', key: 'bytes' },
-  UnlockRequest: { key: 'bytes' },
-  LeaderKey: { name: 'bytes', key: 'bytes', rev: 'int', lease: 'id' },
-  CampaignRequest: { name: 'bytes', lease: 'id', value: 'bytes' },
-  CampaignResponse: { header: 'Header', leader: 'LeaderKey' },
-  ProclaimRequest: { leader: 'LeaderKey', value: 'bytes' },
-  ResignRequest: { leader: 'LeaderKey' },
-  LeaderRequest: { name: 'bytes' },
-  LeaderResponse: { header: 'Header', kv: 'KeyValue' },
+  LockRequest: { name: [1, 'bytes'], lease: [2, 'int64String'] },
+  LockResponse: { header: [1, 'Header'], key: [2, 'bytes'] },
+  UnlockRequest: { key: [1, 'bytes'] },
+  LeaderKey: { name: [1, 'bytes'], key: [2, 'bytes'], rev: [3, 'int64'], lease: [4, 'int64String'] },
+  CampaignRequest: { name: [1, 'bytes'], lease: [2, 'int64String'], value: [3, 'bytes'] },
+  CampaignResponse: { header: [1, 'Header'], leader: [2, 'LeaderKey'] },
+  ProclaimRequest: { leader: [1, 'LeaderKey'], value: [2, 'bytes'] },
+  ResignRequest: { leader: [1, 'LeaderKey'] },
+  LeaderRequest: { name: [1, 'bytes'] },
+  LeaderResponse: { header: [1, 'Header'], kv: [2, 'KeyValue'] },
 
-  Member: { ID: 'int', name: 'text', peerURLs: 'text[]', clientURLs: 'text[]', isLearner: 'bool' },
-  MemberId: { ID: 'int' },
-  MemberListRequest: { linearizable: 'bool' },
-  MembersResponse: { header: 'Header', members: 'Member[]' },
-  MemberAddRequest: { peerURLs: 'text[]', isLearner: 'bool' },
-  MemberAddResponse: { header: 'Header', member: 'Member', members: 'Member[]' },
-  MemberUpdateRequest: { ID: 'int', peerURLs: 'text[]' },
-  MoveLeaderRequest: { targetID: 'int' },
+  Member: {
+    ID: [1, 'uint64'],
+    name: [2, 'string'],
+    peerURLs: [3, 'string[]'],
+    clientURLs: [4, 'string[]'],
+    isLearner: [5, 'bool'],
+  },
+  MemberId: { ID: [1, 'uint64'] },
+  MemberListRequest: { linearizable: [1, 'bool'] },
+  MembersResponse: { header: [1, 'Header'], members: [2, 'Member[]'] },
+  MemberAddRequest: { peerURLs: [1, 'string[]'], isLearner: [2, 'bool'] },
+  MemberAddResponse: { header: [1, 'Header'], member: [2, 'Member'], members: [3, 'Member[]'] },
+  MemberUpdateRequest: { ID: [1, 'uint64'], peerURLs: [2, 'string[]'] },
+  MoveLeaderRequest: { targetID: [1, 'uint64'] },
 
-  AlarmRequest: { action: 'AlarmAction', memberID: 'int', alarm: 'AlarmType' },
-  Alarm: { memberID: 'int', alarm: 'AlarmType' },
-  AlarmResponse: { header: 'Header', alarms: 'Alarm[]' },
-  HashResponse: { header: 'Header', hash: 'uint32', compact_revision: 'int', hash_revision: 'int' },
-  SnapshotResponse: { header: 'Header', remaining_bytes: 'int', blob: 'bytes', version: 'text' },
+  AlarmRequest: { action: [1, 'AlarmAction'], memberID: [2, 'uint64'], alarm: [3, 'AlarmType'] },
+  Alarm: { memberID: [1, 'uint64'], alarm: [2, 'AlarmType'] },
+  AlarmResponse: { header: [1, 'Header'], alarms: [2, 'Alarm[]'] },
+  HashResponse: {
+    header: [1, 'Header'],
+    hash: [2, 'uint32'],
+    compact_revision: [3, 'int64'],
+    hash_revision: [4, 'int64'],
+  },
+  SnapshotResponse: {
+    header: [1, 'Header'],
+    remaining_bytes: [2, 'uint64'],
+    blob: [3, 'bytes'],
+    version: [4, 'string'],
+  },
   StatusResponse: {
-    header: 'Header',
-    version: 'text',
-    dbSize: 'int',
-    leader: 'int',
-    raftIndex: 'int',
-    raftTerm: 'int',
-    raftAppliedIndex: 'int',
-    errors: 'text[]',
-    dbSizeInUse: 'int',
-    isLearner: 'bool',
-    storageVersion: 'text',
-    dbSizeQuota: 'int',
-    downgradeInfo: 'Empty',
+    header: [1, 'Header'],
+    version: [2, 'string'],
+    dbSize: [3, 'int64'],
+    leader: [4, 'uint64'],
+    raftIndex: [5, 'uint64'],
+    raftTerm: [6, 'uint64'],
+    raftAppliedIndex: [7, 'uint64'],
+    errors: [8, 'string[]'],
+    dbSizeInUse: [9, 'int64'],
+    isLearner: [10, 'bool'],
+    storageVersion: [11, 'string'],
+    dbSizeQuota: [12, 'int64'],
+    downgradeInfo: [13, 'Empty'],
   },
-  AuthStatusResponse: { header: 'Header', enabled: 'bool', authRevision: 'int' },
-  HealthResponse: { status: 'Serving' },
+  AuthStatusResponse: { header: [1, 'Header'], enabled: [2, 'bool'], authRevision: [3, 'uint64'] },
+  HealthRequest: { service: [1, 'string'] },
+  HealthResponse: { status: [1, 'Serving'] },
 } as const;
 
-const numbers: Readonly<Record<string, number>> = { 'Compare.range_end': 64, 'WatchResponse.events': 11 };
-
-/** The values of each enumeration, from 0 on. */
-const enumerations = {
+/** The value names of each enum, numbered from 0. */
+export const enumerations = {
   SortOrder: ['NONE', 'ASCEND', 'DESCEND'],
   SortTarget: ['KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'],
   CompareResult: ['EQUAL', 'GREATER', 'LESS', 'NOT_EQUAL'],
@@ -156,97 +187,59 @@ const enumerations = {
   EventType: ['PUT', 'DELETE'],
   AlarmAction: ['GET', 'ACTIVATE', 'DEACTIVATE'],
   AlarmType: ['NONE', 'NOSPACE', 'CORRUPT'],
-  Serving: ['UNKNOWN', 'SERVING', 'NOT_SERVING'],
+  Serving: ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN'],
 } as const;
 
-/** Both kinds of whole numbers have 64 bits. An `int` beyond 2 ** 53 becomes the nearest safe one; an `id` keeps all digits. */
-interface Scalars {
+/**
+ * The JavaScript type of each scalar. `int64` and `uint64` are for values that are only compared with the store's own revisions,
+ * counts and member IDs, so they saturate at the largest safe integer without changing a result. Values that a client chooses
+ * and gets back, such as lease IDs, keep all 64 bits as decimal strings.
+ */
+export interface Scalars {
   readonly bytes: Uint8Array;
-  readonly text: string;
+  readonly string: string;
   readonly bool: boolean;
-  readonly int: number;
   readonly uint32: number;
-  readonly id: string;
+  readonly int64: number;
+  readonly uint64: number;
+  readonly int64String: string;
+  readonly uint64String: string;
 }
+
+export type FieldDefinition = readonly [number: number, type: string, oneof?: 'oneof'];
 
 type Messages = typeof messages;
 type Enumerations = typeof enumerations;
 export type MessageName = keyof Messages;
 
-/** A value that an enumeration has no name for is undefined. */
+type TypeOf<Field> = Field extends FieldDefinition ? Field[1] : never;
+
+/** An enum value without a name is undefined. */
 type Plain<Type> = Type extends keyof Scalars
   ? Scalars[Type]
   : Enumerations[Type & keyof Enumerations][number] | undefined;
 
-type Read<Type> = Type extends MessageName ? Incoming<Type> : Plain<Type>;
-type Written<Type> = Type extends MessageName ? Outgoing<Type> : Plain<Type>;
+type Decoded<Type> = Type extends MessageName ? Incoming<Type> : Plain<Type>;
+type Encodable<Type> = Type extends MessageName ? Outgoing<Type> : Plain<Type>;
 
-/** A message as it was read. Each field is there: an absent one is empty, 0, false, or for a message undefined. */
+/** A decoded message. An absent field has its default value, which for a message is undefined. */
 export type Incoming<Name extends MessageName> = {
-  readonly [Key in keyof Messages[Name]]: Messages[Name][Key] extends `${infer One}[]`
-    ? readonly Read<One>[]
-    : Read<Messages[Name][Key]> | (Messages[Name][Key] extends MessageName ? undefined : never);
+  readonly [Key in keyof Messages[Name]]: TypeOf<Messages[Name][Key]> extends `${infer Element}[]`
+    ? readonly Decoded<Element>[]
+    :
+        | Decoded<TypeOf<Messages[Name][Key]>>
+        | (TypeOf<Messages[Name][Key]> extends MessageName ? undefined : never);
 };
+
+/** A repeated field whose elements are created while it is encoded. It is iterated more than once, and must not change. */
+export interface LazyList<Element> extends Iterable<Element> {
+  readonly length: number;
+}
 
 export type Outgoing<Name extends MessageName> = {
   readonly [Key in keyof Messages[Name]]?:
-    | (Messages[Name][Key] extends `${infer One}[]` ? readonly Written<One>[] : Written<Messages[Name][Key]>)
+    | (TypeOf<Messages[Name][Key]> extends `${infer Element}[]`
+        ? readonly Encodable<Element>[] | LazyList<Encodable<Element>>
+        : Encodable<TypeOf<Messages[Name][Key]>>)
     | undefined;
 };
-
-export interface Field {
-  readonly name: string;
-  readonly number: number;
-  readonly isList: boolean;
-  readonly kind: keyof Scalars | 'enumeration' | 'message';
-  /** The name of its message or enumeration. */
-  readonly type: string;
-  readonly names: readonly string[];
-  /** The value that is not written. */
-  readonly absent: unknown;
-}
-
-const absent = {
-  bytes: Buffer.alloc(0),
-  text: '',
-  bool: false,
-  int: 0,
-  uint32: 0,
-  id: '0',
-} satisfies Scalars;
-
-function fieldOf(message: string, [name, written]: readonly [string, string], at: number): Field {
-  const type = written.replace('[]', '');
-  const names: readonly string[] = type in enumerations ? enumerations[type as keyof Enumerations] : [];
-  const kind = type in messages ? 'message' : names.length > 0 ? 'enumeration' : (type as keyof Scalars);
-  const number = numbers[`${message}.${name}`] ?? at + 1;
-  const none = kind === 'message' || kind === 'enumeration' ? names[0] : absent[kind];
-  return { name, number, isList: type !== written, kind, type, names, absent: none };
-}
-
-const fields = new Map(
-  Object.entries(messages).map(([message, all]) => [
-    message,
-    Object.entries<string>(all).map((field, at) => fieldOf(message, field, at)),
-  ]),
-);
-
-export function fieldsIn(message: string): readonly Field[] {
-  return fields.get(message) ?? [];
-}
-
-/** A message of which no field was read yet. */
-export function emptyMessage(message: string): Record<string, unknown> {
-  const made: Record<string, unknown> = {};
-  for (const field of fieldsIn(message)) made[field.name] = field.isList ? [] : field.absent;
-  return made;
-}
-
-/** Messages may be so deep in each other. The store refuses transactions long before that. */
-export const deepest = 300;
-
-/** Work that stops now and then, so that others have their turn. */
-export type Steps<Result> = Generator<undefined, Result, undefined>;
-
-/** The entries of a list that are written in one step. */
-export const stepLength = 2000;

@@ -1,9 +1,10 @@
 import { Call, type Line, longestMessage, receiverOf } from './call.js';
 import { EtcdError, noMethod } from './etcd-errors.js';
-import type { MessageName, Steps } from './etcd-messages.js';
+import type { MessageName } from './etcd-messages.js';
 import { type Begin, grpcMethods } from './etcd-methods.js';
 import type { Exchange, Head, Receiver } from './exchange.js';
-import { decodeMessage, encodeMessage } from './protobuf.js';
+import { type Chunks, isLarge } from './message-pages.js';
+import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
 
 /** Before each message stand a byte that says whether it is compressed, and its length in four. */
 const prefix = 5;
@@ -30,6 +31,7 @@ function decode(name: MessageName, bytes: Buffer): object {
   try {
     return decodeMessage(name, bytes);
   } catch (error) {
+    if (error instanceof EtcdError) throw error;
     throw new EtcdError('internal', `grpc: the request cannot be read: ${(error as Error).message}`);
   }
 }
@@ -70,6 +72,18 @@ function endIn(bytes: Buffer): number {
   );
 }
 
+function prefixFor(length: number): Buffer {
+  const bytes = Buffer.allocUnsafe(prefix);
+  bytes.writeUIntBE(length, 0, prefix);
+  return bytes;
+}
+
+/** Encodes a message in one piece, with its prefix. */
+export function frameMessage(name: MessageName, message: object): Buffer {
+  const body = encodeMessage(name, message);
+  return Buffer.concat([prefixFor(body.length), body]);
+}
+
 const head: Head = { ':status': '200', 'content-type': 'application/grpc' };
 const done: Head = { 'grpc-status': '0' };
 
@@ -87,11 +101,11 @@ class GrpcLine implements Line {
     return this.#exchange.waiting;
   }
 
-  *encode(message: object): Steps<Uint8Array> {
-    const bytes = yield* encodeMessage(this.#response, message, prefix);
-    bytes[0] = 0;
-    bytes.writeUInt32BE(bytes.length - prefix, 1);
-    return bytes;
+  *encode(message: object): Chunks {
+    if (!isLarge(message)) return frameMessage(this.#response, message);
+    yield prefixFor(yield* encodedLength(this.#response, message));
+    yield* encodeInChunks(this.#response, message);
+    return undefined;
   }
 
   open(): void {

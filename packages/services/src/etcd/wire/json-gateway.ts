@@ -38,6 +38,7 @@ function decode(name: MessageName, text: string): object {
     if (text.includes('\0')) throw new RangeError('it is in UTF-16, and must be in UTF-8');
     return messageFromJson(name, text);
   } catch (error) {
+    if (error instanceof EtcdError) throw error;
     throw new EtcdError('invalid', `synod: the request cannot be read: ${(error as Error).message}.`);
   }
 }

@@ -1,126 +1,117 @@
+import protojson from 'protobufjs/ext/protojson.js';
+import { etcdError } from './etcd-errors.js';
+import type { Incoming, MessageName } from './etcd-messages.js';
+import { type Chunks, isLarge, splitMessage } from './message-pages.js';
 import {
-  deepest,
-  emptyMessage,
+  buildTypes,
   type Field,
-  fieldsIn,
-  type Incoming,
-  type MessageName,
-  type Steps,
-} from './etcd-messages.js';
-import { safe } from './protobuf.js';
+  fromProto,
+  type MessageType,
+  maxRequestFields,
+  toProto,
+} from './message-types.js';
 
-/** Texts, and outside of them whole numbers of which `JSON.parse` may lose digits. */
-const longNumbers = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?\d{16,}(?![\d.eE])/g;
+// Node converts base64. The decoder of protobufjs is slower, and returns uninitialized memory for text after the padding.
+const types = buildTypes({
+  protoType: 'string',
+  zero: Buffer.alloc(0),
+  decode(text: string, field) {
+    if (!isBase64(text)) throw new RangeError(`${field} must be base64`);
+    return Buffer.from(text, 'base64');
+  },
+  encode: (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64'),
+});
 
-/**
- * Reads a message as the JSON mapping of Protocol Buffers has it. Fields that it does not know are passed over, as in etcd.
- *
- * @throws SyntaxError or RangeError if it is no such message
- */
-export function messageFromJson<Name extends MessageName>(name: Name, text: string): Incoming<Name> {
-  // The first reading refuses what is no JSON. The expression would take long to go through a text that has no end.
-  const plain: unknown = JSON.parse(text);
-  const json: unknown = /\d{16}/.test(text) ? JSON.parse(text.replace(longNumbers, quoted)) : plain;
-  return readMessage(name, json, 0) as Incoming<Name>;
-}
-
-function quoted(found: string): string {
-  return found.startsWith('"') ? found : `"${found}"`;
-}
-
-function readMessage(name: string, json: unknown, depth: number): object {
-  if (typeof json !== 'object' || json === null || Array.isArray(json))
-    throw new RangeError('a message must be an object');
-  if (depth > deepest) throw new RangeError(`messages are more than ${deepest} deep in each other`);
-  const given = json as Readonly<Record<string, unknown>>;
-  const made = emptyMessage(name);
-  for (const field of fieldsIn(name)) {
-    const value =
-      given[field.name] ?? given[field.name.replace(/_(.)/g, (_, first: string) => first.toUpperCase())];
-    if (value == null) continue;
-    if (!field.isList) made[field.name] = readValue(field, value, depth);
-    else if (Array.isArray(value)) made[field.name] = value.map((one) => readValue(field, one, depth));
-    else throw new RangeError(`${field.name} must be a list`);
-  }
-  return made;
-}
-
-function readValue({ kind, type, name, names }: Field, value: unknown, depth: number): unknown {
-  const refuse = (wanted: string): never => {
-    throw new RangeError(`${name} must be ${wanted}`);
-  };
-  switch (kind) {
-    case 'message':
-      return readMessage(type, value, depth + 1);
-    case 'bool':
-      return typeof value === 'boolean' ? value : refuse('true or false');
-    case 'text':
-      return typeof value === 'string' ? value : refuse('a text');
-    case 'bytes':
-      return typeof value === 'string' && isBase64(value) ? Buffer.from(value, 'base64') : refuse('base64');
-    case 'enumeration':
-      if (Number.isInteger(value)) return names[value as number];
-      // As in etcd, a name that is not known counts as none.
-      return typeof value === 'string'
-        ? (names.find((one) => one === value) ?? names[0])
-        : refuse(`one of ${names.join(', ')}`);
-    default: {
-      const digits = typeof value === 'number' || typeof value === 'string' ? String(value) : '';
-      const whole = /^-?\d{1,20}$/.test(digits) ? BigInt(digits) : refuse('a whole number');
-      // The ids of members have no sign.
-      const fitted =
-        kind !== 'id' && name.endsWith('ID') ? BigInt.asUintN(64, whole) : BigInt.asIntN(64, whole);
-      if (fitted !== whole) refuse('a whole number of 64 bits');
-      return kind === 'id' ? String(whole) : safe(Number(whole));
-    }
-  }
-}
-
-/** Node would pass over what is wrong, and a key that somebody forgot to encode would become another one. */
+/** Node skips invalid characters, so a key that a client forgot to encode would silently become another key. */
 function isBase64(text: string): boolean {
   const digits = text.length % 4 === 0 ? text.replace(/==?$/, '') : text;
   return digits.length % 4 !== 1 && !/[^\w+/-]/.test(digits);
 }
 
-/** The characters that are written in one step, about. */
-const stepCharacters = 262_144;
+/** The nesting limit of etcd's JSON parser. It also applies within unknown fields. */
+const maxJsonDepth = 10_000;
 
-/** Writes a message as etcd's gateway does: without the fields that are empty, and with numbers of 64 bits as texts. */
+/** The errors of protobufjs quote the offending value, which may have megabytes. */
+const maxErrorLength = 200;
+
+/** Strings, even unterminated ones; outside of them, brackets, commas and integers that `JSON.parse` could round. */
+const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]|(?<![\d.eE+-])-?[1-9]\d{15,}(?![\d.eE])/gs;
+
+/** Enforces the limits before anything is parsed, and quotes long integers so that they keep all their digits. */
+function prepare(name: MessageName, text: string): string {
+  let [prepared, copied, depth, values] = ['', 0, 0, 0];
+  for (const { 0: token, index } of text.matchAll(tokens)) {
+    if (token === '{' || token === '[') depth += 1;
+    else if (token === '}' || token === ']') depth -= 1;
+    else if (token.length > 1 && !token.startsWith('"')) {
+      prepared += `${text.slice(copied, index)}"${token}"`;
+      copied = index + token.length;
+    }
+    if (token === '{' || token === '[' || token === ',') values += 1;
+    if (depth > maxJsonDepth) throw new RangeError(`JSON may be nested at most ${maxJsonDepth} levels deep`);
+    if (values <= maxRequestFields) continue;
+    if (name === 'TxnRequest') throw etcdError('too-many-operations');
+    throw new RangeError(`a request may have at most ${maxRequestFields} fields`);
+  }
+  return prepared + text.slice(copied);
+}
+
+/**
+ * Parses a message in the JSON mapping of Protocol Buffers. Unknown fields and enum names are ignored, as in etcd.
+ *
+ * @throws EtcdError for a transaction with too many entries or levels, and RangeError if the input is malformed
+ */
+export function messageFromJson<Name extends MessageName>(name: Name, text: string): Incoming<Name> {
+  const type = types[name];
+  const prepared = prepare(name, text);
+  try {
+    const parsed = protojson.fromJsonString(type.proto, prepared, { ignoreUnknownFields: true });
+    return fromProto(type, parsed) as Incoming<Name>;
+  } catch (cause) {
+    const { message } = cause as Error;
+    if (message === 'max depth exceeded') throw etcdError('too-many-operations');
+    throw new RangeError(message.replace(/^\./, '').slice(0, maxErrorLength), { cause });
+  }
+}
+
+function stringify(type: MessageType, message: object): string {
+  return protojson.toJsonString(type.proto, toProto(type, message));
+}
+
+/** Writes a message as etcd's gateway does, between two strings. */
 export function* messageToJson(
   name: MessageName,
   message: object,
   [before, after]: readonly [string, string],
-): Steps<Buffer> {
-  const parts: Buffer[] = [];
-  let text = before;
-  function* write(type: string, from: object): Steps<void> {
-    let isFirst = true;
-    text += '{';
-    for (const field of fieldsIn(type)) {
-      const value = (from as Readonly<Record<string, unknown>>)[field.name];
-      if (value === undefined || value === field.absent || (value as ArrayLike<unknown>).length === 0)
-        continue;
-      text += `${isFirst ? '' : ','}"${field.name}":${field.isList ? '[' : ''}`;
-      isFirst = false;
-      for (const [at, one] of (field.isList ? (value as readonly unknown[]) : [value]).entries()) {
-        if (at > 0) text += ',';
-        if (field.kind === 'message') yield* write(field.type, one as object);
-        else text += scalarText(field, one);
-        if (text.length < stepCharacters) continue;
-        parts.push(Buffer.from(text));
-        text = '';
-        yield;
-      }
-      if (field.isList) text += ']';
-    }
-    text += '}';
+): Chunks {
+  if (!isLarge(message)) return Buffer.from(before + stringify(types[name], message) + after);
+  let pending = before;
+  for (const text of piecesOf(types[name], message)) {
+    pending += text;
+    if (pending.length < minChunkLength) continue;
+    yield Buffer.from(pending);
+    pending = '';
   }
-  yield* write(name, message);
-  return Buffer.concat([...parts, Buffer.from(text + after)]);
+  return Buffer.from(pending + after);
 }
 
-function scalarText({ kind }: Field, value: unknown): string {
-  if (value instanceof Uint8Array)
-    return `"${Buffer.from(value.buffer, value.byteOffset, value.length).toString('base64')}"`;
-  return JSON.stringify(kind === 'int' ? String(value) : value);
+/** Punctuation and short fields are written together with the next page. */
+const minChunkLength = 4096;
+
+/** Joins the JSON of a large message's pages into one object. */
+function* piecesOf(type: MessageType, message: object): Generator<string, void, undefined> {
+  let current: Field | undefined;
+  const close = (): string => (current?.isRepeated === true ? ']' : '');
+  yield '{';
+  for (const page of splitMessage(type, message)) {
+    const { field } = page;
+    const label = `"${field.name}":${field.isRepeated ? '[' : ''}`;
+    const text = 'partial' in page ? stringify(type, page.partial) : '';
+    if (text === '{}') continue;
+    yield field === current ? ',' : `${close()}${current === undefined ? '' : ','}${label}`;
+    current = field;
+    if ('partial' in page) yield text.slice(1 + label.length, field.isRepeated ? -2 : -1);
+    else yield* piecesOf(page.type, page.nested);
+  }
+  yield `${close()}}`;
 }

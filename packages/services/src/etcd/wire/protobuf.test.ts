@@ -1,109 +1,227 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { emptyMessage, type Field, fieldsIn, type MessageName, type Steps } from './etcd-messages.js';
+import { describe, expect, it } from 'vitest';
+import { enumerations, type FieldDefinition, type MessageName, messages } from './etcd-messages.js';
 import { grpcMethods } from './etcd-methods.js';
-import { decodeMessage, encodeMessage } from './protobuf.js';
+import { isLarge } from './message-pages.js';
+import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
 
-function all(steps: Steps<Buffer>): { bytes: Buffer; stops: number } {
-  for (let stops = 0; ; stops += 1) {
-    const step = steps.next();
-    if (step.done === true) return { bytes: step.value, stops };
+const b = (text: string) => Buffer.from(text);
+const encode = (name: MessageName, message: object) => Buffer.from(encodeMessage(name, message));
+const decodeHex = <Name extends MessageName>(name: Name, hex: string) =>
+  decodeMessage(name, Buffer.from(hex.replaceAll(' ', ''), 'hex'));
+
+/** The values that a generator yields, and the one that it returns. */
+function drain<T>(steps: Iterator<T, T>): T[] {
+  for (const values = []; ; ) {
+    const { value, done } = steps.next();
+    values.push(value);
+    if (done === true) return values;
   }
 }
 
-function valueOf({ kind, type, names, name }: Field, depth: number): fc.Arbitrary<unknown> {
-  if (kind === 'message') return messageOf(type, depth + 1);
-  if (kind === 'enumeration') return fc.constantFrom(...names);
-  return {
-    bytes: fc.uint8Array({ maxLength: 200, size: 'max' }).map((bytes) => Buffer.from(bytes)),
-    text: fc.string({ unit: 'grapheme' }),
-    bool: fc.boolean(),
-    int: name.endsWith('ID') ? fc.maxSafeNat() : fc.maxSafeInteger(),
-    uint32: fc.nat(2 ** 31 - 1),
-    id: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n).map(String),
-  }[kind];
-}
+const jsonChunks = (name: MessageName, message: object) =>
+  drain(messageToJson(name, message, ['', ''])).filter((chunk) => chunk !== undefined);
+const toJson = (name: MessageName, message: object) => String(Buffer.concat(jsonChunks(name, message)));
 
-function messageOf(name: string, depth = 0): fc.Arbitrary<object> {
-  const fields = fieldsIn(name).filter(({ kind }) => kind !== 'message' || depth < 3);
-  const arbitraryOf = (field: Field) =>
-    field.isList ? fc.array(valueOf(field, depth), { maxLength: 2 }) : valueOf(field, depth);
+const scalars: Record<string, fc.Arbitrary<unknown>> = {
+  bytes: fc.uint8Array({ maxLength: 200, size: 'max' }).map((bytes) => Buffer.from(bytes)),
+  string: fc.string({ unit: 'grapheme' }),
+  bool: fc.boolean(),
+  uint32: fc.nat(2 ** 31 - 1),
+  int64: fc.maxSafeInteger(),
+  uint64: fc.maxSafeNat(),
+  int64String: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n).map(String),
+  uint64String: fc.bigInt(0n, 2n ** 64n - 1n).map(String),
+};
+for (const [name, values] of Object.entries(enumerations)) scalars[name] = fc.constantFrom(...values);
+
+/** Messages with some of their fields, and at most one of a oneof. */
+function messageOf(name: MessageName, depth = 0): fc.Arbitrary<object> {
+  const [plain, choices]: [[string, fc.Arbitrary<unknown>][], fc.Arbitrary<object>[]] = [[], []];
+  for (const [field, [, declared, oneof]] of Object.entries<FieldDefinition>(messages[name])) {
+    const type = declared.replace('[]', '');
+    const one = scalars[type] ?? (depth < 3 ? messageOf(type as MessageName, depth + 1) : undefined);
+    if (one === undefined) continue;
+    if (oneof !== undefined) choices.push(fc.record({ [field]: one }));
+    else plain.push([field, type === declared ? one : fc.array(one, { maxLength: 2 })]);
+  }
   return fc
-    .record(Object.fromEntries(fields.map((field) => [field.name, arbitraryOf(field)])), { requiredKeys: [] })
-    .map((some) => ({ ...emptyMessage(name), ...some }));
+    .tuple(fc.record(Object.fromEntries(plain), { requiredKeys: [] }), fc.oneof(fc.constant({}), ...choices))
+    .map(([some, choice]) => ({ ...some, ...choice }));
 }
 
 const names = [...new Set([...grpcMethods.values()].flatMap(({ request, response }) => [request, response]))];
 const anyMessage = fc.oneof(...names.map((name) => fc.tuple(fc.constant(name), messageOf(name))));
 
-it('reads each message as it was written, in bytes and in JSON', () => {
+it('round-trips every message in binary and in JSON', () => {
   fc.assert(
     fc.property(anyMessage, ([name, message]) => {
-      expect(decodeMessage(name, all(encodeMessage(name, message)).bytes)).toEqual(message);
-      expect(messageFromJson(name, String(all(messageToJson(name, message, ['', ''])).bytes))).toEqual(
-        message,
-      );
+      const decoded = decodeMessage(name, encode(name, message));
+      expect(decoded).toMatchObject(message);
+      expect(messageFromJson(name, toJson(name, message))).toEqual(decoded);
     }),
     { numRuns: 500 },
   );
 });
 
-it.each<[MessageName, string, object]>([
-  ['Lease', '089601', { ID: '150' }],
-  ['Lease', '08ffffffffffffffffff01', { ID: '-1' }],
-  ['Lease', '08ffffffffffffffff7f', { ID: '9223372036854775807' }],
-  ['Compare', '1a016182040162', { key: Buffer.from('a'), range_end: Buffer.from('b') }],
-  ['WatchResponse', '5a020801', { events: [{ type: 'DELETE' }] }],
-])('%s has the bytes %s', (name, hex, message) => {
-  expect(all(encodeMessage(name, message)).bytes.toString('hex')).toBe(hex);
-  expect(decodeMessage(name, Buffer.from(hex, 'hex'))).toMatchObject(message);
-});
+describe('binary format', () => {
+  it.each<[MessageName, string, object]>([
+    ['Lease', '089601', { ID: '150' }],
+    ['Lease', '08ffffffffffffffffff01', { ID: '-1' }],
+    ['Lease', '08ffffffffffffffff7f', { ID: '9223372036854775807' }],
+    ['KeyValue', '0a0161', { key: b('a'), value: b(''), version: 0, lease: '0' }],
+    ['Compare', '1a016182040162', { key: b('a'), range_end: b('b') }],
+    ['WatchResponse', '5a020801', { events: [{ type: 'DELETE' }] }],
+  ])('encodes a %s as %s', (name, hex, message) => {
+    expect(encode(name, message).toString('hex')).toBe(hex);
+    expect(decodeHex(name, hex)).toMatchObject(message);
+  });
 
-it('takes packed lists, and passes over fields that it does not know', () => {
-  const unknown = ['7801', '7a026162', '7d00000000', '790000000000000000'].join('');
-  expect(decodeMessage('WatchCreate', Buffer.from(`${unknown}2a020001`, 'hex')).filters).toEqual([
-    'NOPUT',
-    'NODELETE',
-  ]);
-});
+  it.each<[string, MessageName, string, object]>([
+    [
+      'skips unknown fields',
+      'UnlockRequest',
+      '7801 7a026162 7d00000000 790000000000000000 0a0161',
+      { key: b('a') },
+    ],
+    ['skips unknown groups', 'UnlockRequest', '7b 0a0162 7b7c 7c 0a0161', { key: b('a') }],
+    ['accepts packed and unpacked lists', 'WatchCreate', '2a0100 2801', { filters: ['NOPUT', 'NODELETE'] }],
+    [
+      'keeps the last member of a oneof',
+      'RequestOp',
+      '1200 0a00',
+      { request_range: {}, request_put: undefined },
+    ],
+    [
+      'keeps the last request of a watch',
+      'WatchRequest',
+      '0a00 1a00',
+      { create_request: undefined, progress_request: {} },
+    ],
+    ['keeps the last operand of a condition', 'Compare', '2005 3007', { version: 0, mod_revision: 7 }],
+    [
+      'merges a repeated message field',
+      'RequestOp',
+      '12030a0161 1203120162',
+      { request_put: { key: b('a'), value: b('b') } },
+    ],
+    ['saturates a revision', 'AtRevision', '08ffffffffffffffff7f', { revision: Number.MAX_SAFE_INTEGER }],
+  ])('%s', (_, name, hex, message) => {
+    expect(decodeHex(name, hex)).toMatchObject(message);
+  });
 
-it('refuses damaged bytes with a RangeError, and nothing else', () => {
-  const damaged = fc.tuple(messageOf('TxnRequest'), fc.nat(), fc.nat(255), fc.boolean());
-  let refused = 0;
-  fc.assert(
-    fc.property(damaged, ([message, at, byte, isCut]) => {
-      const { bytes } = all(encodeMessage('TxnRequest', message));
-      bytes[at % (bytes.length + 1)] = byte;
-      try {
-        decodeMessage('TxnRequest', isCut ? bytes.subarray(0, -1) : bytes);
-      } catch (error) {
-        if (!(error instanceof RangeError)) throw error;
-        refused += 1;
-      }
-    }),
-  );
-  expect(refused).toBeGreaterThan(20);
-});
-
-it('refuses messages that are too deep, before the stack does', () => {
-  let deep = {};
-  for (let level = 0; level < 200; level += 1) deep = { success: [{ request_txn: deep }] };
-  expect(() => decodeMessage('TxnRequest', all(encodeMessage('TxnRequest', deep)).bytes)).toThrow('300 deep');
-  expect(() => messageFromJson('TxnRequest', JSON.stringify(deep))).toThrow('300 deep');
-});
-
-it('keeps all digits of an id that JSON has as a number, and leaves texts alone', () => {
-  const text = '{"lease": -7587869134694332167, "value": "1234567890123456", "other": 1.12345678901234567}';
-  expect(messageFromJson('PutRequest', text)).toMatchObject({
-    lease: '-7587869134694332167',
-    value: Buffer.from('1234567890123456', 'base64'),
+  it.each<[string, MessageName, string, RegExp]>([
+    ['field number 0', 'PutRequest', '0a0161 0000', /field number 0/],
+    ['a string that is not UTF-8', 'MemberAddRequest', '0a01ff', /utf-?8/i],
+    ['a field with the wrong wire type', 'PutRequest', '0a0161 1001', /value has the wrong wire type/],
+    ['a group without an end', 'PutRequest', '7b', /out of range/],
+    ['a truncated field', 'PutRequest', '0a05', /out of range/],
+  ])('rejects %s', (_, name, hex, error) => {
+    expect(() => decodeHex(name, hex)).toThrow(error);
   });
 });
 
-it('writes a long answer in steps, also within a transaction', () => {
-  const kvs = Array.from({ length: 20_000 }, () => ({ key: Buffer.alloc(100) }));
-  const answer = { responses: [{ response_range: { kvs } }] };
-  expect(all(encodeMessage('TxnResponse', answer)).stops).toBeGreaterThanOrEqual(10);
-  expect(all(messageToJson('TxnResponse', answer, ['', ''])).stops).toBeGreaterThanOrEqual(10);
+describe('JSON format', () => {
+  it('keeps all digits of an unquoted ID, and leaves strings alone', () => {
+    const text = '{"lease": -7587869134694332167, "value": "1234567890123456", "other": 1.12345678901234567}';
+    expect(messageFromJson('PutRequest', text)).toMatchObject({
+      lease: '-7587869134694332167',
+      value: Buffer.from('1234567890123456', 'base64'),
+    });
+  });
+
+  it('accepts an integer with an exponent in a string', () => {
+    expect(messageFromJson('RangeRequest', '{"limit": "1e1"}').limit).toBe(10);
+  });
+
+  it.each<[string, MessageName, string, RegExp]>([
+    ['a repeated name', 'RangeRequest', '{"limit": 1, "limit": 2}', /duplicate/],
+    ['both spellings of a name', 'RangeRequest', '{"keys_only": true, "keysOnly": true}', /duplicate/],
+    ['two members of a oneof', 'Compare', '{"version": 1, "value": "YQ=="}', /oneof/],
+    ['text after base64 padding', 'PutRequest', '{"value": "YQ==AAAAAAAA"}', /value must be base64/],
+    ['an unterminated string', 'PutRequest', `{"key": "${'\\"'.repeat(200_000)}`, /JSON/],
+    [
+      'a long wrong value, briefly',
+      'PutRequest',
+      `{"lease": "${'x'.repeat(9999)}"}`,
+      /^PutRequest.lease.{0,200}$/,
+    ],
+    [
+      'deep nesting in an unknown field',
+      'PutRequest',
+      `{"x": ${'['.repeat(10_000)}${']'.repeat(10_000)}}`,
+      /nested/,
+    ],
+  ])('rejects %s', (_, name, text, error) => {
+    expect(() => messageFromJson(name, text)).toThrow(error);
+  });
+});
+
+describe('transaction guards', () => {
+  const tooMany = expect.objectContaining({
+    code: 3,
+    message: 'etcdserver: too many operations in txn request',
+  });
+
+  it('refuses 2,000 nested transactions as etcd does', () => {
+    let [bytes, text] = [Buffer.of(), '{}'];
+    // The length is a padded varint of three bytes.
+    const nest = (tag: number, inner: Buffer) =>
+      Buffer.concat([
+        Buffer.of(tag, inner.length | 0x80, (inner.length >> 7) | 0x80, inner.length >> 14),
+        inner,
+      ]);
+    for (let level = 0; level < 2000; level += 1) {
+      bytes = nest(0x12, nest(0x22, bytes));
+      text = `{"success":[{"request_txn":${text}}]}`;
+    }
+    expect(() => decodeMessage('TxnRequest', bytes)).toThrow(tooMany);
+    expect(() => messageFromJson('TxnRequest', text)).toThrow(tooMany);
+  });
+
+  it('refuses a million empty conditions without decoding them all', () => {
+    // The malformed end would cause another error if it were reached.
+    expect(() => decodeHex('TxnRequest', `${'0a00'.repeat(1_000_000)}00`)).toThrow(tooMany);
+    expect(() => messageFromJson('TxnRequest', `{"compare":[${'{},'.repeat(1_000_000)}`)).toThrow(tooMany);
+  });
+});
+
+it('encodes a large message in bounded chunks that add up to the whole, also from lazy lists', () => {
+  const kvs = Array.from({ length: 5000 }, (_, at) => ({
+    key: b(`key ${at}`),
+    value: Buffer.alloc(at % 500, at),
+    version: at,
+  }));
+  kvs.splice(2000, 0, { key: b('large'), value: Buffer.alloc(300_000, 1), version: 0 });
+  const lazy = (list: readonly object[]) => ({ length: list.length, [Symbol.iterator]: () => list.values() });
+  const response = (wrap: (list: readonly object[]) => object) => ({
+    header: { revision: 7 },
+    succeeded: false,
+    responses: [
+      { response_put: {} },
+      { response_range: { header: {}, kvs: wrap(kvs), more: true, count: 9 } },
+      {
+        response_txn: {
+          responses: [
+            { response_range: { kvs: wrap([]) } },
+            { response_delete_range: { prev_kvs: wrap(kvs) } },
+          ],
+        },
+      },
+    ],
+  });
+  const whole = encode(
+    'TxnResponse',
+    response((list) => list),
+  );
+  for (const message of [response(lazy), response((list) => list)]) {
+    expect(isLarge(message)).toBe(true);
+    expect(drain<unknown>(encodedLength('TxnResponse', message)).at(-1)).toBe(whole.length);
+    const [binary, json] = [[...encodeInChunks('TxnResponse', message)], jsonChunks('TxnResponse', message)];
+    expect(Math.max(...[...binary, ...json].map(({ length }) => length))).toBeLessThan(500_000);
+    expect(Buffer.concat(binary).equals(whole)).toBe(true);
+    const parsed = messageFromJson('TxnResponse', String(Buffer.concat(json)));
+    expect(encode('TxnResponse', parsed).equals(whole)).toBe(true);
+  }
 });

@@ -1,0 +1,59 @@
+import type { Field, Fields, MessageType } from './message-types.js';
+
+/** An encoded message in pieces, of which the return value is the last. Undefined is a step that produced no bytes. */
+export type Chunks = Generator<Uint8Array | undefined, Uint8Array | undefined, undefined>;
+
+/** The weight that is encoded in one step: a few milliseconds of work at most. */
+const pageWeight = 262_144;
+
+/** Objects and buffers cost time and heap beyond their bytes. */
+const objectWeight = 64;
+
+/** Estimates the cost of encoding a value, in bytes. It stops counting beyond one page. */
+function weightOf(value: unknown): number {
+  if (typeof value === 'string') return value.length;
+  if (typeof value !== 'object' || value === null) return 0;
+  if (value instanceof Uint8Array) return objectWeight + value.length;
+  let weight = objectWeight;
+  if (Array.isArray(value))
+    for (let at = 0; at < value.length && weight <= pageWeight; at += 1) weight += 8 + weightOf(value[at]);
+  else if (Symbol.iterator in value) return Infinity;
+  else for (const name in value) weight += weightOf((value as Fields)[name]);
+  return weight;
+}
+
+/** Whether a message must be encoded page by page: it is too large for one step, or has a lazy list. */
+export function isLarge(message: object): boolean {
+  return weightOf(message) > pageWeight;
+}
+
+/** A part of a field: either a message that has only this field, or one nested message that must be split further. */
+export type Page =
+  | { readonly field: Field; readonly partial: object }
+  | { readonly field: Field; readonly type: MessageType; readonly nested: object };
+
+/** Splits a large message by field, and each repeated field into runs of elements. */
+export function* splitMessage({ fields }: MessageType, message: object): Generator<Page, void, undefined> {
+  for (const field of fields) {
+    const value = (message as Fields)[field.name];
+    if (value === undefined) continue;
+    let elements: unknown[] = [];
+    let weight = 0;
+    const flush = (): Page => {
+      const partial = { [field.name]: field.isRepeated ? elements : value };
+      [elements, weight] = [[], 0];
+      return { field, partial };
+    };
+    for (const element of field.isRepeated ? (value as Iterable<unknown>) : [value]) {
+      const added = 8 + weightOf(element);
+      if (weight > 0 && weight + added > pageWeight) yield flush();
+      if (added > pageWeight && field.message !== undefined)
+        yield { field, type: field.message, nested: element as object };
+      else {
+        elements.push(element);
+        weight += added;
+      }
+    }
+    if (weight > 0) yield flush();
+  }
+}
