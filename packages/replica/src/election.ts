@@ -1,16 +1,17 @@
 import { isFar, longestLeap, nextBallot, quorumAmong } from '@synod/roles';
 import { promiseOf } from './acceptor.js';
 import { fetch } from './execution.js';
-import { setLeader, stopLeading } from './following.js';
+import { setLeader, stopLeading, yieldTo } from './following.js';
 import { lead } from './leader.js';
 import type { LogMessage, NodeId } from './message.js';
+import type { ReplicaTiming } from './replica-options.js';
 import { type Core, isDiskBehind, send, sendDurably, write } from './replica-state.js';
 
 /** A tick of a member that does not lead. */
 export function tickElection(core: Core, chance: number): void {
   const { state, timing } = core;
   const { role } = state;
-  const { least, most } = timing.patience;
+  const { least, most } = electionTimeout(core);
   state.patience ??= state.quiet + (least + Math.floor(chance * (most - least + 1))) * slowness(core);
   state.quiet += 1;
   // Those who have not heard of the end ask somebody who has.
@@ -32,6 +33,12 @@ export function tickElection(core: Core, chance: number): void {
       break;
     case 'leading':
   }
+}
+
+function electionTimeout({ state, timing: { patience, startup } }: Core): ReplicaTiming['patience'] {
+  return startup === undefined || state.heard !== undefined
+    ? patience
+    : { least: startup, most: 2 * startup };
 }
 
 /**
@@ -65,10 +72,14 @@ function askForConsent(core: Core): void {
   prepare(core);
 }
 
-/** Whether this member would take part in a new ballot: not if it has heard of another leader lately. */
+/**
+ * Answers a pre-vote. It is refused while another leader or candidate is active, including this member: a candidate
+ * that granted it would invite the ballot that preempts its own. A stuck candidate times out, and then grants it.
+ */
 export function consent(core: Core, from: NodeId): void {
-  const { state, timing } = core;
-  const hears = state.role.type === 'leading' || state.quiet < timing.patience.least;
+  const { state } = core;
+  const { type } = state.role;
+  const hears = type === 'leading' || type === 'preparing' || state.quiet < electionTimeout(core).least;
   const yes = !hears || state.heard?.id === from;
   const { maxBal, executed } = state;
   send(core, from, { type: 'consent', yes, maxBal, executed });
@@ -169,8 +180,9 @@ function tryToLead(core: Core): void {
 }
 
 /**
- * A member takes part in a higher ballot. Either it follows another leader, or it has missed this one: the
- * others know, so this member asks them.
+ * A member takes part in a higher ballot. A candidate backs off for an election timeout, because two candidates
+ * that retry immediately can preempt each other indefinitely. A leader runs a pre-vote immediately: the member may
+ * only have missed its election, and clients are waiting.
  *
  * Or the own ballot is too far above that of the member to be believed: ballots in between bring it up.
  */
@@ -182,7 +194,10 @@ export function rejected(core: Core, from: NodeId, message: LogMessage & { type:
     // The member that is to lead has begun its ballot. To ask who leads would take that from it again.
     if (role.type === 'leading' && state.now - role.handedAt < 2 * timing.patience.most) return;
     // One that is too far above to be believed must not stop this member.
-    if (!isFar(message.maxBal, role.bal)) ask(core, message.maxBal);
+    if (isFar(message.maxBal, role.bal)) return;
+    if (role.type === 'leading') return ask(core, message.maxBal);
+    const rival = cluster.proposers[message.maxBal % cluster.proposers.length] ?? from;
+    yieldTo(core, rival, message.maxBal);
     return;
   }
   const above = Math.max(message.maxBal, 0) + longestLeap - cluster.proposers.length;

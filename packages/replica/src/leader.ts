@@ -281,7 +281,8 @@ export function tickLeader(core: Core, role: Leading): void {
   // The others may have another leader by now, and clients should not wait for this one. And the log goes on
   // without the disk of its leader, but not for ever: everything that waits for the disk is in memory.
   if (!quorums.isQuorum(near) || isDiskBehind(core)) return stopLeading(core);
-  if (state.now % timing.heartbeat === 0) sayAlive(core, role);
+  // Followers learn of commits from heartbeats, and their watches should not wait for a long interval.
+  if (state.now % timing.heartbeat === 0 || role.untold > 0) sayAlive(core, role);
   // Another member may be the fastest by now.
   if (state.now % timing.outcome === 0) role.near = undefined;
   for (const [slot, flight] of role.flights) {

@@ -11,6 +11,11 @@ export interface ReplicaTiming {
    * Nobody supports it who has heard of one within `least`.
    */
   readonly patience: { readonly least: number; readonly most: number };
+  /**
+   * The minimum election timeout until the member first hears from a leader or candidate (default: `patience`).
+   * It lets a cluster with a long timeout start quickly.
+   */
+  readonly startup?: number;
   /** A message without an answer is sent again after so many ticks. */
   readonly resend: number;
   /** A client is told that the outcome is unknown after so many ticks. */

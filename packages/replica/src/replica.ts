@@ -59,8 +59,16 @@ export interface ReplicaStatus {
   readonly fetchingFrom: NodeId | undefined;
   /** The bytes that the disk has not confirmed, as of the last tick. If they only grow, the disk hangs. */
   readonly unsyncedBytes: number;
+  /** The number of the latest heartbeat that it has sent, if it leads. */
+  readonly round?: number;
   /** The other members, as their leader has heard them: the slots they have executed, and the ticks since then. */
-  readonly members: readonly { readonly id: NodeId; readonly executed: number; readonly silence: number }[];
+  readonly members: readonly {
+    readonly id: NodeId;
+    readonly executed: number;
+    readonly silence: number;
+    /** The latest `round` that the member has acknowledged. */
+    readonly confirmed?: number;
+  }[];
 }
 
 /**
@@ -109,8 +117,14 @@ function statusOf(state: ReplicaState): ReplicaStatus {
     inFlight: isLeading ? role.flights.size : 0,
     fetchingFrom: fetching?.from,
     unsyncedBytes: written - synced,
+    round: isLeading ? role.round : 0,
     members: isLeading
-      ? Array.from(role.members, ([id, { executed: of, silence }]) => ({ id, executed: of, silence }))
+      ? Array.from(role.members, ([id, { executed: of, silence, confirmed }]) => ({
+          id,
+          executed: of,
+          silence,
+          confirmed,
+        }))
       : [],
   };
 }

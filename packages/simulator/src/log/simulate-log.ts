@@ -5,6 +5,12 @@ import { drawFaultRates, type FaultName, type FaultRates, type Faults } from '..
 import { repeat, Scheduler, type SharedEvent } from '../simulation/scheduler.js';
 import { drawChance, oneOf, type Random, randomFrom } from '../simulation/seeded-random.js';
 import { refuseUnknown } from '../simulator-errors.js';
+import {
+  type ElectionCheck,
+  type ElectionConditions,
+  failoverCheck,
+  recoveryCheck,
+} from './election-check.js';
 import type { ClientRequest } from './log-journal.js';
 import type { LogFlight, LogMessageName, LogMove, LogRun } from './log-run.js';
 import { type LogWorld, openLogWorld } from './log-world.js';
@@ -31,7 +37,9 @@ const names: Record<keyof SimulateLogOptions, true> = {
  * Simulates one run of a cluster that keeps a log. The same seed and options give the same run on every machine.
  *
  * Clients of every node propose commands and read, while things go wrong. Then nothing does, and the run ends when
- * each node that is up has executed the whole log, with a new command of a client of its own.
+ * each node that is up has executed the whole log, with a new command of a client of its own. If crashes are among
+ * the faults, the leader then crashes, and the cluster must recover once more. Both elections are bounded in
+ * ballots and ticks.
  *
  * @param seed a whole number from 0 to 2^53 - 1
  */
@@ -55,6 +63,9 @@ const usualTick = 50;
 /** After the last fault, all nodes must have got on within so many ticks. */
 const patience = 600;
 
+/** The disk latencies at which elections must converge, in milliseconds. A run keeps one after its faults stop. */
+const steadySyncTimes = [1, 10, 30, 100, 300];
+
 class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogFaultRates> {
   protected readonly world: LogWorld;
   private readonly paused = new Map<NodeId, number>();
@@ -62,6 +73,11 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
   private commands = 0;
   /** The last command of a client of each node, after the faults. */
   private readonly last = new Map<NodeId, ClientRequest | undefined>();
+  private readonly steadySyncMs: number;
+  private isFailoverPending: boolean;
+  /** The time of the last fault, and the bounds on the election that follows it. */
+  private lastFault: number;
+  private election: ElectionCheck | undefined;
 
   constructor(seed: number, { cluster, faults, protocol, count }: SimulateLogOptions) {
     const random = randomFrom(seed);
@@ -78,34 +94,73 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
       onSent: (flight) => this.sent(flight),
       onWrote: (node) => this.wrote(node),
     });
+    this.steadySyncMs = faults.has('slow-disk') ? oneOf(random, steadySyncTimes) : 1;
+    this.isFailoverPending = faults.has('crash');
+    this.lastFault = rates.end;
     if (loser !== undefined) this.agenda.add(this.drawTime(), { type: 'replace', node: loser });
     this.plan();
   }
 
   run(seed: number, mostMoves: number): LogRun {
-    const { world, agenda, rates, cluster } = this;
+    const { world, agenda, cluster } = this;
     const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
-    const end = rates.end + patience * usualTick;
     for (let due = agenda.take(); due !== undefined; due = agenda.take()) {
       this.now = due.time;
       const later = this.standsStill(due.what);
       if (later === undefined) this.handle(due.what);
       else agenda.add(later, due.what);
       if (!this.faultsEnded) continue;
-      const late = this.lateNodes(quorums);
-      if (late.length === 0) break;
-      if (this.now < end && this.moves < mostMoves) continue;
-      const [slow] = late;
-      if (slow !== undefined) world.journal.violate('progress', this.stuckText(slow));
+      const [late] = this.lateNodes(quorums);
+      if (late === undefined) {
+        if (this.crashLeader(quorums)) continue;
+        break;
+      }
+      const ticks = (this.now - this.lastFault) / usualTick;
+      const isStuck = ticks >= patience || this.moves >= mostMoves;
+      const problem = this.election?.(ticks) ?? (isStuck ? this.stuckText(late) : undefined);
+      if (problem === undefined) continue;
+      world.journal.violate('progress', problem);
       break;
     }
     return world.run(seed);
   }
 
+  /**
+   * Crashes the leader of the recovered cluster, once. This election starts from a known state, so its bounds are tight.
+   *
+   * @returns whether the run continues
+   */
+  private crashLeader(quorums: QuorumSystem): boolean {
+    const { world, lives } = this;
+    const live = this.liveNodes();
+    const leader = live.find((id) => world.node(id).replica.status.isCurrent);
+    if (!this.isFailoverPending || leader === undefined || !quorums.isQuorum(new Set(live))) return false;
+    this.isFailoverPending = false;
+    this.make({ move: 'crash', node: leader });
+    this.count('crash');
+    lives.set(leader, (lives.get(leader) ?? 0) + 1);
+    this.syncing.delete(leader);
+    // Messages that earlier faults delayed would otherwise disturb this election.
+    for (const flight of world.network.flights) this.make({ move: 'lose', ...this.nameOf(flight) });
+    if (!quorums.isQuorum(new Set(this.liveNodes()))) this.restart(leader);
+    this.last.clear();
+    this.lastFault = this.now;
+    this.election = failoverCheck(world, this.electionConditions());
+    return true;
+  }
+
+  private electionConditions(): ElectionConditions {
+    return { timeout: this.rates.timing.patience, syncMs: this.steadySyncMs, tickMs: usualTick };
+  }
+
+  private liveNodes(): readonly NodeId[] {
+    return this.nodes.filter((id) => this.world.node(id).up && this.world.node(id).takesPart);
+  }
+
   /** The nodes that should still get on. Without a quorum, nobody can. */
   private lateNodes(quorums: QuorumSystem): readonly NodeId[] {
-    const { world, nodes, last } = this;
-    const live = nodes.filter((id) => world.node(id).up && world.node(id).takesPart);
+    const { world, last } = this;
+    const live = this.liveNodes();
     if (!quorums.isQuorum(new Set(live))) return [];
     const { length } = world.journal.slots;
     return live.filter(
@@ -116,7 +171,7 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
   private stuckText(id: NodeId): string {
     const { program, replica } = this.world.node(id);
     const { role, leader = 'nobody', ballot } = replica.status;
-    const seconds = ((this.now - this.rates.end) / 1000).toFixed(0);
+    const seconds = ((this.now - this.lastFault) / 1000).toFixed(0);
     const state = `${id} (${role}, follows ${leader}, ballot ${ballot})`;
     return `${seconds} s after the last fault, ${state} has executed ${program.slot} of ${this.world.journal.slots.length} slots, and its client still waits.`;
   }
@@ -205,6 +260,7 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
   protected recover(): void {
     const { world, syncing, agenda, now, lives } = this;
     this.paused.clear();
+    this.election = recoveryCheck(world, this.electionConditions());
     for (const node of this.nodes) {
       // Ticks and syncs may be far away: they come anew, and soon.
       const life = (lives.get(node) ?? 0) + 1;
@@ -213,6 +269,11 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
       else if (node !== this.mortal) this.restart(node);
       if (syncing.has(node)) agenda.add(now + 1, { type: 'sync', node, life });
     }
+  }
+
+  protected override drawSteadySyncTime(): number {
+    // Little jitter: similar disks keep two candidates in step, which is the hard case.
+    return Math.floor((this.steadySyncMs * (90 + this.random.below(21))) / 100);
   }
 
   protected nameOf(flight: LogFlight): LogMessageName {

@@ -34,7 +34,7 @@ export function readLogSchedule(text: string): LogSchedule {
 function readTiming(fields: Fields): LogSchedule['timing'] {
   const rest = Object.keys(defaultReplicaTiming).filter((name) => name !== 'patience');
   return {
-    ...numbers(fields, rest, 1),
+    ...numbers(fields, [...rest, 'startup'], 1),
     ...(fields.has('patience') && {
       patience: fields.object('patience', (times) => ({
         least: times.whole('least', 1),

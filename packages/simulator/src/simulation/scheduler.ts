@@ -190,15 +190,25 @@ export abstract class Scheduler<F extends InFlight | LogFlight, M, E, R extends 
 
   /** Plans when the disk of a node has written what it was given. */
   wrote(node: NodeId): void {
-    const { syncing, faultsEnded, rates, random } = this;
+    const { syncing, faultsEnded } = this;
     if (syncing.has(node)) return;
     syncing.add(node);
-    const usual = faultsEnded ? 1 : (rates.disk[this.nodes.indexOf(node)] ?? 1);
-    const hangs = !faultsEnded && rates.hangs !== undefined && random.happens(rates.hangs.parts);
+    const time = faultsEnded ? this.drawSteadySyncTime() : this.drawFaultySyncTime(node);
+    this.agenda.add(this.now + time, { type: 'sync', node, life: this.lives.get(node) ?? 0 });
+  }
+
+  /** The duration of a sync after faults have stopped, in milliseconds. */
+  protected drawSteadySyncTime(): number {
+    return this.random.below(2);
+  }
+
+  private drawFaultySyncTime(node: NodeId): number {
+    const { rates, random } = this;
+    const usual = rates.disk[this.nodes.indexOf(node)] ?? 1;
+    const hangs = rates.hangs !== undefined && random.happens(rates.hangs.parts);
     if (usual > 4 || hangs) this.count('slow-disk');
-    const time = rates.isChaotic && !faultsEnded ? random.wait(rates.latency) : random.below(2 * usual);
-    const more = hangs ? rates.hangs.unit * random.below(200) : 0;
-    this.agenda.add(this.now + time + more, { type: 'sync', node, life: this.lives.get(node) ?? 0 });
+    const time = rates.isChaotic ? random.wait(rates.latency) : random.below(2 * usual);
+    return time + (hangs ? rates.hangs.unit * random.below(200) : 0);
   }
 
   private deliver(flight: F): void {

@@ -1,3 +1,4 @@
+import type { LogInput } from '@synod/replica';
 import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import {
@@ -54,6 +55,38 @@ describe('a simulated log', () => {
       /^n\d had (?:voted for|taken part in) .* and started again with/,
     );
     expect(short.schedule.moves.length).toBeLessThan(100);
+  });
+});
+
+describe('the election check', () => {
+  const faults = new Set(['crash', 'slow-disk'] as const);
+  const withInputs = (change: (input: LogInput) => readonly LogInput[]): LogProtocol => ({
+    ...deployedLog,
+    openReplica(...given) {
+      const opened = deployedLog.openReplica(...given);
+      const { step } = opened.replica;
+      opened.replica.step = (...inputs) => step(...inputs.flatMap(change));
+      return opened;
+    },
+  });
+  const messages = (protocol: LogProtocol): string =>
+    Array.from({ length: 12 }, (_, seed) => run(seed, { faults, protocol }).violations[0]?.message).join(
+      '\n',
+    );
+
+  it.each([3, 5])('passes with %i members', (size) => {
+    const cluster = clusterOf([...nodes, 'n4', 'n5'].slice(0, size));
+    for (let seed = 1; seed <= 25; seed += 1) expect(run(seed, { cluster, faults }).violations).toEqual([]);
+  });
+
+  it('reports members that start a ballot at every tick without a leader', () => {
+    const eager = withInputs((input) => (input.type === 'tick' ? [input, { type: 'lead' }] : [input]));
+    expect(messages(eager)).toMatch(/the election after the last fault took more than \d+ ballots/);
+  });
+
+  it('reports members whose timeouts expire late', () => {
+    const late = withInputs((input) => [input.type === 'tick' ? { ...input, chance: 20 } : input]);
+    expect(messages(late)).toMatch(/there is no leader \d+ ticks after the last fault/);
   });
 });
 

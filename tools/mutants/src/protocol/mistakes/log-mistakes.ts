@@ -62,6 +62,20 @@ log-restart/last-vote-is-chosen (a log on three nodes that are cut off and crash
 @ restore.js
 - learned.get(known + 1) ??
 
+# Elections
+
+log-election/duelling-candidates (a log on three nodes): A candidate grants the pre-vote of its rival, and retries immediately when it is rejected.
+@ election.js consent
+- type === 'preparing' ||
+@ election.js rejected
+- if (role.type === 'leading')
++ if (true)
+
+log-election/timeout-never-grows (a log on three nodes): Keeps its election timeout after failed ballots, although slow disks make phase 1 take longer.
+@ election.js slowness
+- 2 **
++ 1 **
+
 # Leading, and what clients are told
 
 log-leader/first-report-wins (a log on three nodes): Names the batch of the vote that it hears of first, and not that of the highest ballot.

@@ -1,0 +1,64 @@
+import type { ReplicaTiming } from '@synod/replica';
+import type { LogWorld } from './log-world.js';
+
+/** The timing of a run after its faults have stopped. */
+export interface ElectionConditions {
+  /** The election timeout, in ticks. */
+  readonly timeout: ReplicaTiming['patience'];
+  readonly syncMs: number;
+  readonly tickMs: number;
+}
+
+/** Takes the ticks since the last fault, and returns a message if the election has exceeded a bound. */
+export type ElectionCheck = (ticks: number) => string | undefined;
+
+/** An upper bound on the message delays in phase 1, in milliseconds. */
+const networkMs = 32;
+
+/**
+ * Bounds the election after the leader of a healthy cluster crashes. Every member may time out at the same moment
+ * and start a ballot, and again each time the election timeout has to double.
+ */
+export function failoverCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {
+  const doublings = timeoutDoublings(conditions);
+  return electionCheck(world, conditions, {
+    ballots: world.cluster.acceptors.length * (1 + doublings),
+    ticks: 4 * conditions.timeout.most * 2 ** doublings,
+  });
+}
+
+/**
+ * Bounds the election after arbitrary faults. Delayed messages can still preempt ballots, so more are allowed.
+ * Timeouts may have backed off already, so only the deadline of the whole run limits the time.
+ */
+export function recoveryCheck(world: LogWorld, conditions: ElectionConditions): ElectionCheck {
+  const ballots = world.cluster.acceptors.length * (4 + timeoutDoublings(conditions));
+  return electionCheck(world, conditions, { ballots, ticks: Infinity });
+}
+
+/** How often the election timeout must double to cover phase 1, in which two syncs follow each other. */
+function timeoutDoublings({ timeout, syncMs, tickMs }: ElectionConditions): number {
+  const phase1Ms = 2.2 * syncMs + networkMs;
+  // The first tick can come immediately.
+  return Math.max(0, Math.ceil(Math.log2(phase1Ms / ((timeout.least - 1) * tickMs))));
+}
+
+function electionCheck(
+  world: LogWorld,
+  { syncMs }: ElectionConditions,
+  max: { readonly ballots: number; readonly ticks: number },
+): ElectionCheck {
+  const { events } = world.journal;
+  const isLeader = (id: string): boolean =>
+    world.node(id).up && world.node(id).replica.status.role === 'leading';
+  let seen = events.length;
+  let ballots = 0;
+  return (ticks) => {
+    for (; seen < events.length; seen += 1) if (events[seen]?.action === 'Phase1a') ballots += 1;
+    if (ballots > max.ballots)
+      return `the election after the last fault took more than ${max.ballots} ballots, with syncs of ${syncMs} ms.`;
+    if (ticks > max.ticks && !world.cluster.acceptors.some(isLeader))
+      return `there is no leader ${max.ticks} ticks after the last fault, with syncs of ${syncMs} ms.`;
+    return undefined;
+  };
+}
