@@ -29,6 +29,7 @@ const rows = (seed) => {
     ['cluster', `${synod} cluster --rounds 200 --bound 30 --seed ${seed}`],
     ['services', `${synod} cluster --services --rounds 200 --seed ${seed}`],
     ['upgrades', `${synod} cluster --life 10 --earlier "$(node tools/setup/earlier.mjs)" --seed ${seed}`],
+    ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
     ['ledger', `${synod} ledger --trial --every-value`],
     ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
     [

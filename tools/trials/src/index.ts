@@ -10,6 +10,7 @@ import {
 export { type LifeTrialOptions, tryLife } from './life-trial.js';
 export { type LogTrialOptions, tryLog } from './replicated-log-trial.js';
 export { type ServiceTrialOptions, tryServices } from './service-trial.js';
+export { type SoakTrialOptions, trySoak } from './soak-trial.js';
 export { type StorageTrial, storageText } from './storage-trial.js';
 export type { JudgedTrace, TrialHost } from './trial-host.js';
 export { type Members, type MembersOptions, trialMembers } from './trial-members.js';

@@ -15,6 +15,7 @@ import { type LocalCluster, type LogLine, localCluster, withChildren } from './l
  */
 export async function clusterCommand(options: ClusterCommandOptions): Promise<0 | 1 | 2> {
   refuseCombinations(options);
+  checkSoak(options);
   return withUserErrors(() => untilInterrupted((signal) => withFolder(options, signal)));
 }
 
@@ -44,8 +45,8 @@ async function run(folder: string, options: ClusterCommandOptions, signal: Abort
 }
 
 /** Whether the options ask for a test of what runs, and not for a cluster. */
-function isTrial({ rounds, log, services, life }: ClusterCommandOptions): boolean {
-  return (rounds ?? life) !== undefined || log === true || services === true;
+function isTrial({ rounds, log, services, life, soak }: ClusterCommandOptions): boolean {
+  return (rounds ?? life ?? soak) !== undefined || log === true || services === true;
 }
 
 function valuesOf(text: string): readonly string[] {
@@ -78,9 +79,16 @@ function refuseCombinations(options: ClusterCommandOptions): void {
   if (seed !== undefined && !isTrial(options))
     throw new InputError(
       'options',
-      '--seed is for --rounds, --log, --services and --life: nothing else is drawn by chance',
+      '--seed is for --rounds, --log, --services, --life and --soak: nothing else is drawn by chance',
     );
   if (rounds === 0) throw new InputError('options', '--rounds must be at least 1');
+}
+
+function checkSoak({ soak, nodes, life, services, log, propose, rounds }: ClusterCommandOptions): void {
+  if (soak === undefined) return;
+  if ((life ?? services ?? log ?? propose ?? rounds) !== undefined || nodes !== 3)
+    throw new InputError('options', '--soak can only be combined with --data and --seed');
+  if (soak < 16) throw new InputError('options', '--soak must be at least 16 (MiB)');
 }
 
 export interface ClusterCommandOptions {
@@ -93,6 +101,7 @@ export interface ClusterCommandOptions {
   readonly services?: boolean;
   readonly life?: number;
   readonly earlier?: string;
+  readonly soak?: number;
   readonly seed?: number;
   readonly bound: number;
 }

@@ -10,6 +10,7 @@ import {
   tryLife,
   tryLog,
   tryServices,
+  trySoak,
   tryValues,
 } from '@synod/trials';
 import { changeMembers, joined } from '../member/change.js';
@@ -31,6 +32,7 @@ export async function runTrial(
   const { data, nodes, rounds, bound, commands = 10_000, life, earlier, seed = randomInt(2 ** 31) } = options;
   const common = { host: trialHost(progress), folder, seed, signal, progress };
   const run = (): Promise<TrialResult> => {
+    if (options.soak !== undefined) return trySoak({ ...common, quotaBytes: options.soak * 2 ** 20 });
     if (life !== undefined) return tryLife({ ...common, minutes: life, earlier });
     if (options.services === true)
       return tryServices({ ...common, rounds: rounds ?? 20, keep: data !== undefined });
