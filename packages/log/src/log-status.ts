@@ -80,9 +80,9 @@ export function measured(store: LogStore, metrics: LogMetrics | undefined): LogS
       const writer = await store.writeSnapshot(place);
       let size = 0;
       return {
-        write(chunk) {
+        write(chunk, isUrgent) {
           size += chunk.length;
-          return writer.write(chunk);
+          return writer.write(chunk, isUrgent);
         },
         async commit() {
           await writer.commit();

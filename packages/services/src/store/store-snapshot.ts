@@ -43,8 +43,20 @@ const formats = { first: 1, gated: 1.1 };
 const kinds = { key: 0, put: 1, delete: 2 } as const;
 type Kind = (typeof kinds)[keyof typeof kinds];
 
-/** About so many bytes are written, or read, before others have their turn. */
+/** The approximate size of a block. */
 const blockLength = 65_536;
+
+const timeSliceMs = 8;
+
+/** Yields to the event loop once per time slice. Yielding after each block would starve a snapshot on a busy member. */
+function timeSlicer(): () => Promise<void> {
+  let began = performance.now();
+  return async () => {
+    if (performance.now() - began < timeSliceMs) return;
+    await turn();
+    began = performance.now();
+  };
+}
 
 /** Whoever has copied a piece can hand it back, with `next(piece)`: then the next one is written in the same memory. */
 export type Pieces = AsyncGenerator<Uint8Array, void, unknown>;
@@ -80,12 +92,13 @@ interface Copy {
 async function* blocksOf(head: Uint8Array, copy: Copy): Pieces {
   yield Buffer.concat([lengthOf(head.length), head]);
   const block: Block = { bytes: Buffer.alloc(0), end: 0 };
+  const yieldIfDue = timeSlicer();
   for (const _ of writeAll(copy, block)) {
     if (block.end > 0) {
       const piece = finish(block);
       if ((yield piece) !== piece) block.bytes = Buffer.alloc(0);
     }
-    await turn();
+    await yieldIfDue();
   }
   if (block.end > 0) yield finish(block);
   yield lengthOf(0);
@@ -203,9 +216,10 @@ export async function readSnapshot(chunks: AsyncIterable<Uint8Array>): Promise<S
     if (mod > last + 1) state.restoredAt = mod - 1;
     last = mod;
   };
+  const yieldIfDue = timeSlicer();
   for (let block = await next(); block.length > 0; block = await next()) {
     readItems(state, block, onChange);
-    await turn();
+    await yieldIfDue();
   }
   if (revision > last) state.restoredAt = revision;
   return state;
