@@ -100,7 +100,7 @@ const largestCommandBytes = 20_971_520;
 export function checkLogOptions(options: LogOptions): void {
   needOptions(options, 'openLog');
   refuseUnknown(options, names, 'openLog');
-  refuseUnknown(options.timing, defaultReplicaTiming, 'The option "timing"');
+  refuseUnknown(options.timing, { ...defaultReplicaTiming, startup: true }, 'The option "timing"');
   refuseUnknown(options.limits, defaultReplicaLimits, 'The option "limits"');
   const { maxCommandBytes = defaultMaxCommandBytes } = options;
   if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= largestCommandBytes)) {

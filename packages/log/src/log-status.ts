@@ -19,6 +19,9 @@ export interface MemberStatus {
   /** The number of executed slots, and of those that are only in the snapshot. */
   readonly slot: number;
   readonly snapshot: number;
+  /** Its heartbeat interval and its minimum election timeout. Earlier versions do not report them. */
+  readonly heartbeatIntervalMs?: number;
+  readonly electionTimeoutMs?: number;
   /** The members that this one must meet before it takes part, if any. */
   readonly waitsFor?: string;
   /** True while more waits for the program than may: the member takes no part until the program has read on. */

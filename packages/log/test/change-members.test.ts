@@ -45,6 +45,25 @@ test('a member is removed while commands go on: nothing is lost, and it ends wit
   expect(Object.keys(one?.log.status().members ?? {})).not.toContain(id);
 });
 
+test('a removal is refused if it needs a member that stopped a moment ago', async () => {
+  // The long timeout keeps the leader in place on a slow machine.
+  const cluster = testMembers({
+    timing: { heartbeat: 10, patience: { least: 100, most: 200 }, startup: 6 },
+  });
+  const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
+  await Promise.all(members.map(caughtUp));
+  const { log } = await leaderOf(members);
+  await expect.poll(() => log.status().ledger, { timeout: 30_000 }).toBeGreaterThan(2);
+  const [stopped, healthy] = members.filter((member) => member.log !== log).map((member) => member.log);
+  const [stoppedId = '', healthyId = ''] = [stopped?.status().member, healthy?.status().member];
+  await stopped?.stop();
+  await expect(log.changeMembers({ type: 'remove', id: healthyId })).rejects.toMatchObject({
+    code: 'members',
+    message: expect.stringContaining(`start or remove ${stoppedId} first`),
+  });
+  await expect(log.changeMembers({ type: 'remove', id: stoppedId })).resolves.toMatchObject({ number: 2 });
+});
+
 test('members that all crash after a change go on with everything, also with what is only in the log before', async () => {
   const cluster = testMembers();
   const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));

@@ -22,7 +22,7 @@ export function tickElection(core: Core, chance: number): void {
       break;
     case 'asking':
       role.waited += 1;
-      if (role.waited >= least) wait(core);
+      if (role.waited >= timing.patience.least) wait(core);
       else askForConsent(core);
       break;
     case 'preparing':

@@ -4,7 +4,7 @@ import type { NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
 import { refuseUnknown } from '@synod/runtime/internal';
 import { LogError } from '../log-errors.js';
-import { lively } from '../member/member.js';
+import { timingOf } from '../log-timing.js';
 import { statusAt } from './ask-others.js';
 import {
   type Configuration,
@@ -60,13 +60,17 @@ export async function changeMembers(
 /** The time in which each member should give a sign of life and say which versions it knows, in milliseconds. */
 const signsOfLife = 1500;
 
-/** The other members that answer. One that is only slow is not taken for lost, nor for an older one. */
-async function heard({ present: { member } }: Eras): Promise<readonly NodeId[]> {
+/**
+ * The other members that acknowledge a heartbeat sent after this call. Earlier replies do not count, because their
+ * sender may have crashed since. A slow member has time to reply and to report its versions.
+ */
+async function heard({ options, present: { member } }: Eras): Promise<readonly NodeId[]> {
   const found = new Set<NodeId>();
-  const end = performance.now() + signsOfLife;
+  const end = performance.now() + timingOf(options).heartbeatIntervalMs + signsOfLife;
+  const { round = 0 } = member.replica;
   while (member.replica.role === 'leading' && !member.replica.hasEnded) {
     const { members } = member.replica;
-    for (const { id, silence } of members) if (silence < lively) found.add(id);
+    for (const { id, confirmed = 0 } of members) if (confirmed > round) found.add(id);
     const isClear = members.every(({ id }) => found.has(id) && member.versions.versionsOf(id).ledger > 1);
     if (isClear || performance.now() > end) break;
     await after(20);

@@ -1,6 +1,7 @@
 import { setTimeout as after } from 'node:timers/promises';
 import type { Outcome } from '@synod/replica';
 import type { LogStanding, LogStatus } from '../log-status.js';
+import { timingOf } from '../log-timing.js';
 import { latestAt } from './ask-others.js';
 import { changeMembers } from './change-members.js';
 import type { Configuration, MemberChange } from './configuration.js';
@@ -32,6 +33,9 @@ export interface Succession {
 
 /** When a member stops, another one has so long to begin a ballot, and to lead then; and clients wait so long for their answers. */
 const patience = { ballot: 200, leader: 1000, answers: 200 };
+
+/** Keeps a leadership transfer well within the time that service managers allow for a shutdown. */
+const maxTransferStepMs = 4000;
 
 /** Begins with the latest log on the disk. */
 export async function succession(given: SuccessionOptions): Promise<Succession> {
@@ -73,8 +77,10 @@ export async function succession(given: SuccessionOptions): Promise<Succession> 
       const { member } = eras.present;
       const leads = (): boolean => member.replica.role === 'leading';
       if (!leads() || !member.handOver(to)) return;
-      await until(() => !leads(), patience.ballot);
-      if (!leads()) await until(() => hasOther(member.replica), patience.leader);
+      // Members that need a long election timeout are also slow to take over.
+      const slowMs = Math.min(timingOf(given.options).electionTimeoutMs / 2, maxTransferStepMs);
+      await until(() => !leads(), Math.max(patience.ballot, slowMs));
+      if (!leads()) await until(() => hasOther(member.replica), Math.max(patience.leader, slowMs));
     },
     async idle() {
       const { member } = eras.present;

@@ -1,6 +1,7 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import type { LogStanding, MemberStatus } from '../log-status.js';
+import { timingOf } from '../log-timing.js';
 import type { Settle } from './gate.js';
 import type { OuterEffect } from './member-host.js';
 import type { MemberOptions } from './member-options.js';
@@ -32,17 +33,11 @@ export interface Member {
   end(failure?: { readonly error: unknown }): Promise<void>;
 }
 
-/** The time of a tick, in milliseconds. */
-const standardTick = 50;
-
 /** After so many ticks, a member looks whether its disk has room. */
 const lookAtDisk = 20;
 
 /** After so many ticks, a member without a state asks for it again. */
 const askAgain = 10;
-
-/** A member that was heard within so many ticks is there. */
-export const lively = 4;
 
 /** Puts the parts of a member together, from what its disk has, and starts it. */
 export function startMember(given: MemberOptions): Member {
@@ -50,7 +45,8 @@ export function startMember(given: MemberOptions): Member {
   begin(given, parts);
   const { recorder, core, clients, door, versions } = parts;
   const { transfers } = parts.snapshots;
-  const { id, tick = standardTick } = given.options;
+  const { id } = given.options;
+  const { tickMs, reachableTicks } = timingOf(given.options);
   const others = given.cluster.acceptors.filter((other) => other !== id);
   let now = 0;
   // After a pause of the process there is one tick, and not one for each that was missed.
@@ -60,12 +56,12 @@ export function startMember(given: MemberOptions): Member {
     versions.tick(parts.room.isFull);
     now += 1;
     if (now % lookAtDisk === 0) void parts.room.look();
-    if (parts.room.isAside && parts.replica.status.role === 'leading') handOver(parts);
+    if (parts.room.isAside && parts.replica.status.role === 'leading') handOver(parts, reachableTicks);
     if (!hasState(parts) && transfers.coming === undefined && now % askAgain === 1) {
       const asked = others[Math.floor(now / askAgain) % others.length];
       if (asked !== undefined) parts.peers.send(asked, { type: 'want' });
     }
-  }, tick);
+  }, tickMs);
   return {
     ask(command, settle, ends) {
       const request = clients.add(settle);
@@ -73,7 +69,7 @@ export function startMember(given: MemberOptions): Member {
       else door.give({ type: 'propose', id: request, command, ...(ends && { ends }) });
     },
     lead: () => door.give({ type: 'lead' }),
-    handOver: (to) => handOver(parts, to),
+    handOver: (to) => handOver(parts, reachableTicks, to),
     tellGoneOn() {
       for (const other of others) parts.peers.send(other, { type: 'gone-on' });
     },
@@ -108,10 +104,11 @@ export function startMember(given: MemberOptions): Member {
   };
 }
 
-function handOver({ replica, versions, core }: Parts, to?: NodeId): boolean {
+function handOver({ replica, versions, core }: Parts, reachableTicks: number, to?: NodeId): boolean {
   const { disks } = versions;
   const able = replica.status.members.filter(
-    ({ id, silence }) => silence < lively && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
+    ({ id, silence }) =>
+      silence < reachableTicks && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
   );
   const next = able
     .toSorted((one, other) => one.silence - other.silence || other.executed - one.executed)
@@ -183,13 +180,14 @@ function standingOf(
 }
 
 function statusOf(
-  { options: { id }, cluster, configuration, program, others }: MemberOptions,
+  { options, cluster, configuration, program, others }: MemberOptions,
   parts: Parts,
 ): MemberStatus {
   const { role, leader, ballot, slot, index, base, members } = parts.replica.status;
   const { coming } = parts.snapshots.transfers;
+  const { heartbeatIntervalMs, electionTimeoutMs, reachableTicks } = timingOf(options);
   return {
-    member: id,
+    member: options.id,
     cluster: cluster.name,
     configuration,
     role,
@@ -199,12 +197,14 @@ function statusOf(
     applied: program.index,
     slot: Math.max(slot, 0),
     snapshot: base,
+    heartbeatIntervalMs,
+    electionTimeoutMs,
     ...others.status,
     ...(parts.door.isPaused ? { paused: true as const } : {}),
     ...(parts.room.isFull ? { full: true as const } : {}),
     ...(parts.room.isShort ? { short: true as const } : {}),
     ledger: parts.versions.ledgerOfAll(
-      members.map((member) => ({ id: member.id, isNear: member.silence < lively })),
+      members.map((member) => ({ id: member.id, isNear: member.silence < reachableTicks })),
       configuration,
     ),
     ...(hasState(parts) ? {} : { joining: coming ?? {} }),

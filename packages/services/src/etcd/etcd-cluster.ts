@@ -77,7 +77,6 @@ export function clusterHandlers(member: EtcdMember): ClusterHandlers {
       const { name, hasJoined } = await find(id, call);
       const members = listOf(member).filter(({ ID }) => ID !== id);
       if (members.every((one) => !one.hasJoined)) throw etcdError('too-few-members');
-      if (hasJoined) await checkHealthy(member, name);
       // `tend` takes the notes of a member away once it is gone: this one may be it, and can write none afterwards.
       if (hasJoined) await change(member, { type: 'remove', id: name }, call).catch(unhealthy);
       else await member.execute({ type: 'note', name: `member ${id}` }, call);

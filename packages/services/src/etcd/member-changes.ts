@@ -111,18 +111,15 @@ function staleNotes(member: EtcdMember): readonly string[] {
 }
 
 /**
- * Refuses a change after which too few members would answer and have the state. They are asked now: the leader takes one for
- * alive that has ended a moment ago.
- *
- * @param removed the member that goes; without it, one is added
+ * Refuses to announce a new member if the members that answer now would not be a quorum with it. The leader makes its
+ * own check for every change, but an addition reaches it only when the new member starts.
  */
-export async function checkHealthy(member: EtcdMember, removed?: string): Promise<void> {
-  const staying = Object.entries(member.status.addresses).filter(([name]) => name !== removed);
-  const there = (await Promise.all(staying.map(([, address]) => statusAt(member, address)))).filter(
+export async function checkHealthy(member: EtcdMember): Promise<void> {
+  const addresses = Object.values(member.status.addresses);
+  const there = (await Promise.all(addresses.map((address) => statusAt(member, address)))).filter(
     Boolean,
   ).length;
-  const all = staying.length + (removed === undefined ? 1 : 0);
-  if (there < staying.length && 2 * there <= all) throw etcdError('unhealthy');
+  if (there < addresses.length && 2 * there <= addresses.length + 1) throw etcdError('unhealthy');
 }
 
 /** Waits a moment until the members that answer have all that this one has. */
