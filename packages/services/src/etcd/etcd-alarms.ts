@@ -1,21 +1,13 @@
 import type { RetentionReply } from '../store/full-commands.js';
 import type { EtcdMember } from './etcd-member.js';
 import { untilKnown } from './member-changes.js';
-import { idIn } from './member-notes.js';
+import type { Alarm } from './member-notes.js';
 import { etcdError } from './wire/etcd-errors.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
-export interface Alarm {
-  readonly memberID: number;
-  readonly alarm: 'NOSPACE' | 'CORRUPT';
-}
-
 /** The alarms that are raised. They stand in the notes of the store, and concern etcd's clients only. */
 function raised(member: EtcdMember): readonly Alarm[] {
-  return Array.from(member.notes().of('alarm').keys(), (name) => {
-    const [alarm, id] = name.split(' ');
-    return { memberID: idIn(id), alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
-  });
+  return member.notes().alarms;
 }
 
 /** The same, and one for each member whose state differs from that of the others. */

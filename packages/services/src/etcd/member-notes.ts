@@ -1,6 +1,12 @@
 import { createHash } from 'node:crypto';
 import { addressText, parseAddress } from '@synod/runtime';
 import type { ServiceStatus } from '../server/answer-clients.js';
+import type { AlarmType } from '../server/member-condition.js';
+
+export interface Alarm {
+  readonly memberID: number;
+  readonly alarm: AlarmType;
+}
 
 /** A member that etcd's protocol has added or moved. */
 export interface MemberNote {
@@ -40,6 +46,13 @@ export class Notes {
     return found;
   }
 
+  get alarms(): readonly Alarm[] {
+    return Array.from(this.of('alarm').keys(), (name) => {
+      const [alarm, id] = name.split(' ');
+      return { memberID: idIn(id), alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
+    });
+  }
+
   get members(): readonly MemberNote[] {
     return [...this.of('member')].flatMap(([id, text]) => {
       try {
@@ -61,7 +74,7 @@ export function addressIn(url = ''): string | undefined {
 }
 
 /** The id in the name of a note, which may be anything. */
-export function idIn(text = ''): number {
+function idIn(text = ''): number {
   return Number.isSafeInteger(Number(text)) ? Number(text) : 0;
 }
 

@@ -26,7 +26,14 @@ export interface Condition {
   readonly space?: Space;
   /** Those that its log has named, and that are not over. */
   readonly troubles?: readonly Trouble[];
+  /** The active alarms, if it is a member of a store. */
+  readonly alarms?: readonly AlarmType[];
 }
+
+/** etcd's alarms: the store has reached its quota, or a member's state may be corrupt. */
+export type AlarmType = 'NOSPACE' | 'CORRUPT';
+
+export const alarmTypes: readonly AlarmType[] = ['NOSPACE', 'CORRUPT'];
 
 /**
  * The reason for which a member can answer nobody, as far as it knows itself. Without one it may still be cut off: that shows

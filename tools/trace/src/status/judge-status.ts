@@ -1,4 +1,4 @@
-import type { MemberReport, Trouble } from '@synod/services';
+import type { AlarmType, MemberReport, Trouble } from '@synod/services';
 import { thousands } from '@synod/tla';
 
 /** Something that is wrong with a store. */
@@ -18,6 +18,7 @@ export interface Judged {
   /** The member that leads, and the time since when, in milliseconds since 1970, if it says so itself. */
   readonly leader?: string;
   readonly since?: number;
+  readonly alarms?: readonly AlarmType[];
   readonly problems: readonly Problem[];
   readonly members: readonly MemberReport[];
 }
@@ -45,18 +46,42 @@ export function judge(members: readonly MemberReport[], where = ''): Judged {
   // A node that waits still names those who were there before it lost its disk, or before a backup was restored.
   const place =
     known.find(({ member }) => member === leader) ?? latest.find(({ configuration }) => configuration > 0);
+  const alarms = activeAlarms(members);
   const problems = [
     ...(leader === undefined ? [{ key: 'leader', text: 'nobody leads' }] : []),
     ...members.flatMap((member) => problemsOf(member, place?.addresses ?? {}, where)),
     ...commonProblems(members),
+    ...alarms.map((alarm) => alarmProblem(alarm, where)),
   ];
   return {
     exitCode: problems.length === 0 ? 0 : 1,
     cluster: first.cluster,
     ...(leader !== undefined && { leader }),
     ...(since !== undefined && { since }),
+    alarms,
     problems,
     members,
+  };
+}
+
+/** A member that is cut off may still report an alarm that has been cleared, so healthy members take precedence. */
+function activeAlarms(members: readonly MemberReport[]): readonly AlarmType[] {
+  const reporting = members.filter(({ status }) => status?.alarms !== undefined);
+  const healthy = reporting.filter(({ problem }) => problem === undefined);
+  return [
+    ...new Set((healthy.length > 0 ? healthy : reporting).flatMap(({ status }) => status?.alarms ?? [])),
+  ];
+}
+
+function alarmProblem(alarm: AlarmType, where: string): Problem {
+  const advice: Readonly<Record<AlarmType, string>> = {
+    NOSPACE: `puts and new leases of etcd clients are rejected. Delete keys and run "etcdctl compaction REVISION", or raise the quota with "synod kv quota BYTES${where}". Then run "etcdctl alarm disarm"`,
+    CORRUPT: `key requests of etcd clients are rejected. Restart the affected member with an empty data directory and run "synod member replace ID${where}". If the alarm remains, run "etcdctl alarm disarm"`,
+  };
+  return {
+    key: alarm,
+    text: `alarm ${alarm} is raised: ${advice[alarm]}`,
+    over: `alarm ${alarm} is cleared`,
   };
 }
 

@@ -57,6 +57,22 @@ a3 does not answer: nobody listens at a3:7501.`);
   });
 });
 
+it('reports each alarm once, with its remedy, until the healthy members have cleared it', () => {
+  const full = judge(
+    ['a1', 'a2'].map((id) => member(id, { alarms: ['NOSPACE'] })),
+    ' --config synod.json',
+  );
+  expect(JSON.parse(statusJson(full))).toMatchObject({
+    exitCode: 1,
+    alarms: ['NOSPACE'],
+    problems: [expect.stringMatching(/^alarm NOSPACE .*kv quota BYTES --config synod.json.*alarm disarm/)],
+  });
+  const cutOff = member('a1', { alarms: ['CORRUPT'] }, 'it knows no leader');
+  expect(texts([cutOff, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*synod member replace/);
+  expect(judge([cutOff, member('a2', { alarms: [] })]).alarms).toEqual([]);
+  expect(changesIn(full, judge([member('a1'), member('a2')]))).toContain('alarm NOSPACE is cleared');
+});
+
 it('has one word for each state', () => {
   const word = (other: Partial<ServiceStatus>, problem?: string): string =>
     stateText(member('a1', other).status, problem);

@@ -1,0 +1,81 @@
+import type { LogOptions, LogStatus } from '@synod/log';
+import { RuntimeError } from '@synod/runtime';
+import { shown } from '@synod/runtime/internal';
+
+/** Failure detection among members. Use the same values on all of them. */
+export interface ElectionSettings {
+  /** The interval between the leader's heartbeats: 50 to 2000, rounded down to a multiple of 50 (default 50). */
+  readonly heartbeatIntervalMs?: number | undefined;
+  /**
+   * A follower starts an election after one to two times this long without a heartbeat: five heartbeat intervals to
+   * 50000, rounded up to a multiple of 50 (default: six heartbeat intervals, that is 300).
+   */
+  readonly electionTimeoutMs?: number | undefined;
+}
+
+/** The tick stays fixed, because it also paces retransmissions, snapshot transfers and version announcements. */
+const tickMs = 50;
+const heartbeatsPerTimeout = { default: 6, min: 5 };
+const maxHeartbeatIntervalMs = 2000;
+const maxElectionTimeoutMs = 50_000;
+
+/** Converts the settings to options of the log. @throws RuntimeError `bad-option` */
+export function electionOptions({
+  heartbeatIntervalMs = tickMs,
+  electionTimeoutMs = heartbeatsPerTimeout.default * heartbeatIntervalMs,
+}: ElectionSettings): Required<Pick<LogOptions, 'tick' | 'timing'>> {
+  checkRange('heartbeatIntervalMs', heartbeatIntervalMs, tickMs, maxHeartbeatIntervalMs);
+  const min = heartbeatsPerTimeout.min * heartbeatIntervalMs;
+  checkRange(
+    'electionTimeoutMs',
+    electionTimeoutMs,
+    min,
+    maxElectionTimeoutMs,
+    ' (five heartbeat intervals)',
+  );
+  const heartbeat = Math.floor(heartbeatIntervalMs / tickMs);
+  const least = Math.ceil(electionTimeoutMs / tickMs);
+  return {
+    tick: tickMs,
+    timing: {
+      heartbeat,
+      patience: { least, most: 2 * least },
+      startup: Math.min(least, heartbeatsPerTimeout.default * heartbeat),
+      // Requests wait through a failover. With the default timeout, this is the log's default of 100 ticks.
+      outcome: 88 + 2 * least,
+    },
+  };
+}
+
+function checkRange(name: string, value: number, min: number, max: number, minNote: string = ''): void {
+  if (Number.isInteger(value) && value >= min && value <= max) return;
+  const range = `a whole number from ${min}${minNote} to ${max}`;
+  throw new RuntimeError('bad-option', `${name} must be ${range}, but is ${shown(value)}.`);
+}
+
+/** Limits that must leave room for an election, in milliseconds. */
+export interface Timeouts {
+  /** A request on etcd's port fails after this long. */
+  readonly requestMs: number;
+  /** A health check waits this long for a linearizable read. */
+  readonly healthCheckMs: number;
+  /** A member that has had no leader for this long ends the streams that require one. */
+  readonly leaderlessMs: number;
+  /** A member that has just started waits this long for a leader before it serves its local state. */
+  readonly startupMs: number;
+  readonly minLeaseTtlMs: number;
+}
+
+/** Derives a member's timeouts, with etcd's formulas where it has them. Short election timeouts do not lower them. */
+export function timeoutsOf({
+  heartbeatIntervalMs = 0,
+  electionTimeoutMs = 0,
+}: Pick<LogStatus, 'heartbeatIntervalMs' | 'electionTimeoutMs'>): Timeouts {
+  return {
+    requestMs: Math.max(7000, 5000 + 2 * electionTimeoutMs),
+    healthCheckMs: Math.max(1000, electionTimeoutMs),
+    leaderlessMs: Math.max(1000, 3 * electionTimeoutMs),
+    startupMs: Math.max(1000, Math.min(3 * electionTimeoutMs, 20 * heartbeatIntervalMs)),
+    minLeaseTtlMs: Math.max(2000, 1.5 * electionTimeoutMs),
+  };
+}
