@@ -42,6 +42,8 @@ export interface ClientSession {
 
 /** A session that tells when its commands are done. */
 export interface CommandSession extends ClientSession {
+  /** @param isWanted asked just before the command is first sent; if it returns false, the command never runs */
+  execute(command: unknown, isWanted?: () => boolean): Promise<unknown>;
   /** Resolves when the fate of all commands is known. The log may still run some when the session seems to have ended. */
   settled(): Promise<void>;
 }
@@ -139,7 +141,7 @@ function sessionOf(send: Send, id: number, opened: number, options: SessionOptio
     get left() {
       return over.signal.aborted ? 0 : Math.max(0, confirmed + ttl - performance.now());
     },
-    execute: async (command) => commands.run(encodeData(command)),
+    execute: async (command, isWanted) => commands.run(encodeData(command), isWanted),
     settled: () => commands.idle(),
     async close() {
       // By then, each caller was told something.
@@ -172,7 +174,7 @@ export interface LastingSession {
    *
    * @throws ServiceError if none could be opened
    */
-  current(): Promise<ClientSession>;
+  current(): Promise<CommandSession>;
   /** Ends it, after the commands that are under way. */
   close(): Promise<void>;
 }
@@ -185,7 +187,7 @@ export function lastingSession(send: Send, options: SessionOptions): LastingSess
   let isClosed = false;
   /** Those who wait for it, to run a command. */
   const coming = new Set<Promise<ClientSession>>();
-  const open = async (): Promise<ClientSession> => {
+  const open = async (): Promise<CommandSession> => {
     for (;;) {
       options.over?.throwIfAborted();
       session ??= openCommandSession(send, options);

@@ -40,6 +40,7 @@ interface Command {
   readonly bytes: Uint8Array;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
+  readonly isWanted: (() => boolean) | undefined;
   isUnderWay: boolean;
   /** Whether a try had no answer that says what became of it. */
   isUnsure: boolean;
@@ -99,14 +100,14 @@ export class CommandQueue {
   }
 
   /** @throws ServiceError */
-  async run(bytes: Uint8Array): Promise<unknown> {
+  async run(bytes: Uint8Array, isWanted?: () => boolean): Promise<unknown> {
     const problem = this.#problemOf(bytes);
     if (problem !== undefined) throw problem;
     this.#taken += 1;
     const ticket = this.#taken;
     this.#bytes += bytes.length;
     const outcome = new Promise<unknown>((resolve, reject) => {
-      this.#waiting.set(ticket, { bytes, resolve, reject, isUnderWay: false, isUnsure: false });
+      this.#waiting.set(ticket, { bytes, resolve, reject, isWanted, isUnderWay: false, isUnsure: false });
     });
     this.#fill();
     return within(this.#options.timeout, outcome, () => {
@@ -135,6 +136,12 @@ export class CommandQueue {
     for (const [ticket, command] of this.#waiting) {
       if (this.#sent.size >= mostUnderWay || this.#sentBytes >= mostBytesUnderWay) return;
       this.#waiting.delete(ticket);
+      if (command.isWanted?.() === false) {
+        this.#bytes -= command.bytes.length;
+        command.reject(new ServiceError('not-executed', 'the command was cancelled before it was sent.'));
+        this.#rest();
+        continue;
+      }
       this.#sentBytes += command.bytes.length;
       this.#last += 1;
       this.#sent.set(this.#last, command);

@@ -10,16 +10,14 @@ import { type EtcdMember, requestTime } from './etcd-member.js';
 import { WatchStream } from './etcd-watch.js';
 import type { Call, Listener } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
-import type { Handlers, Method } from './wire/etcd-methods.js';
+import type { Incoming } from './wire/etcd-messages.js';
+import { type Handlers, isOpenEnded, type Method, takesManyRequests } from './wire/etcd-methods.js';
 
 type Unary = (request: object, call: Call) => Promise<object>;
 type Stream = (call: Call) => Listener<object>;
 
 /** The time that requests have to end when the member stops, in milliseconds. */
 const lastAnswers = 500;
-
-/** The requests of one call that may wait until the member has its state. */
-const mostHeld = 1000;
 
 /** The calls that are under way, and who answers them. */
 export class Calls {
@@ -86,7 +84,7 @@ export class Calls {
     const end = (isDue: (method: Method) => boolean): void => {
       for (const [call, method] of this.#all) if (isDue(method)) call.fail(etcdError('stopped'));
     };
-    end(({ isStream, name }) => isStream || name === 'Lock' || name === 'Campaign');
+    end(isOpenEnded);
     for (const until = performance.now() + lastAnswers; this.#all.size > 0 && performance.now() < until; )
       await sleep(5);
     end(() => true);
@@ -95,15 +93,14 @@ export class Calls {
   }
 }
 
-function listenerOf({ name, isStream }: Method, handler: unknown, call: Call): Listener<object> {
-  if (name === 'Watch' || name === 'LeaseKeepAlive') return (handler as Stream)(call);
+function listenerOf(method: Method, handler: unknown, call: Call): Listener<object> {
+  if (takesManyRequests(method)) return (handler as Stream)(call);
   let isAsked = false;
   return {
     take(request) {
-      if (isAsked) return;
       isAsked = true;
-      if (isStream) return (handler as Stream)(call).take(request);
-      void answer(handler as Unary, request, call);
+      if (method.isStream) return (handler as Stream)(call).take(request);
+      void answer(handler as Unary, request, call, returnsValues(method, request));
     },
     end() {
       if (!isAsked) call.fail(new EtcdError('internal', 'grpc: the call has no request.'));
@@ -111,8 +108,23 @@ function listenerOf({ name, isStream }: Method, handler: unknown, call: Call): L
   };
 }
 
-async function answer(handler: Unary, request: object, call: Call): Promise<void> {
+/** Whether a request may write and return stored values. */
+function returnsValues({ name }: Method, request: object): boolean {
+  if (name !== 'Txn') return (request as { readonly prev_kv?: boolean }).prev_kv === true;
+  const { success, failure } = request as Incoming<'TxnRequest'>;
+  const operations = [...success, ...failure];
+  return (
+    operations.some(({ request_range: range }) => range === undefined) &&
+    operations.some(
+      ({ request_put: put, request_delete_range: deletion }) => (put ?? deletion)?.prev_kv ?? true,
+    )
+  );
+}
+
+async function answer(handler: Unary, request: object, call: Call, needsRoom: boolean): Promise<void> {
   try {
+    if (needsRoom) await call.roomToWrite();
+    call.checkActive();
     call.send(await handler(request, call));
     call.end();
   } catch (error) {
@@ -120,21 +132,17 @@ async function answer(handler: Unary, request: object, call: Call): Promise<void
   }
 }
 
-/** Keeps the requests of a call as long as something holds. */
+/** Delays a call while a condition holds. Its requests stay in the call's buffer. */
 function held(call: Call, isHeld: () => boolean, begin: () => Listener<object>): Listener<object> {
-  const waiting: ((to: Listener<object>) => void)[] = [];
   let listener: Listener<object> | undefined;
-  const pass = (work: (to: Listener<object>) => void): void => {
-    if (listener !== undefined) work(listener);
-    else if (waiting.push(work) > mostHeld) call.fail(etcdError('busy'));
-  };
   const wait = async (): Promise<void> => {
     for (const until = performance.now() + requestTime; isHeld() && !call.isOver; await sleep(10))
       if (performance.now() > until) throw etcdError('timed-out');
     if (call.isOver) return;
     listener = begin();
-    for (const work of waiting.splice(0)) work(listener);
+    call.resume();
   };
+  call.pause();
   wait().catch((error: unknown) => call.fail(error));
-  return { take: (request) => pass((to) => to.take(request)), end: () => pass((to) => to.end?.()) };
+  return { take: (request) => listener?.take(request), end: () => listener?.end?.() };
 }

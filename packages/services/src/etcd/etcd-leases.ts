@@ -1,4 +1,3 @@
-import { gate } from '../client/service-client-options.js';
 import { hasCode } from '../service-errors.js';
 import type { FullQuestion, GrantReply } from '../store/full-commands.js';
 import { randomLeaseId } from '../store/request-fields.js';
@@ -47,6 +46,7 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
     },
     async LeaseLeases(_, call) {
       await member.current(call);
+      await call.roomToRespond();
       const { grants } = member.ask({ type: 'grants' }) as { readonly grants: readonly string[] };
       return { header: member.header(), leases: grants.map((ID) => ({ ID })) };
     },
@@ -54,20 +54,20 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
   };
 }
 
-/** The renewals of one stream that are under way together, and those that may wait: a client may send those of all its leases. */
-const renewals = { together: 256, waiting: 100_000 };
+/** The concurrent renewals of one stream. A client may send those of all its leases; the rest wait in the call's buffer. */
+const maxRenewals = 256;
 
 /** Answers renewals in their order. */
 function keepAlive(member: EtcdMember, call: Call<Outgoing<'LeaseResponse'>>): Listener<Incoming<'Lease'>> {
-  const inTurn = gate(renewals.together);
   let answered = Promise.resolve();
   let waiting = 0;
   const answer = async (ID: string, before: Promise<void>): Promise<void> => {
     try {
-      const response = await inTurn(async () => (call.isOver ? {} : renew(member, ID, call)));
+      const response = await renew(member, ID, call);
       await before;
       call.send(response);
       waiting -= 1;
+      call.resume();
     } catch (error) {
       call.fail(error);
     }
@@ -75,7 +75,7 @@ function keepAlive(member: EtcdMember, call: Call<Outgoing<'LeaseResponse'>>): L
   return {
     take({ ID }) {
       waiting += 1;
-      if (waiting > renewals.waiting) throw etcdError('busy');
+      if (waiting >= maxRenewals) call.pause();
       answered = answer(ID, answered);
     },
     end: () => void answered.then(() => call.end()),
@@ -104,6 +104,7 @@ async function unlessEnded<T>(id: string, work: () => Promise<T>): Promise<T | u
 /** The leader's clock ends leases. Another member counts from its own start, and could promise more time than there is. */
 async function askLeader(member: EtcdMember, question: FullQuestion, call: Call): Promise<GrantReply> {
   await member.current(call);
+  await call.roomToRespond();
   const { leader, member: own } = member.look();
   // It refuses a lease that is not there.
   const here = member.ask(question) as GrantReply;

@@ -42,10 +42,10 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
       member.parts.takeSnapshot();
       return {};
     },
-    Hash: async () => ({ header: member.header(), hash: (await hashOf(member, 0)).hash }),
-    async HashKV({ revision }) {
+    Hash: async (_, call) => ({ header: member.header(), hash: (await hashOf(member, 0, call)).hash }),
+    async HashKV({ revision }, call) {
       if (last?.hash_revision !== revision || revision < member.size().compacted)
-        last = await hashOf(member, revision);
+        last = await hashOf(member, revision, call);
       return { ...last, header: member.header() };
     },
     Snapshot: (call) => ({ take: () => sendSnapshot(member, call) }),
@@ -58,8 +58,13 @@ export function maintenanceHandlers(member: EtcdMember): MaintenanceHandlers {
     AuthStatus: async () => ({ header: member.header(), authRevision: 1 }),
     // Clients that were given a password go on without it after this.
     Authenticate: () => Promise.reject(etcdError('no-auth')),
-    Check: async () => ({ status: 'SERVING' }),
-    WatchHealth: (call) => ({ take: () => call.send({ status: 'SERVING' }) }),
+    async Check({ service }) {
+      if (service !== '') throw new EtcdError('notFound', 'unknown service');
+      return { status: 'SERVING' };
+    },
+    WatchHealth: (call) => ({
+      take: ({ service }) => call.send({ status: service === '' ? 'SERVING' : 'SERVICE_UNKNOWN' }),
+    }),
   };
 }
 
@@ -87,7 +92,7 @@ function statusOf(member: EtcdMember): Outgoing<'StatusResponse'> {
 }
 
 /** A checksum of all keys as they were at a revision. All members have the same; etcd makes its own in another way. */
-async function hashOf(member: EtcdMember, asked: number): Promise<Outgoing<'HashResponse'>> {
+async function hashOf(member: EtcdMember, asked: number, call: Call): Promise<Outgoing<'HashResponse'>> {
   const { compacted, revision: now } = member.size();
   const revision = asked > 0 ? asked : now;
   const all = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision } as const;
@@ -102,6 +107,7 @@ async function hashOf(member: EtcdMember, asked: number): Promise<Outgoing<'Hash
         ),
       );
     await turn();
+    call.checkActive();
   }
   return { hash, compact_revision: compacted || -1, hash_revision: revision };
 }

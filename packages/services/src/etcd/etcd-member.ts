@@ -138,10 +138,12 @@ export class EtcdMember {
     if (this.status.leader === undefined) await this.led(call, performance.now() + requestTime);
     const session = command.type === 'renew' ? this.#renewals : this.#session;
     try {
-      return (await (await session.current()).execute(command)) as FullAnswer & {
+      const isWanted = call && ((): boolean => call.isActive);
+      return (await (await session.current()).execute(command, isWanted)) as FullAnswer & {
         readonly type: Type;
       };
     } catch (error) {
+      if (error instanceof ServiceError && error.code === 'not-executed') call?.checkActive();
       const isLost = error instanceof ServiceError && error.executed === false && call?.isOver === false;
       if (isLost) return this.execute(command, call);
       throw error;

@@ -1,7 +1,7 @@
 import { runInSlices, type Steps, schedule } from '../time-slices.js';
-import { asEtcdError, type EtcdError } from './etcd-errors.js';
-import type { Exchange, Receiver } from './exchange.js';
+import { asEtcdError, EtcdError } from './etcd-errors.js';
 import type { Chunks } from './message-pages.js';
+import type { ResponseShare } from './response-budget.js';
 
 /** The way back to a client: gRPC, or the JSON gateway. */
 export interface Line {
@@ -15,8 +15,17 @@ export interface Line {
 /** The bytes of answers that may wait for a client. With more, nobody makes new ones. */
 const mostWaiting = 1_048_576;
 
-/** The longest request: 1.5 MiB, and some room for what is around it, as in etcd. */
-export const longestMessage: number = 2 * 1024 * 1024;
+/** Longer delays overflow a timer, which then fires immediately. */
+const maxTimerMs = 2 ** 31 - 1;
+
+export interface CallOptions {
+  /** The client's `grpc-timeout`. */
+  readonly timeoutMs?: number;
+  /** The response budget of the connection. */
+  readonly responses?: ResponseShare;
+  /** Whether messages wait for room in that budget before they are encoded. */
+  readonly isThrottled?: boolean;
+}
 
 /** One call of a client. Its answers go out in their order, also where one is so long that it is written in steps. */
 export class Call<Response extends object = object> {
@@ -26,20 +35,89 @@ export class Call<Response extends object = object> {
   isOver = false;
   /** While `stream` waits for the client to read: the time at which it began to wait. */
   stalledSince: number | undefined;
+  /** Called when requests are no longer paused. */
+  onResume: (() => void) | undefined;
   readonly #line: Line;
+  readonly #responses: ResponseShare | undefined;
+  readonly #isThrottled: boolean;
+  readonly #deadline: number;
+  #isPaused = false;
+  #cancelRoomWait: (() => void) | undefined;
+  #isWriteBlocked = false;
   readonly #unwritten: Chunks[] = [];
   #ending: { readonly error: EtcdError | undefined } | undefined;
   readonly #whenOver = new Set<() => void>();
   readonly #whenFree: (() => void)[] = [];
 
-  constructor(line: Line, needsLeader: boolean) {
+  constructor(line: Line, needsLeader: boolean, options: CallOptions = {}) {
+    const { timeoutMs = Number.POSITIVE_INFINITY } = options;
     this.#line = line;
     this.needsLeader = needsLeader;
+    this.#responses = options.responses;
+    this.#isThrottled = options.isThrottled === true;
+    this.#deadline = performance.now() + timeoutMs;
+    if (timeoutMs > maxTimerMs) return;
+    const timer = setTimeout(() => this.abort(deadlineExceeded()), Math.ceil(timeoutMs));
+    this.whenOver(() => clearTimeout(timer));
   }
 
   /** Whether so much waits for the client that nothing more should be sent before `whenFree`. */
   get isCongested(): boolean {
-    return this.#unwritten.length > 0 || this.#line.waiting > mostWaiting;
+    return this.#unwritten.length > 0 || this.#line.waiting > mostWaiting || this.#responses?.isFull === true;
+  }
+
+  /** Unlike `isCongested`, this does not wait for other calls to drain, because leases must still be renewed. */
+  get acceptsRequests(): boolean {
+    const maxWaiting = this.#responses?.isFull === true ? 0 : mostWaiting;
+    return !this.#isPaused && this.#unwritten.length === 0 && this.#line.waiting <= maxWaiting;
+  }
+
+  /** Whether the client still waits for the result. A deadline counts even if its timer has not fired yet. */
+  get isActive(): boolean {
+    return !this.isOver && performance.now() < this.#deadline;
+  }
+
+  /** @throws EtcdError if the call was cancelled or its deadline has passed */
+  checkActive(): void {
+    if (!this.isActive) throw deadlineExceeded();
+  }
+
+  /** Leaves further requests in the call's buffer until `resume`. */
+  pause(): void {
+    this.#isPaused = true;
+  }
+
+  resume(): void {
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    this.onResume?.();
+  }
+
+  /**
+   * Waits until the connection has room for a large response. Call it just before the response is built.
+   *
+   * @throws EtcdError if the call is over by then
+   */
+  async roomToRespond(): Promise<void> {
+    const responses = this.#responses;
+    this.checkActive();
+    if (responses === undefined) return;
+    if (responses.hasRoom) return void this.whenOver(responses.reserve());
+    await new Promise<void>((resolve) => {
+      this.whenOver(resolve);
+      this.whenOver(responses.whenRoom(() => resolve(void this.whenOver(responses.reserve()))));
+    });
+    this.checkActive();
+  }
+
+  /** The same for a write that returns values. Call it before the write is proposed. */
+  async roomToWrite(): Promise<void> {
+    await new Promise<void>((resolve) => {
+      this.whenOver(resolve);
+      if (this.#responses === undefined) resolve();
+      else this.whenOver(this.#responses.whenWriteSlot(resolve));
+    });
+    if (this.#responses?.isFull === true) await this.roomToRespond();
   }
 
   send(message: Response): void {
@@ -79,6 +157,13 @@ export class Call<Response extends object = object> {
     this.end(asEtcdError(error));
   }
 
+  /** Ends the call immediately, and drops the messages that are not written yet. */
+  abort(error: EtcdError): void {
+    if (this.isOver) return;
+    this.#line.finish(error);
+    this.closed();
+  }
+
   /** @returns a function after which the work is not done */
   whenOver(work: () => void): () => void {
     if (this.isOver) work();
@@ -88,20 +173,33 @@ export class Call<Response extends object = object> {
 
   /** Does something once, when the call is not congested any more, or is over. */
   whenFree(work: () => void): void {
-    if (this.isCongested && !this.isOver) this.#whenFree.push(work);
-    else queueMicrotask(work);
+    if (!this.isCongested || this.isOver) return queueMicrotask(work);
+    this.#whenFree.push(work);
+    this.#awaitRoom();
   }
 
   /** The line says so when the client has taken everything. */
   drained(): void {
-    if (this.isCongested && !this.isOver) return;
+    if (this.#whenFree.length === 0) return;
+    if (this.isCongested && !this.isOver) return this.#awaitRoom();
     for (const work of this.#whenFree.splice(0)) work();
   }
 
   /** The line says so when the client is gone. */
   closed(): void {
     this.#unwritten.length = 0;
+    this.#cancelRoomWait?.();
     this.#over();
+  }
+
+  /** Continues when other calls have drained, if they are what holds this one up. */
+  #awaitRoom(): void {
+    if (this.#responses?.isFull !== true) return;
+    this.#cancelRoomWait ??= this.#responses.whenRoom(() => {
+      this.#cancelRoomWait = undefined;
+      if (this.#isWriteBlocked) this.#write();
+      else this.drained();
+    });
   }
 
   #over(): void {
@@ -113,6 +211,8 @@ export class Call<Response extends object = object> {
 
   #write(): void {
     for (let first = this.#unwritten[0]; first !== undefined; first = this.#unwritten[0]) {
+      this.#isWriteBlocked = this.#isThrottled && this.#responses?.isFull === true;
+      if (this.#isWriteBlocked) return this.#awaitRoom();
       let step: ReturnType<typeof first.next>;
       try {
         step = first.next();
@@ -131,45 +231,13 @@ export class Call<Response extends object = object> {
   }
 }
 
+function deadlineExceeded(): EtcdError {
+  return new EtcdError('deadline', 'context deadline exceeded');
+}
+
 /** Takes the requests of a call. */
 export interface Listener<Request> {
   take(request: Request): void;
   /** The client sends no more. */
   end?(): void;
-}
-
-/** Passes the requests of a call on. @param requestsIn finds those that are whole with the next bytes, or at the end */
-export function receiverOf(
-  exchange: Exchange,
-  call: Call,
-  listener: Listener<object>,
-  requestsIn: (data: Buffer | undefined) => readonly object[],
-): Receiver {
-  let isPaused = false;
-  const take = (data?: Buffer): void => {
-    try {
-      for (const request of call.isOver ? [] : requestsIn(data)) if (!call.isOver) listener.take(request);
-    } catch (error) {
-      call.fail(error);
-    }
-  };
-  return {
-    data(bytes) {
-      take(bytes);
-      if (isPaused || !call.isCongested) return;
-      // Who takes no answers gets no more of them.
-      isPaused = true;
-      exchange.pause(true);
-      call.whenFree(() => {
-        isPaused = false;
-        exchange.pause(false);
-      });
-    },
-    end() {
-      take();
-      listener.end?.();
-    },
-    drained: () => call.drained(),
-    closed: () => call.closed(),
-  };
 }

@@ -5,6 +5,7 @@ import { Refusal, ServiceError } from '../../service-errors.js';
 const codes = {
   unknown: [2, 500],
   invalid: [3, 400],
+  deadline: [4, 504],
   notFound: [5, 404],
   denied: [7, 403],
   exhausted: [8, 429],
@@ -14,6 +15,7 @@ const codes = {
   internal: [13, 500],
   unavailable: [14, 503],
   dataLoss: [15, 500],
+  unauthenticated: [16, 403],
 } as const;
 
 /** The end of a call that has failed. */
@@ -69,13 +71,10 @@ export function etcdError(name: keyof typeof known): EtcdError {
   return new EtcdError(kind, `etcdserver: ${words}`);
 }
 
-/** The error for a method that is not there. */
-export function noMethod(path: string): EtcdError {
+/** The error for an unknown path. @param kind gRPC and the gateway report it differently */
+export function noMethod(path: string, kind: 'unimplemented' | 'notFound'): EtcdError {
   if (!/^\/(?:etcdserverpb\.Auth|v3\w*\/auth)\//.test(path))
-    return new EtcdError(
-      path.startsWith('/v') || !path.includes('.') ? 'notFound' : 'unimplemented',
-      `synod has no ${path.slice(0, 200)}.`,
-    );
+    return new EtcdError(kind, `synod has no ${path.slice(0, 200)}.`);
   return new EtcdError(
     'unimplemented',
     'synod has no users and roles: certificates decide who may connect ("tls" in its configuration).',

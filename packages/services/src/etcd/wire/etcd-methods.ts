@@ -32,7 +32,7 @@ const unary = {
   Downgrade: ['etcdserverpb.Maintenance', 'maintenance/downgrade', 'Empty', 'Done'],
   AuthStatus: ['etcdserverpb.Auth', 'auth/status', 'Empty', 'AuthStatusResponse'],
   Authenticate: ['etcdserverpb.Auth', 'auth/authenticate', 'Empty', 'Done'],
-  Check: ['grpc.health.v1.Health', '', 'Empty', 'HealthResponse'],
+  Check: ['grpc.health.v1.Health', '', 'HealthRequest', 'HealthResponse'],
 } as const;
 
 /** The same for those with many answers. A last word is the name in gRPC, where that is another one. */
@@ -41,7 +41,7 @@ const streams = {
   LeaseKeepAlive: ['etcdserverpb.Lease', 'lease/keepalive', 'Lease', 'LeaseResponse'],
   Observe: ['v3electionpb.Election', 'election/observe', 'LeaderRequest', 'LeaderResponse'],
   Snapshot: ['etcdserverpb.Maintenance', 'maintenance/snapshot', 'Empty', 'SnapshotResponse'],
-  WatchHealth: ['grpc.health.v1.Health', '', 'Empty', 'HealthResponse', 'Watch'],
+  WatchHealth: ['grpc.health.v1.Health', '', 'HealthRequest', 'HealthResponse', 'Watch'],
 } as const;
 
 type Unary = typeof unary;
@@ -76,6 +76,16 @@ for (const [name, [service, path, request, response, ...other]] of Object.entrie
   if (path !== '') gatewayMethods.set(path, method);
   // Earlier versions of etcd had them there.
   if (path.startsWith('lease/')) gatewayMethods.set(`kv/${path}`, method);
+}
+
+/** Whether the client may send more than one request on a call. */
+export function takesManyRequests({ name }: Method): boolean {
+  return name === 'Watch' || name === 'LeaseKeepAlive';
+}
+
+/** Whether a call may stay open indefinitely. */
+export function isOpenEnded({ name, isStream }: Method): boolean {
+  return isStream || name === 'Lock' || name === 'Campaign';
 }
 
 /** Begins the work for a call. */

@@ -1,15 +1,23 @@
 import { once } from 'node:events';
-import { createServer as createHttpServer } from 'node:http';
-import { constants, createServer as createHttp2Server, type Http2Session } from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { type Address, addressText, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
-import { callerProblem, credentials, logSparingly, tlsServer } from '@synod/runtime/internal';
+import {
+  callerProblem,
+  connectionLimiter,
+  credentials,
+  logSparingly,
+  tlsServer,
+} from '@synod/runtime/internal';
+import { EtcdError } from './etcd-errors.js';
 import type { Begin } from './etcd-methods.js';
-import { type Answer, answerHttp1 } from './exchange.js';
-import { answerGrpc } from './grpc.js';
+import type { Exchange, Headers, Receiver } from './exchange.js';
+import { answerGrpc, grpcRefusal, isGrpc } from './grpc.js';
+import { http1Server } from './http1-server.js';
 import { http2Server } from './http2-server.js';
-import { answerJson, type Pages } from './json-gateway.js';
+import { answerJson, type Pages, refuse } from './json-gateway.js';
+import { Connections } from './port-connections.js';
+import { type PortLimits, portLimits } from './port-limits.js';
 
 export interface PortOptions {
   readonly id: string;
@@ -18,6 +26,8 @@ export interface PortOptions {
   readonly log: NodeLog;
   readonly begin: Begin;
   readonly pages: Pages;
+  /** Default: `portLimits()`, which also takes the store's request limit. */
+  readonly limits?: PortLimits;
 }
 
 export interface Port {
@@ -31,29 +41,21 @@ export interface Port {
 /** The time that a caller has to say who it is, and what it talks, in milliseconds. */
 const patience = 10_000;
 
+/** The time for which a refused client stays connected, so that its first call can be told the reason. */
+const refusalMs = 1000;
+
+/** Probes are answered at the connection limit, so that an orchestrator does not restart a busy member. */
+const probePath = /^\/(?:health|livez|readyz)(?:$|\?)/;
+
 /**
  * Listens for gRPC, which is HTTP/2, and for JSON over either version of HTTP.
  *
  * @throws RuntimeError if the address or the certificates cannot be used
  */
 export async function openPort(options: PortOptions): Promise<Port> {
-  const { id, address, tls, log, begin, pages } = options;
-  const sessions = new Set<Http2Session>();
+  const { id, address, tls, log, begin, pages, limits = portLimits() } = options;
+  const secure = tls && credentials(tls, { member: id });
   const sockets = new Set<Socket>();
-  const asJson: Answer = (exchange) => answerJson(exchange, begin, pages);
-  const answer: Answer = (exchange) =>
-    exchange.headers['content-type']?.startsWith('application/grpc') === true
-      ? answerGrpc(exchange, begin)
-      : asJson(exchange);
-  const http2 = http2Server(answer).on('session', (session) => {
-    sessions.add(session);
-    session.once('close', () => sessions.delete(session));
-  });
-  // The request of a watch has no end.
-  const http1 = createHttpServer({ requestTimeout: 0 }, (request, response) => {
-    request.socket.setTimeout(0);
-    answerHttp1(request, response, asJson);
-  });
   const sparingly = logSparingly(log);
   const refused = (detail: string): void =>
     sparingly('etcd', {
@@ -62,41 +64,95 @@ export async function openPort(options: PortOptions): Promise<Port> {
       fields: { detail },
       message: `a client of etcd's protocol was refused: ${detail}`,
     });
+  const served = httpServers(limits, refused, (exchange, headers, isGrpcCall) =>
+    isGrpcCall ? answerGrpc(exchange, headers, begin) : answerJson(exchange, headers, begin, pages),
+  );
+  const refusing = refusingServers(options, refused);
+  const drain = (): void => {
+    served.drain();
+    refusing.drain();
+  };
   const accept = (socket: Socket): void =>
     whenKnown(socket, (isHttp2) => {
       const problem = tls === undefined ? undefined : problemOf(socket);
       if (problem !== undefined) {
         refused(problem);
-        turnAway(socket, isHttp2, `synod: ${problem}.`);
-      } else if (isHttp2) http2.emit('connection', socket);
-      else http1.emit('connection', socket.setTimeout(patience));
+        return refusing.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
+      }
+      const excess = guarded.refusal(socket);
+      if (excess === undefined) served.accept(socket, isHttp2);
+      else refusing.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${excess}.`));
     });
   const calls = { accept, failed: refused, protocols: ['h2', 'http/1.1'] };
-  const take = tls === undefined ? accept : tlsServer(credentials(tls, { member: id }), { patience }, calls);
+  const take = secure === undefined ? accept : tlsServer(secure, { patience }, calls);
   const server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: 15_000 }, (socket) => {
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
     take(socket);
   });
+  const guarded = connectionLimiter.guard(server, { name: 'etcd', log });
   try {
     await once(server.listen(address.port, address.host), 'listening');
   } catch (cause) {
+    drain();
     const { code, message: detail } = cause as NodeJS.ErrnoException;
     const why = code === 'EADDRINUSE' ? 'another process listens there' : detail;
     const message = `etcd's protocol cannot be served at ${addressText(address)}: ${why}. Give another address for etcd.`;
     throw new RuntimeError('address-in-use', message, { cause });
   }
-  // Such as too many open files: the connections that are there go on.
-  server.on('error', ({ message }) => refused(message));
   return {
     port: (server.address() as AddressInfo).port,
     sendAway() {
       server.close();
-      for (const session of sessions) session.close();
+      drain();
     },
     close() {
       for (const socket of sockets) socket.destroy();
     },
+  };
+}
+
+/** Serves both versions of HTTP within one set of limits. */
+function httpServers(
+  limits: PortLimits,
+  report: (reason: string) => void,
+  answer: (exchange: Exchange, headers: Headers, isGrpcCall: boolean) => Receiver | undefined,
+): { accept(socket: Socket, isHttp2: boolean): void; drain(): void } {
+  const connections = new Connections(limits, report);
+  const http1 = http1Server(limits, (exchange, headers) => answer(exchange, headers, false));
+  const http2 = http2Server(limits, (exchange, headers) => answer(exchange, headers, isGrpc(headers)));
+  return {
+    accept: (socket, isHttp2) => (isHttp2 ? http2 : http1).accept(connections.add(socket)),
+    drain() {
+      http1.drain();
+      http2.drain();
+    },
+  };
+}
+
+/**
+ * Answers each call of a refused client with the reason, because clients do not show the text of a GOAWAY. These servers
+ * have small limits of their own, so unauthenticated clients use no budget that others need.
+ */
+function refusingServers(
+  { begin, pages }: PortOptions,
+  report: (reason: string) => void,
+): { accept(socket: Socket, isHttp2: boolean, reason: EtcdError): void; drain(): void } {
+  const reasons = new WeakMap<Socket, EtcdError>();
+  const limits = { ...portLimits(), maxCallsPerConnection: 128, maxCalls: 4096 };
+  const servers = httpServers(limits, report, (exchange, headers, isGrpcCall) => {
+    const reason = reasons.get(exchange.connection.socket) as EtcdError;
+    if (isGrpcCall) return void exchange.end(grpcRefusal(reason));
+    const isProbe = reason.http === 503 && probePath.test(headers[':path'] ?? '');
+    return isProbe ? answerJson(exchange, headers, begin, pages) : refuse(exchange, reason);
+  });
+  return {
+    accept(socket, isHttp2, reason) {
+      reasons.set(socket, reason);
+      servers.accept(socket, isHttp2);
+      setTimeout(() => socket.destroy(), refusalMs).unref();
+    },
+    drain: () => servers.drain(),
   };
 }
 
@@ -121,19 +177,11 @@ function whenKnown(socket: Socket, known: (isHttp2: boolean) => void): void {
 }
 
 function problemOf(socket: Socket): string | undefined {
-  if (!(socket instanceof TLSSocket)) return 'this store has certificates, and the client talks no TLS';
+  if (!(socket instanceof TLSSocket))
+    return 'this member requires TLS with a client certificate; use an https:// endpoint';
+  // Go clients also withhold a certificate whose authority the server does not list.
+  if (socket.getPeerX509Certificate() === undefined)
+    return "no client certificate was presented; this member requires one signed by the cluster's certificate authority";
   const problem = callerProblem(socket);
-  return problem && `the certificate of the client is not accepted: ${problem}`;
-}
-
-/** Says why, and reads nothing of what the caller has sent. */
-function turnAway(socket: Socket, isHttp2: boolean, reason: string): void {
-  if (isHttp2)
-    createHttp2Server()
-      .on('session', (session) =>
-        session.goaway(constants.NGHTTP2_INADEQUATE_SECURITY, 0, Buffer.from(reason)),
-      )
-      .emit('connection', socket);
-  else socket.end(`HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n${reason}\n`).resume();
-  setTimeout(() => socket.destroy(), 1000).unref();
+  return problem && `the client certificate was rejected: ${problem}`;
 }

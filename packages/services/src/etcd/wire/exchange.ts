@@ -1,52 +1,113 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Connection } from './port-connections.js';
 
+/** Request headers, with `:method` and `:path` as in HTTP/2. They can be large, so a call must not keep them. */
 export type Headers = Readonly<Record<string, string | undefined>>;
-
-/** Hears what becomes of a request. */
-export interface Receiver {
-  data(bytes: Buffer): void;
-  /** The request is whole. */
-  end(): void;
-  /** Nothing waits for the client any more. */
-  drained(): void;
-  /** The client is gone, or has given the request up. */
-  closed(): void;
-}
 
 /** Response headers or trailers. */
 export type Head = Readonly<Record<string, string>>;
 
-/** A request over HTTP of either version, and the way back. Nothing is sent once it is closed. */
-export interface Exchange {
-  /** With `:method` and `:path`, as in HTTP/2. */
-  readonly headers: Headers;
-  /** The bytes that the client has not taken yet. */
-  readonly waiting: number;
-  /** Asks the client to send no more, or to go on. Some may still come. */
-  pause(is: boolean): void;
-  /** @param head has `:status` */
-  respond(head: Head, hasTrailers?: boolean): void;
-  write(bytes: Uint8Array): void;
-  /** @param trailers in HTTP/2 only. Where nothing was sent yet, they are the head, too */
-  end(trailers?: Head): void;
+/** Receives the events of a request. */
+export interface Receiver {
+  data(bytes: Buffer): void;
+  /** The request is complete. */
+  end(): void;
+  /** The client has read everything that was written. */
+  drained(): void;
+  tick(elapsedMs: number): void;
+  /** The response is complete, or the client has cancelled the request or disconnected. */
+  closed(): void;
 }
 
-/** Begins to answer. @returns undefined if the rest of the request does not matter */
-export type Answer = (exchange: Exchange) => Receiver | undefined;
+/** Starts the response to a request. @returns undefined if the request body does not matter */
+export type Answer = (exchange: Exchange, headers: Headers) => Receiver | undefined;
 
-export function answerHttp1(request: IncomingMessage, response: ServerResponse, answer: Answer): void {
-  const { method, url, headers } = request;
-  const receiver = answer({
-    headers: { ...(headers as Headers), ':method': method, ':path': url },
-    get waiting() {
-      return response.writableLength;
-    },
-    pause: (is) => void (is ? request.pause() : request.resume()),
-    respond: ({ ':status': status, ...head }) => void response.writeHead(Number(status), head),
-    write: (bytes) => void response.write(bytes),
-    end: () => void response.end(),
-  });
-  request.on('error', () => {}).on('data', (bytes: Buffer) => receiver?.data(bytes));
-  request.on('end', () => receiver?.end());
-  response.on('drain', () => receiver?.drained()).on('close', () => receiver?.closed());
+/** Responses are written in chunks of this size, which shows whether a slow client is still reading. */
+const chunkBytes = 262_144;
+
+/** The heap that a queued buffer takes in addition to its bytes. */
+const bufferOverheadBytes = 128;
+
+/** A request over either version of HTTP, and its response. Nothing is sent once it is closed. */
+export abstract class Exchange {
+  readonly connection: Connection;
+  /** The response bytes that the client has not read yet. */
+  waiting = 0;
+  stalledMs = 0;
+  protected receiver: Receiver | undefined;
+  protected isClosed = false;
+  /** The bytes that were passed to `send` and are not written yet. */
+  protected sending = 0;
+  readonly #unsent: Uint8Array[] = [];
+  #charged = 0;
+  #ending: { readonly trailers: Head | undefined } | undefined;
+
+  constructor(connection: Connection) {
+    this.connection = connection;
+    connection.exchanges.add(this);
+    connection.port.calls += 1;
+  }
+
+  /** @param head includes `:status` @param hasTrailers whether `end` will pass trailers */
+  abstract respond(head: Head, hasTrailers?: boolean): void;
+  protected abstract send(chunk: Uint8Array, written: () => void): void;
+  protected abstract finish(trailers: Head | undefined): void;
+
+  write(bytes: Uint8Array): void {
+    if (this.isClosed || this.#ending !== undefined || bytes.length === 0) return;
+    this.waiting += bytes.length;
+    for (let at = 0; at < bytes.length; at += chunkBytes)
+      this.#unsent.push(bytes.length <= chunkBytes ? bytes : bytes.subarray(at, at + chunkBytes));
+    if (this.sending === 0) this.#flush();
+    this.#charge();
+    this.connection.port.checkOvershoot();
+  }
+
+  /** @param trailers HTTP/2 only. If `respond` was not called, they are the whole response and include `:status` */
+  end(trailers?: Head): void {
+    if (this.isClosed || this.#ending !== undefined) return;
+    this.#ending = { trailers };
+    if (this.#unsent.length === 0) this.finish(trailers);
+  }
+
+  tick(elapsedMs: number): void {
+    if (this.waiting > 0) this.stalledMs += elapsedMs;
+    this.receiver?.tick(elapsedMs);
+  }
+
+  closed(): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.connection.exchanges.delete(this);
+    this.connection.port.calls -= 1;
+    this.#unsent.length = 0;
+    this.waiting = 0;
+    this.#charge();
+    this.receiver?.closed();
+  }
+
+  #flush(): void {
+    let count = 0;
+    for (; count < this.#unsent.length && this.sending < chunkBytes; count += 1)
+      this.sending += (this.#unsent[count] as Uint8Array).length;
+    const parts = this.#unsent.splice(0, count);
+    this.send(count === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts), () => this.#written());
+    if (this.#ending !== undefined && this.#unsent.length === 0) this.finish(this.#ending.trailers);
+  }
+
+  #written(): void {
+    if (this.isClosed) return;
+    this.waiting -= this.sending;
+    this.sending = 0;
+    this.stalledMs = 0;
+    this.connection.pings = 0;
+    if (this.#unsent.length > 0) this.#flush();
+    this.#charge();
+    if (this.waiting === 0) this.receiver?.drained();
+  }
+
+  #charge(): void {
+    const bytes = this.waiting + bufferOverheadBytes * this.#unsent.length;
+    this.connection.responses.addUnread(bytes - this.#charged);
+    this.#charged = bytes;
+  }
 }

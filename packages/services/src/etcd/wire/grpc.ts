@@ -1,30 +1,50 @@
-import { Call, type Line, longestMessage, receiverOf } from './call.js';
+import type { Line } from './call.js';
 import { EtcdError, noMethod } from './etcd-errors.js';
 import type { MessageName } from './etcd-messages.js';
 import { type Begin, grpcMethods } from './etcd-methods.js';
-import type { Exchange, Head, Receiver } from './exchange.js';
+import type { Exchange, Head, Headers, Receiver } from './exchange.js';
+import { parseTimeout } from './grpc-timeout.js';
 import { type Chunks, isLarge } from './message-pages.js';
 import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
+import { type Framing, startCall } from './request-reader.js';
 
 /** Before each message stand a byte that says whether it is compressed, and its length in four. */
 const prefix = 5;
 
-/** Answers a call of gRPC, which is a stream of HTTP/2. */
-export function answerGrpc(exchange: Exchange, begin: Begin): Receiver | undefined {
-  const { ':path': path = '', hasleader } = exchange.headers;
+const grpcContentType = /^application\/grpc(?:$|[+;])/;
+
+/** Whether an HTTP/2 request is meant for gRPC rather than the gateway, even if it is malformed. */
+export function isGrpc({ 'content-type': type, ':path': path = '' }: Headers): boolean {
+  return type?.startsWith('application/grpc') === true || grpcMethods.has(path);
+}
+
+/** Answers a gRPC call, which is an HTTP/2 stream. */
+export function answerGrpc(exchange: Exchange, headers: Headers, begin: Begin): Receiver | undefined {
+  const { ':path': path = '', ':method': verb, 'content-type': type = '' } = headers;
   const method = grpcMethods.get(path);
-  const line = new GrpcLine(exchange, method?.response ?? 'Empty');
-  if (method === undefined) {
-    line.finish(noMethod(path));
-    return undefined;
+  const timeoutMs = parseTimeout(headers['grpc-timeout'], 'internal');
+  if (!grpcContentType.test(type)) {
+    const error = new EtcdError('invalid', `invalid gRPC request content-type "${type.slice(0, 100)}"`);
+    return void exchange.end({ ...grpcRefusal(error), ':status': '415' });
   }
+  if (verb !== 'POST') {
+    const error = new EtcdError('internal', 'gRPC requests must use the method POST');
+    return void exchange.end({ ...grpcRefusal(error), ':status': '405', allow: 'POST' });
+  }
+  if (timeoutMs instanceof EtcdError)
+    return void exchange.end({ ...grpcRefusal(timeoutMs), ':status': '400' });
+  if (method === undefined) return void exchange.end(grpcRefusal(noMethod(path, 'unimplemented')));
+  const line = new GrpcLine(
+    exchange,
+    method.response,
+    headers['grpc-encoding'] === undefined ? head : fullHead,
+  );
   // A client may wait for the head before it sends anything.
   if (method.isStream) line.open();
-  const call = new Call(line, hasleader === 'true');
-  const messages = new Messages();
-  return receiverOf(exchange, call, begin(method, call), (data) =>
-    data === undefined ? [] : messages.add(data).map((bytes) => decode(method.request, bytes)),
-  );
+  const { connection } = exchange;
+  const framing = new GrpcFraming(method.request, connection.port.limits.maxMessageBytes);
+  const needsLeader = headers['hasleader'] === 'true';
+  return startCall(connection, begin, { method, needsLeader, timeoutMs, line, framing });
 }
 
 function decode(name: MessageName, bytes: Buffer): object {
@@ -36,40 +56,34 @@ function decode(name: MessageName, bytes: Buffer): object {
   }
 }
 
-/** Takes messages out of pieces that are cut anywhere. */
-class Messages {
-  #pieces: Buffer[] = [];
-  #length = 0;
-  /** Nothing is joined before so many bytes are there: at each piece, that would take quadratic time. */
-  #wanted = prefix;
+class GrpcFraming implements Framing {
+  readonly #request: MessageName;
+  readonly #maxBytes: number;
 
-  /** @returns the messages that are whole now @throws EtcdError for one that is compressed or too long */
-  add(data: Buffer): readonly Buffer[] {
-    this.#pieces.push(data);
-    this.#length += data.length;
-    if (this.#length < this.#wanted) return [];
-    const found: Buffer[] = [];
-    let rest = this.#pieces.length === 1 ? data : Buffer.concat(this.#pieces);
-    for (this.#wanted = endIn(rest); rest.length >= this.#wanted; this.#wanted = endIn(rest)) {
-      found.push(rest.subarray(prefix, this.#wanted));
-      rest = rest.subarray(this.#wanted);
-    }
-    this.#pieces = rest.length === 0 ? [] : [rest];
-    this.#length = rest.length;
-    return found;
+  constructor(request: MessageName, maxBytes: number) {
+    this.#request = request;
+    this.#maxBytes = maxBytes;
   }
-}
 
-/** The end of the first message, or of its prefix if that is not whole. */
-function endIn(bytes: Buffer): number {
-  if (bytes.length < prefix) return prefix;
-  if (bytes[0] !== 0) throw new EtcdError('unimplemented', 'synod takes no compressed messages.');
-  const length = bytes.readUInt32BE(1);
-  if (length <= longestMessage) return prefix + length;
-  throw new EtcdError(
-    'exhausted',
-    `grpc: received message larger than max (${length} vs. ${longestMessage})`,
-  );
+  lengthOf(bytes: Buffer): number {
+    if (bytes.length < prefix) return Number.POSITIVE_INFINITY;
+    if (bytes[0] !== 0) throw new EtcdError('unimplemented', 'synod takes no compressed messages.');
+    const length = bytes.readUInt32BE(1);
+    if (length <= this.#maxBytes) return prefix + length;
+    throw new EtcdError(
+      'exhausted',
+      `grpc: received message larger than max (${length} vs. ${this.#maxBytes})`,
+    );
+  }
+
+  decode(message: Buffer): object {
+    return decode(this.#request, message.subarray(prefix));
+  }
+
+  finish(rest: Buffer): undefined {
+    if (rest.length > 0)
+      throw new EtcdError('internal', 'grpc: the request ends in the middle of a message.');
+  }
 }
 
 function prefixFor(length: number): Buffer {
@@ -85,16 +99,20 @@ export function frameMessage(name: MessageName, message: object): Buffer {
 }
 
 const head: Head = { ':status': '200', 'content-type': 'application/grpc' };
+/** Only errors and calls that name an encoding pay for the extra header. */
+const fullHead: Head = { ...head, 'grpc-accept-encoding': 'identity' };
 const done: Head = { 'grpc-status': '0' };
 
 class GrpcLine implements Line {
   readonly #exchange: Exchange;
   readonly #response: MessageName;
+  readonly #head: Head;
   #isOpen = false;
 
-  constructor(exchange: Exchange, response: MessageName) {
+  constructor(exchange: Exchange, response: MessageName, responseHead: Head) {
     this.#exchange = exchange;
     this.#response = response;
+    this.#head = responseHead;
   }
 
   get waiting(): number {
@@ -109,7 +127,7 @@ class GrpcLine implements Line {
   }
 
   open(): void {
-    if (!this.#isOpen) this.#exchange.respond(head, true);
+    if (!this.#isOpen) this.#exchange.respond(this.#head, true);
     this.#isOpen = true;
   }
 
@@ -120,8 +138,13 @@ class GrpcLine implements Line {
 
   finish(error: EtcdError | undefined): void {
     const trailers = error === undefined ? done : trailersOf(error);
-    this.#exchange.end(this.#isOpen ? trailers : { ...head, ...trailers });
+    this.#exchange.end(this.#isOpen ? trailers : { ...fullHead, ...trailers });
   }
+}
+
+/** The trailers-only response for a call that is refused before it starts. */
+export function grpcRefusal(error: EtcdError): Head {
+  return { ...fullHead, ...trailersOf(error) };
 }
 
 /** The characters of an error that are sent: all headers must fit into one frame. */

@@ -1,113 +1,175 @@
-import { createServer, type Http2Server, type ServerHttp2Stream } from 'node:http2';
-import type { Answer, Exchange, Head, Headers, Receiver } from './exchange.js';
+import { constants, createServer, type ServerHttp2Session, type ServerHttp2Stream } from 'node:http2';
+import { EtcdError } from './etcd-errors.js';
+import { type Answer, Exchange, type Head, type Headers } from './exchange.js';
+import { grpcRefusal, isGrpc } from './grpc.js';
+import type { Connection, HttpServer } from './port-connections.js';
+import type { PortLimits } from './port-limits.js';
 
-/** Limits that Node and nghttp2 enforce on each connection. */
-const options = {
-  settings: { initialWindowSize: 1_048_576, maxConcurrentStreams: 32_768, maxHeaderListSize: 65_536 },
-  maxHeaderListPairs: 128,
-  /** In MB. */
-  maxSessionMemory: 128,
-  // Node 20 ignores these two and uses nghttp2's defaults: a burst of 1,000, then 33 per second.
-  streamResetBurst: 10_000,
-  streamResetRate: 1000,
-};
+/** The limits that Node and nghttp2 enforce on each connection. */
+function sessionOptions({ maxCallsPerConnection }: PortLimits): object {
+  return {
+    settings: {
+      initialWindowSize: 1_048_576,
+      maxConcurrentStreams: maxCallsPerConnection,
+      maxHeaderListSize: 65_536,
+    },
+    maxHeaderListPairs: 128,
+    // In MB: the state of all streams, the unread responses, and `maxAbandonedBytes`.
+    maxSessionMemory: 192,
+    // Node 20 ignores these two and uses nghttp2's defaults: a burst of 1,000, then 33 per second.
+    streamResetBurst: 10_000,
+    streamResetRate: 1000,
+  };
+}
 
 const connectionWindowBytes = 16_777_216;
 
-/** Responses reach nghttp2 in chunks, because queued bytes count against `maxSessionMemory`. */
-const chunkBytes = 262_144;
+/**
+ * Node 20 and 22 keep counting the unsent data of a cancelled stream against `maxSessionMemory`, and would eventually
+ * refuse every new stream. After this many bytes, a graceful GOAWAY moves the client to a new connection.
+ */
+const maxAbandonedBytes = 67_108_864;
 
-/** Creates a server that does not listen: the port passes it sockets through the `connection` event. */
-export function http2Server(answer: Answer): Http2Server {
-  return createServer(options)
-    .on('session', (session) => session.setLocalWindowSize(connectionWindowBytes))
-    .on('stream', (stream, headers) => new Http2Exchange(stream, headers as Headers).start(answer));
+/** PINGs per second without response data in between. gRPC clients ping after data, to estimate the bandwidth. */
+const maxPings = 200;
+
+/** Node keeps `:authority` and `:scheme` for the life of the stream. */
+const maxOriginLength = 512;
+
+export function http2Server(limits: PortLimits, answer: Answer): HttpServer {
+  const server = createServer(sessionOptions(limits));
+  const sessions = new Set<ServerHttp2Session>();
+  return {
+    accept(connection) {
+      server.once('session', (session) => {
+        sessions.add(session);
+        session.once('close', () => sessions.delete(session));
+        session.setLocalWindowSize(connectionWindowBytes);
+        supervise(session, connection);
+        serveStreams(session, connection, answer);
+      });
+      server.emit('connection', connection.socket);
+    },
+    drain() {
+      for (const session of sessions) session.close();
+    },
+  };
 }
 
 function ignore(): void {}
 
-class Http2Exchange implements Exchange {
-  readonly headers: Headers;
-  waiting = 0;
-  readonly #stream: ServerHttp2Stream;
-  readonly #unsent: Uint8Array[] = [];
-  #receiver: Receiver | undefined;
-  #isWriting = false;
-  #isEnding = false;
-  #trailers: Head | undefined;
-
-  constructor(stream: ServerHttp2Stream, headers: Headers) {
-    this.#stream = stream;
-    this.headers = headers;
-  }
-
-  start(answer: Answer): void {
-    const stream = this.#stream.on('error', ignore);
+function serveStreams(session: ServerHttp2Session, connection: Connection, answer: Answer): void {
+  let abandonedBytes = 0;
+  const abandoned = (bytes: number): void => {
+    abandonedBytes += bytes;
+    if (abandonedBytes > maxAbandonedBytes) setImmediate(() => session.close());
+  };
+  session.on('stream', (stream, given) => {
+    stream.on('error', ignore);
     if (stream.closed) return void stream.destroy();
-    const receiver = answer(this);
-    this.#receiver = receiver;
-    stream.on('data', (bytes: Buffer) => receiver?.data(bytes));
-    // Node reports a reset with NO_ERROR as the end of the request.
-    stream.on('end', () => (stream.closed ? stream.destroy() : receiver?.end()));
-    stream.on('close', () => receiver?.closed());
+    const headers = given as Headers;
+    const refusal = refusalOf(connection, headers);
+    const exchange = new Http2Exchange(connection, stream, abandoned);
+    if (refusal === undefined) return exchange.listen(answer, headers);
+    // A refusal has no body, because flow control would let the client keep the stream open.
+    exchange.end({ ...grpcRefusal(refusal), ...(!isGrpc(headers) && { ':status': String(refusal.http) }) });
+    exchange.closed();
+  });
+}
+
+function refusalOf(connection: Connection, headers: Headers): EtcdError | undefined {
+  const { ':authority': authority = headers['host'] ?? '', ':scheme': scheme = '' } = headers;
+  if (authority.length + scheme.length > maxOriginLength)
+    return new EtcdError('invalid', `synod: the authority exceeds the limit of ${maxOriginLength} bytes.`);
+  const reason = connection.callRefusal();
+  return reason === undefined ? undefined : new EtcdError('exhausted', `synod: ${reason}.`);
+}
+
+/**
+ * Limits PINGs, and closes a connection that does not acknowledge our SETTINGS or, while it has no calls, our PING.
+ * This is also the timeout for headers: Node does not report an unfinished header block, but no frame can follow one.
+ */
+function supervise(session: ServerHttp2Session, connection: Connection): void {
+  const { receiveTimeoutMs } = connection.port.limits;
+  let awaited: 'SETTINGS' | 'PING' | undefined = 'SETTINGS';
+  let waitedMs = 0;
+  const acknowledged = (): void => {
+    awaited = undefined;
+    waitedMs = 0;
+  };
+  session.once('localSettings', acknowledged);
+  session.on('ping', () => {
+    connection.pings += 1;
+    if (connection.pings <= maxPings) return;
+    // gRPC clients recognize this text and double their keepalive interval.
+    session
+      .removeAllListeners('ping')
+      .goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
+    connection.onTick = () => connection.drop(`it sent more than ${maxPings} PINGs per second`);
+  });
+  connection.onTick = (elapsedMs) => {
+    connection.pings = 0;
+    waitedMs = connection.exchanges.size > 0 && awaited !== 'SETTINGS' ? 0 : waitedMs + elapsedMs;
+    if (waitedMs <= (awaited === undefined ? receiveTimeoutMs / 2 : receiveTimeoutMs)) return;
+    if (session.closed || session.destroyed) connection.socket.destroy();
+    else if (awaited !== undefined)
+      connection.drop(`it did not acknowledge ${awaited} within ${receiveTimeoutMs / 1000} s`);
+    else {
+      awaited = 'PING';
+      waitedMs = 0;
+      session.ping(acknowledged);
+    }
+  };
+}
+
+const withTrailers = { waitForTrailers: true, sendDate: false };
+const headersOnly = { endStream: true, sendDate: false };
+
+class Http2Exchange extends Exchange {
+  readonly #stream: ServerHttp2Stream;
+  readonly #abandoned: (bytes: number) => void;
+
+  constructor(connection: Connection, stream: ServerHttp2Stream, abandoned: (bytes: number) => void) {
+    super(connection);
+    this.#stream = stream;
+    this.#abandoned = abandoned;
   }
 
-  pause(is: boolean): void {
-    if (is) this.#stream.pause();
-    else this.#stream.resume();
+  listen(answer: Answer, headers: Headers): void {
+    const stream = this.#stream;
+    this.receiver = answer(this, headers);
+    stream.on('data', (bytes: Buffer) => this.receiver?.data(bytes));
+    // Node reports a reset with NO_ERROR as the end of the request.
+    stream.on('end', () => (stream.closed ? stream.destroy() : this.receiver?.end()));
+    stream.on('close', () => {
+      if (this.sending > 0) this.#abandoned(this.sending);
+      this.closed();
+    });
   }
 
   respond(head: Head, hasTrailers = false): void {
-    const stream = this.#stream;
-    if (stream.closed) return;
-    stream.respond(head, { waitForTrailers: hasTrailers, sendDate: false } as object);
-    if (hasTrailers) stream.on('wantTrailers', () => this.#sendTrailers());
+    if (!this.#stream.closed) this.#stream.respond(head, hasTrailers ? withTrailers : undefined);
   }
 
-  write(bytes: Uint8Array): void {
-    if (this.#stream.writableEnded || bytes.length === 0) return;
-    this.waiting += bytes.length;
-    for (let at = 0; at < bytes.length; at += chunkBytes)
-      this.#unsent.push(bytes.length <= chunkBytes ? bytes : bytes.subarray(at, at + chunkBytes));
-    if (!this.#isWriting) this.#flush();
+  protected send(chunk: Uint8Array, written: () => void): void {
+    // Node has already ended the response to a HEAD request.
+    if (!this.#stream.writableEnded) this.#stream.write(chunk, written);
   }
 
-  end(trailers?: Head): void {
+  protected finish(trailers: Head | undefined): void {
     const stream = this.#stream;
     if (stream.closed) return;
-    this.#isEnding = true;
-    this.#trailers = trailers;
     if (!stream.headersSent) {
-      stream.respond(trailers, { endStream: true, sendDate: false } as object);
+      stream.respond(trailers, headersOnly);
       this.#stopRequest();
-    } else if (this.#unsent.length === 0) this.#finish();
-  }
-
-  /** Writes about one chunk, and continues when the socket has taken it. */
-  #flush(): void {
-    let [count, length] = [0, 0];
-    for (; count < this.#unsent.length && length < chunkBytes; count += 1)
-      length += (this.#unsent[count] as Uint8Array).length;
-    const parts = this.#unsent.splice(0, count);
-    this.#isWriting = true;
-    this.#stream.write(count === 1 ? parts[0] : Buffer.concat(parts), () => {
-      this.#isWriting = false;
-      if (this.#stream.closed) return;
-      this.waiting -= length;
-      if (this.#unsent.length > 0) this.#flush();
-      else this.#receiver?.drained();
-    });
-    if (this.#isEnding && this.#unsent.length === 0) this.#finish();
-  }
-
-  #finish(): void {
-    if (this.#trailers === undefined) this.#stream.end(() => this.#stopRequest());
-    else this.#stream.end();
-  }
-
-  #sendTrailers(): void {
-    this.#stream.sendTrailers(this.#trailers ?? {});
-    this.#stopRequest();
+    } else if (trailers === undefined) stream.end(() => this.#stopRequest());
+    else
+      stream
+        .on('wantTrailers', () => {
+          stream.sendTrailers(trailers);
+          this.#stopRequest();
+        })
+        .end();
   }
 
   /** Tells the client not to send the rest of a request whose response is complete. */

@@ -1,9 +1,11 @@
-import { Call, type Line, longestMessage, receiverOf } from './call.js';
-import { EtcdError, noMethod } from './etcd-errors.js';
+import type { Line } from './call.js';
+import { asEtcdError, EtcdError, noMethod } from './etcd-errors.js';
 import type { MessageName } from './etcd-messages.js';
 import { type Begin, gatewayMethods, type Method } from './etcd-methods.js';
-import type { Exchange, Receiver } from './exchange.js';
+import type { Exchange, Headers, Receiver } from './exchange.js';
+import { parseTimeout } from './grpc-timeout.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
+import { type Framing, startCall } from './request-reader.js';
 
 /** Answers a GET such as `/health` with a status and a body; undefined for any other path. */
 export type Pages = (
@@ -12,13 +14,13 @@ export type Pages = (
 ) => Promise<readonly [number, object | string] | undefined>;
 
 /** Does what etcd's gateway does: the methods of gRPC as JSON, for curl and for clients without gRPC. */
-export function answerJson(exchange: Exchange, begin: Begin, pages: Pages): Receiver | undefined {
-  const {
-    ':path': url = '',
-    ':method': verb,
-    origin,
-    'grpc-metadata-hasleader': hasLeader,
-  } = exchange.headers;
+export function answerJson(
+  exchange: Exchange,
+  headers: Headers,
+  begin: Begin,
+  pages: Pages,
+): Receiver | undefined {
+  const { ':path': url = '', ':method': verb, origin } = headers;
   const [path = '', query] = url.split('?', 2);
   const method = gatewayMethods.get(path.replace(/^\/v3(?:beta)?\//, ''));
   // A browser lets any page send a POST to 127.0.0.1, and says with this that it does.
@@ -26,11 +28,19 @@ export function answerJson(exchange: Exchange, begin: Begin, pages: Pages): Rece
     return refuse(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
   if (method === undefined) return void answerPage(exchange, path, pages(path, new URLSearchParams(query)));
   if (verb !== 'POST') return refuse(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
-  const call = new Call(lineOf(exchange, method), hasLeader === 'true');
-  const objects = new JsonObjects();
-  return receiverOf(exchange, call, begin(method, call), (data) =>
-    (data === undefined ? objects.rest() : objects.add(data)).map((text) => decode(method.request, text)),
-  );
+  const timeoutMs = parseTimeout(headers['grpc-timeout'], 'invalid');
+  if (timeoutMs instanceof EtcdError) return refuse(exchange, timeoutMs);
+  const { connection } = exchange;
+  // base64 makes bytes a third longer, and names take room.
+  const framing = new JsonFraming(method.request, 2 * connection.port.limits.maxMessageBytes);
+  const needsLeader = headers['grpc-metadata-hasleader'] === 'true';
+  return startCall(connection, begin, {
+    method,
+    needsLeader,
+    timeoutMs,
+    line: lineOf(exchange, method),
+    framing,
+  });
 }
 
 function decode(name: MessageName, text: string): object {
@@ -44,12 +54,16 @@ function decode(name: MessageName, text: string): object {
 }
 
 async function answerPage(exchange: Exchange, path: string, found: ReturnType<Pages>): Promise<void> {
-  const page = await found;
-  if (page === undefined) refuse(exchange, noMethod(path));
-  else answerWith(exchange, ...page);
+  try {
+    const page = await found;
+    if (page === undefined) refuse(exchange, noMethod(path, 'notFound'));
+    else answerWith(exchange, ...page);
+  } catch (error) {
+    refuse(exchange, asEtcdError(error));
+  }
 }
 
-function refuse(exchange: Exchange, { http, code, message }: EtcdError): undefined {
+export function refuse(exchange: Exchange, { http, code, message }: EtcdError): undefined {
   answerWith(exchange, http, { code, message });
 }
 
@@ -59,8 +73,7 @@ function answerWith(exchange: Exchange, status: number, body: object | string): 
     ':status': String(status),
     'content-type': isText ? 'text/plain; charset=utf-8' : 'application/json',
   });
-  if (exchange.headers[':method'] !== 'HEAD')
-    exchange.write(Buffer.from(isText ? body : JSON.stringify(body)));
+  exchange.write(Buffer.from(isText ? body : JSON.stringify(body)));
   exchange.end();
 }
 
@@ -92,48 +105,46 @@ function lineOf(exchange: Exchange, { response: name, isStream }: Method): Line 
 
 const [quote, backslash, opening, closing] = Buffer.from('"\\{}');
 
-/** base64 makes bytes a third longer, and names take room. */
-const longestObject = 2 * longestMessage;
+/** No whitespace character in JSON has a higher code. */
+const space = 32;
 
-/** Takes objects of JSON out of pieces that are cut anywhere. Each is taken as soon as it is whole: a watch has no end. */
-class JsonObjects {
-  #pieces: Buffer[] = [];
-  #length = 0;
+/** Finds the objects in a stream of JSON. Each is taken as soon as it is complete, because a watch has no end. */
+class JsonFraming implements Framing {
+  readonly #request: MessageName;
+  readonly #maxBytes: number;
+  #scanned = 0;
   #depth = 0;
   #within: 'structure' | 'text' | 'escape' = 'structure';
   #hasAny = false;
 
-  /** @throws EtcdError for one that is too long */
-  add(data: Buffer): readonly string[] {
-    const found: string[] = [];
-    let from = 0;
-    for (let at = 0; at < data.length; at += 1) {
-      if (!this.#ends(data[at])) continue;
-      found.push(this.#take(data.subarray(from, at + 1)));
-      from = at + 1;
-    }
-    this.#pieces.push(data.subarray(from));
-    this.#length += data.length - from;
-    if (this.#length <= longestObject) return found;
-    throw new EtcdError('exhausted', `synod: a request may have ${longestObject} bytes of JSON.`);
+  constructor(request: MessageName, maxBytes: number) {
+    this.#request = request;
+    this.#maxBytes = maxBytes;
   }
 
-  /** The text after the last object, if it is more than blanks. No text at all stands for an empty object. */
-  rest(): readonly string[] {
-    const instead = this.#hasAny ? [] : ['{}'];
-    const text = this.#take(Buffer.alloc(0));
-    return text === '' ? instead : [text];
+  lengthOf(bytes: Buffer): number {
+    // Whitespace after an object must not count as an unfinished request.
+    const blanks = this.#scanned > 0 ? 0 : bytes.findIndex((byte) => byte > space);
+    if (blanks !== 0) return blanks < 0 ? bytes.length : blanks;
+    const end = Math.min(bytes.length, this.#maxBytes);
+    for (let at = this.#scanned; at < end; at += 1) if (this.#ends(bytes[at])) return at + 1;
+    this.#scanned = end;
+    if (bytes.length <= this.#maxBytes) return Number.POSITIVE_INFINITY;
+    throw new EtcdError('exhausted', `synod: a request may have ${this.#maxBytes} bytes of JSON.`);
   }
 
-  #take(last: Buffer): string {
+  decode(message: Buffer): object | undefined {
+    this.#scanned = 0;
     // A file that curl sends may begin with a BOM, which `trim` takes away.
-    const text = Buffer.concat([...this.#pieces, last])
-      .toString()
-      .trim();
-    this.#pieces = [];
-    this.#length = 0;
+    const text = message.toString().trim();
+    if (text === '') return undefined;
     this.#hasAny = true;
-    return text;
+    return decode(this.#request, text);
+  }
+
+  /** An empty body stands for an empty object. */
+  finish(rest: Buffer): object | undefined {
+    return this.decode(rest) ?? (this.#hasAny ? undefined : decode(this.#request, '{}'));
   }
 
   #ends(byte: number | undefined): boolean {

@@ -1,0 +1,95 @@
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { type Answer, Exchange, type Head, type Headers } from './exchange.js';
+import type { Connection, HttpServer } from './port-connections.js';
+import type { PortLimits } from './port-limits.js';
+
+/** A connection with more pipelined requests than this is not read until some are answered. */
+const maxPipelined = 16;
+
+export function http1Server({ receiveTimeoutMs }: PortLimits, answer: Answer): HttpServer {
+  const connections = new WeakMap<Socket, Connection>();
+  const options = {
+    maxHeaderSize: 16_384,
+    headersTimeout: receiveTimeoutMs,
+    connectionsCheckingInterval: Math.ceil(receiveTimeoutMs / 10),
+    // The request of a watch never ends, so `RequestReader` times each message instead.
+    requestTimeout: 0,
+  };
+  const server = createServer(options, (request, response) =>
+    serveRequest(connections.get(request.socket) as Connection, request, response, answer),
+  );
+  // Node starts checking `headersTimeout` on this event.
+  server.emit('listening');
+  return {
+    accept(connection) {
+      const { socket, exchanges } = connection;
+      connections.set(socket, connection);
+      server.emit('connection', socket);
+      // Node resumes the socket after every request.
+      socket.on('resume', () => exchanges.size > maxPipelined && socket.pause());
+    },
+    drain: () => void server.close(),
+  };
+}
+
+function serveRequest(
+  connection: Connection,
+  request: IncomingMessage,
+  response: ServerResponse,
+  answer: Answer,
+): void {
+  const { socket, exchanges } = connection;
+  request.on('error', () => {});
+  if (socket.destroyed) return;
+  const refusal = connection.callRefusal();
+  // The refusal of a pipelined request would have to wait for its turn, in memory.
+  if (refusal !== undefined && response.socket === null) return connection.drop(refusal);
+  if (refusal !== undefined) {
+    response.writeHead(429, { 'content-type': 'application/json', connection: 'close' });
+    return void response.end(JSON.stringify({ code: 8, message: `synod: ${refusal}.` }));
+  }
+  const exchange = new Http1Exchange(connection, response);
+  if (exchanges.size > maxPipelined) socket.pause();
+  // Pipelined requests run one at a time: in order, and no faster than the client reads the responses.
+  if (response.socket !== null) exchange.listen(request, answer);
+  else response.once('socket', () => setImmediate(() => exchange.listen(request, answer)));
+}
+
+class Http1Exchange extends Exchange {
+  readonly #response: ServerResponse;
+
+  constructor(connection: Connection, response: ServerResponse) {
+    super(connection);
+    this.#response = response;
+  }
+
+  listen(request: IncomingMessage, answer: Answer): void {
+    if (this.isClosed) return;
+    const { method, url, headers } = request;
+    this.receiver = answer(this, { ...(headers as Headers), ':method': method, ':path': url });
+    request.on('data', (bytes: Buffer) => this.receiver?.data(bytes));
+    request.on('end', () => this.receiver?.end());
+    this.#response.on('close', () => {
+      this.closed();
+      const { socket, exchanges, port } = this.connection;
+      if (exchanges.size === maxPipelined) socket.resume();
+      if (request.complete || socket.destroyed) return;
+      // Node discards the rest of the body for as long as the client keeps sending.
+      const timer = setTimeout(() => socket.destroy(), port.limits.receiveTimeoutMs).unref();
+      request.once('end', () => clearTimeout(timer));
+    });
+  }
+
+  respond({ ':status': status, ...head }: Head): void {
+    if (!this.isClosed) this.#response.writeHead(Number(status), head);
+  }
+
+  protected send(chunk: Uint8Array, written: () => void): void {
+    this.#response.write(chunk, written);
+  }
+
+  protected finish(): void {
+    this.#response.end();
+  }
+}

@@ -1,0 +1,69 @@
+import type { Call } from './call.js';
+import { EtcdError } from './etcd-errors.js';
+import type { PortLimits } from './port-limits.js';
+
+/** Smaller requests are bounded by the limit on calls, so a flood of large ones never gets them refused. */
+const freeBytes = 1024;
+
+/** The memory that the unfinished requests of a port hold. */
+export interface RequestBudget {
+  readonly limits: PortLimits;
+  bytes: number;
+  /** The requests that can be refused without leaving their outcome unknown, oldest first. */
+  readonly evictable: Set<RequestCharge>;
+}
+
+/** The part of the request budget that one connection uses. */
+export interface RequestShare {
+  readonly port: RequestBudget;
+  bytes: number;
+}
+
+/** The memory that one call holds for its requests. */
+export class RequestCharge {
+  readonly #share: RequestShare;
+  readonly #call: Call;
+  #bytes = 0;
+
+  constructor(share: RequestShare, call: Call) {
+    this.#share = share;
+    this.#call = call;
+  }
+
+  /**
+   * Sets the charge. A full port evicts its oldest requests, so stalled clients cannot lock others out.
+   *
+   * @throws EtcdError if the charge grows and does not fit
+   */
+  set(held: number, isEvictable: boolean): void {
+    const { port } = this.#share;
+    const bytes = held > freeBytes ? held : 0;
+    if (bytes === 0 && this.#bytes === 0) return;
+    const growth = bytes - this.#bytes;
+    if (growth > 0) this.#makeRoom(growth);
+    this.#bytes = bytes;
+    this.#share.bytes += growth;
+    port.bytes += growth;
+    if (bytes > 0 && isEvictable) port.evictable.add(this);
+    else port.evictable.delete(this);
+  }
+
+  #makeRoom(growth: number): void {
+    const { port } = this.#share;
+    const { maxUnfinishedBytes, maxUnfinishedBytesPerConnection } = port.limits;
+    if (this.#share.bytes + growth > maxUnfinishedBytesPerConnection)
+      throw overLimit('connection', maxUnfinishedBytesPerConnection);
+    for (const oldest of port.evictable) {
+      if (port.bytes + growth <= maxUnfinishedBytes || oldest === this) break;
+      oldest.#call.abort(overLimit('member', maxUnfinishedBytes));
+    }
+    if (port.bytes + growth > maxUnfinishedBytes) throw overLimit('member', maxUnfinishedBytes);
+  }
+}
+
+function overLimit(scope: string, limit: number): EtcdError {
+  return new EtcdError(
+    'exhausted',
+    `synod: unfinished requests on this ${scope} exceed the limit of ${limit} bytes. Send fewer large requests concurrently.`,
+  );
+}

@@ -1,0 +1,184 @@
+import { Call, type Line, type Listener } from './call.js';
+import { EtcdError } from './etcd-errors.js';
+import { type Begin, isOpenEnded, type Method, takesManyRequests } from './etcd-methods.js';
+import type { Receiver } from './exchange.js';
+import type { Connection } from './port-connections.js';
+import { RequestCharge } from './request-budget.js';
+
+/** Splits a request body into messages. Each method may throw an EtcdError. */
+export interface Framing {
+  /**
+   * Measures the first message. Until it is decoded, each call passes the same bytes with more appended.
+   *
+   * @returns its length, which may exceed the bytes received; infinity if that is not known yet
+   */
+  lengthOf(bytes: Buffer): number;
+  /** @returns undefined for padding between messages */
+  decode(message: Buffer): object | undefined;
+  /** Handles the bytes that remain at the end of the body. @returns a last request, if they imply one */
+  finish(rest: Buffer): object | undefined;
+}
+
+/** A call as gRPC or the gateway has parsed it from the request headers. */
+export interface CallRequest {
+  readonly method: Method;
+  readonly needsLeader: boolean;
+  readonly timeoutMs: number;
+  readonly line: Line;
+  readonly framing: Framing;
+}
+
+/** Starts a call. @returns the receiver for its request body */
+export function startCall(connection: Connection, begin: Begin, request: CallRequest): Receiver {
+  const { method, needsLeader, timeoutMs, line } = request;
+  // Renewals are tiny, and a lease must not expire because another call's response is unread.
+  const isThrottled = method.isStream && method.name !== 'LeaseKeepAlive';
+  const call = new Call(line, needsLeader, { timeoutMs, responses: connection.responses, isThrottled });
+  return new RequestReader(connection, call, request, begin(method, call));
+}
+
+const empty = Buffer.alloc(0);
+
+/** Each time this many bytes arrive, the receive timeout starts again. */
+const progressBytes = 16_384;
+
+/** The complete requests that may wait on a stream whose client sends faster than it is answered. */
+const maxBacklogBytes = 16_777_216;
+
+/**
+ * Buffers the body of a call, and passes its requests on as fast as the call accepts them.
+ *
+ * The HTTP stream is never paused, because Node would keep an object for each frame in the flow-control window.
+ */
+class RequestReader implements Receiver {
+  readonly #connection: Connection;
+  readonly #call: Call;
+  readonly #method: Method;
+  readonly #framing: Framing;
+  readonly #listener: Listener<object>;
+  readonly #charge: RequestCharge;
+  /** The bytes that are not passed on yet. Between reads, they are the end of the used part of `#storage`. */
+  #pending: Buffer = empty;
+  #storage: Buffer = empty;
+  #used = 0;
+  #expectedLength = Number.POSITIVE_INFINITY;
+  #state: 'reading' | 'ended' | 'done' = 'reading';
+  #silentMs = 0;
+  #received = 0;
+
+  constructor(connection: Connection, call: Call, request: CallRequest, listener: Listener<object>) {
+    this.#connection = connection;
+    this.#call = call;
+    this.#method = request.method;
+    this.#framing = request.framing;
+    this.#listener = listener;
+    this.#charge = new RequestCharge(connection.requests, call);
+    call.onResume = () => this.#read(empty);
+    call.whenOver(() => this.#stop(0));
+  }
+
+  data(bytes: Buffer): void {
+    this.#received += bytes.length;
+    this.#read(bytes);
+  }
+
+  end(): void {
+    if (this.#state === 'reading') this.#state = 'ended';
+    this.#read(empty);
+  }
+
+  drained(): void {
+    // Requests go first: a busy watch would otherwise fill the stream again before its cancellation is read.
+    this.#read(empty);
+    this.#call.drained();
+  }
+
+  tick(elapsedMs: number): void {
+    const isExpected = this.#pending.length > 0 || !takesManyRequests(this.#method);
+    const isLate = this.#state === 'reading' && isExpected && this.#call.acceptsRequests;
+    if (!isLate || this.#received >= progressBytes) return this.#progressed();
+    this.#silentMs += elapsedMs;
+    const { receiveTimeoutMs } = this.#connection.port.limits;
+    if (this.#silentMs <= receiveTimeoutMs) return;
+    const message = `synod: the request is incomplete and has stalled for ${receiveTimeoutMs / 1000} s.`;
+    this.#call.abort(new EtcdError('deadline', message));
+  }
+
+  closed(): void {
+    this.#call.closed();
+  }
+
+  #progressed(): void {
+    this.#silentMs = 0;
+    this.#received = 0;
+  }
+
+  #read(bytes: Buffer): void {
+    if (this.#state === 'done') return;
+    try {
+      if (this.#pending.length > 0) this.#append(bytes);
+      else this.#pending = bytes;
+      this.#deliver();
+      // A view would keep the socket's whole read buffer alive.
+      if (this.#pending.length > 0 && this.#storage === empty) this.#reallocate(this.#pending.length);
+    } catch (error) {
+      this.#call.fail(error);
+    }
+  }
+
+  #append(bytes: Buffer): void {
+    if (bytes.length === 0) return;
+    const length = this.#pending.length + bytes.length;
+    const limit = maxBacklogBytes + 2 * this.#connection.port.limits.maxMessageBytes;
+    if (length > limit)
+      throw new EtcdError('exhausted', `synod: the requests queued on this stream exceed ${limit} bytes.`);
+    if (this.#used + bytes.length > this.#storage.length) this.#reallocate(length);
+    this.#used += bytes.copy(this.#storage, this.#used);
+    this.#pending = this.#storage.subarray(this.#used - length, this.#used);
+  }
+
+  /** Never reuses the old buffer, because decoded requests point into it. */
+  #reallocate(length: number): void {
+    const capacity = this.#expectedLength < length ? 2 * length : Math.min(2 * length, this.#expectedLength);
+    this.#charge.set(capacity, true);
+    this.#storage = Buffer.allocUnsafeSlow(capacity);
+    this.#used = this.#pending.copy(this.#storage);
+    this.#pending = this.#storage.subarray(0, this.#used);
+  }
+
+  #deliver(): void {
+    while (this.#pending.length > 0 && this.#call.acceptsRequests) {
+      const length = this.#framing.lengthOf(this.#pending);
+      this.#expectedLength = length;
+      if (length > this.#pending.length) break;
+      const message = this.#pending.subarray(0, length);
+      this.#pending = length === this.#pending.length ? empty : this.#pending.subarray(length);
+      this.#take(this.#framing.decode(message), length);
+    }
+    if (this.#state !== 'done' && this.#pending.length === 0) this.#discard(0);
+    if (this.#state !== 'ended' || !this.#call.acceptsRequests) return;
+    this.#take(this.#framing.finish(this.#pending), 0);
+    this.#stop(0);
+    this.#listener.end?.();
+  }
+
+  #take(request: object | undefined, length: number): void {
+    if (request === undefined) return;
+    this.#call.checkActive();
+    this.#progressed();
+    // A single request stays in memory until its call is over.
+    if (!takesManyRequests(this.#method)) this.#stop(length);
+    this.#listener.take(request);
+  }
+
+  #stop(heldBytes: number): void {
+    this.#state = 'done';
+    this.#discard(heldBytes);
+  }
+
+  #discard(heldBytes: number): void {
+    this.#pending = empty;
+    this.#storage = empty;
+    this.#charge.set(heldBytes, isOpenEnded(this.#method));
+  }
+}

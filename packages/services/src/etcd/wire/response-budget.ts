@@ -1,0 +1,136 @@
+import type { PortLimits } from './port-limits.js';
+
+/**
+ * The memory that the unread responses of a port hold.
+ *
+ * Busy connections share the first half. The second half is for connections that have read almost everything, so a few
+ * stalled clients do not delay the others.
+ */
+export class ResponseBudget {
+  readonly limits: PortLimits;
+  unread = 0;
+  reserved = 0;
+  /** The connections with calls that wait for room, in round-robin order. */
+  readonly blocked: Set<ResponseShare> = new Set();
+  readonly #reservations = new Set<() => void>();
+  #expiry: NodeJS.Immediate | undefined;
+  #isWaking = false;
+
+  constructor(limits: PortLimits) {
+    this.limits = limits;
+  }
+
+  /** Releases a reservation in the next turn of the event loop at the latest. @returns a function that releases it now */
+  expireSoon(release: () => void): () => void {
+    this.#reservations.add(release);
+    this.#expiry ??= setImmediate(() => {
+      this.#expiry = undefined;
+      for (const due of this.#reservations) due();
+      this.#reservations.clear();
+    });
+    return () => {
+      if (this.#reservations.delete(release)) release();
+    };
+  }
+
+  /** Resumes waiting calls, in a microtask because the caller may be in the middle of applying a command. */
+  wake(): void {
+    if (this.#isWaking || this.blocked.size === 0) return;
+    this.#isWaking = true;
+    queueMicrotask(() => {
+      for (const share of this.blocked) {
+        if (this.unread + this.reserved >= this.limits.maxUnreadBytes) break;
+        share.resumeOne();
+      }
+      this.#isWaking = false;
+    });
+  }
+}
+
+/** The concurrent writes of a connection that return values. Their size is unknown until it is too late to wait. */
+const maxReturningWrites = 128;
+
+/** The part of the response budget that one connection uses. */
+export class ResponseShare {
+  unread = 0;
+  #reserved = 0;
+  #writes = 0;
+  readonly #port: ResponseBudget;
+  readonly #roomWaiters = new Set<() => void>();
+  readonly #writeWaiters = new Set<() => void>();
+
+  constructor(port: ResponseBudget) {
+    this.#port = port;
+  }
+
+  /** Whether the client must read before streams produce more. */
+  get isFull(): boolean {
+    return !this.#fits(this.unread, this.#port.unread);
+  }
+
+  /** Whether another response of unknown size may be built. */
+  get hasRoom(): boolean {
+    return this.#fits(this.unread + this.#reserved, this.#port.unread + this.#port.reserved);
+  }
+
+  #fits(own: number, total: number): boolean {
+    const { maxUnreadBytes, maxUnreadBytesPerConnection: limit } = this.#port.limits;
+    return total < maxUnreadBytes && own < (total < maxUnreadBytes / 2 ? limit : limit / 128);
+  }
+
+  addUnread(bytes: number): void {
+    this.unread += bytes;
+    this.#port.unread += bytes;
+    if (bytes < 0) this.#port.wake();
+  }
+
+  /**
+   * Stands in for a response that is about to be built. Without it, a burst of reads would all find room before the
+   * first response is counted.
+   *
+   * @returns a function that releases the reservation
+   */
+  reserve(): () => void {
+    const port = this.#port;
+    const bytes = Math.ceil(port.limits.maxUnreadBytesPerConnection / 32);
+    this.#reserved += bytes;
+    port.reserved += bytes;
+    return port.expireSoon(() => {
+      this.#reserved -= bytes;
+      port.reserved -= bytes;
+      port.wake();
+    });
+  }
+
+  /** Runs `resume` once there is room. @returns a function that cancels the wait */
+  whenRoom(resume: () => void): () => void {
+    this.#roomWaiters.add(resume);
+    this.#port.blocked.add(this);
+    return () => {
+      if (this.#roomWaiters.delete(resume) && this.#roomWaiters.size === 0) this.#port.blocked.delete(this);
+    };
+  }
+
+  resumeOne(): void {
+    if (!this.hasRoom) return;
+    const [resume] = this.#roomWaiters;
+    if (resume !== undefined) this.#roomWaiters.delete(resume);
+    this.#port.blocked.delete(this);
+    if (this.#roomWaiters.size > 0) this.#port.blocked.add(this);
+    resume?.();
+  }
+
+  /** Runs `start` once a write slot is free. @returns a function that frees the slot or cancels the wait */
+  whenWriteSlot(start: () => void): () => void {
+    if (this.#writes < maxReturningWrites) {
+      this.#writes += 1;
+      start();
+    } else this.#writeWaiters.add(start);
+    return () => {
+      if (this.#writeWaiters.delete(start)) return;
+      const [next] = this.#writeWaiters;
+      if (next === undefined) this.#writes -= 1;
+      else if (this.#writeWaiters.delete(next)) next();
+    };
+  }
+}
