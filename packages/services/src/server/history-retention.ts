@@ -64,7 +64,7 @@ export class HistoryRetention {
       return { type: 'note', name: settingNote('historyBytes'), text: noted?.toString() };
     if (settings.autoCompaction === false) return undefined;
     const revision = this.#compactionTarget(view);
-    return revision > view.size.compacted ? { type: 'compact', revision } : undefined;
+    return revision > Math.max(1, view.size.compacted) ? { type: 'compact', revision } : undefined;
   }
 
   /** The state machine enforces the allowance exactly. The limit is lifted while there is room for clearly more. */
