@@ -4,6 +4,7 @@ import { connect } from 'node:http2';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { NodeLog } from '@synod/runtime';
 import { type ServedStore, serveStore } from '@synod/services';
 import { onTestFinished, vi } from 'vitest';
 import { grpcMethods } from '../../src/etcd/wire/etcd-methods.js';
@@ -30,7 +31,7 @@ export async function servedMembers(...ids: readonly string[]) {
     await Promise.allSettled(running.map((member) => member.stop()));
     rmSync(folder, { recursive: true, force: true });
   });
-  const start = async (id: string, more: object = {}) => {
+  const start = async (id: string, more: object = {}, log: NodeLog = () => {}) => {
     const options = {
       id,
       cluster: 'test',
@@ -38,7 +39,7 @@ export async function servedMembers(...ids: readonly string[]) {
       data: join(folder, id),
       etcd: '127.0.0.1:0',
     };
-    const member = await serveStore({ ...options, http: await freeAddress(), ...more }, () => {});
+    const member = await serveStore({ ...options, http: await freeAddress(), ...more }, log);
     running.push(member);
     return Object.assign(member, { call: caller(member.etcd ?? '') });
   };
