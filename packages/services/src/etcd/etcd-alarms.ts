@@ -15,7 +15,7 @@ export function alarmsOf(member: EtcdMember): readonly Alarm[] {
   const differing = member.status.different?.members ?? [];
   return [
     ...raised(member),
-    ...differing.map((name) => ({ memberID: member.idOf(name), alarm: 'CORRUPT' }) as const),
+    ...differing.map((name) => ({ memberID: String(member.idOf(name)), alarm: 'CORRUPT' }) as const),
   ];
 }
 
@@ -62,7 +62,7 @@ export async function refuseForSpace(member: EtcdMember): Promise<never> {
   if (raised(member).length > 0) throw etcdError('no-space');
   await member.execute({
     type: 'note',
-    name: noteFor({ alarm: 'NOSPACE', memberID: member.idOf(member.status.member) }),
+    name: noteFor({ alarm: 'NOSPACE', memberID: String(member.idOf(member.status.member)) }),
     text: '',
   });
   throw etcdError('no-space');

@@ -1,5 +1,6 @@
 import { hasCode } from '../service-errors.js';
-import type { KeyValue, RangeReply } from '../store/commands.js';
+import { checkReadable } from '../store/answer-range.js';
+import type { RangeReply } from '../store/commands.js';
 import type {
   AnyRange,
   FullAnswer,
@@ -7,9 +8,13 @@ import type {
   FullOperation,
   FullTransaction,
 } from '../store/full-commands.js';
-import { wholeRange, withBounds } from '../store/range-pages.js';
-import { checkAlarms, checkSpace, refuseForSpace, usedBy } from './etcd-alarms.js';
+import { withBounds } from '../store/range-pages.js';
+import { type Range, readCommand, readRange, type Transaction } from '../store/read-command.js';
+import { checkAlarms, checkSpace, refuseForSpace } from './etcd-alarms.js';
 import { type EtcdMember, keyValueOf } from './etcd-member.js';
+import { addReads, readsOf, withoutReads } from './ranges/deferred-reads.js';
+import { RangeReader, reserveFor, streamed } from './ranges/large-reads.js';
+import { hasFewKeys, readSmallRange, readSmallTxn } from './ranges/small-reads.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
 import type { Incoming, Outgoing } from './wire/etcd-messages.js';
@@ -24,32 +29,43 @@ export function kvHandlers(
 ): Pick<Handlers, 'Range' | 'Put' | 'DeleteRange' | 'Txn' | 'Compact'> {
   return {
     async Range(request, call) {
-      const range = rangeOf(request);
+      const range = readRange({ ...rangeOf(request) });
       checkAlarms(member);
       if (!request.serializable) await member.currentToRead(call);
-      const reply = await readRange(member, range);
-      return rangeResponse(reply, member.header(reply.revision));
+      await call.roomToRespond();
+      const reply = readSmallRange(member.state(), range);
+      if (reply !== undefined) return rangeResponse(reply, member.header(reply.revision));
+      await reserveFor(member, call, [range]);
+      checkReadable(member.state(), range.revision);
+      const reader = new RangeReader(member, call, [range]);
+      const found = await reader.read(range, reader.revision);
+      return streamed(call, { header: member.header(reader.revision), ...found });
     },
     async Put(request, call) {
       const answer = await write(member, putOf(request), call);
       return putResponse(answer, member.header(answer.revision));
     },
     async DeleteRange(request, call) {
-      const answer = await write(member, deleteOf(request), call);
-      return deleteResponse(answer, member.header(answer.revision));
+      const command = deleteOf(request);
+      const answer = await writeIfSmall(member, command, call);
+      if (answer !== undefined) return deleteResponse(answer, member.header(answer.revision));
+      const { header, response } = await writeThenRead(member, command, call);
+      return streamed(call, { ...response.response_delete_range, header });
     },
     async Txn(request, call) {
       const txn = txnOf(request);
       const operations = [...request.success, ...request.failure];
-      const onlyReads = operations.every((one) => one.request_range !== undefined);
-      if (onlyReads) checkAlarms(member);
-      if (
-        onlyReads &&
-        (operations.length === 0 || operations.some((one) => one.request_range?.serializable !== true))
-      )
-        await member.currentToRead(call);
-      const answer = await (onlyReads ? readTxn(member, txn) : write(member, txn, call));
-      return txnResponse(answer, member.header(answer.revision));
+      if (operations.every((one) => one.request_range !== undefined)) {
+        checkAlarms(member);
+        const isSerializable = operations.every((one) => one.request_range?.serializable === true);
+        if (operations.length === 0 || !isSerializable) await member.currentToRead(call);
+        await call.roomToRespond();
+        return readTxn(member, txn, call);
+      }
+      const answer = await writeIfSmall(member, txn, call);
+      if (answer !== undefined) return txnResponse(answer, member.header(answer.revision));
+      const { header, response } = await writeThenRead(member, txn, call);
+      return streamed(call, { ...response.response_txn, header });
     },
     async Compact({ revision }, call) {
       checkAlarms(member);
@@ -61,36 +77,52 @@ export function kvHandlers(
   };
 }
 
-/** Reads a range of any size from the state of this member. */
-function readRange(member: EtcdMember, range: AnyRange): Promise<RangeReply> {
-  return wholeRange<KeyValue>(async (question) => member.ask(question) as RangeReply, range);
+/** Answers a transaction whose operations are all ranges. */
+async function readTxn(member: EtcdMember, txn: FullTransaction, call: Call): ReturnType<Handlers['Txn']> {
+  const parsed = readCommand(txn, member.state().settings) as Transaction;
+  const answer = readSmallTxn(member.state(), parsed) as Answer<'txn'> | undefined;
+  if (answer !== undefined) return txnResponse(answer, member.header(answer.revision));
+  await reserveFor(member, call, [...parsed.success, ...parsed.failure] as Range[]);
+  const { succeeded, revision } = member.ask({ ...txn, success: [], failure: [] }) as Answer<'txn'>;
+  const ranges = (succeeded ? parsed.success : parsed.failure) as readonly Range[];
+  for (const range of ranges) checkReadable(member.state(), range.revision);
+  const reader = new RangeReader(member, call, ranges);
+  const responses: Outgoing<'ResponseOp'>[] = [];
+  for (const range of ranges)
+    responses.push({ response_range: { header: { revision }, ...(await reader.read(range, revision)) } });
+  return streamed(call, { header: member.header(revision), succeeded, responses });
 }
 
-/** The bytes that the answer to a transaction that only reads may have, however small the store is. */
-const leastRoom = 60 * 1024 * 1024;
-
-/** Answers a transaction that only reads. */
-async function readTxn(member: EtcdMember, txn: FullTransaction): Promise<Answer<'txn'>> {
+/** Runs a write whose response the state machine can build. @returns undefined, with nothing written, if it is too large */
+async function writeIfSmall<Type extends Write['type']>(
+  member: EtcdMember,
+  command: Write & { readonly type: Type },
+  call: Call,
+): Promise<Answer<Type> | undefined> {
+  if (!hasFewKeys(member.state(), readsOf(command, 'spans'))) return undefined;
   try {
-    return member.ask(txn) as Answer<'txn'>;
+    return await write<Type>(member, command, call);
   } catch (error) {
-    if (!hasCode(error, 'too-large')) throw error;
+    if (!hasCode(error, 'too-large') || (error as Error).message.startsWith('a request')) throw error;
+    return undefined;
   }
-  const { succeeded, revision } = member.ask({ ...txn, success: [], failure: [] }) as Answer<'txn'>;
-  const responses: Answer<'range'>[] = [];
-  // Each range may have all keys, and many of them would take many times the memory of the store.
-  let room = Math.max(leastRoom, usedBy(member));
-  for (const range of (succeeded ? txn.success : txn.failure) as readonly AnyRange[]) {
-    const reply = await readRange(member, { ...range, revision: range.revision || revision });
-    room -= reply.kvs.reduce((sum, { key, value }) => sum + key.length + value.length + 200, 0);
-    if (room < 0)
-      throw new EtcdError(
-        'exhausted',
-        'synod: the ranges of a transaction may not have more than the whole store: ask for fewer.',
-      );
-    responses.push({ ...reply, type: 'range', revision });
-  }
-  return { type: 'txn', revision, succeeded, responses };
+}
+
+/** Runs a write without its reads, and then reads their results from this member's history. */
+async function writeThenRead(
+  member: EtcdMember,
+  command: Write,
+  call: Call,
+): Promise<{ readonly header: Header; readonly response: Outgoing<'ResponseOp'> }> {
+  const ranges = readsOf(command, 'all');
+  await reserveFor(member, call, ranges);
+  const reader = new RangeReader(member, call, ranges);
+  const answer = await write(member, withoutReads(command), call);
+  reader.advanceTo(answer.revision);
+  return {
+    header: member.header(answer.revision),
+    response: await addReads(reader, command, responseOf(answer)),
+  };
 }
 
 /** Runs a command that writes keys. */
@@ -106,8 +138,7 @@ export async function write<Type extends Write['type']>(
     return await member.execute<Type>(command, call);
   } catch (error) {
     if (hasCode(error, 'no-space')) return refuseForSpace(member);
-    if (!hasCode(error, 'too-large') || (error as Error).message.startsWith('a request')) throw error;
-    return member.execute<Type>({ ...command, large: true }, call);
+    throw error;
   }
 }
 
@@ -169,8 +200,6 @@ function txnOf({ compare, success, failure }: Incoming<'TxnRequest'>, depth = 0)
   // The store refuses less than this. So deep a one could not be sent to it.
   if (depth > 40) throw etcdError('too-many-operations');
   const operationOf = (one: Incoming<'RequestOp'>): FullOperation => {
-    if (Object.values(one).filter((request) => request !== undefined).length > 1)
-      throw new EtcdError('invalid', 'synod: an operation of a transaction may have one request.');
     if (one.request_range !== undefined) return rangeOf(one.request_range);
     if (one.request_put !== undefined) return putOf(one.request_put);
     if (one.request_delete_range !== undefined) return deleteOf(one.request_delete_range);

@@ -1,16 +1,19 @@
+import { getHeapStatistics } from 'node:v8';
 import { connectService, type ServiceClient } from '../client/connect-service.js';
-import type { RangeReply } from '../store/commands.js';
-import { wholeRange } from '../store/range-pages.js';
+import type { KeyValue, RangeReply } from '../store/commands.js';
+import { type AskRange, wholeRange } from '../store/range-pages.js';
 import { rangeOf, rangeResponse } from './etcd-kv.js';
 import { version } from './etcd-maintenance.js';
 import { type MemberParts, requestTime } from './etcd-member.js';
 import { addressIn, clusterIdOf, idOf, Notes, termOf } from './member-notes.js';
-import { etcdError } from './wire/etcd-errors.js';
+import type { Call } from './wire/call.js';
+import { EtcdError, etcdError } from './wire/etcd-errors.js';
 import type { Outgoing } from './wire/etcd-messages.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
 export interface LearnerOptions extends Pick<MemberParts, 'url' | 'others'> {
   readonly id: string;
+  readonly maxRangeBytes: number;
   readonly members: Readonly<Record<string, string>>;
 }
 
@@ -23,6 +26,7 @@ export class Learner {
   handlers: Pick<Handlers, 'Range' | 'Status'> | undefined;
   readonly #options: LearnerOptions;
   #client: Promise<ServiceClient> | undefined;
+  #heldBytes = 0;
 
   constructor(options: LearnerOptions) {
     this.#options = options;
@@ -51,12 +55,10 @@ export class Learner {
       id === undefined
         ? undefined
         : {
-            async Range(request) {
+            Range: async (request, call) => {
               if (!request.serializable) throw etcdError('learner');
-              const reply = await wholeRange(
-                (range) => client.readStale(range) as Promise<RangeReply>,
-                rangeOf(request),
-              );
+              await call.roomToRespond();
+              const reply = await wholeRange(this.#forwarder(client, call), rangeOf(request));
               return rangeResponse(reply, header(reply.revision));
             },
             async Status() {
@@ -73,6 +75,27 @@ export class Learner {
     const text = `${name} ${url}`;
     if (id !== undefined && notes.of('learner').get(String(id)) !== text)
       await client.execute({ type: 'note', name: `learner ${id}`, text });
+  }
+
+  /** A learner collects a forwarded range on its heap, so all ranges together are limited to a part of that. */
+  #forwarder(client: ServiceClient, call: Call): AskRange<KeyValue> {
+    const maxBytes = Math.min(this.#options.maxRangeBytes, getHeapStatistics().heap_size_limit / 8);
+    let [held, questions] = [0, 0];
+    call.whenOver(() => (this.#heldBytes -= held));
+    return async (range) => {
+      // The first question is for the whole range. Only a range that needs pages can be refused.
+      if (questions++ > 0 && this.#heldBytes > maxBytes)
+        throw new EtcdError(
+          'exhausted',
+          'synod: the range is too large for a learner. Set a limit and paginate.',
+        );
+      const reply = (await client.readStale(range)) as RangeReply;
+      call.checkActive();
+      const bytes = reply.kvs.reduce((sum, { key, value }) => sum + key.length + value.length + 200, 0);
+      held += bytes;
+      this.#heldBytes += bytes;
+      return reply;
+    };
   }
 
   async close(): Promise<void> {

@@ -3,6 +3,8 @@ import type { FullQuestion, GrantReply } from '../store/full-commands.js';
 import { randomLeaseId } from '../store/request-fields.js';
 import { checkAlarms, checkSpace } from './etcd-alarms.js';
 import type { EtcdMember } from './etcd-member.js';
+import { streamed } from './ranges/large-reads.js';
+import { listLeasedKeys, listLeases } from './ranges/lease-lists.js';
 import type { Call, Listener } from './wire/call.js';
 import { etcdError } from './wire/etcd-errors.js';
 import type { Incoming, Outgoing } from './wire/etcd-messages.js';
@@ -32,23 +34,16 @@ export function leaseHandlers(member: EtcdMember): LeaseHandlers {
       return { header: member.header((await member.execute({ type: 'revoke', id: ID }, call)).revision) };
     },
     async LeaseTimeToLive({ ID, keys }, call) {
-      const found = await unlessEnded(ID, () => askLeader(member, { type: 'grant', id: ID, keys }, call));
+      const found = await unlessEnded(ID, () => askLeader(member, { type: 'grant', id: ID }, call));
       if (found === undefined) return { header: member.header(), ID, TTL: -1 };
       // etcd cuts the rest of a second, and some of the time is always gone.
       const TTL = Math.max(0, Math.ceil(found.left / 1000) - 1);
-      return {
-        header: member.header(found.revision),
-        ID,
-        TTL,
-        grantedTTL: secondsOf(found),
-        keys: found.keys,
-      };
+      const response = { header: member.header(found.revision), ID, TTL, grantedTTL: secondsOf(found) };
+      return keys ? streamed(call, { ...response, keys: await listLeasedKeys(member, call, ID) }) : response;
     },
     async LeaseLeases(_, call) {
       await member.current(call);
-      await call.roomToRespond();
-      const { grants } = member.ask({ type: 'grants' }) as { readonly grants: readonly string[] };
-      return { header: member.header(), leases: grants.map((ID) => ({ ID })) };
+      return streamed(call, { header: member.header(), leases: await listLeases(member, call) });
     },
     LeaseKeepAlive: (call) => keepAlive(member, call),
   };
@@ -104,7 +99,6 @@ async function unlessEnded<T>(id: string, work: () => Promise<T>): Promise<T | u
 /** The leader's clock ends leases. Another member counts from its own start, and could promise more time than there is. */
 async function askLeader(member: EtcdMember, question: FullQuestion, call: Call): Promise<GrantReply> {
   await member.current(call);
-  await call.roomToRespond();
   const { leader, member: own } = member.look();
   // It refuses a lease that is not there.
   const here = member.ask(question) as GrantReply;

@@ -1,14 +1,16 @@
-import { setImmediate as turn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { streamBackup } from '@synod/log';
 import { answerIn } from '../client/command-queue.js';
 import { within } from '../client/service-client-options.js';
 import { type BackupPiece, sendBackup } from '../server/send-backup.js';
-import type { RangeReply } from '../store/commands.js';
-import { pagesOf } from '../store/range-pages.js';
+import { checkReadable } from '../store/answer-range.js';
+import type { KeyValue } from '../store/commands.js';
+import { readRange } from '../store/read-command.js';
 import { alarmsOf, usedBy } from './etcd-alarms.js';
 import type { EtcdMember } from './etcd-member.js';
 import { termOf } from './member-notes.js';
+import { lazyList, RangeReader, reserveFor, runForCall } from './ranges/large-reads.js';
+import type { Steps } from './time-slices.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
 import type { Outgoing } from './wire/etcd-messages.js';
@@ -93,23 +95,35 @@ function statusOf(member: EtcdMember): Outgoing<'StatusResponse'> {
 
 /** A checksum of all keys as they were at a revision. All members have the same; etcd makes its own in another way. */
 async function hashOf(member: EtcdMember, asked: number, call: Call): Promise<Outgoing<'HashResponse'>> {
-  const { compacted, revision: now } = member.size();
-  const revision = asked > 0 ? asked : now;
-  const all = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), revision } as const;
-  let hash = crc32('keys');
-  for await (const { kvs } of pagesOf(async (question) => member.ask(question) as RangeReply, all)) {
-    for (const { key, value, createRevision, modRevision, version: changes, lease } of kvs)
-      hash = crc32(
-        value,
-        crc32(
-          key,
-          crc32(`${key.length} ${value.length} ${createRevision} ${modRevision} ${changes} ${lease}`, hash),
-        ),
-      );
-    await turn();
-    call.checkActive();
+  const all = readRange({
+    type: 'range',
+    key: Uint8Array.of(0),
+    rangeEnd: Uint8Array.of(0),
+    revision: Math.max(0, asked),
+  });
+  await reserveFor(member, call, [all]);
+  checkReadable(member.state(), all.revision);
+  const reader = new RangeReader(member, call, [all]);
+  const { compacted } = member.size();
+  const { places } = await reader.select(all, reader.revision);
+  const hash = await runForCall(call, checksumOf(lazyList(places, (place) => reader.item(place))));
+  return { hash, compact_revision: compacted || -1, hash_revision: all.revision || reader.revision };
+}
+
+/** Each key counts a kilobyte besides its bytes. */
+const hashBytesPerStep = 1_048_576;
+
+function* checksumOf(kvs: Iterable<KeyValue>): Steps<number> {
+  let [hash, bytes] = [crc32('keys'), 0];
+  for (const { key, value, createRevision, modRevision, version: changes, lease } of kvs) {
+    hash = crc32(`${key.length} ${value.length} ${createRevision} ${modRevision} ${changes} ${lease}`, hash);
+    hash = crc32(value, crc32(key, hash));
+    bytes += key.length + value.length + 1024;
+    if (bytes < hashBytesPerStep) continue;
+    bytes = 0;
+    yield;
   }
-  return { hash, compact_revision: compacted || -1, hash_revision: revision };
+  return hash;
 }
 
 /** Sends the file of a backup, which `synod restore` takes. Its length is not known before its end. */

@@ -7,7 +7,10 @@ import type { Service, ServiceStatus } from '../server/answer-clients.js';
 import { ServiceError } from '../service-errors.js';
 import type { KeyValue, StoreSize } from '../store/commands.js';
 import type { FullAnswer, FullCommand, FullQuestion } from '../store/full-commands.js';
+import { stateQuestion } from '../store/key-value-store.js';
+import type { State } from '../store/store-state.js';
 import { clusterIdOf, idOf, Notes, termOf } from './member-notes.js';
+import type { RangeBudget } from './ranges/range-budget.js';
 import type { Call } from './wire/call.js';
 import { etcdError } from './wire/etcd-errors.js';
 import type { Outgoing } from './wire/etcd-messages.js';
@@ -18,6 +21,7 @@ export interface MemberParts {
   readonly handOver: ReplicatedLog['handOver'];
   readonly takeSnapshot: () => void;
   readonly log: NodeLog;
+  readonly budget: RangeBudget;
   readonly others: { readonly cluster: string; readonly tls?: TlsFiles };
   /** The URL at which clients reach this member. */
   readonly url: string;
@@ -81,6 +85,11 @@ export class EtcdMember {
   /** Asks the state of this member as it is. @throws Refusal */
   ask(question: FullQuestion): unknown {
     return this.parts.service.machine.query(question);
+  }
+
+  /** The store's state itself, for reads that take several steps. Only the log may change it. */
+  state(): State {
+    return this.parts.service.machine.query(stateQuestion) as State;
   }
 
   size(): StoreSize {

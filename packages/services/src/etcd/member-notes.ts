@@ -4,7 +4,8 @@ import type { ServiceStatus } from '../server/answer-clients.js';
 import type { AlarmType } from '../server/member-condition.js';
 
 export interface Alarm {
-  readonly memberID: number;
+  /** Any unsigned 64-bit integer that a client chooses, in decimal. */
+  readonly memberID: string;
   readonly alarm: AlarmType;
 }
 
@@ -48,8 +49,9 @@ export class Notes {
 
   get alarms(): readonly Alarm[] {
     return Array.from(this.of('alarm').keys(), (name) => {
-      const [alarm, id] = name.split(' ');
-      return { memberID: idIn(id), alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
+      const [alarm, id = ''] = name.split(' ');
+      const memberID = /^[1-9]\d{0,19}$/.test(id) && BigInt(id) < 2n ** 64n ? id : '0';
+      return { memberID, alarm: alarm === 'CORRUPT' ? alarm : 'NOSPACE' };
     });
   }
 

@@ -6,6 +6,7 @@ import { Learner } from './etcd-learner.js';
 import { pageOf } from './etcd-maintenance.js';
 import { EtcdMember, type MemberParts } from './etcd-member.js';
 import { announce, tend } from './member-changes.js';
+import { RangeBudget } from './ranges/range-budget.js';
 import { openPort } from './wire/etcd-port.js';
 
 export interface EtcdOptions {
@@ -16,6 +17,7 @@ export interface EtcdOptions {
   readonly etcd: string;
   /** The seconds after which a quiet watch hears how far the store is, if it wants to. */
   readonly etcdProgress?: number | undefined;
+  readonly maxRangeMemoryBytes?: number | undefined;
   readonly tls?: TlsFiles | undefined;
   readonly log: NodeLog;
 }
@@ -52,6 +54,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     throw new RuntimeError('bad-option', message);
   }
   const calls = new Calls();
+  const budget = new RangeBudget(() => calls.member?.state(), options.maxRangeMemoryBytes);
   const port = await openPort({
     id,
     address: etcd.endsWith(':0') ? { ...address, port: 0 } : address,
@@ -77,7 +80,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     url,
     wait() {
       if (calls.member !== undefined || calls.learner !== undefined) return;
-      const learner = new Learner({ id, members, url, others });
+      const learner = new Learner({ id, members, url, others, maxRangeBytes: budget.maxBytes });
       calls.learner = learner;
       timer = setInterval(
         oneAtATime(() => learner.look().catch(() => {})),
@@ -85,7 +88,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
       );
     },
     serve(parts) {
-      const member = new EtcdMember({ ...parts, log, url, others });
+      const member = new EtcdMember({ ...parts, log, url, others, budget });
       calls.serve(member, 1000 * etcdProgress);
       void calls.learner?.close();
       clearInterval(timer);

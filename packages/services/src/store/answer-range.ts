@@ -4,17 +4,19 @@ import {
   type Arrays,
   isItemWithin,
   itemAt,
+  keyBytesOf,
   keyOf,
   leaseIdOf,
   numberOf,
   sizeAt,
   sizeOf,
+  valueBytesOf,
   valueLength,
   valueOf,
 } from './items.js';
 import type { Range } from './read-command.js';
 import { countItems, visitItems } from './sorted-items.js';
-import { bytesOf } from './store-bytes.js';
+import { bytesOf, type Span } from './store-bytes.js';
 import { changedItem, changeFrom, itemBefore, revisionOf } from './store-history.js';
 import type { State } from './store-state.js';
 
@@ -115,7 +117,7 @@ function firstItems(
 }
 
 /** The first items of a range in the order of their keys, now or at an older revision. */
-function itemsAt(
+export function itemsAt(
   { live, gone, slabs }: State,
   { span, bounds }: Pick<Range, 'span' | 'bounds'>,
   revision: number | undefined,
@@ -157,15 +159,20 @@ function isWithinAll(arrays: Arrays, item: number, bounds: Range['bounds']): boo
 
 /** The number of keys in a range. For an older revision, either the keys or the changes since then are gone through. */
 function countAt(state: State, range: Range, revision: number | undefined): number {
-  const { live, gone, history, slabs } = state;
+  const { live, gone, history } = state;
   const { span } = range;
   const now = countItems(live, span);
   if (revision === undefined) return now;
   const start = changeFrom(history, revision + 1);
   const most = now + countItems(gone, span);
   if (most < history.end - start) return itemsAt(state, { span, bounds: [] }, revision, most).length;
-  let count = now;
-  for (let at = start; at < history.end; at += 1) {
+  return now + keysRemovedBy(state, span, start, history.end);
+}
+
+/** The keys of a span that a part of the history has deleted, minus those that it has created. */
+export function keysRemovedBy({ history, slabs }: State, span: Span, start: number, end: number): number {
+  let count = 0;
+  for (let at = start; at < end; at += 1) {
     const [item, before] = [changedItem(history, at), itemBefore(history, at)];
     if ((item === 0) === (before === 0) || !isItemWithin(slabs.arrays, item || before, span)) continue;
     count += item === 0 ? 1 : -1;
@@ -192,10 +199,31 @@ export function compare<T extends string | number | bigint>(a: T, b: T): number 
 }
 
 export function keyValueOf(arrays: Arrays, place: number, keysOnly = false): KeyValue {
+  return withMetadata(
+    arrays,
+    place,
+    bytesOf(keyOf(arrays, place)),
+    bytesOf(keysOnly ? '' : valueOf(arrays, place)),
+  );
+}
+
+const noValue = Buffer.alloc(0);
+
+/** The same without copying: the key and the value are views of the slabs, valid until the item is freed. */
+export function keyValueViewOf(arrays: Arrays, place: number, keysOnly = false): KeyValue {
+  return withMetadata(
+    arrays,
+    place,
+    keyBytesOf(arrays, place),
+    keysOnly ? noValue : valueBytesOf(arrays, place),
+  );
+}
+
+function withMetadata(arrays: Arrays, place: number, key: Uint8Array, value: Uint8Array): KeyValue {
   const leaseId = leaseIdOf(arrays, place);
   const kv = {
-    key: bytesOf(keyOf(arrays, place)),
-    value: bytesOf(keysOnly ? '' : valueOf(arrays, place)),
+    key,
+    value,
     createRevision: numberOf(arrays, place, 'create'),
     modRevision: numberOf(arrays, place, 'mod'),
     version: numberOf(arrays, place, 'version'),

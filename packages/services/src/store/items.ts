@@ -131,6 +131,18 @@ export function valueOf(arrays: Arrays, place: number): string {
   return (arrays[slabOf(place)] as Buffer).toString('latin1', start, start + valueLength(arrays, place));
 }
 
+/** A view of an item's key in its slab. It is overwritten once the item is freed. */
+export function keyBytesOf(arrays: Arrays, place: number): Buffer {
+  const start = startOf(place) + stored + fixed;
+  return (arrays[slabOf(place)] as Buffer).subarray(start, start + keyLength(arrays, place));
+}
+
+/** The same for its value. */
+export function valueBytesOf(arrays: Arrays, place: number): Buffer {
+  const start = startOf(place) + stored + fixed + keyLength(arrays, place);
+  return (arrays[slabOf(place)] as Buffer).subarray(start, start + valueLength(arrays, place));
+}
+
 /** @returns less than 0 if the key of an item comes before another key, more if it comes after it, and 0 if it is the same */
 export function compareKey(arrays: Arrays, place: number, key: string): number {
   const bytes = arrays[slabOf(place)] as Buffer;

@@ -8,7 +8,7 @@ import { isLater, type Request, readCommand, readRange } from './read-command.js
 import { bad, type Fields, fieldsOf, flag, leaseId, whole } from './request-fields.js';
 import { noLease, runOperation } from './run-operation.js';
 import { bytesOf } from './store-bytes.js';
-import { freeForgotten, historyBytes } from './store-history.js';
+import { firstNeeded, freeForgotten, historyBytes } from './store-history.js';
 import { hasGatedSettings, settingsIn } from './store-settings.js';
 import { readSnapshot, snapshotOf } from './store-snapshot.js';
 import { addGrant, compact, endLease, type Grant, oldestWatchable, State, tidy } from './store-state.js';
@@ -21,6 +21,9 @@ import { watchers } from './watchers.js';
 export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, StoreReply> {
   return fullStore() as ReturnType<typeof store>;
 }
+
+/** Asks for the `State` itself, to read it in steps. A symbol cannot arrive over the network. */
+export const stateQuestion: unique symbol = Symbol('state');
 
 /** The number of compacted changes whose memory is freed in one turn of the event loop. */
 const freedPerTurn = 2000;
@@ -38,7 +41,7 @@ export function fullStore(
   let freeing: NodeJS.Immediate | undefined;
   // Commands free too little after a large compaction, and an idle store has none.
   const freeLater = (): void => {
-    if (freeing !== undefined || state.history.freed >= state.history.start) return;
+    if (freeing !== undefined || state.history.freed >= firstNeeded(state.history)) return;
     freeing = setImmediate(() => {
       freeing = undefined;
       freeForgotten(state.history, state.gone, freedPerTurn);
@@ -68,7 +71,10 @@ export function fullStore(
     },
     needsNoRoom: (command, context) => needsNoRoom(fieldsOf(command, 'The command'), context?.isOld === true),
     needsUpgrade: (command) => isLater(command),
-    query: (question, context) => answerQuestion(state, fieldsOf(question, 'The question'), context),
+    query: (question: unknown, context) =>
+      question === stateQuestion
+        ? (state as never)
+        : answerQuestion(state, fieldsOf(question, 'The question'), context),
     follow: (question, send, end) => watching.follow(state, question, send, end),
     snapshot: () => snapshotOf(state),
     async restore(chunks) {

@@ -18,6 +18,8 @@ export class History {
   /** The bytes that all changes kept from being forgotten, and those of them that are forgotten since. */
   sum = 0;
   forgotten = 0;
+  /** Reads in progress on this member. The changes from theirs on are not freed, even if they are compacted. */
+  readonly pins: Set<{ readonly change: number }> = new Set();
 }
 
 const blockLength = 1024;
@@ -122,6 +124,16 @@ export function changeFrom(history: History, revision: number): number {
   return firstWhere(history, (at) => revisionOf(history, at) >= revision);
 }
 
+/** The first change after a revision that is either not compacted or pinned. */
+export function changeAfter(history: History, revision: number): number {
+  return changeFrom({ ...history, start: history.freed }, revision + 1);
+}
+
+/** The value that `forgotten` has once a revision and all earlier ones are compacted. */
+export function bytesUpTo(history: History, revision: number): number {
+  return history.sum - bytesFrom(history, changeFrom(history, revision + 1));
+}
+
 /** The first revision from which on the changes keep no more than so many bytes. */
 export function revisionWithin(history: History, bytes: number): number {
   const at = firstWhere(history, (change) => entry(history, change, 'sums') >= history.sum - bytes);
@@ -147,10 +159,17 @@ export function forgetBefore(history: History, revision: number): void {
   history.start = start;
 }
 
+/** The first change whose memory is still needed. */
+export function firstNeeded({ start, pins }: History): number {
+  let first = start;
+  for (const { change } of pins) first = Math.min(first, change);
+  return first;
+}
+
 /** Frees the memory of what is forgotten, some of it at a time. Nobody sees from outside how far this is. */
 export function freeForgotten(history: History, gone: SortedItems, maxChanges: number): void {
   const { slabs } = gone;
-  const end = Math.min(history.start, history.freed + maxChanges);
+  const end = Math.min(firstNeeded(history), history.freed + maxChanges);
   for (; history.freed < end; history.freed += 1) {
     const before = itemBefore(history, history.freed);
     if (before === 0) continue;

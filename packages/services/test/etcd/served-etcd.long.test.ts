@@ -55,8 +55,6 @@ it('gives answers beyond the size that the store gives at once, and all keys as 
   const lasts = (kvs: { value: Buffer }[]) => kvs.map(({ value }) => value[999_999]).join('');
   const [{ kvs }] = await call('Range', all);
   const [{ responses }] = await call('Txn', { success: [{ request_range: all }] });
-  const many = { success: Array.from({ length: 7 }, () => ({ request_range: all })) };
-  await expect(call('Txn', many)).rejects.toThrow('8: synod: the ranges of a transaction');
   const file = Buffer.concat((await call('Snapshot')).map(({ blob }) => blob));
   const [{ prev_kvs: deleted }] = await call('DeleteRange', { ...all, prev_kv: true });
   expect([kvs, responses[0].response_range.kvs, deleted].map(lasts)).toEqual(Array(3).fill('0123456789'));
@@ -137,8 +135,16 @@ it('goes on whatever notes a client of the store leaves', async () => {
     ['member 3', 'null'],
   ];
   for (const [name, text] of notes) await first[0].execute({ type: 'note', name, text } as never);
-  expect(await call('Alarm')).toMatchObject([{ alarms: [{ memberID: 0 }] }]);
+  expect(await call('Alarm')).toMatchObject([{ alarms: [{ memberID: '0' }] }]);
   expect((await call('MemberList'))[0].members).toHaveLength(2);
+});
+
+it('keeps all 64 bits of the member ID in an alarm', async () => {
+  const { call } = await alone();
+  const alarm = { memberID: '18446744073709551615', alarm: 'NOSPACE' };
+  await call('Alarm', { action: 'ACTIVATE', ...alarm });
+  expect(await call('Alarm')).toMatchObject([{ alarms: [alarm] }]);
+  expect(await call('Alarm', { action: 'DEACTIVATE', ...alarm })).toMatchObject([{ alarms: [alarm] }]);
 });
 
 it('refuses a change of members that would stop the store, also just after a member has ended', async () => {

@@ -142,8 +142,8 @@ export const messages = {
   MemberUpdateRequest: { ID: [1, 'uint64'], peerURLs: [2, 'string[]'] },
   MoveLeaderRequest: { targetID: [1, 'uint64'] },
 
-  AlarmRequest: { action: [1, 'AlarmAction'], memberID: [2, 'uint64'], alarm: [3, 'AlarmType'] },
-  Alarm: { memberID: [1, 'uint64'], alarm: [2, 'AlarmType'] },
+  AlarmRequest: { action: [1, 'AlarmAction'], memberID: [2, 'uint64String'], alarm: [3, 'AlarmType'] },
+  Alarm: { memberID: [1, 'uint64String'], alarm: [2, 'AlarmType'] },
   AlarmResponse: { header: [1, 'Header'], alarms: [2, 'Alarm[]'] },
   HashResponse: {
     header: [1, 'Header'],

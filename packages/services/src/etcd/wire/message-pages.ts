@@ -32,6 +32,11 @@ export type Page =
   | { readonly field: Field; readonly partial: object }
   | { readonly field: Field; readonly type: MessageType; readonly nested: object };
 
+/** Only lists make a message grow without bound. Any other holds a few values at most, and is encoded whole. */
+function hasList({ fields }: MessageType): boolean {
+  return fields.some(({ isRepeated, message }) => isRepeated || (message !== undefined && hasList(message)));
+}
+
 /** Splits a large message by field, and each repeated field into runs of elements. */
 export function* splitMessage({ fields }: MessageType, message: object): Generator<Page, void, undefined> {
   for (const field of fields) {
@@ -47,7 +52,7 @@ export function* splitMessage({ fields }: MessageType, message: object): Generat
     for (const element of field.isRepeated ? (value as Iterable<unknown>) : [value]) {
       const added = 8 + weightOf(element);
       if (weight > 0 && weight + added > pageWeight) yield flush();
-      if (added > pageWeight && field.message !== undefined)
+      if (added > pageWeight && field.message !== undefined && hasList(field.message))
         yield { field, type: field.message, nested: element as object };
       else {
         elements.push(element);

@@ -77,15 +77,21 @@ function* measure(type: MessageType, message: object): Steps<number> {
 }
 
 /** Encodes a large message that `encodedLength` has measured. Concatenated partial messages decode as one message. */
-export function encodeInChunks(name: MessageName, message: object): Generator<Uint8Array, void, undefined> {
+export function encodeInChunks(
+  name: MessageName,
+  message: object,
+): Generator<Uint8Array | undefined, void, undefined> {
   return chunksOf(types[name], message);
 }
 
-function* chunksOf(type: MessageType, message: object): Generator<Uint8Array, void, undefined> {
+function* chunksOf(type: MessageType, message: object): Generator<Uint8Array | undefined, void, undefined> {
   for (const page of splitMessage(type, message)) {
     if ('partial' in page) yield encodeAs(type, page.partial);
     else {
-      yield fieldHeader(page.field.number, lengths.get(page.nested) as number);
+      yield fieldHeader(
+        page.field.number,
+        lengths.get(page.nested) ?? (yield* measure(page.type, page.nested)),
+      );
       yield* chunksOf(page.type, page.nested);
     }
   }

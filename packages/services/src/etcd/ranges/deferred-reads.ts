@@ -1,0 +1,75 @@
+// The state machine builds a command's whole result on the heap of every member, and cannot pause. So a write that also returns
+// many keys is proposed without its reads, and the member that serves the call reads them from the history afterwards.
+import type { FullOperation } from '../../store/full-commands.js';
+import { type Range, readRange } from '../../store/read-command.js';
+import type { Span } from '../../store/store-bytes.js';
+import type { Outgoing } from '../wire/etcd-messages.js';
+import type { RangeReader } from './large-reads.js';
+
+type Response = Outgoing<'ResponseOp'>;
+
+/** The keys that an operation reads or writes. */
+function rangeFor(operation: Exclude<FullOperation, { readonly type: 'txn' }>): Range {
+  if (operation.type === 'put') return readRange({ type: 'range', key: operation.key });
+  return readRange(operation.type === 'delete' ? { ...operation, type: 'range' } : { ...operation });
+}
+
+/**
+ * The ranges and previous values that an operation may return, in any branch.
+ *
+ * @param which `spans` leaves out single keys, so that ordinary writes are not parsed twice
+ */
+export function readsOf(operation: FullOperation, which: 'all' | 'spans'): readonly Range[] {
+  if (operation.type === 'txn')
+    return [...operation.success, ...(operation.failure ?? [])].flatMap((one) => readsOf(one, which));
+  if (which === 'spans' && (operation.type === 'put' || (operation.rangeEnd?.length ?? 0) === 0)) return [];
+  const isWrite = operation.type === 'put' || operation.type === 'delete';
+  return isWrite && operation.prevKv !== true ? [] : [rangeFor(operation)];
+}
+
+/** An operation with the same effects and errors, which returns no keys. */
+export function withoutReads<Operation extends FullOperation>(operation: Operation): Operation {
+  if (operation.type === 'put' || operation.type === 'delete') return { ...operation, prevKv: undefined };
+  if (operation.type !== 'txn') return { ...operation, countOnly: true };
+  const { success, failure = [] } = operation;
+  return { ...operation, success: success.map(withoutReads), failure: failure.map(withoutReads) };
+}
+
+/**
+ * Completes the response to `withoutReads(operation)`.
+ *
+ * @param written collects the spans that the transaction has changed so far
+ */
+export async function addReads(
+  reader: RangeReader,
+  operation: FullOperation,
+  response: Response,
+  written: Span[] = [],
+): Promise<Response> {
+  const {
+    response_txn: txn,
+    response_range: range,
+    response_put: put,
+    response_delete_range: deletion,
+  } = response;
+  if (operation.type === 'txn') {
+    const branch = (txn?.succeeded === true ? operation.success : operation.failure) ?? [];
+    const responses: Response[] = [];
+    for (const one of txn?.responses ?? [])
+      responses.push(await addReads(reader, branch[responses.length] as FullOperation, one, written));
+    return { response_txn: { ...txn, responses } };
+  }
+  // Each response has the store's revision after its operation, which is the transaction's from the first change on.
+  const revision = (range ?? put ?? deletion)?.header?.revision ?? 0;
+  const keys = rangeFor(operation);
+  if (operation.type !== 'put' && operation.type !== 'delete') {
+    const found = await reader.read(keys, written.length > 0 ? revision - 1 : revision, written);
+    return { response_range: { ...range, ...found } };
+  }
+  if (deletion?.deleted === 0) return response;
+  const { kvs } = operation.prevKv === true ? await reader.read(keys, revision - 1, written) : {};
+  written.push(keys.span);
+  if (deletion !== undefined) return { response_delete_range: { ...deletion, prev_kvs: kvs } };
+  const [previous] = kvs ?? [];
+  return { response_put: { ...put, prev_kv: previous } };
+}

@@ -1,0 +1,368 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { Application } from '../../state/application.js';
+import { machine as machineFor } from '../../state/machine.js';
+import type { KeyValue } from '../../store/commands.js';
+import type { FullAnswer, FullCommand, FullOperation } from '../../store/full-commands.js';
+import { fullStore } from '../../store/key-value-store.js';
+import { kvHandlers, rangeOf } from '../etcd-kv.js';
+import { leaseHandlers } from '../etcd-leases.js';
+import { maintenanceHandlers } from '../etcd-maintenance.js';
+import { EtcdMember, type MemberParts } from '../etcd-member.js';
+import { schedule } from '../time-slices.js';
+import { Call } from '../wire/call.js';
+import { asEtcdError, type EtcdError } from '../wire/etcd-errors.js';
+import type { Incoming } from '../wire/etcd-messages.js';
+import { grpcMethods, type Method } from '../wire/etcd-methods.js';
+import type { Chunks } from '../wire/message-pages.js';
+import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from '../wire/protobuf.js';
+import { RangeBudget } from './range-budget.js';
+
+const mebibyte = 1024 * 1024;
+const keyAt = (at: number) => Buffer.from(`k${String(at).padStart(5, '0')}`);
+const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
+const context = { index: 1, session: 1, isOpen: () => true };
+
+/** A member without a log or sockets. Its clients read responses unless they are started as stalled. */
+function served(maxBytes?: number) {
+  const store = fullStore();
+  const machine = machineFor(store as Application);
+  machine.isUpgraded = true;
+  let index = 0;
+  const service = {
+    machine,
+    current: async () => {},
+    status: () => ({
+      member: 'a1',
+      leader: 'a1',
+      cluster: 'log',
+      addresses: {},
+      configuration: 1,
+      ballot: 0,
+    }),
+    async send(entry: Uint8Array) {
+      index += 1;
+      machine.apply(index, entry);
+      return machine.outcomeOf(index, entry);
+    },
+  };
+  const budget = new RangeBudget(() => member.state(), maxBytes);
+  const member: EtcdMember = new EtcdMember({ service, budget } as unknown as MemberParts);
+  onTestFinished(() => member.close());
+  const handlers = { ...kvHandlers(member), ...leaseHandlers(member), ...maintenanceHandlers(member) };
+  const start = (name: keyof typeof handlers, request: object, isStalled = false) => {
+    const method = [...grpcMethods.values()].find((one) => one.name === name) as Method;
+    const chunks: Uint8Array[] = [];
+    let failure: EtcdError | undefined;
+    const line = {
+      waiting: 0,
+      *encode(message: object): Chunks {
+        yield* encodedLength(method.response, message);
+        yield* encodeInChunks(method.response, message);
+        return undefined;
+      },
+      write(bytes: Uint8Array) {
+        chunks.push(bytes);
+        if (isStalled) line.waiting += bytes.length;
+      },
+      finish: (error: EtcdError | undefined) => (failure = error),
+    };
+    const call = new Call(line, false);
+    onTestFinished(() => call.closed());
+    const handler = handlers[name] as (request: object, call: Call) => Promise<object>;
+    const response = async (): Promise<ReturnType<typeof JSON.parse>> => {
+      const decoded = decodeMessage(method.request, Buffer.from(encodeMessage(method.request, request)));
+      const answer = await handler(decoded, call).catch((error: unknown) => call.fail(error));
+      if (failure !== undefined || answer === undefined)
+        return { error: failure?.message, code: failure?.code };
+      const bytes = call.isOver ? Buffer.concat(chunks) : Buffer.from(encodeMessage(method.response, answer));
+      call.end();
+      return decodeMessage(method.response, bytes, Infinity);
+    };
+    const resume = (): void => {
+      [isStalled, line.waiting] = [false, 0];
+      call.drained();
+    };
+    return { call, chunks, resume, response: response() };
+  };
+  const apply = (command: FullCommand) => store.apply(command, context);
+  const fill = (count: number, valueBytes: number, byte = 0): void => {
+    for (let at = 0; at < count; at += 1)
+      apply({ type: 'put', key: keyAt(at), value: Buffer.alloc(valueBytes, byte) });
+  };
+  const compact = () => apply({ type: 'compact', revision: member.state().revision });
+  return { service, member, start, apply, fill, compact, pins: () => member.state().history.pins.size };
+}
+
+async function until(holds: () => boolean): Promise<void> {
+  while (!holds()) await turn();
+}
+
+describe('results', () => {
+  const keys = 2600;
+  const span = fc
+    .tuple(fc.nat(600), fc.nat(600))
+    .map(([low, high]) => ({ key: keyAt(low), range_end: keyAt(keys - high) }));
+  const range = fc
+    .record({
+      span: fc.oneof(
+        { arbitrary: span, weight: 4 },
+        { arbitrary: fc.nat(20).map((at) => ({ key: keyAt(1000 + at) })), weight: 1 },
+      ),
+      sort_target: fc.constantFrom('KEY', 'KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'),
+      sort_order: fc.constantFrom('ASCEND', 'DESCEND'),
+      limit: fc.constantFrom(0, 0, 3, 1001),
+      revision: fc.constantFrom(0, 0, 900, 4500),
+      min_mod_revision: fc.constantFrom(0, 0, 2000),
+      keys_only: fc.boolean(),
+      count_only: fc.constantFrom(false, false, false, true),
+    })
+    .map(({ span: keyRange, ...options }) => ({ request_range: { ...keyRange, ...options } }));
+  const put = fc.record({ key: fc.nat(20).map((at) => keyAt(1000 + at)), prev_kv: fc.boolean() });
+  const deletion = fc
+    .tuple(fc.integer({ min: 1021, max: 1500 }), fc.nat(1200), fc.boolean())
+    .map(([from, count, prev_kv]) => ({ key: keyAt(from), range_end: keyAt(from + count), prev_kv }));
+  const write = fc.oneof(fc.record({ request_put: put }), fc.record({ request_delete_range: deletion }));
+  const flat = fc.array(fc.oneof(range, write), { minLength: 1, maxLength: 3 });
+  const nested = flat.map((success) => [{ request_txn: { success } }]);
+  const whole = [{ request_range: all }];
+  const transaction = fc.oneof(
+    fc.array(range, { minLength: 1, maxLength: 3 }).map((ranges) => [...ranges, ...whole]),
+    fc.tuple(flat, fc.oneof(flat, nested)).map((parts) => [...parts.flat(), ...whole]),
+  );
+
+  function commandOf(op: Incoming<'RequestOp'>): FullOperation {
+    const {
+      request_put: putting,
+      request_delete_range: deleting,
+      request_range: reading,
+      request_txn: txn,
+    } = op;
+    if (putting) return { type: 'put', key: putting.key, value: putting.value, prevKv: putting.prev_kv };
+    if (deleting)
+      return { type: 'delete', key: deleting.key, rangeEnd: deleting.range_end, prevKv: deleting.prev_kv };
+    return reading
+      ? rangeOf(reading)
+      : { type: 'txn', compare: [], success: txn?.success.map(commandOf) ?? [] };
+  }
+
+  const textOf = (kv: KeyValue) =>
+    `${String(kv.key)}=${String(kv.value)} ${kv.createRevision} ${kv.modRevision} ${kv.version}`;
+  const wireText = ({ create_revision, mod_revision, ...kv }: Incoming<'KeyValue'>) =>
+    textOf({ ...kv, createRevision: create_revision, modRevision: mod_revision, lease: 0 });
+
+  function expectedFrom(answer: FullAnswer): unknown {
+    if (answer.type === 'txn') return answer.responses.map(expectedFrom);
+    if (answer.type === 'range')
+      return [answer.revision, answer.kvs.map(textOf).join(), answer.count, answer.more];
+    if (answer.type === 'delete')
+      return [answer.revision, (answer.prevKvs ?? []).map(textOf).join(), answer.deleted];
+    return answer.type === 'put' && [answer.revision, answer.prevKv && textOf(answer.prevKv)];
+  }
+
+  function actualFrom(op: Partial<Incoming<'ResponseOp'>>): unknown {
+    const {
+      response_txn: txn,
+      response_range: read,
+      response_delete_range: deleted,
+      response_put: written,
+    } = op;
+    if (txn) return txn.responses.map(actualFrom);
+    if (read) return [read.header?.revision, read.kvs.map(wireText).join(), read.count, read.more];
+    if (deleted) return [deleted.header?.revision, deleted.prev_kvs.map(wireText).join(), deleted.deleted];
+    return [written?.header?.revision, written?.prev_kv && wireText(written.prev_kv)];
+  }
+
+  /** The nth change of a fixed history, in which keys are created, overwritten and deleted out of order. */
+  const change = (n: number): FullCommand =>
+    n % 5 === 4
+      ? { type: 'delete', key: keyAt((n * 31) % keys) }
+      : { type: 'put', key: keyAt((n * 7919) % (keys - 1)), value: Buffer.from(String(n % 97)) };
+
+  it('equal those of the state machine, although the store is changed and compacted between all steps', async () => {
+    let interleaved = 0;
+    const property = fc.asyncProperty(transaction, async (success) => {
+      const [own, reference] = [served(), fullStore()];
+      for (let n = 0; n < 6000; n += 1)
+        for (const apply of [own.apply, reference.apply]) apply(change(n), context);
+      const request = decodeMessage(
+        'RequestOp',
+        Buffer.from(encodeMessage('RequestOp', { request_txn: { success } })),
+      );
+      let expected: unknown;
+      try {
+        expected = expectedFrom(reference.apply(commandOf(request) as FullCommand, context));
+      } catch (error) {
+        expected = asEtcdError(error).message;
+      }
+      const { call, response } = own.start('Txn', { success });
+      const interfere = (): void => {
+        // A write is applied in the same turn in which its reader is created.
+        if (own.pins() > 0) {
+          for (let n = 0; n < 20; n += 1) own.apply(change(interleaved++));
+          own.apply({ type: 'put', key: keyAt(0), value: Buffer.of() });
+          own.compact();
+        }
+        if (!call.isOver) schedule(interfere);
+      };
+      interfere();
+      const actual = await response;
+      expect(actual.error ?? actualFrom({ response_txn: actual })).toEqual(expected);
+      expect(own.pins()).toBe(0);
+    });
+    await fc.assert(property, { numRuns: 25, endOnFailure: true });
+    expect(interleaved).toBeGreaterThan(5000);
+  });
+
+  it('include the previous values of a delete, which the log does not carry', async () => {
+    const own = served(4 * mebibyte);
+    own.fill(20, mebibyte, 7);
+    const { call, response, resume } = own.start('DeleteRange', { ...all, prev_kv: true }, true);
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    await until(() => call.stalledSince !== undefined);
+    own.fill(1, 1);
+    own.compact();
+    own.fill(3, mebibyte, 8);
+    vi.advanceTimersByTime(1000);
+    resume();
+    const { deleted, prev_kvs: previous } = await response;
+    expect([deleted, previous.length]).toEqual([20, 20]);
+    expect(previous.every(({ value }: KeyValue) => Buffer.alloc(mebibyte, 7).equals(value))).toBe(true);
+  });
+
+  it('include long lists of leases and of their keys, in order', async () => {
+    const own = served();
+    const ids = Array.from({ length: 1500 }, (_, at) => String(1 + ((at * 7) % 1500)));
+    for (const id of ids) own.apply({ type: 'grant', id, ttl: 1000 * Number(id) });
+    const keysOfLease = ids.map((id) => keyAt(Number(id)));
+    for (const key of keysOfLease) own.apply({ type: 'put', key, value: Buffer.of(), lease: '7' });
+    own.service.machine.timeToLive = () => undefined;
+    const { leases } = await own.start('LeaseLeases', {}).response;
+    expect(leases.map(({ ID }: { ID: string }) => ID)).toEqual(ids.toSorted((a, b) => Number(a) - Number(b)));
+    const { keys: listed } = await own.start('LeaseTimeToLive', { ID: '7', keys: true }).response;
+    expect(listed.map(String)).toEqual(keysOfLease.map(String).sort());
+  });
+});
+
+describe('the budget', () => {
+  /** A member with room for two large responses of 3 MB each, and a clock that the test advances. */
+  function crowded() {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const own = served(5 * mebibyte);
+    own.fill(3000, 1000);
+    const stall = async () => {
+      const started = own.start('Range', all, true);
+      await until(() => started.call.stalledSince !== undefined);
+      return started;
+    };
+    const settle = async () => {
+      for (let turns = 0; turns < 20; turns += 1) await turn();
+    };
+    return { ...own, stall, settle };
+  }
+
+  const refusal = (reason: string) => ({ code: 8, error: expect.stringMatching(`${reason}.*paginate`) });
+
+  it('makes large reads wait, but not small ones, until a cancelled call returns its memory', async () => {
+    const own = crowded();
+    const [first] = [await own.stall(), await own.stall()];
+    expect(Buffer.concat(first.chunks).length).toBeLessThan(1.5 * mebibyte);
+    const waiting = [
+      own.start('Range', all),
+      own.start('HashKV', {}),
+      own.start('Txn', { success: [{ request_range: all }] }),
+    ];
+    for (const small of [{ key: keyAt(1) }, { ...all, limit: 500 }, { ...all, count_only: true }])
+      expect((await own.start('Range', small).response).count).toBeGreaterThan(0);
+    await own.settle();
+    expect(waiting.map(({ call, chunks }) => call.isOver || chunks.length > 0)).toEqual([
+      false,
+      false,
+      false,
+    ]);
+    first.call.closed();
+    expect(await Promise.all(waiting.map(({ response }) => response))).toMatchObject([
+      { count: 3000 },
+      { hash_revision: 3001 },
+      { responses: [{ response_range: { count: 3000 } }] },
+    ]);
+    expect(own.pins()).toBe(1);
+  });
+
+  it('takes the memory of a client that has stopped reading, but only when another call needs it', async () => {
+    const own = crowded();
+    const [first, second] = [await own.stall(), await own.stall()];
+    vi.advanceTimersByTime(60_000);
+    expect(first.call.isOver).toBe(false);
+    const third = own.start('Range', all);
+    await own.settle();
+    vi.advanceTimersByTime(100);
+    second.resume();
+    expect(await first.response).toEqual(refusal('stopped reading'));
+    for (const { response } of [second, third]) expect((await response).kvs).toHaveLength(3000);
+  });
+
+  it('refuses a write that has waited too long, with nothing written', async () => {
+    const own = crowded();
+    const busy = [await own.stall(), await own.stall()];
+    for (const { call } of busy) call.stalledSince = undefined;
+    const { response } = own.start('DeleteRange', { ...all, prev_kv: true });
+    await own.settle();
+    vi.advanceTimersByTime(10_000);
+    expect(await response).toEqual(refusal('too many large responses'));
+    expect(own.member.size().keys).toBe(3000);
+  });
+
+  it('refuses immediately what can never fit', async () => {
+    const own = crowded();
+    const success = Array.from({ length: 128 }, () => ({ request_range: { ...all, sort_target: 'MOD' } }));
+    expect(await own.start('Txn', { success, failure: success }).response).toEqual(refusal('too many keys'));
+  });
+
+  it('ends a read that keeps too much compacted history in memory, and then frees that', async () => {
+    const own = crowded();
+    const { call, response } = await own.stall();
+    const overwrite = (): void => {
+      own.fill(3000, 1000);
+      own.compact();
+      vi.advanceTimersByTime(100);
+    };
+    overwrite();
+    expect(call.isOver).toBe(false);
+    overwrite();
+    expect(await response).toEqual(refusal('overwritten'));
+    own.fill(1, 1);
+    const { history } = own.member.state();
+    await until(() => history.freed === history.start);
+  });
+
+  it.each([
+    ['Range', all],
+    ['Range', { ...all, sort_target: 'VALUE' }],
+    ['Hash', {}],
+  ] as const)('is returned when %s is cancelled, and no further step runs', async (name, request) => {
+    const own = served();
+    own.fill(3000, 10);
+    const { call, chunks, response } = own.start(name, request);
+    const { slabs } = own.member.state();
+    const cancel = (): void => {
+      if (own.pins() === 0) return schedule(cancel);
+      call.closed();
+      slabs.arrays.fill(new Proxy(Buffer.of(), { get: read }));
+    };
+    const read = vi.fn<() => undefined>();
+    cancel();
+    await response;
+    await turn();
+    expect([read.mock.calls.length, chunks.length, own.pins()]).toEqual([0, 0, 0]);
+  });
+
+  it.each([0, 4 * mebibyte + 0.5, '1g'])('cannot be %s', (value) => {
+    expect(() => new RangeBudget(() => undefined, value as number)).toThrow(
+      /maxRangeMemoryBytes.* from 4194304 to/,
+    );
+  });
+});

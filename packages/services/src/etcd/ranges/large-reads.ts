@@ -1,0 +1,127 @@
+import { keyValueViewOf } from '../../store/answer-range.js';
+import type { KeyValue } from '../../store/commands.js';
+import type { Range } from '../../store/read-command.js';
+import { isWithin, type Span } from '../../store/store-bytes.js';
+import { bytesUpTo } from '../../store/store-history.js';
+import type { State } from '../../store/store-state.js';
+import { type EtcdMember, keyValueOf } from '../etcd-member.js';
+import { runInSlices, type Steps } from '../time-slices.js';
+import type { Call } from '../wire/call.js';
+import { etcdError } from '../wire/etcd-errors.js';
+import type { LazyList, Outgoing } from '../wire/etcd-messages.js';
+import type { Pin } from './range-budget.js';
+import { type Segment, type Selection, selectionBytes, selectKeys } from './select-keys.js';
+
+export function lazyList<Element>(
+  indices: Uint32Array,
+  create: (index: number) => Element,
+): LazyList<Element> {
+  return {
+    length: indices.length,
+    *[Symbol.iterator]() {
+      for (const index of indices) yield create(index);
+    },
+  };
+}
+
+/** Runs a computation in time slices, and abandons it when its call ends. */
+export function runForCall<Result>(call: Call, steps: Steps<Result>): Promise<Result> {
+  return runInSlices(steps, () => call.checkActive());
+}
+
+/** Sends a large response at the client's pace, and ends the call. Only then is the call's memory released. */
+export async function streamed<Response extends object>(call: Call, response: Response): Promise<Response> {
+  await call.stream(response);
+  call.end();
+  return response;
+}
+
+/** Waits for the memory that a `RangeReader` needs for these ranges. @throws EtcdError */
+export async function reserveFor(member: EtcdMember, call: Call, ranges: readonly Range[]): Promise<void> {
+  await member.parts.budget.reserve(call, await runForCall(call, bytesFor(member.state(), ranges)));
+}
+
+/** Reads ranges of any size for one call. Their keys and values stay in the store's memory until they are encoded. */
+export class RangeReader {
+  /** The store's revision when the reader was created. */
+  readonly revision: number;
+  readonly #call: Call;
+  readonly #pin: Pin;
+
+  /** Pins the current revision and those of the ranges until the call ends. Call `reserveFor` first. */
+  constructor(member: EtcdMember, call: Call, ranges: readonly Range[]) {
+    const state = member.state();
+    let oldest = state.revision;
+    for (const { revision } of ranges)
+      if (revision > 0 && revision >= state.compacted) oldest = Math.min(oldest, revision);
+    this.revision = state.revision;
+    this.#call = call;
+    this.#pin = member.parts.budget.pin(call, state, oldest);
+  }
+
+  /**
+   * Continues after the call's own write. The values that it has replaced were in memory before, so they are not charged.
+   *
+   * @throws EtcdError if this member got the write through a snapshot, which has no previous values
+   */
+  advanceTo(revision: number): void {
+    const { state } = this.#pin;
+    if (state.revision < revision) throw etcdError('timed-out');
+    this.#pin.chargedFrom = bytesUpTo(state.history, revision);
+  }
+
+  /**
+   * @param revision applies unless the range names its own
+   * @param written the keys that the range's transaction has already written: these are read one revision later
+   */
+  async read(
+    range: Range,
+    revision: number,
+    written: readonly Span[] = [],
+  ): Promise<Outgoing<'RangeResponse'>> {
+    const { places, count, more } = await this.select(range, revision, written);
+    return { kvs: lazyList(places, (place) => keyValueOf(this.item(place, range.keysOnly))), more, count };
+  }
+
+  select(range: Range, revision: number, written: readonly Span[] = []): Promise<Selection> {
+    const { span } = range;
+    const segments =
+      range.revision === 0 ? segmentsOf(span, revision, written) : [{ span, revision: range.revision }];
+    return runForCall(this.#call, selectKeys(this.#pin.state, range, segments));
+  }
+
+  /** The key and value are views of the store's memory, and are valid only until the call ends. */
+  item(place: number, keysOnly = false): KeyValue {
+    return keyValueViewOf(this.#pin.state.slabs.arrays, place, keysOnly);
+  }
+}
+
+function* bytesFor(state: State, ranges: readonly Range[]): Steps<number> {
+  let bytes = 0;
+  for (const range of ranges) {
+    bytes += selectionBytes(state, range);
+    yield;
+  }
+  return bytes;
+}
+
+/** A transaction writes each key at most once, so a key that it has written already has its value of the next revision. */
+function segmentsOf(span: Span, revision: number, written: readonly Span[]): readonly Segment[] {
+  const { from: start, to: end } = span;
+  if (end === undefined)
+    return [{ span, revision: written.some((one) => isWithin(one, start)) ? revision + 1 : revision }];
+  const segments: Segment[] = [];
+  let cursor = start;
+  const addUntil = (edge: string, at: number): void => {
+    const to = edge < end ? edge : end;
+    if (cursor >= to) return;
+    segments.push({ span: { from: cursor, to }, revision: at });
+    cursor = to;
+  };
+  for (const { from, to = `${from}\0` } of written.toSorted((a, b) => (a.from < b.from ? -1 : 1))) {
+    addUntil(from, revision);
+    addUntil(to, revision + 1);
+  }
+  addUntil(end, revision);
+  return segments;
+}

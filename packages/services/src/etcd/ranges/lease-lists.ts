@@ -1,0 +1,65 @@
+import { compare } from '../../store/answer-range.js';
+import { bytesOf } from '../../store/store-bytes.js';
+import type { EtcdMember } from '../etcd-member.js';
+import type { Steps } from '../time-slices.js';
+import type { Call } from '../wire/call.js';
+import type { LazyList } from '../wire/etcd-messages.js';
+import { lazyList, runForCall } from './large-reads.js';
+import { sortInSteps } from './merge-sort.js';
+import { smallRead } from './small-reads.js';
+
+/** For each entry of a list: a reference to its name, its sort key, and two indices. */
+const bytesPerEntry = 24;
+
+const leasesPerStep = 4096;
+
+function identity(length: number): Uint32Array {
+  return new Uint32Array(length).map((_, index) => index);
+}
+
+/** A long list needs a part of the range budget. A short one never waits. */
+async function reserveList(member: EtcdMember, call: Call, length: number): Promise<void> {
+  if (length > smallRead.keys) await member.parts.budget.reserve(call, bytesPerEntry * length);
+}
+
+/** The IDs of all granted leases, the first to expire first. */
+export async function listLeases(member: EtcdMember, call: Call): Promise<LazyList<{ readonly ID: string }>> {
+  await reserveList(member, call, member.state().grants.size);
+  function* list(): Steps<LazyList<{ readonly ID: string }>> {
+    const { grants } = member.state();
+    const ids = [...grants.keys()];
+    const left = new Float64Array(ids.length);
+    for (const [at, id] of ids.entries()) {
+      const grant = grants.get(id);
+      if (grant !== undefined) left[at] = member.parts.service.machine.timeToLive(grant.session) ?? grant.ttl;
+      if ((at + 1) % leasesPerStep === 0) yield;
+    }
+    const order = yield* sortInSteps(
+      identity(ids.length),
+      (a, b) => (left[a] as number) - (left[b] as number),
+    );
+    return lazyList(order, (at) => ({ ID: ids[at] as string }));
+  }
+  return runForCall(call, list());
+}
+
+/** The keys of a granted lease, in order. */
+export async function listLeasedKeys(
+  member: EtcdMember,
+  call: Call,
+  id: string,
+): Promise<LazyList<Uint8Array>> {
+  const keysNow = (): ReadonlySet<string> => {
+    const { grants, leases } = member.state();
+    return leases.get(grants.get(id)?.session ?? 0) ?? new Set();
+  };
+  await reserveList(member, call, keysNow().size);
+  function* list(): Steps<LazyList<Uint8Array>> {
+    const keys = [...keysNow()];
+    const order = yield* sortInSteps(identity(keys.length), (a, b) =>
+      compare(keys[a] as string, keys[b] as string),
+    );
+    return lazyList(order, (at) => bytesOf(keys[at] as string));
+  }
+  return runForCall(call, list());
+}

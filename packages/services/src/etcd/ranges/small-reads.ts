@@ -1,0 +1,53 @@
+import { hasCode } from '../../service-errors.js';
+import { answerRange, checkReadable, type Room } from '../../store/answer-range.js';
+import type { RangeReply, StoreAnswer } from '../../store/commands.js';
+import type { Range, Transaction } from '../../store/read-command.js';
+import { runOperation } from '../../store/run-operation.js';
+import { countItems } from '../../store/sorted-items.js';
+import { changeAfter } from '../../store/store-history.js';
+import type { State } from '../../store/store-state.js';
+
+/** A read within these limits is answered in one step, and never waits for the range budget. */
+export const smallRead = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
+
+/** Whether ranges return and visit few keys. Single keys do not count: the limit on operations bounds them. */
+export function hasFewKeys({ live, gone, history, revision }: State, ranges: readonly Range[]): boolean {
+  let [keys, visits] = [0, 0];
+  for (const range of ranges) {
+    if (range.span.to === undefined) continue;
+    const isOld = range.revision !== 0 && range.revision < revision;
+    const deleted = isOld ? countItems(gone, range.span) : 0;
+    const candidates = countItems(live, range.span) + deleted;
+    if (isOld) visits += deleted + Math.min(candidates, history.end - changeAfter(history, range.revision));
+    if (!range.countOnly) keys += Math.min(candidates, range.limit || Infinity);
+    if (!range.countOnly && (range.sort !== 'key' || range.bounds.length > 0)) visits += candidates;
+    if (keys > smallRead.keys || visits > smallRead.visits) return false;
+  }
+  return true;
+}
+
+function ifSmall<Reply>(
+  state: State,
+  ranges: readonly Range[],
+  read: (room: Room) => Reply,
+): Reply | undefined {
+  if (!hasFewKeys(state, ranges)) return undefined;
+  try {
+    return read({ left: smallRead.bytes, all: smallRead.bytes });
+  } catch (error) {
+    if (hasCode(error, 'too-large')) return undefined;
+    throw error;
+  }
+}
+
+/** @returns undefined if the range is large @throws Refusal */
+export function readSmallRange(state: State, range: Range): RangeReply | undefined {
+  checkReadable(state, range.revision);
+  return ifSmall(state, [range], (room) => answerRange(state, range, room));
+}
+
+/** The same for a transaction whose operations are all ranges. */
+export function readSmallTxn(state: State, txn: Transaction): StoreAnswer | undefined {
+  const ranges = [...txn.success, ...txn.failure] as Range[];
+  return ifSmall(state, ranges, (room) => runOperation(state, txn, room, () => false));
+}
