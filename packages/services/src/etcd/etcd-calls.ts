@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { timeoutsOf } from '../server/election-timing.js';
 import { alarmHandlers } from './etcd-alarms.js';
 import { clusterHandlers } from './etcd-cluster.js';
 import { kvHandlers } from './etcd-kv.js';
@@ -6,7 +7,7 @@ import type { Learner } from './etcd-learner.js';
 import { leaseHandlers } from './etcd-leases.js';
 import { lockHandlers } from './etcd-locks.js';
 import { maintenanceHandlers } from './etcd-maintenance.js';
-import { type EtcdMember, requestTime } from './etcd-member.js';
+import type { EtcdMember } from './etcd-member.js';
 import { WatchStream } from './etcd-watch.js';
 import type { Call, Listener } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
@@ -45,7 +46,9 @@ export class Calls {
     this.#all.set(call, method);
     call.whenOver(() => this.#all.delete(call));
     const start = (): Listener<object> => this.#start(method, call);
-    return this.#isStarting() ? held(call, () => this.#isStarting(), start) : start();
+    if (!this.#isStarting()) return start();
+    const { requestMs } = this.member?.timeouts ?? timeoutsOf({});
+    return held(call, () => this.#isStarting(), start, requestMs);
   }
 
   /** Before the member has its state, a read would find an empty store, and a watch from now on take old changes for new ones. */
@@ -133,10 +136,15 @@ async function answer(handler: Unary, request: object, call: Call, needsRoom: bo
 }
 
 /** Delays a call while a condition holds. Its requests stay in the call's buffer. */
-function held(call: Call, isHeld: () => boolean, begin: () => Listener<object>): Listener<object> {
+function held(
+  call: Call,
+  isHeld: () => boolean,
+  begin: () => Listener<object>,
+  timeoutMs: number,
+): Listener<object> {
   let listener: Listener<object> | undefined;
   const wait = async (): Promise<void> => {
-    for (const until = performance.now() + requestTime; isHeld() && !call.isOver; await sleep(10))
+    for (const until = performance.now() + timeoutMs; isHeld() && !call.isOver; await sleep(10))
       if (performance.now() > until) throw etcdError('timed-out');
     if (call.isOver) return;
     listener = begin();

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type EtcdMember, requestTime } from './etcd-member.js';
+import type { EtcdMember } from './etcd-member.js';
 import { admit, change, checkHealthy, note, unhealthy } from './member-changes.js';
 import { addressIn, numberFor } from './member-notes.js';
 import type { Call } from './wire/call.js';
@@ -90,7 +90,11 @@ async function moveLeader(member: EtcdMember, id: number, call: Call): ReturnTyp
   if (member.look().role !== 'leading') throw etcdError('not-leader');
   const { name } = listOf(member).find(({ ID, hasJoined }) => ID === id && hasJoined) ?? {};
   if (name === undefined) throw etcdError('bad-transferee');
-  for (const until = performance.now() + requestTime; member.look().leader !== name; await sleep(20)) {
+  for (
+    const until = performance.now() + member.timeouts.requestMs;
+    member.look().leader !== name;
+    await sleep(20)
+  ) {
     if (call.isOver || performance.now() > until) throw etcdError('timed-out');
     await member.parts.handOver(name);
   }

@@ -1,10 +1,11 @@
 import { getHeapStatistics } from 'node:v8';
 import { connectService, type ServiceClient } from '../client/connect-service.js';
+import { timeoutsOf } from '../server/election-timing.js';
 import type { KeyValue, RangeReply } from '../store/commands.js';
 import { type AskRange, wholeRange } from '../store/range-pages.js';
 import { rangeOf, rangeResponse } from './etcd-kv.js';
 import { version } from './etcd-maintenance.js';
-import { type MemberParts, requestTime } from './etcd-member.js';
+import type { MemberParts } from './etcd-member.js';
 import { addressIn, clusterIdOf, idOf, Notes, termOf } from './member-notes.js';
 import type { Call } from './wire/call.js';
 import { EtcdError, etcdError } from './wire/etcd-errors.js';
@@ -36,7 +37,7 @@ export class Learner {
   async look(): Promise<void> {
     const { id: name, members, url, others } = this.#options;
     const { [name]: own, ...rest } = members;
-    this.#client ??= connectService(Object.values(rest), { ...others, timeout: requestTime });
+    this.#client ??= connectService(Object.values(rest), { ...others, timeout: timeoutsOf({}).requestMs });
     const client = await this.#client.catch((error: unknown) => {
       this.#client = undefined;
       throw error;

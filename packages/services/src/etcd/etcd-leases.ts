@@ -10,8 +10,8 @@ import { etcdError } from './wire/etcd-errors.js';
 import type { Incoming, Outgoing } from './wire/etcd-messages.js';
 import type { Handlers } from './wire/etcd-methods.js';
 
-/** The limits of etcd for the life of a lease, in seconds. A shorter one could end while a leader is elected. */
-const ttls = { least: 2, most: 9_000_000_000 };
+/** etcd's limit for the TTL of a lease, in seconds. */
+const maxTtl = 9_000_000_000;
 
 type LeaseHandlers = Pick<
   Handlers,
@@ -22,8 +22,10 @@ type LeaseHandlers = Pick<
 export function leaseHandlers(member: EtcdMember): LeaseHandlers {
   return {
     async LeaseGrant({ ID, TTL }, call) {
-      if (TTL > ttls.most) throw etcdError('ttl-too-large');
-      const [id, ttl] = [ID === '0' ? randomLeaseId() : ID, Math.max(ttls.least, TTL)];
+      if (TTL > maxTtl) throw etcdError('ttl-too-large');
+      // A shorter lease could expire during an election.
+      const minTtl = Math.ceil(member.timeouts.minLeaseTtlMs / 1000);
+      const [id, ttl] = [ID === '0' ? randomLeaseId() : ID, Math.max(minTtl, TTL)];
       await checkSpace(member, 1);
       const { revision } = await member.execute({ type: 'grant', id, ttl: 1000 * ttl }, call);
       return { header: member.header(revision), ID: id, TTL: ttl };

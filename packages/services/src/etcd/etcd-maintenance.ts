@@ -156,9 +156,6 @@ function sendSnapshot(member: EtcdMember, call: Call<Outgoing<'SnapshotResponse'
   call.whenOver(sending.stop);
 }
 
-/** The time in which a member must come to a current state to be well, in milliseconds. */
-const patience = 1000;
-
 /** Answers `/health`, `/livez`, `/readyz` and `/version` as etcd does. @param member undefined while it starts */
 export async function pageOf(
   member: EtcdMember | undefined,
@@ -181,7 +178,7 @@ async function problemOf(member: EtcdMember, query: URLSearchParams, mayBeFull: 
   if (found !== undefined) return `ALARM ${found.alarm}`;
   if (query.get('serializable') === 'true') return '';
   if (member.look().leader === undefined) return 'RAFT NO LEADER';
-  return within(patience, member.parts.service.current(), () => undefined).then(
+  return within(member.timeouts.healthCheckMs, member.parts.service.current(), () => undefined).then(
     () => '',
     () => `RANGE ERROR:${etcdError('timed-out').message}`,
   );

@@ -4,6 +4,7 @@ import type { NodeLog, TlsFiles } from '@synod/runtime';
 import { type LastingSession, lastingSession } from '../client/client-session.js';
 import { connectService, type ServiceClient } from '../client/connect-service.js';
 import type { Service, ServiceStatus } from '../server/answer-clients.js';
+import { type Timeouts, timeoutsOf } from '../server/election-timing.js';
 import { ServiceError } from '../service-errors.js';
 import type { KeyValue, StoreSize } from '../store/commands.js';
 import type { FullAnswer, FullCommand, FullQuestion } from '../store/full-commands.js';
@@ -27,15 +28,13 @@ export interface MemberParts {
   readonly url: string;
 }
 
-/** The time after which a request has failed, in milliseconds: that of etcd. */
-export const requestTime = 7000;
-
 /** The time between two tries while nobody leads, in milliseconds. */
 const pause = 20;
 
 /** A member of the store, as all of etcd's services use it. */
 export class EtcdMember {
   readonly parts: MemberParts;
+  readonly timeouts: Timeouts;
   /** As of the last `look`: it costs more than a short request. */
   status: ServiceStatus;
   /** Whether it was current since it started, or has all that it can have without a leader. */
@@ -53,11 +52,12 @@ export class EtcdMember {
     const { service } = parts;
     this.parts = parts;
     this.status = service.status();
+    this.timeouts = timeoutsOf(this.status);
     // Nobody waits for a member that stops. Its session ends by itself.
     const send: Service['send'] = async (entry) => (this.#isClosed ? { type: 'ended' } : service.send(entry));
     const maxCommandBytes = (): number | undefined => this.status.maxCommandBytes;
-    this.#session = lastingSession(send, { ttl: 30_000, timeout: requestTime, maxCommandBytes });
-    this.#renewals = lastingSession(send, { ttl: 30_000, timeout: requestTime });
+    this.#session = lastingSession(send, { ttl: 30_000, timeout: this.timeouts.requestMs, maxCommandBytes });
+    this.#renewals = lastingSession(send, { ttl: 30_000, timeout: this.timeouts.requestMs });
     this.look();
   }
 
@@ -101,7 +101,7 @@ export class EtcdMember {
   }
 
   /** Waits until the state here has everything that was acknowledged before the call. @throws EtcdError */
-  async current(call?: Call, until: number = performance.now() + requestTime): Promise<void> {
+  async current(call?: Call, until: number = performance.now() + this.timeouts.requestMs): Promise<void> {
     for (;;) {
       if (this.status.leader === undefined) await this.led(call, until);
       try {
@@ -115,7 +115,7 @@ export class EtcdMember {
   /** The same for a read of keys. As in etcd, one that was lost with its leader says so, and its client asks again. */
   async currentToRead(call: Call): Promise<void> {
     const { leader } = this.status;
-    const until = performance.now() + requestTime;
+    const until = performance.now() + this.timeouts.requestMs;
     if (leader === undefined) return this.current(call, until);
     try {
       await this.parts.service.current();
@@ -129,7 +129,7 @@ export class EtcdMember {
   async askLeader(question: FullQuestion): Promise<unknown> {
     this.#client ??= connectService(Object.values(this.status.addresses), {
       ...this.parts.others,
-      timeout: requestTime,
+      timeout: this.timeouts.requestMs,
     });
     const client = await this.#client.catch(() => {
       this.#client = undefined;
@@ -144,7 +144,7 @@ export class EtcdMember {
     call?: Call,
   ): Promise<FullAnswer & { readonly type: Type }> {
     // The session sends a command until it has run. One that nobody can run now should not run long after its client has left.
-    if (this.status.leader === undefined) await this.led(call, performance.now() + requestTime);
+    if (this.status.leader === undefined) await this.led(call, performance.now() + this.timeouts.requestMs);
     const session = command.type === 'renew' ? this.#renewals : this.#session;
     try {
       const isWanted = call && ((): boolean => call.isActive);

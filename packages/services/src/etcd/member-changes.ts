@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectLog, type LogClient, LogError, type LogStatus, type MemberChange } from '@synod/log';
 import { RuntimeError } from '@synod/runtime';
-import { type EtcdMember, requestTime } from './etcd-member.js';
+import type { EtcdMember } from './etcd-member.js';
 import { addressIn, type MemberNote } from './member-notes.js';
 import type { Call } from './wire/call.js';
 import { etcdError } from './wire/etcd-errors.js';
@@ -19,7 +19,7 @@ async function withLog<T>(
     ...member.parts.others,
     admin: true,
     connectTimeout: 1000,
-    requestTimeout: requestTime,
+    requestTimeout: member.timeouts.requestMs,
   });
   try {
     return await work(client);
@@ -30,7 +30,11 @@ async function withLog<T>(
 
 /** Has the leader change the members, whoever that is. @throws RuntimeError `members` if it refuses, or EtcdError */
 export async function change(member: EtcdMember, wanted: MemberChange, call?: Call): Promise<void> {
-  for (const until = performance.now() + requestTime; performance.now() < until; await sleep(50)) {
+  for (
+    const until = performance.now() + member.timeouts.requestMs;
+    performance.now() < until;
+    await sleep(50)
+  ) {
     const leader = await member.led(call, until);
     try {
       return void (await withLog(member, member.status.addresses[leader] ?? '', (client) =>

@@ -37,9 +37,6 @@ export interface EtcdServer {
 const tick = 50;
 const tending = 4;
 
-/** Streams that need a leader end after so many looks without one: an election takes fewer. */
-const leaderless = 20;
-
 /** @throws RuntimeError if the address or the certificates cannot be used */
 export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
   const { id, cluster, members, etcd, etcdProgress = 3, tls, log } = options;
@@ -130,10 +127,9 @@ function watchOver(member: EtcdMember, calls: Calls): () => void {
     const { leader, joining, applied, index } = member.look();
     alone = leader === undefined ? alone + 1 : 0;
     if (!member.hasState && leader !== undefined) getState();
-    if (alone >= leaderless) {
+    if (alone * tick >= member.timeouts.startupMs)
       member.hasState ||= joining === undefined && applied >= index;
-      calls.endLeaderless();
-    }
+    if (alone * tick >= member.timeouts.leaderlessMs) calls.endLeaderless();
     ticks += 1;
     if (member.hasState && ticks % tending === 0) tendNotes();
   };

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { type ElectionSettings, electionOptions, timeoutsOf } from './election-timing.js';
+
+it('defaults to heartbeats every 50 ms and an election after 300 to 600 ms', () => {
+  const timing = { heartbeat: 1, patience: { least: 6, most: 12 }, startup: 6, outcome: 100 };
+  expect(electionOptions({})).toEqual({ tick: 50, timing });
+});
+
+it('rounds to ticks, and lets the election timeout follow the heartbeat interval', () => {
+  expect(electionOptions({ heartbeatIntervalMs: 120, electionTimeoutMs: 4990 }).timing).toEqual({
+    heartbeat: 2,
+    patience: { least: 100, most: 200 },
+    startup: 12,
+    outcome: 288,
+  });
+  expect(electionOptions({ heartbeatIntervalMs: 100 }).timing.patience).toEqual({ least: 12, most: 24 });
+});
+
+it.each([
+  [{ heartbeatIntervalMs: 0 }, 'heartbeatIntervalMs must be a whole number from 50 to 2000, but is 0.'],
+  [{ heartbeatIntervalMs: Number.NaN }, 'heartbeatIntervalMs must be'],
+  [
+    { heartbeatIntervalMs: 200, electionTimeoutMs: 900 },
+    'electionTimeoutMs must be a whole number from 1000 ',
+  ],
+  [{ electionTimeoutMs: 50_001 }, 'to 50000, but is 50001.'],
+  [{ electionTimeoutMs: '5000' }, 'electionTimeoutMs must be'],
+])('rejects %j', (settings, message) => {
+  expect(() => electionOptions(settings as ElectionSettings)).toThrow(message);
+});
+
+it('derives timeouts that outlast a failover', () => {
+  expect(timeoutsOf({ heartbeatIntervalMs: 50, electionTimeoutMs: 300 })).toEqual(timeoutsOf({}));
+  const { requestMs, leaderlessMs } = timeoutsOf({ heartbeatIntervalMs: 50, electionTimeoutMs: 5000 });
+  expect(Math.min(requestMs, leaderlessMs)).toBeGreaterThan(2 * 5000);
+});
