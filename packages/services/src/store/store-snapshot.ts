@@ -14,7 +14,7 @@ import {
   storedLength,
   writeStored,
 } from './items.js';
-import { copyArrays } from './slabs.js';
+import { pinArrays } from './slabs.js';
 import { copyItems } from './sorted-items.js';
 import { changedItem, type History, historyNow, itemBefore, revisionOf } from './store-history.js';
 import { hasGatedSettings, settingsIn } from './store-settings.js';
@@ -77,7 +77,7 @@ export function snapshotOf(state: State): Pieces {
     compacted,
     live: copyItems(state.live),
     history: historyNow(state.history),
-    arrays: copyArrays(state.slabs),
+    ...pinArrays(state.slabs),
   });
 }
 
@@ -87,10 +87,19 @@ interface Copy {
   readonly live: readonly Uint32Array[];
   readonly history: History;
   readonly arrays: Arrays;
+  readonly release: () => void;
 }
 
 async function* blocksOf(head: Uint8Array, copy: Copy): Pieces {
-  yield Buffer.concat([lengthOf(head.length), head]);
+  try {
+    yield Buffer.concat([lengthOf(head.length), head]);
+    yield* itemBlocksOf(copy);
+  } finally {
+    copy.release();
+  }
+}
+
+async function* itemBlocksOf(copy: Copy): Pieces {
   const block: Block = { bytes: Buffer.alloc(0), end: 0 };
   const yieldIfDue = timeSlicer();
   for (const _ of writeAll(copy, block)) {

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { addPiece, freePiece, noSlabs, pinArrays, slabOf, startOf } from './slabs.js';
+
+const count = 6400;
+const length = 1024;
+
+/** A store of equal pieces, each of which holds the round that wrote it. */
+function filled() {
+  const slabs = noSlabs();
+  const add = (round: number): number => {
+    const place = addPiece(slabs, length);
+    slabs.arrays[slabOf(place)]?.writeUInt32BE(round, startOf(place));
+    return place;
+  };
+  const places = Array.from({ length: count }, () => add(0));
+  let round = 0;
+  return {
+    slabs,
+    /** Overwrites pieces all over the store. */
+    overwrite(times: number): void {
+      for (let done = 0; done < times; done += 1) {
+        round += 1;
+        const at = (round * 67) % count;
+        freePiece(slabs, places[at] as number);
+        places[at] = add(round);
+      }
+    },
+    pin() {
+      const { arrays, release } = pinArrays(slabs);
+      const pinned = [...places];
+      const read = () => pinned.map((place) => arrays[slabOf(place)]?.readUInt32BE(startOf(place)));
+      const before = read();
+      return {
+        release,
+        expectUnchanged: () => expect(read()).toEqual(before),
+        /** The memory of the store and of this reader together, as a multiple of the data. */
+        memory: () =>
+          [...new Set([...arrays, ...slabs.arrays])].reduce((sum, each) => sum + each.length, 0) /
+          (count * length),
+      };
+    },
+  };
+}
+
+describe('pinned slabs', () => {
+  it('cost only the memory that is overwritten, and reuse it after the release', () => {
+    const store = filled();
+    for (let snapshot = 0; snapshot < 5; snapshot += 1) {
+      const reader = store.pin();
+      store.overwrite(count / 10);
+      reader.expectUnchanged();
+      expect(reader.memory()).toBeLessThan(1.15);
+      reader.release();
+    }
+  });
+
+  it('stay unchanged for a reader that outlasts another', () => {
+    const store = filled();
+    const [first, second] = [store.pin(), store.pin()];
+    store.overwrite(100);
+    first.release();
+    store.overwrite(1000);
+    second.expectUnchanged();
+  });
+
+  it('stay unchanged and bounded if a reader never finishes, also for later readers', () => {
+    const store = filled();
+    const abandoned = store.pin();
+    store.overwrite(10.5 * count);
+    const later = store.pin();
+    abandoned.expectUnchanged();
+    abandoned.release();
+    store.overwrite(count / 2);
+    later.expectUnchanged();
+    expect(store.slabs.bytes).toBeLessThan(2.1 * count * length);
+  });
+});
