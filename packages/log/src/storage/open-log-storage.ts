@@ -225,6 +225,9 @@ async function named(
 const step = 4 * 1024 ** 2;
 const pause = 10;
 
+/** Obsolete files that are still there after this time are removed at once: otherwise a busy log would outgrow their removal. */
+const maxSweepMs = 5000;
+
 /**
  * Removes a file. It gets the name of an unfinished one first, because a crash may leave a part of it.
  *
@@ -279,15 +282,19 @@ function sweep(place: LogFolder): {
 } {
   const work = turns();
   let isClosing = false;
-  const run = async (which: (files: LogFiles) => readonly string[]): Promise<void> => {
+  const run = async (which: (files: LogFiles) => readonly string[], deadline: number): Promise<void> => {
+    const isUrgent = (): boolean => isClosing || performance.now() > deadline;
     try {
-      for (const name of which(await logFiles(place))) await removeFile(place, name, () => isClosing);
+      for (const name of which(await logFiles(place))) await removeFile(place, name, isUrgent);
     } catch {
       // The next call tries again, or the next start.
     }
   };
   return {
-    remove: (which) => void work.take(() => run(which)),
+    remove(which) {
+      const deadline = performance.now() + maxSweepMs;
+      void work.take(() => run(which, deadline));
+    },
     done() {
       isClosing = true;
       return work.take(async () => {});
