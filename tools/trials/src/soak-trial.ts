@@ -18,8 +18,8 @@ interface Workload {
 }
 
 const workloads: readonly Workload[] = [
-  { valueBytes: 500, keysPerRequest: 100 },
   { valueBytes: 1_000_000, keysPerRequest: 1 },
+  { valueBytes: 1000, keysPerRequest: 100 },
 ];
 
 const ids = ['a1', 'a2', 'a3'];
@@ -32,12 +32,13 @@ const keyOverheadBytes = 200;
 /** How long a write may be retried, and how long members have to catch up or verify their keys. */
 const timeoutMs = 300_000;
 
+/** Stored data are the live keys and the retained history, as the store reports them at the end. */
 const maxRssBytes = (storedBytes: number): number => 2.5 * storedBytes + 200e6;
 const megabytes = (bytes: number): string => `${thousands(Math.round(bytes / 1e6))} MB`;
 
 /**
- * `synod cluster --soak`: fills three members to the quota and overwrites every key twice, first with small values and then with
- * large ones. The leader is killed and restarted meanwhile. No member may exit, lose a write, or exceed its bound on memory.
+ * `synod cluster --soak`: fills three members to the quota and overwrites every key twice, first with large values and then with
+ * small ones. The leader is killed and restarted meanwhile. No member may exit, lose a write, or exceed its bound on memory.
  */
 export async function trySoak(options: SoakTrialOptions): Promise<TrialResult> {
   const { host, folder, quotaBytes, signal } = options;
@@ -85,7 +86,8 @@ async function soak(
     const slowestMs = await writeAll(load);
     const seconds = (performance.now() - began) / 1000;
     if (signal.aborted) return undefined;
-    const { bytes } = await client.quota();
+    const size = await client.quota();
+    const bytes = size.bytes + size.history;
     progress('verifying every key on every member');
     failures.push(...(await verify(members, bytes)));
     const { peakRssBytes, snapshots, ballots } = members.seen;

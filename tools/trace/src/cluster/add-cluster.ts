@@ -14,7 +14,7 @@ Starts a cluster of Paxos nodes on this machine, and shows what they do until yo
 --services          a test of the services; --rounds says how many rounds (default: 20): clients use the store, locks and names while members are killed, stopped and cut off, and disks and clocks go wrong; all answers are checked
 --life <minutes>    a test of what happens to a store in years, within this time: clients use it while each member is upgraded, killed, stopped and replaced, a disk fills, and a backup is restored; it shows how long a write had to wait each time
 --earlier <folder>  with --life: a built clone of an earlier version, from which members are upgraded
---soak <n>          run a soak test: fill three members to a quota of n MiB and overwrite every key twice, with small and then with large values, while the leader is killed and restarted; check that no member exits, loses a write or uses too much memory
+--soak <n>          run a soak test: fill three members to a quota of n MiB and overwrite every key twice, with large and then with small values, while the leader is killed and restarted; check that no member exits, loses a write or uses too much memory
 --seed <n>          with --rounds, --log, --services, --life or --soak: the seed of all random choices
 --bound <seconds>   with --rounds: how long a choice may take once all nodes are up
 synod cluster
