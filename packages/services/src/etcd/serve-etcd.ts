@@ -1,6 +1,7 @@
 import { addressText, type NodeLog, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
 import { logSparingly } from '@synod/runtime/internal';
 import { oneAtATime } from '../server/member-condition.js';
+import { defaultSettings } from '../store/store-settings.js';
 import { Calls } from './etcd-calls.js';
 import { Learner } from './etcd-learner.js';
 import { pageOf } from './etcd-maintenance.js';
@@ -8,6 +9,7 @@ import { EtcdMember, type MemberParts } from './etcd-member.js';
 import { announce, tend } from './member-changes.js';
 import { RangeBudget } from './ranges/range-budget.js';
 import { openPort } from './wire/etcd-port.js';
+import { portLimits } from './wire/port-limits.js';
 
 export interface EtcdOptions {
   readonly id: string;
@@ -18,6 +20,8 @@ export interface EtcdOptions {
   /** The seconds after which a quiet watch hears how far the store is, if it wants to. */
   readonly etcdProgress?: number | undefined;
   readonly maxRangeMemoryBytes?: number | undefined;
+  /** The member's own setting, which the store may not have applied yet. */
+  readonly maxRequestBytes?: number | undefined;
   readonly tls?: TlsFiles | undefined;
   readonly log: NodeLog;
 }
@@ -57,6 +61,7 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     address: etcd.endsWith(':0') ? { ...address, port: 0 } : address,
     tls,
     log,
+    limits: portLimits(() => requestLimit(calls.member, options)),
     begin: (method, call) => calls.begin(method, call),
     pages: (path, query) => pageOf(calls.member, path, query),
   });
@@ -93,6 +98,14 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     },
     close: () => (closing ??= close()),
   };
+}
+
+/** The port admits whatever the store may accept. The store itself enforces the exact limit. */
+function requestLimit(member: EtcdMember | undefined, { maxRequestBytes = 0 }: EtcdOptions): number {
+  return Math.max(
+    maxRequestBytes,
+    member?.size().settings?.maxRequestBytes ?? defaultSettings.maxRequestBytes,
+  );
 }
 
 /** Makes the work of each tick. */

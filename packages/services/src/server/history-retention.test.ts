@@ -34,14 +34,14 @@ function managed(memoryBytes = Infinity) {
     tick,
     next,
     /** Overwrites one key with so many mebibytes. */
-    write(count: number): void {
+    write: (count: number): void => {
       for (let done = 0; done < count; done += 1) {
         tick();
         apply({ type: 'put', key: Buffer.from('k'), value });
       }
       tick();
     },
-    async reload(): Promise<void> {
+    reload: async (): Promise<void> => {
       const chunks: Buffer[] = [];
       for await (const chunk of store.snapshot()) chunks.push(Buffer.from(chunk));
       await store.restore(Readable.from(chunks));
