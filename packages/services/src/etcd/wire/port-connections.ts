@@ -21,6 +21,9 @@ export interface HttpServer {
 /** The last quarter of the port's calls is reserved for connections that have fewer than this. */
 const fewCalls = 64;
 
+/** A client that reads this much within each stall timeout is slow, not stalled. */
+const progressBytes = 262_144;
+
 /** One client connection, over either version of HTTP. */
 export class Connection {
   readonly port: Connections;
@@ -32,6 +35,7 @@ export class Connection {
   onTick: ((elapsedMs: number) => void) | undefined;
   /** PINGs since the last tick or the last response data. */
   pings = 0;
+  #lastProgress = { bytesWritten: 0, agoMs: 0 };
 
   constructor(port: Connections, socket: Socket) {
     this.port = port;
@@ -48,6 +52,23 @@ export class Connection {
       return `too many concurrent calls on this connection (the limit is ${limits.maxCallsPerConnection})`;
     if (calls < (own < fewCalls ? limits.maxCalls : 0.75 * limits.maxCalls)) return undefined;
     return `too many concurrent calls on this member (the limit is ${limits.maxCalls})`;
+  }
+
+  tick(elapsedMs: number): void {
+    this.onTick?.(elapsedMs);
+    for (const exchange of this.exchanges) exchange.tick(elapsedMs);
+    if (this.responses.unread === 0) return;
+    const { bytesWritten } = this.socket;
+    if (bytesWritten - this.#lastProgress.bytesWritten < progressBytes) this.#lastProgress.agoMs += elapsedMs;
+    else this.#lastProgress = { bytesWritten, agoMs: 0 };
+  }
+
+  /** Many streams share a slow link, so one of them alone does not show a stall. */
+  hasStalledFor(timeoutMs: number): boolean {
+    return (
+      this.#lastProgress.agoMs > timeoutMs &&
+      [...this.exchanges].some(({ stalledMs }) => stalledMs > timeoutMs)
+    );
   }
 
   /** Closes the connection of a client that exceeds a limit, and logs the reason. */
@@ -106,10 +127,7 @@ export class Connections {
   }
 
   #tick(elapsedMs: number): void {
-    for (const connection of this.#all) {
-      connection.onTick?.(elapsedMs);
-      for (const exchange of connection.exchanges) exchange.tick(elapsedMs);
-    }
+    for (const connection of this.#all) connection.tick(elapsedMs);
     // Stalled clients may stay as long as their memory is not needed.
     const { maxUnreadBytes, maxUnreadBytesPerConnection, stallTimeoutMs } = this.limits;
     const isExhausted = this.responses.unread >= maxUnreadBytes;
@@ -119,7 +137,7 @@ export class Connections {
         this.responses.unread >= maxUnreadBytes / 2 ||
         connection.responses.unread >= maxUnreadBytesPerConnection;
       if (!isNeeded) return;
-      if ([...connection.exchanges].some(({ stalledMs }) => stalledMs > timeoutMs))
+      if (connection.hasStalledFor(timeoutMs))
         connection.drop(`it has not read a response for ${timeoutMs / 1000} s, and response memory is short`);
     }
   }

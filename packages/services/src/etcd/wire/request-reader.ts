@@ -42,6 +42,9 @@ const empty = Buffer.alloc(0);
 /** Each time this many bytes arrive, the receive timeout starts again. */
 const progressBytes = 16_384;
 
+/** Each frame costs microseconds, so a large message in single bytes would block the event loop. */
+const maxFragments = { free: 16_384, perByte: 1 / 16 };
+
 /** The complete requests that may wait on a stream whose client sends faster than it is answered. */
 const maxBacklogBytes = 16_777_216;
 
@@ -65,6 +68,7 @@ class RequestReader implements Receiver {
   #state: 'reading' | 'ended' | 'done' = 'reading';
   #silentMs = 0;
   #received = 0;
+  #fragments = 0;
 
   constructor(connection: Connection, call: Call, request: CallRequest, listener: Listener<object>) {
     this.#connection = connection;
@@ -132,6 +136,9 @@ class RequestReader implements Receiver {
     const limit = maxBacklogBytes + 2 * this.#connection.port.limits.maxMessageBytes;
     if (length > limit)
       throw new EtcdError('exhausted', `synod: the requests queued on this stream exceed ${limit} bytes.`);
+    this.#fragments += 1;
+    if (this.#fragments > maxFragments.free + maxFragments.perByte * length && this.#call.acceptsRequests)
+      throw new EtcdError('exhausted', 'synod: the request is split into too many tiny frames.');
     if (this.#used + bytes.length > this.#storage.length) this.#reallocate(length);
     this.#used += bytes.copy(this.#storage, this.#used);
     this.#pending = this.#storage.subarray(this.#used - length, this.#used);
@@ -166,6 +173,7 @@ class RequestReader implements Receiver {
     if (request === undefined) return;
     this.#call.checkActive();
     this.#progressed();
+    this.#fragments = 0;
     // A single request stays in memory until its call is over.
     if (!takesManyRequests(this.#method)) this.#stop(length);
     this.#listener.take(request);

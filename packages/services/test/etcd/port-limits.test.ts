@@ -1,0 +1,319 @@
+import { once } from 'node:events';
+import { constants } from 'node:http2';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { Call } from '../../src/etcd/wire/call.js';
+import type { Begin } from '../../src/etcd/wire/etcd-methods.js';
+import { openPort } from '../../src/etcd/wire/etcd-port.js';
+import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import { type PortLimits, portLimits } from '../../src/etcd/wire/port-limits.js';
+import {
+  grpcHeadersFrame,
+  http1Post,
+  http2Frame,
+  http2Start,
+  openSession,
+  openSocket,
+  startCall,
+  statusOf,
+  unfinished,
+  untilClosed,
+} from './raw-clients.js';
+import { eventually } from './served-members.js';
+
+const never = 2 ** 30;
+const noTimeouts = { receiveTimeoutMs: never, stallTimeoutMs: never, exhaustedStallTimeoutMs: never };
+
+/**
+ * A real port in front of simple handlers: a range returns `limit` bytes, other unary calls return at once, and locks and
+ * streams stay open for the test to drive.
+ */
+async function testPort(limits: Partial<PortLimits> = {}) {
+  const open = new Set<Call>();
+  const seen = { built: 0, taken: 0, log: [] as string[] };
+  const respond = async (call: Call, bytes = 0): Promise<void> => {
+    if (bytes > 0) await call.roomToRespond();
+    seen.built += 1;
+    call.send(bytes > 0 ? { kvs: [{ value: Buffer.alloc(bytes) }] } : {});
+    call.end();
+  };
+  const begin: Begin = ({ name, isStream }, call) => {
+    open.add(call);
+    call.whenOver(() => open.delete(call));
+    return {
+      take({ limit }: { limit?: number }) {
+        seen.taken += 1;
+        if (name === 'LeaseKeepAlive') call.send({ TTL: 1 });
+        else if (!isStream && name !== 'Lock')
+          respond(call, limit).catch((error: unknown) => call.fail(error));
+      },
+    };
+  };
+  const port = await openPort({
+    id: 'a1',
+    address: { host: '127.0.0.1', port: 0 },
+    tls: undefined,
+    log: ({ fields }) => void seen.log.push(String(fields['detail'])),
+    begin,
+    pages: async () => [200, 'ok'],
+    limits: { ...portLimits(), ...noTimeouts, ...limits },
+  });
+  onTestFinished(() => {
+    port.sendAway();
+    port.close();
+  });
+  const url = `http://127.0.0.1:${port.port}`;
+  const untilOpen = (count: number) => eventually(async () => expect(open.size).toBe(count));
+  return { port, url, open, seen, untilOpen };
+}
+
+const times = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
+
+/** A client with no flow-control window reads nothing, whatever the kernel buffers. */
+const stalled = { settings: { initialWindowSize: 0 } };
+
+describe('headers', () => {
+  it('refuses oversized HTTP/2 headers without affecting the connection', async () => {
+    const session = openSession((await testPort()).url, { maxSendHeaderBlockLength: 1_000_000 });
+    const note = 'a'.repeat(40_000);
+    expect(await statusOf(session, 'Put', {}, { one: note })).toBe('0');
+    expect(await statusOf(session, 'Put', {}, { one: note, two: note })).toBe('reset 11');
+    expect(await statusOf(session, 'Put', {}, { ':authority': note })).toMatch(/^3 .*authority/);
+    expect(await statusOf(session, 'Put', {})).toBe('0');
+  });
+
+  it('refuses oversized HTTP/1.1 headers', async () => {
+    const { url } = await testPort();
+    expect((await fetch(url, { headers: { note: 'a'.repeat(20_000) } })).status).toBe(431);
+  });
+
+  it.each([
+    ['HTTP/1.1', 'POST /v3/kv/put HTTP/1.1\r\nnote: '],
+    [
+      'HTTP/2',
+      Buffer.concat([
+        http2Start,
+        http2Frame(1, 4, 1, Buffer.alloc(16_000)).subarray(0, 9),
+        Buffer.of(0, 127, 127),
+      ]),
+    ],
+  ])('closes a connection whose %s headers drip', async (_, start) => {
+    const socket = await openSocket((await testPort({ receiveTimeoutMs: 100 })).url);
+    socket.write(start);
+    const drip = setInterval(() => socket.write('a'), 50);
+    onTestFinished(() => clearInterval(drip));
+    await untilClosed(socket);
+    expect(socket.bytesWritten).toBeLessThan(250);
+  });
+});
+
+describe('calls', () => {
+  it('announces the limit per connection, and keeps part of the total for quiet connections', async () => {
+    const { url, untilOpen } = await testPort({ maxCallsPerConnection: 500, maxCalls: 200 });
+    const greedy = openSession(url);
+    const locks = times(160, () => startCall(greedy, 'Lock', {}));
+    expect(await locks.at(-1)?.status).toMatch(/^8 .*too many concurrent calls on this member/);
+    await untilOpen(150);
+    expect(greedy.remoteSettings.maxConcurrentStreams).toBe(500);
+    expect(await statusOf(openSession(url), 'Put', {})).toBe('0');
+    greedy.destroy();
+    await untilOpen(0);
+  });
+
+  it('refuses a gateway call over the limit with 429', async () => {
+    const { url, untilOpen } = await testPort({ maxCalls: 1 });
+    startCall(openSession(url), 'Lock', {});
+    await untilOpen(1);
+    const response = await fetch(`${url}/v3/kv/put`, { method: 'POST' });
+    expect([response.status, await response.json()]).toMatchObject([429, { code: 8 }]);
+  });
+
+  it.each([constants.NGHTTP2_CANCEL, constants.NGHTTP2_NO_ERROR])(
+    'ends a call that is reset with code %i',
+    async (code) => {
+      const { url, untilOpen } = await testPort();
+      const socket = await openSocket(url);
+      socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
+      await untilOpen(1);
+      socket.write(http2Frame(3, 0, 1, Buffer.of(0, 0, 0, code)));
+      await untilOpen(0);
+    },
+  );
+
+  it('finishes running calls after GOAWAY', async () => {
+    const { url, port, open, untilOpen } = await testPort();
+    const session = openSession(url);
+    const status = statusOf(session, 'Lock', {});
+    await untilOpen(1);
+    port.sendAway();
+    expect((await once(session, 'goaway'))[0]).toBe(constants.NGHTTP2_NO_ERROR);
+    for (const call of open) call.end();
+    expect(await status).toBe('0');
+  });
+});
+
+describe('unfinished requests', () => {
+  const limits = { maxUnfinishedBytesPerConnection: 35_000, maxUnfinishedBytes: 55_000 };
+
+  it('refuses the request that exceeds the limit of its connection, and frees what is cancelled', async () => {
+    const session = openSession((await testPort(limits)).url);
+    const held = times(3, () => startCall(session, 'Put', unfinished(10_000)));
+    expect(await statusOf(session, 'Put', {})).toBe('0');
+    const large = { value: Buffer.alloc(10_000) };
+    expect(await statusOf(session, 'Put', large)).toMatch(/^8 .*unfinished requests on this connection/);
+    held[0]?.stream.close(constants.NGHTTP2_CANCEL);
+    await eventually(async () => expect(await statusOf(session, 'Put', large)).toBe('0'));
+  });
+
+  it.each([
+    ['incomplete', 'Put', unfinished(30_000)],
+    ['waiting', 'Lock', { name: Buffer.alloc(30_000) }],
+  ])('evicts the oldest %s request when the member is full', async (_, name, request) => {
+    const { url } = await testPort(limits);
+    const session = openSession(url);
+    const oldest = statusOf(session, name, request);
+    await statusOf(session, 'Put', {});
+    expect(await statusOf(openSession(url), 'Put', { value: Buffer.alloc(30_000) })).toBe('0');
+    expect(await oldest).toMatch(/^8 .*unfinished requests on this member/);
+  });
+
+  it('applies the limit to the gateway', async () => {
+    const { url } = await testPort(limits);
+    const response = await fetch(`${url}/v3/kv/put`, {
+      method: 'POST',
+      body: `{"value":"${'A'.repeat(40_000)}`,
+    });
+    expect(response.status).toBe(429);
+  });
+
+  it('refuses a large message in frames of one byte', async () => {
+    const { url, untilOpen } = await testPort();
+    const socket = await openSocket(url);
+    const start = http2Frame(0, 0, 1, unfinished(100_000).subarray(0, 5));
+    socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.KV/Put'), start]));
+    await untilOpen(1);
+    socket.write(Buffer.alloc(10 * 20_000, http2Frame(0, 0, 1, Buffer.of(0))));
+    await untilOpen(0);
+  });
+
+  it('times out a stalled request, but not a quiet stream', async () => {
+    const { url, open, seen } = await testPort({ receiveTimeoutMs: 1000 });
+    const [watch, put] = [await openSocket(url), await openSocket(url)];
+    watch.write('POST /v3/watch HTTP/1.1\r\nhost: test\r\ntransfer-encoding: chunked\r\n\r\n3\r\n{}\n\r\n');
+    await eventually(async () => expect(seen.taken).toBe(1));
+    put.write(http1Post('kv/put', { key: 'YQ==' }).slice(0, -3));
+    const session = openSession(url);
+    const statuses = [Buffer.of(), unfinished(10)].map((start) => statusOf(session, 'Put', start));
+    for (const status of statuses) expect(await status).toMatch(/^4 .*incomplete/);
+    expect(await untilClosed(put)).toMatch(/^HTTP\/1.1 504 .*incomplete/s);
+    expect(open.size).toBe(1);
+  });
+});
+
+describe('unread responses', () => {
+  const limits = { maxUnreadBytesPerConnection: 320_000, maxUnreadBytes: 1_280_000 };
+  const range = { limit: 10_000 };
+
+  it('stops building responses for a client that does not read, and continues when it does', async () => {
+    const { url, seen } = await testPort(limits);
+    const session = openSession(url, stalled);
+    const statuses = times(200, () => statusOf(session, 'Range', range));
+    await eventually(async () => expect(seen.taken).toBe(200));
+    expect(await statusOf(openSession(url), 'Range', range)).toBe('0');
+    expect(seen.built).toBeLessThan(40);
+    session.settings({ initialWindowSize: 65_535 });
+    expect(new Set(await Promise.all(statuses))).toEqual(new Set(['0']));
+  });
+
+  it('bounds the total over many connections, and closes stalled ones to serve others', async () => {
+    const { url, seen } = await testPort(limits);
+    for (const session of times(20, () => openSession(url, stalled)))
+      times(40, () => startCall(session, 'Range', range));
+    await eventually(async () => expect(seen.taken).toBe(800));
+    expect(await statusOf(openSession(url), 'Range', range)).toBe('0');
+    expect(seen.built).toBeLessThan(90);
+
+    const strict = await testPort({ ...limits, exhaustedStallTimeoutMs: 300 });
+    const other = openSession(strict.url);
+    startCall(openSession(strict.url, stalled), 'Range', { limit: 1_300_000 });
+    await eventually(async () => {
+      expect(await statusOf(other, 'Range', range)).toBe('0');
+      expect(strict.seen.log).toEqual([expect.stringContaining('has not read a response')]);
+    });
+  });
+
+  it('holds back the messages of streams on a full connection, but still renews leases', async () => {
+    const { url, open, untilOpen } = await testPort(limits);
+    const session = openSession(url);
+    const watches = times(20, () => startCall(session, 'Watch'));
+    await untilOpen(20);
+    let encoded = 0;
+    const value = Buffer.alloc(200_000);
+    for (const call of open) {
+      let isRead = false;
+      call.send({
+        get events() {
+          if (!isRead) encoded += 1;
+          isRead = true;
+          return [{ kv: { value } }];
+        },
+      });
+      call.end();
+    }
+    await once(startCall(session, 'LeaseKeepAlive', frameMessage('Lease', { ID: '1' })).stream, 'data');
+    expect(encoded).toBeLessThan(5);
+    for (const { stream } of watches) stream.resume();
+    expect(await Promise.all(watches.map(({ status }) => status))).toEqual(times(20, () => '0'));
+  });
+
+  it('closes a connection whose running calls overshoot the total', async () => {
+    const { url, open, seen, untilOpen } = await testPort(limits);
+    const session = openSession(url, stalled);
+    times(30, () => startCall(session, 'Lock', {}));
+    await untilOpen(30);
+    for (const call of open) call.send({ key: Buffer.alloc(100_000) });
+    await untilOpen(0);
+    expect(seen.log).toEqual([expect.stringContaining('unread responses on this member')]);
+  });
+
+  it('answers pipelined requests in order, no faster than they are read', async () => {
+    const { url, seen } = await testPort();
+    const socket = await openSocket(url);
+    const small = http1Post('kv/put', {}).repeat(1200);
+    socket.write(
+      http1Post('kv/range', { limit: 12_000_000 }) + small + http1Post('kv/put', {}, 'connection: close\r\n'),
+    );
+    await once(socket, 'readable');
+    await fetch(`${url}/livez`);
+    expect(seen.taken).toBe(1);
+    expect((await untilClosed(socket)).match(/HTTP\/1.1 200/g)).toHaveLength(1202);
+  });
+
+  it('moves a client that keeps cancelling large responses to a new connection', async () => {
+    const session = openSession((await testPort()).url, stalled);
+    const goaway = once(session, 'goaway');
+    while (!session.closed) {
+      const { stream, status } = startCall(session, 'Range', { limit: 250_000 });
+      stream.once('response', () => stream.resume().close(constants.NGHTTP2_CANCEL));
+      expect(await status).not.toBe(`reset ${constants.NGHTTP2_ENHANCE_YOUR_CALM}`);
+    }
+    expect((await goaway)[0]).toBe(constants.NGHTTP2_NO_ERROR);
+  });
+});
+
+describe('floods', () => {
+  it('sends too_many_pings', async () => {
+    const socket = await openSocket((await testPort()).url);
+    socket.write(Buffer.concat([http2Start, ...times(500, () => http2Frame(6, 0, 0, Buffer.alloc(8)))]));
+    expect(await untilClosed(socket)).toContain('too_many_pings');
+  });
+
+  it('sends GOAWAY after too many resets', async () => {
+    const socket = await openSocket((await testPort()).url);
+    const received: Buffer[] = [];
+    socket.on('data', (bytes: Buffer) => received.push(bytes));
+    const resets = Buffer.alloc(13 * 20_000, http2Frame(3, 0, 1, Buffer.of(0, 0, 0, 8)));
+    socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.KV/Put'), resets]));
+    const goaway = http2Frame(7, 0, 0, Buffer.alloc(8)).subarray(0, 9);
+    await eventually(async () => expect(Buffer.concat(received).includes(goaway)).toBe(true));
+  });
+});
