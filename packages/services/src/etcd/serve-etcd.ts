@@ -61,7 +61,10 @@ export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
     address: etcd.endsWith(':0') ? { ...address, port: 0 } : address,
     tls,
     log,
-    limits: portLimits(() => requestLimit(calls.member, options)),
+    limits: portLimits(
+      () => requestLimit(calls.member, options),
+      () => calls.member?.state().settings.maxTxnOps ?? defaultSettings.maxTxnOps,
+    ),
     begin: (method, call) => calls.begin(method, call),
     pages: (path, query) => pageOf(calls.member, path, query),
   });

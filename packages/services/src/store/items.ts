@@ -143,6 +143,20 @@ export function valueBytesOf(arrays: Arrays, place: number): Buffer {
   return (arrays[slabOf(place)] as Buffer).subarray(start, start + valueLength(arrays, place));
 }
 
+/** Orders two items by their values, without copying these. */
+export function compareValues(arrays: Arrays, a: number, b: number): number {
+  const [first, second] = [arrays[slabOf(a)] as Buffer, arrays[slabOf(b)] as Buffer];
+  const startA = startOf(a) + stored + fixed + keyLength(arrays, a);
+  const startB = startOf(b) + stored + fixed + keyLength(arrays, b);
+  return first.compare(
+    second,
+    startB,
+    startB + valueLength(arrays, b),
+    startA,
+    startA + valueLength(arrays, a),
+  );
+}
+
 /** @returns less than 0 if the key of an item comes before another key, more if it comes after it, and 0 if it is the same */
 export function compareKey(arrays: Arrays, place: number, key: string): number {
   const bytes = arrays[slabOf(place)] as Buffer;

@@ -1,5 +1,5 @@
 import { itemsAt, keysRemovedBy } from '../../store/answer-range.js';
-import { keyOf, numberOf, valueBytesOf } from '../../store/items.js';
+import { compareValues, keyOf, numberOf } from '../../store/items.js';
 import type { Range } from '../../store/read-command.js';
 import { countItems, type SortedItems, visitItems } from '../../store/sorted-items.js';
 import type { Span } from '../../store/store-bytes.js';
@@ -80,8 +80,7 @@ function orderOf(
 ): ((a: number, b: number) => number) | undefined {
   const sign = descending ? -1 : 1;
   if (sort === 'key') return undefined;
-  if (sort === 'value')
-    return (a, b) => sign * Buffer.compare(valueBytesOf(arrays, a), valueBytesOf(arrays, b));
+  if (sort === 'value') return (a, b) => sign * compareValues(arrays, a, b);
   return (a, b) => sign * (numberOf(arrays, a, sort) - numberOf(arrays, b, sort));
 }
 

@@ -5,6 +5,7 @@ import { type Begin, grpcMethods } from './etcd-methods.js';
 import type { Exchange, Head, Headers, Receiver } from './exchange.js';
 import { parseTimeout } from './grpc-timeout.js';
 import { type Chunks, isLarge } from './message-pages.js';
+import type { PortLimits } from './port-limits.js';
 import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
 import { type Framing, startCall } from './request-reader.js';
 
@@ -42,14 +43,14 @@ export function answerGrpc(exchange: Exchange, headers: Headers, begin: Begin): 
   // A client may wait for the head before it sends anything.
   if (method.isStream) line.open();
   const { connection } = exchange;
-  const framing = new GrpcFraming(method.request, connection.port.limits.maxMessageBytes);
+  const framing = new GrpcFraming(method.request, connection.port.limits);
   const needsLeader = headers['hasleader'] === 'true';
   return startCall(connection, begin, { method, needsLeader, timeoutMs, line, framing });
 }
 
-function decode(name: MessageName, bytes: Buffer): object {
+function decode(name: MessageName, bytes: Buffer, maxFields: number): object {
   try {
-    return decodeMessage(name, bytes);
+    return decodeMessage(name, bytes, maxFields);
   } catch (error) {
     if (error instanceof EtcdError) throw error;
     throw new EtcdError('internal', `grpc: the request cannot be read: ${(error as Error).message}`);
@@ -59,10 +60,12 @@ function decode(name: MessageName, bytes: Buffer): object {
 class GrpcFraming implements Framing {
   readonly #request: MessageName;
   readonly #maxBytes: number;
+  readonly #maxFields: number;
 
-  constructor(request: MessageName, maxBytes: number) {
+  constructor(request: MessageName, limits: PortLimits) {
     this.#request = request;
-    this.#maxBytes = maxBytes;
+    this.#maxBytes = limits.maxMessageBytes;
+    this.#maxFields = limits.maxMessageFields;
   }
 
   lengthOf(bytes: Buffer): number {
@@ -77,7 +80,7 @@ class GrpcFraming implements Framing {
   }
 
   decode(message: Buffer): object {
-    return decode(this.#request, message.subarray(prefix));
+    return decode(this.#request, message.subarray(prefix), this.#maxFields);
   }
 
   finish(rest: Buffer): undefined {
@@ -94,8 +97,9 @@ function prefixFor(length: number): Buffer {
 
 /** Encodes a message in one piece, with its prefix. */
 export function frameMessage(name: MessageName, message: object): Buffer {
-  const body = encodeMessage(name, message);
-  return Buffer.concat([prefixFor(body.length), body]);
+  const bytes = encodeMessage(name, message, prefix);
+  bytes.writeUIntBE(bytes.length - prefix, 0, prefix);
+  return bytes;
 }
 
 const head: Head = { ':status': '200', 'content-type': 'application/grpc' };

@@ -4,6 +4,7 @@ import type { MessageName } from './etcd-messages.js';
 import { type Begin, gatewayMethods, type Method } from './etcd-methods.js';
 import type { Exchange, Headers, Receiver } from './exchange.js';
 import { parseTimeout } from './grpc-timeout.js';
+import type { PortLimits } from './port-limits.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
 import { type Framing, startCall } from './request-reader.js';
 
@@ -32,7 +33,7 @@ export function answerJson(
   if (timeoutMs instanceof EtcdError) return refuse(exchange, timeoutMs);
   const { connection } = exchange;
   // base64 makes bytes a third longer, and names take room.
-  const framing = new JsonFraming(method.request, 2 * connection.port.limits.maxMessageBytes);
+  const framing = new JsonFraming(method.request, connection.port.limits);
   const needsLeader = headers['grpc-metadata-hasleader'] === 'true';
   return startCall(connection, begin, {
     method,
@@ -43,10 +44,10 @@ export function answerJson(
   });
 }
 
-function decode(name: MessageName, text: string): object {
+function decode(name: MessageName, text: string, maxFields: number): object {
   try {
     if (text.includes('\0')) throw new RangeError('it is in UTF-16, and must be in UTF-8');
-    return messageFromJson(name, text);
+    return messageFromJson(name, text, maxFields);
   } catch (error) {
     if (error instanceof EtcdError) throw error;
     throw new EtcdError('invalid', `synod: the request cannot be read: ${(error as Error).message}.`);
@@ -112,14 +113,16 @@ const space = 32;
 class JsonFraming implements Framing {
   readonly #request: MessageName;
   readonly #maxBytes: number;
+  readonly #maxFields: number;
   #scanned = 0;
   #depth = 0;
   #within: 'structure' | 'text' | 'escape' = 'structure';
   #hasAny = false;
 
-  constructor(request: MessageName, maxBytes: number) {
+  constructor(request: MessageName, limits: PortLimits) {
     this.#request = request;
-    this.#maxBytes = maxBytes;
+    this.#maxBytes = 2 * limits.maxMessageBytes;
+    this.#maxFields = limits.maxMessageFields;
   }
 
   lengthOf(bytes: Buffer): number {
@@ -139,12 +142,12 @@ class JsonFraming implements Framing {
     const text = message.toString().trim();
     if (text === '') return undefined;
     this.#hasAny = true;
-    return decode(this.#request, text);
+    return decode(this.#request, text, this.#maxFields);
   }
 
   /** An empty body stands for an empty object. */
   finish(rest: Buffer): object | undefined {
-    return this.decode(rest) ?? (this.#hasAny ? undefined : decode(this.#request, '{}'));
+    return this.decode(rest) ?? (this.#hasAny ? undefined : decode(this.#request, '{}', this.#maxFields));
   }
 
   #ends(byte: number | undefined): boolean {

@@ -7,7 +7,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 export interface Conversion {
   /** The type that protobufjs is told. */
   readonly protoType: string;
-  /** The default value, which is not sent. */
+  /** The value of an absent field. */
   readonly zero: unknown;
   readonly decode?: (value: never, field: string) => unknown;
   readonly encode?: (value: never) => unknown;
@@ -27,15 +27,12 @@ export interface MessageType {
   readonly fields: Field[];
 }
 
-/**
- * The most fields in one request, those of nested messages included. Decoding stops there, so that a million empty conditions
- * are refused before they fill the heap.
- */
-export const maxRequestFields = 262_144;
-
 function saturate(value: { toNumber(): number }): number {
   return Math.max(Number.MIN_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, value.toNumber()));
 }
+
+/** protobufjs takes decimal strings, but would not omit '0' as the default. */
+const unquoteZero = (digits: string): string | 0 => (digits === '0' ? 0 : digits);
 
 const scalars: Readonly<Record<keyof Scalars, Conversion>> = {
   bytes: { protoType: 'bytes', zero: Buffer.alloc(0) },
@@ -44,8 +41,8 @@ const scalars: Readonly<Record<keyof Scalars, Conversion>> = {
   uint32: { protoType: 'uint32', zero: 0 },
   int64: { protoType: 'int64', zero: 0, decode: saturate },
   uint64: { protoType: 'uint64', zero: 0, decode: saturate },
-  int64String: { protoType: 'int64', zero: '0', decode: String },
-  uint64String: { protoType: 'uint64', zero: '0', decode: String },
+  int64String: { protoType: 'int64', zero: '0', decode: String, encode: unquoteZero },
+  uint64String: { protoType: 'uint64', zero: '0', decode: String, encode: unquoteZero },
 };
 
 /** Builds the protobufjs type of each message in the schema. @param bytes replaces the conversion of bytes fields */
@@ -119,16 +116,18 @@ function decodeValue({ name, message, decode }: Field, value: unknown): unknown 
 }
 
 /** Converts an `Outgoing` message without lazy lists to the form that protobufjs encodes. */
-export function toProto(type: MessageType, message: object): Fields {
-  const converted: Record<string, unknown> = {};
+export function toProto(type: MessageType, message: object): object {
+  let copy: Record<string, unknown> | undefined;
   for (const field of type.fields) {
+    if (field.message === undefined && field.encode === undefined) continue;
     const value = (message as Fields)[field.name];
-    if (value === undefined || (value === field.zero && !field.isOneof)) continue;
-    converted[field.name] = field.isRepeated
+    if (value === undefined) continue;
+    const converted = field.isRepeated
       ? (value as readonly unknown[]).map((one) => encodeValue(field, one))
       : encodeValue(field, value);
+    if (converted !== value) (copy ??= { ...message })[field.name] = converted;
   }
-  return converted;
+  return copy ?? message;
 }
 
 function encodeValue({ message, encode }: Field, value: unknown): unknown {

@@ -4,6 +4,8 @@ import { getHeapStatistics } from 'node:v8';
 export interface PortLimits {
   /** The size of one gRPC message. A JSON message may be twice as large, because of base64 and field names. */
   readonly maxMessageBytes: number;
+  /** Decoding stops after this many fields, so that a million empty conditions are refused before they fill the heap. */
+  readonly maxMessageFields: number;
   readonly maxCallsPerConnection: number;
   readonly maxCalls: number;
   /** The bytes of requests that are being received or wait for their response. */
@@ -27,11 +29,18 @@ const heapBytesPerCall = 24_576;
 /** etcd's allowance for the parts of a message that its request limit does not count. */
 const messageOverheadBytes = mebibyte / 2;
 
-/** @param maxRequestBytes returns the store's request limit, which can change while the member runs */
-export function portLimits(maxRequestBytes: () => number = () => 1.5 * mebibyte): PortLimits {
+/** The parameters return the store's limits, which can change while the member runs. */
+export function portLimits(
+  maxRequestBytes: () => number = () => 1.5 * mebibyte,
+  maxTxnOps: () => number = () => 128,
+): PortLimits {
   return {
     get maxMessageBytes() {
       return maxRequestBytes() + messageOverheadBytes;
+    },
+    // A transaction has three lists, and an entry has up to 15 fields. Nested ones may have 8,192 entries in all.
+    get maxMessageFields() {
+      return Math.max(262_144, 64 * maxTxnOps());
     },
     maxCallsPerConnection: 65_536,
     maxCalls: Math.min(131_072, Math.floor(getHeapStatistics().heap_size_limit / heapBytesPerCall)),

@@ -2,14 +2,7 @@ import protojson from 'protobufjs/ext/protojson.js';
 import { etcdError } from './etcd-errors.js';
 import type { Incoming, MessageName } from './etcd-messages.js';
 import { type Chunks, isLarge, splitMessage } from './message-pages.js';
-import {
-  buildTypes,
-  type Field,
-  fromProto,
-  type MessageType,
-  maxRequestFields,
-  toProto,
-} from './message-types.js';
+import { buildTypes, type Field, fromProto, type MessageType, toProto } from './message-types.js';
 
 // Node converts base64. The decoder of protobufjs is slower, and returns uninitialized memory for text after the padding.
 const types = buildTypes({
@@ -38,7 +31,7 @@ const maxErrorLength = 200;
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]|(?<![\d.eE+-])-?[1-9]\d{15,}(?![\d.eE])/gs;
 
 /** Enforces the limits before anything is parsed, and quotes long integers so that they keep all their digits. */
-function prepare(name: MessageName, text: string): string {
+function prepare(name: MessageName, text: string, maxFields: number): string {
   let [prepared, copied, depth, values] = ['', 0, 0, 0];
   for (const { 0: token, index } of text.matchAll(tokens)) {
     if (token === '{' || token === '[') depth += 1;
@@ -49,9 +42,9 @@ function prepare(name: MessageName, text: string): string {
     }
     if (token === '{' || token === '[' || token === ',') values += 1;
     if (depth > maxJsonDepth) throw new RangeError(`JSON may be nested at most ${maxJsonDepth} levels deep`);
-    if (values <= maxRequestFields) continue;
+    if (values <= maxFields) continue;
     if (name === 'TxnRequest') throw etcdError('too-many-operations');
-    throw new RangeError(`a request may have at most ${maxRequestFields} fields`);
+    throw new RangeError('it has too many fields');
   }
   return prepared + text.slice(copied);
 }
@@ -59,11 +52,16 @@ function prepare(name: MessageName, text: string): string {
 /**
  * Parses a message in the JSON mapping of Protocol Buffers. Unknown fields and enum names are ignored, as in etcd.
  *
+ * @param maxFields includes the fields of nested messages, and the elements of lists
  * @throws EtcdError for a transaction with too many entries or levels, and RangeError if the input is malformed
  */
-export function messageFromJson<Name extends MessageName>(name: Name, text: string): Incoming<Name> {
+export function messageFromJson<Name extends MessageName>(
+  name: Name,
+  text: string,
+  maxFields: number = Infinity,
+): Incoming<Name> {
   const type = types[name];
-  const prepared = prepare(name, text);
+  const prepared = prepare(name, text, maxFields);
   try {
     const parsed = protojson.fromJsonString(type.proto, prepared, { ignoreUnknownFields: true });
     return fromProto(type, parsed) as Incoming<Name>;

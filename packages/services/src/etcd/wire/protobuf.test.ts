@@ -3,13 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { enumerations, type FieldDefinition, type MessageName, messages } from './etcd-messages.js';
 import { grpcMethods } from './etcd-methods.js';
 import { isLarge } from './message-pages.js';
+import { portLimits } from './port-limits.js';
 import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
 
+const { maxMessageFields } = portLimits();
 const b = (text: string) => Buffer.from(text);
-const encode = (name: MessageName, message: object) => Buffer.from(encodeMessage(name, message));
 const decodeHex = <Name extends MessageName>(name: Name, hex: string) =>
-  decodeMessage(name, Buffer.from(hex.replaceAll(' ', ''), 'hex'));
+  decodeMessage(name, Buffer.from(hex.replaceAll(' ', ''), 'hex'), maxMessageFields);
 
 /** The values that a generator yields, and the one that it returns. */
 function drain<T>(steps: Iterator<T, T>): T[] {
@@ -57,7 +58,7 @@ const anyMessage = fc.oneof(...names.map((name) => fc.tuple(fc.constant(name), m
 it('round-trips every message in binary and in JSON', () => {
   fc.assert(
     fc.property(anyMessage, ([name, message]) => {
-      const decoded = decodeMessage(name, encode(name, message));
+      const decoded = decodeMessage(name, encodeMessage(name, message));
       expect(decoded).toMatchObject(message);
       expect(messageFromJson(name, toJson(name, message))).toEqual(decoded);
     }),
@@ -74,7 +75,7 @@ describe('binary format', () => {
     ['Compare', '1a016182040162', { key: b('a'), range_end: b('b') }],
     ['WatchResponse', '5a020801', { events: [{ type: 'DELETE' }] }],
   ])('encodes a %s as %s', (name, hex, message) => {
-    expect(encode(name, message).toString('hex')).toBe(hex);
+    expect(encodeMessage(name, message).toString('hex')).toBe(hex);
     expect(decodeHex(name, hex)).toMatchObject(message);
   });
 
@@ -183,7 +184,9 @@ describe('transaction guards', () => {
   it('refuses a million empty conditions without decoding them all', () => {
     // The malformed end would cause another error if it were reached.
     expect(() => decodeHex('TxnRequest', `${'0a00'.repeat(1_000_000)}00`)).toThrow(tooMany);
-    expect(() => messageFromJson('TxnRequest', `{"compare":[${'{},'.repeat(1_000_000)}`)).toThrow(tooMany);
+    expect(() =>
+      messageFromJson('TxnRequest', `{"compare":[${'{},'.repeat(1_000_000)}`, maxMessageFields),
+    ).toThrow(tooMany);
   });
 });
 
@@ -214,7 +217,7 @@ it('encodes a large message in bounded chunks that add up to the whole, also fro
       },
     ],
   });
-  const whole = encode(
+  const whole = encodeMessage(
     'TxnResponse',
     response((list) => list),
   );
@@ -228,6 +231,6 @@ it('encodes a large message in bounded chunks that add up to the whole, also fro
     expect(Math.max(...[...binary, ...json].map(({ length }) => length))).toBeLessThan(500_000);
     expect(Buffer.concat(binary).equals(whole)).toBe(true);
     const parsed = messageFromJson('TxnResponse', String(Buffer.concat(json)));
-    expect(encode('TxnResponse', parsed).equals(whole)).toBe(true);
+    expect(encodeMessage('TxnResponse', parsed).equals(whole)).toBe(true);
   }
 });

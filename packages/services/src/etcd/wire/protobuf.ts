@@ -3,18 +3,18 @@ import type { Steps } from '../time-slices.js';
 import { EtcdError, etcdError } from './etcd-errors.js';
 import type { Incoming, MessageName } from './etcd-messages.js';
 import { splitMessage } from './message-pages.js';
-import { buildTypes, fromProto, type MessageType, maxRequestFields, toProto } from './message-types.js';
+import { buildTypes, fromProto, type MessageType, toProto } from './message-types.js';
 
 const types = buildTypes();
 
 /** A reader that gives up after a number of fields. */
 class BoundedReader extends protobuf.BufferReader {
-  fieldsLeft = maxRequestFields;
+  fieldsLeft = 0;
   override discardUnknown = false;
 
   override tag(): number {
     this.fieldsLeft -= 1;
-    if (this.fieldsLeft < 0) throw new RangeError(`a request may have at most ${maxRequestFields} fields`);
+    if (this.fieldsLeft < 0) throw new RangeError('it has too many fields');
     return super.tag();
   }
 }
@@ -22,12 +22,13 @@ class BoundedReader extends protobuf.BufferReader {
 /**
  * Decodes a message. Its bytes fields share memory with the input.
  *
+ * @param maxFields includes the fields of nested messages
  * @throws EtcdError for a transaction with too many entries or levels, and another Error if the input is malformed
  */
 export function decodeMessage<Name extends MessageName>(
   name: Name,
   bytes: Buffer,
-  maxFields: number = maxRequestFields,
+  maxFields: number = Infinity,
 ): Incoming<Name> {
   const type = types[name];
   const reader = new BoundedReader(bytes);
@@ -40,13 +41,24 @@ export function decodeMessage<Name extends MessageName>(
   }
 }
 
-function encodeAs(type: MessageType, message: object): Uint8Array {
-  return type.proto.encode(toProto(type, message)).finish(true);
+/** One writer is reused, because growing a new buffer for each message costs more than encoding it. */
+let idleWriter: protobuf.Writer | undefined;
+const maxIdleWriterBytes = 4_194_304;
+
+/** The result is valid until the next call. */
+function write(type: MessageType, message: object): protobuf.Writer {
+  const writer = idleWriter?.reset() ?? protobuf.Writer.create();
+  // If the encoder throws, the writer is left within a nested message and must not be reused.
+  idleWriter = undefined;
+  type.proto.encode(toProto(type, message), writer);
+  if (writer.len <= maxIdleWriterBytes) idleWriter = writer;
+  return writer;
 }
 
-/** Encodes a message without lazy lists in one piece. */
-export function encodeMessage(name: MessageName, message: object): Uint8Array {
-  return encodeAs(types[name], message);
+/** Encodes a message without lazy lists in one piece. @param headroom uninitialized bytes to leave before it */
+export function encodeMessage(name: MessageName, message: object, headroom = 0): Buffer {
+  const writer = write(types[name], message);
+  return writer.finishInto(Buffer.allocUnsafe(headroom + writer.len), headroom) as Buffer;
 }
 
 /** The largest message that Protocol Buffers and gRPC clients support. */
@@ -63,7 +75,7 @@ export function encodedLength(name: MessageName, message: object): Steps<number>
 function* measure(type: MessageType, message: object): Steps<number> {
   let length = 0;
   for (const page of splitMessage(type, message)) {
-    if ('partial' in page) length += encodeAs(type, page.partial).length;
+    if ('partial' in page) length += write(type, page.partial).len;
     else {
       const nested = yield* measure(page.type, page.nested);
       lengths.set(page.nested, nested);
@@ -86,7 +98,7 @@ export function encodeInChunks(
 
 function* chunksOf(type: MessageType, message: object): Generator<Uint8Array | undefined, void, undefined> {
   for (const page of splitMessage(type, message)) {
-    if ('partial' in page) yield encodeAs(type, page.partial);
+    if ('partial' in page) yield write(type, page.partial).finish();
     else {
       yield fieldHeader(
         page.field.number,
