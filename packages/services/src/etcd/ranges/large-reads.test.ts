@@ -269,7 +269,7 @@ describe('the budget', () => {
   it('makes large reads wait, but not small ones, until a cancelled call returns its memory', async () => {
     const own = crowded();
     const [first] = [await own.stall(), await own.stall()];
-    expect(Buffer.concat(first.chunks).length).toBeLessThan(1.5 * mebibyte);
+    expect(Buffer.concat(first.chunks).length).toBeLessThan(mebibyte / 2);
     const waiting = [
       own.start('Range', all),
       own.start('HashKV', {}),

@@ -15,6 +15,9 @@ export interface Line {
 /** The bytes of answers that may wait for a client. With more, nobody makes new ones. */
 const mostWaiting = 1_048_576;
 
+/** A streamed response keeps about one page in memory, so that many of them leave their connection room for small reads. */
+const maxStreamedWaiting = 65_536;
+
 /** Longer delays overflow a timer, which then fires immediately. */
 const maxTimerMs = 2 ** 31 - 1;
 
@@ -41,6 +44,7 @@ export class Call<Response extends object = object> {
   readonly #responses: ResponseShare | undefined;
   readonly #isThrottled: boolean;
   readonly #deadline: number;
+  #maxWaiting = mostWaiting;
   #isPaused = false;
   #cancelRoomWait: (() => void) | undefined;
   #isWriteBlocked = false;
@@ -63,7 +67,9 @@ export class Call<Response extends object = object> {
 
   /** Whether so much waits for the client that nothing more should be sent before `whenFree`. */
   get isCongested(): boolean {
-    return this.#unwritten.length > 0 || this.#line.waiting > mostWaiting || this.#responses?.isFull === true;
+    return (
+      this.#unwritten.length > 0 || this.#line.waiting > this.#maxWaiting || this.#responses?.isFull === true
+    );
   }
 
   /** Unlike `isCongested`, this does not wait for other calls to drain, because leases must still be renewed. */
@@ -127,6 +133,7 @@ export class Call<Response extends object = object> {
   /** Sends the only response of a call, encoding it no faster than the client reads. Resolves early if the call ends. */
   async stream(message: Response): Promise<void> {
     const chunks = this.#line.encode(message);
+    this.#maxWaiting = maxStreamedWaiting;
     while (!(await runInSlices(this.#writeUntilCongested(chunks)))) {
       this.stalledSince = performance.now();
       await new Promise<void>((resolve) => this.whenFree(resolve));
