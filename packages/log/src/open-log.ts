@@ -1,6 +1,12 @@
-import { RuntimeError } from '@synod/runtime';
+import { type ClientFlow, RuntimeError } from '@synod/runtime';
 import { ending, namesOf, refuseUnknown } from '@synod/runtime/internal';
-import { type ChangeResult, decodeRequest, encodeAnswer, programRequest } from './client/client-wire.js';
+import {
+  type ChangeResult,
+  type ClientAnswer,
+  decodeRequest,
+  encodeAnswer,
+  programRequest,
+} from './client/client-wire.js';
 import type { Beginning, Configuration, MemberChange } from './configuration/configuration.js';
 import { joinOthers } from './configuration/join.js';
 import { type Succession, succession } from './configuration/succession.js';
@@ -116,10 +122,10 @@ export async function openLog(options: LogOptions): Promise<ReplicatedLog> {
       program: reader,
       log,
       fail,
-      answer(request, answer, gone) {
+      answer(request, answer, gone, flow) {
         if (line === undefined) return;
-        if (request[0] === programRequest) options.onRequest?.(request, answer, gone);
-        else serve(line, request, answer, end.begun);
+        if (request[0] === programRequest) options.onRequest?.(request, answer, gone, flow);
+        else serve(line, request, answer, flow, end.begun);
       },
     });
     await joined?.over();
@@ -196,32 +202,39 @@ function logOf(
   };
 }
 
+/** A membership change is a few names and addresses. Parsing megabytes of JSON could take gigabytes. */
+const maxChangeLength = 65_536;
+
 /** Answers a client over TCP. A member that is stopping takes nothing new. */
 function serve(
   line: Succession,
   bytes: Uint8Array,
   answer: (bytes: Uint8Array) => void,
+  flow: ClientFlow | undefined,
   isStopping: boolean,
 ): void {
   const request = decodeRequest(bytes);
   if (request === undefined) return;
   const { id, type } = request;
   const isRefused = isStopping || (type === 'propose' && lengthError(request.command) !== undefined);
-  if (type === 'status') answer(encodeAnswer({ id, type, status: JSON.stringify(line.status) }));
-  else if (isRefused) answer(encodeAnswer({ id, type: 'not-executed' }));
-  else if (type === 'members') {
-    void changed(line, request.change).then((result) =>
-      answer(encodeAnswer({ id, type, result: JSON.stringify(result) })),
-    );
-  } else {
-    line.ask(type === 'propose' ? request.command : undefined, (outcome) =>
-      answer(encodeAnswer({ id, ...outcome })),
-    );
-  }
+  if (type === 'status') return answer(encodeAnswer({ id, type, status: JSON.stringify(line.status) }));
+  const { length } = bytes;
+  if (isRefused || flow?.reserve(length) === false) return answer(encodeAnswer({ id, type: 'not-executed' }));
+  const finish = (result: ClientAnswer): void => {
+    flow?.release(length);
+    answer(encodeAnswer(result));
+  };
+  if (type === 'members')
+    void changed(line, request.change).then((result) => finish({ id, type, result: JSON.stringify(result) }));
+  else line.ask(type === 'propose' ? request.command : undefined, (outcome) => finish({ id, ...outcome }));
 }
 
 /** Changes the members for a client. */
 async function changed(line: Succession, change: string): Promise<ChangeResult> {
+  if (change.length > maxChangeLength)
+    return {
+      refused: { code: 'members', message: `the change is longer than ${maxChangeLength} characters.` },
+    };
   try {
     return { configuration: await line.changeMembers(JSON.parse(change) as MemberChange) };
   } catch (error) {

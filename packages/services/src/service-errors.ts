@@ -15,6 +15,8 @@ export type ServiceErrorCode =
   | 'too-large'
   /** A member has an earlier version, which does not know the command. It did not run. */
   | 'too-old'
+  /** The member or the connection has reached its limit on watches. */
+  | 'too-many-watches'
   /** Too much is under way. Nothing was begun: try again later. */
   | 'busy';
 

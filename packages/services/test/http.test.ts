@@ -7,6 +7,7 @@ import { replicate } from '../src/index.js';
 import type { Service, ServiceStatus } from '../src/server/answer-clients.js';
 import type { Figures } from '../src/server/http.js';
 import { observation } from '../src/server/http.js';
+import { watchLimit } from '../src/server/watch-limit.js';
 import { machine } from '../src/state/machine.js';
 import { list } from './applications.js';
 
@@ -53,6 +54,7 @@ it('says whether a member is well, and its metrics', async () => {
     machine: machine({ apply: nothing, query: nothing, snapshot: () => [], restore: nothing }),
     status: () => status,
     current: () => current(),
+    watches: watchLimit(),
     standing: () => undefined,
     glance: () => undefined,
     send: () => Promise.resolve({ type: 'unknown' }),

@@ -6,6 +6,7 @@ import type { Dial } from '../src/client/member-link.js';
 import { type StoreService, storeOver } from '../src/client/store/connect-store.js';
 import type { StoreClient } from '../src/index.js';
 import { answerClients, type Service, type ServiceStatus } from '../src/server/answer-clients.js';
+import { watchLimit } from '../src/server/watch-limit.js';
 import type { Application, Outcome } from '../src/state/application.js';
 import { decodeEntry, type Entry } from '../src/state/entry.js';
 import { type Machine, machine } from '../src/state/machine.js';
@@ -35,6 +36,7 @@ export function memoryService(create: () => unknown): MemoryService {
   let sent = 0;
   const service: Service = {
     machine: state,
+    watches: watchLimit(),
     async send(bytes) {
       const entry = decodeEntry(bytes) as Entry;
       try {

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { run } from '../../test/applications.js';
 import { memoryService } from '../../test/memory-service.js';
+import { watchLimit } from '../server/watch-limit.js';
 import { encodeEntry } from '../state/entry.js';
 import { store } from '../store/key-value-store.js';
 import { EtcdMember, type MemberParts } from './etcd-member.js';
@@ -15,7 +16,9 @@ import { decodeMessage } from './wire/protobuf.js';
 function watched(every = 2 ** 30) {
   const { machine } = memoryService(store);
   const status = () => ({ member: 'a1', cluster: 'log', addresses: {}, configuration: 1, ballot: 0 });
-  const member = new EtcdMember({ service: { machine, status } } as unknown as MemberParts);
+  const member = new EtcdMember({
+    service: { machine, status, watches: watchLimit() },
+  } as unknown as MemberParts);
   const heard: Outgoing<'WatchResponse'>[] = [];
   const line = {
     waiting: 0,

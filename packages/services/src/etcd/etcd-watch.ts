@@ -88,10 +88,12 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
   }
 
   #create(request: Incoming<'WatchCreate'>): void {
+    // Nothing would stop the watch any more.
+    if (this.call.isOver) return;
     checkAlarms(this.member);
     const { revision } = this.member.size();
     const header = this.member.header(revision);
-    const problem = this.#problemOf(request);
+    const problem = this.#problemOf(request) ?? this.#acquire();
     if (problem !== undefined)
       return this.call.send({
         header,
@@ -110,6 +112,12 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
     this.watches.set(id, watch);
     this.call.send({ header, watch_id: id, created: true });
     watch.follow();
+  }
+
+  /** Counts a watch against the member's limit, until it stops. @returns the reason to refuse it instead */
+  #acquire(): string | undefined {
+    const reason = this.member.parts.service.watches.acquire();
+    return reason && `synod: ${reason}`;
   }
 
   #problemOf(request: Incoming<'WatchCreate'>): string | undefined {
@@ -179,6 +187,7 @@ class Watch {
   }
 
   stop(): void {
+    if (!this.#isOver) this.#stream.member.parts.service.watches.release();
     this.#isOver = true;
     this.#leave?.();
     this.#stream.watches.delete(this.#id);

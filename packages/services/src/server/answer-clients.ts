@@ -1,10 +1,14 @@
 import type { LogStanding, LogStatus } from '@synod/log';
+import type { ClientFlow } from '@synod/runtime';
+import { structureProblem } from '@synod/runtime/internal';
 import { decodeData, encodeData } from '../data.js';
 import { Refusal } from '../service-errors.js';
 import { encodedResults, type Outcome, type Result, refusalOf } from '../state/application.js';
 import type { Difference } from '../state/comparison.js';
+import { decodeEntry } from '../state/entry.js';
 import type { Machine } from '../state/machine.js';
 import type { Condition } from './member-condition.js';
+import { type QueryQueue, queryScheduler } from './query-scheduler.js';
 import { sendBackup } from './send-backup.js';
 import {
   decodeServiceRequest,
@@ -13,6 +17,7 @@ import {
   type ServiceAnswer,
   type ServiceRequest,
 } from './service-wire.js';
+import type { WatchLimit } from './watch-limit.js';
 
 /** How a member is, and where clients reach it and the others. */
 export interface ServiceStatus extends LogStatus, Condition {
@@ -38,6 +43,7 @@ export interface Service {
   /** The same, if the state here has everything as long as nobody else leads. */
   readonly glance: () => LogStanding | undefined;
   readonly status: () => ServiceStatus;
+  readonly watches: WatchLimit;
 }
 
 /** The requests of one client that may be under way. Nothing is done for more. */
@@ -46,8 +52,14 @@ const mostRequests = 16_384;
 /** The bytes of changes that may be on their way to one who follows, and has not gone through them. */
 const mostUntaken = 1_048_576;
 
+/** A watch keeps its request in memory. A longer one counts as in flight for as long as the watch lasts. */
+const smallWatchBytes = 1024;
+
 interface Client {
   readonly answer: (answer: ServiceAnswer) => void;
+  readonly gone: AbortSignal;
+  readonly flow: ClientFlow;
+  readonly queries: QueryQueue;
   requests: number;
   /** Those of its requests that have many answers, by their ids. */
   readonly following: Map<number, Following>;
@@ -55,7 +67,7 @@ interface Client {
 
 /** A request that has one answer. */
 interface Asked extends ServiceRequest {
-  readonly type: 'send' | 'read' | 'stale' | 'status' | 'glance' | 'confirm';
+  readonly type: 'send' | 'read' | 'stale' | 'glance';
 }
 
 interface Following {
@@ -68,67 +80,142 @@ const noBytes = new Uint8Array();
 /** The clients, by the signal that says when they are gone. */
 const clients = new WeakMap<AbortSignal, Client>();
 
+const schedulers = new WeakMap<Machine, ReturnType<typeof queryScheduler>>();
+
+const unlimited: ClientFlow = { reserve: () => true, release: nothing, canSend: () => true };
+
 /** Answers a request that came over TCP. */
 export function answerClients(
   service: Service,
   bytes: Uint8Array,
   answer: (bytes: Uint8Array) => void,
   gone: AbortSignal,
+  flow: ClientFlow = unlimited,
 ): void {
   const request = decodeServiceRequest(bytes);
   if (request === undefined || gone.aborted) return;
-  let client = clients.get(gone);
-  if (client === undefined) {
-    client = { answer: (given) => answer(encodeServiceAnswer(given)), requests: 0, following: new Map() };
-    clients.set(gone, client);
-    const { following } = client;
-    gone.addEventListener('abort', () => {
-      for (const { stop } of following.values()) stop();
-    });
-  }
-  take(service, client, request);
+  take(service, clients.get(gone) ?? addClient(service, answer, gone, flow), request);
+}
+
+function addClient(
+  { machine }: Service,
+  answer: (bytes: Uint8Array) => void,
+  gone: AbortSignal,
+  flow: ClientFlow,
+): Client {
+  const queueFor = schedulers.get(machine) ?? queryScheduler();
+  schedulers.set(machine, queueFor);
+  const client: Client = {
+    answer(given) {
+      if (!gone.aborted) answer(encodeServiceAnswer(given));
+    },
+    gone,
+    flow,
+    queries: queueFor(flow),
+    requests: 0,
+    following: new Map(),
+  };
+  clients.set(gone, client);
+  gone.addEventListener('abort', () => {
+    for (const { stop } of client.following.values()) stop();
+    // Each of them sees that the client is gone, and only releases its memory.
+    for (const query of client.queries.clear()) query();
+  });
+  return client;
 }
 
 function take(service: Service, client: Client, request: ServiceRequest): void {
   const { type, id, body } = request;
   const following = client.following.get(id);
-  if (type === 'end') following?.stop();
-  else if (type === 'taken') following?.taken(body);
-  else if ((type === 'follow' || type === 'backup') && client.following.size >= mostRequests)
-    client.answer({ type: 'unavailable', id });
-  else if (type === 'follow') follow(service, client, request);
-  else if (type === 'backup') backUp(service, client, id);
-  else void serve(service, client, { type, id, body });
+  switch (type) {
+    case 'end':
+      return following?.stop();
+    case 'taken':
+      return following?.taken(body);
+    // These two never wait: a client uses them to tell a busy member from a failed one.
+    case 'status':
+      return client.answer({ type: 'result', id, body: resultOf(service.status) });
+    case 'confirm': {
+      const standing = service.standing();
+      return client.answer(standing ? glanced(id, standing, noBytes) : { type: 'unavailable', id });
+    }
+    case 'follow':
+    case 'backup':
+      // Nothing could stop the earlier stream once its id is reused.
+      following?.stop();
+      return type === 'follow' ? admitWatch(service, client, request) : backUp(service, client, id);
+    case 'send':
+    case 'read':
+    case 'stale':
+    case 'glance':
+      return admit(service, client, { type, id, body });
+  }
 }
 
-async function serve(service: Service, client: Client, { type, id, body }: Asked): Promise<void> {
-  if (client.requests >= mostRequests) {
+function admit(service: Service, client: Client, request: Asked): void {
+  const { type, id, body } = request;
+  const entry = type === 'send' ? decodeEntry(body) : undefined;
+  // A command must be checked before it reaches the log, where every member would decode it again after each restart.
+  const refusal =
+    type === 'send' ? (entry?.type === 'run' ? checkData(entry.command) : undefined) : checkData(body);
+  if (refusal !== undefined) {
+    client.answer(
+      type === 'send'
+        ? { type: 'outcome', id, outcome: { type: 'answered', answer: refusal } }
+        : { type: 'result', id, body: refusal },
+    );
+  } else if (client.requests >= mostRequests || !client.flow.reserve(body.length)) {
     client.answer(
       type === 'send'
         ? { type: 'outcome', id, outcome: { type: 'not-executed' } }
         : { type: 'unavailable', id },
     );
-    return;
+  } else {
+    client.requests += 1;
+    void serve(service, client, request);
   }
-  client.requests += 1;
-  try {
-    if (type === 'send') client.answer({ type: 'outcome', id, outcome: await service.send(body) });
-    else if (type === 'confirm') {
-      const standing = service.standing();
-      client.answer(standing ? glanced(id, standing, noBytes) : { type: 'unavailable', id });
-    } else {
-      const standing = type === 'glance' ? service.glance() : undefined;
-      if (type === 'read' || (type === 'glance' && standing === undefined)) await service.current();
-      const work = (): unknown =>
-        type === 'status' ? service.status() : service.machine.query(decodeData(body));
-      const result = resultOf(work);
-      client.answer(standing ? glanced(id, standing, result) : { type: 'result', id, body: result });
-    }
-  } catch {
-    client.answer({ type: 'unavailable', id });
-  } finally {
+}
+
+/** @returns the encoded refusal of a command or question that is not safe to decode */
+function checkData(data: Uint8Array): Uint8Array | undefined {
+  const problem = structureProblem(data);
+  return problem === undefined
+    ? undefined
+    : refused('bad-request', `the request cannot be decoded: ${problem}.`);
+}
+
+function refused(code: string, message: string): Uint8Array {
+  return encodeData({ refused: { code, message } } satisfies Result);
+}
+
+async function serve(
+  { machine, send, glance, current }: Service,
+  client: Client,
+  request: Asked,
+): Promise<void> {
+  const { type, id, body } = request;
+  const finish = (answer: ServiceAnswer): 0 => {
     client.requests -= 1;
+    client.flow.release(body.length);
+    client.answer(answer);
+    return 0;
+  };
+  let standing: LogStanding | undefined;
+  try {
+    if (type === 'send') return void finish({ type: 'outcome', id, outcome: await send(body) });
+    standing = type === 'glance' ? glance() : undefined;
+    if (type !== 'stale' && standing === undefined) await current();
+  } catch {
+    return void finish({ type: 'unavailable', id });
   }
+  client.queries.add(() => {
+    // A snapshot may have begun to replace the state while the query waited.
+    if (client.gone.aborted || (type !== 'stale' && machine.index === undefined))
+      return finish({ type: 'unavailable', id });
+    const result = resultOf(() => machine.query(decodeData(body)));
+    if (!client.flow.canSend(result.length)) return result.length;
+    return finish(standing ? glanced(id, standing, result) : { type: 'result', id, body: result });
+  });
 }
 
 /** Written out: V8 takes a slow way for `{ ...standing, id }`. */
@@ -136,58 +223,80 @@ function glanced(id: number, { configuration, ballot }: LogStanding, body: Uint8
   return { type: 'glanced', id, configuration, ballot, body };
 }
 
+function admitWatch(service: Service, client: Client, request: ServiceRequest): void {
+  const { answer, flow, following } = client;
+  const { id, body } = request;
+  const refusal = checkData(body);
+  if (refusal !== undefined) return answer({ type: 'result', id, body: refusal });
+  // Clients retry after `unavailable`, which suits a passing shortage of memory but not a limit on watches.
+  if (!flow.reserve(body.length)) return answer({ type: 'unavailable', id });
+  const reason =
+    following.size < mostRequests
+      ? service.watches.acquire()
+      : `too many watches on this connection (the limit is ${mostRequests})`;
+  if (reason === undefined) return follow(service, client, request);
+  flow.release(body.length);
+  answer({ type: 'result', id, body: refused('too-many-watches', `${reason}: close some, and try again.`) });
+}
+
 /**
  * Tells a client about changes. One that does not keep up is told that nothing more comes, and asks again when it has read
  * everything: so what it has not read lies in the store, which has it anyway, and not in a queue.
  */
 function follow(
-  { machine, current }: Service,
-  { answer, following }: Client,
+  { machine, current, watches }: Service,
+  { answer, following, flow, queries }: Client,
   { id, body }: ServiceRequest,
 ): void {
   let untaken = 0;
   let stopFollowing = nothing;
+  let isReservedUntilStop = false;
   const isOver = (): boolean => following.get(id) !== made;
   const made: Following = {
     taken(count) {
       untaken = Math.max(0, untaken - countIn(count));
     },
     stop() {
-      if (!isOver()) following.delete(id);
+      if (isOver()) return;
+      following.delete(id);
+      watches.release();
+      if (isReservedUntilStop) flow.release(body.length);
       // The application may be in the middle of telling all who follow.
       queueMicrotask(() => stopFollowing());
     },
   };
-  const end = (last: ServiceAnswer): void => {
+  const end = (last: ServiceAnswer = { type: 'unavailable', id }): void => {
     if (isOver()) return;
     answer(last);
     made.stop();
   };
   const send = (event: unknown): boolean => {
+    if (!flow.canSend(0)) end();
     if (isOver()) return false;
     const encoded = encodedResults.get(event as object) ?? resultOf(() => event);
-    answer({ type: 'result', id, body: encoded });
+    const fits = flow.canSend(encoded.length);
+    if (fits) answer({ type: 'result', id, body: encoded });
     untaken += encoded.length;
-    if (untaken > mostUntaken) end({ type: 'unavailable', id });
+    if (!fits || untaken > mostUntaken) end();
     return !isOver();
   };
-  const begin = async (): Promise<void> => {
+  const begin = (isCurrent: boolean): 0 => {
+    if (!isCurrent || machine.index === undefined) end();
+    isReservedUntilStop = !isOver() && body.length > smallWatchBytes;
+    if (!isReservedUntilStop) flow.release(body.length);
     try {
-      // Whoever asks for changes "from now on" means those after everything that it was told.
-      await current();
-    } catch {
-      end({ type: 'unavailable', id });
-      return;
-    }
-    if (isOver()) return;
-    try {
-      stopFollowing = machine.follow(decodeData(body), send, () => end({ type: 'unavailable', id }));
+      if (!isOver()) stopFollowing = machine.follow(decodeData(body), send, () => end());
     } catch (error) {
       end({ type: 'result', id, body: encodeData(refusalOf(error)) });
     }
+    return 0;
   };
   following.set(id, made);
-  void begin();
+  // Whoever asks for changes "from now on" means those after everything that it was told.
+  current().then(
+    () => queries.add(() => begin(true)),
+    () => begin(false),
+  );
 }
 
 function nothing(): void {}
@@ -197,8 +306,9 @@ function backUp(service: Service, { answer, following }: Client, id: number): vo
   const { taken, stop, done } = sendBackup(service, (body) =>
     answer(body === undefined ? { type: 'unavailable', id } : { type: 'result', id, body }),
   );
-  following.set(id, { taken: (count) => taken(countIn(count)), stop });
-  void done.then(() => following.delete(id));
+  const backup: Following = { taken: (count) => taken(countIn(count)), stop };
+  following.set(id, backup);
+  void done.then(() => following.get(id) === backup && following.delete(id));
 }
 
 /** The number in a request `taken`. */

@@ -2,7 +2,7 @@ import { type NodeLog, RuntimeError } from '@synod/runtime';
 import { connectionLimiter, shown } from '@synod/runtime/internal';
 
 /** @throws RuntimeError `bad-option` unless the limit is a whole number from 1 to `max` */
-function checkLimit(name: string, limit: number, max: number): void {
+export function checkLimit(name: string, limit: number, max: number): void {
   if (Number.isInteger(limit) && limit >= 1 && limit <= max) return;
   const message = `${name} must be a whole number from 1 to ${max}, but is ${shown(limit)}.`;
   throw new RuntimeError('bad-option', message);

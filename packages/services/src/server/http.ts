@@ -11,10 +11,10 @@ import {
   type Statistics,
   type TlsFiles,
 } from '@synod/runtime';
-import { connectionLimiter } from '@synod/runtime/internal';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { within } from '../client/service-client-options.js';
 import type { Service } from './answer-clients.js';
+import { registerConnectionMetrics, registerWatchMetrics } from './limit-metrics.js';
 import { limitedHttpServer } from './limited-http-server.js';
 import { problemIn } from './member-condition.js';
 
@@ -166,6 +166,7 @@ function serviceMetrics(options: MetricsOptions): ServiceMetrics {
     },
     measure(service) {
       gauges.service(service);
+      registerWatchMetrics(registry, service.watches);
       return {
         ...service,
         async send(entry) {
@@ -199,36 +200,6 @@ function serviceMetrics(options: MetricsOptions): ServiceMetrics {
     },
     contentType: registry.contentType,
   };
-}
-
-function registerConnectionMetrics(registry: Registry): void {
-  const registers = [registry];
-  new Gauge({
-    name: 'synod_connections',
-    help: 'Open client connections to this process.',
-    registers,
-    collect() {
-      this.set(connectionLimiter.open);
-    },
-  });
-  new Gauge({
-    name: 'synod_connections_limit',
-    help: 'The maximum number of client connections.',
-    registers,
-    collect() {
-      this.set(connectionLimiter.limit);
-    },
-  });
-  new Counter({
-    name: 'synod_connections_rejected_total',
-    help: 'Connections refused or closed because of the connection limit.',
-    labelNames: ['port'],
-    registers,
-    collect() {
-      this.reset();
-      for (const [port, count] of connectionLimiter.rejected) this.inc({ port }, count);
-    },
-  });
 }
 
 interface Gauges {

@@ -39,7 +39,7 @@ export interface ServedStore extends StoreMember {
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
 const names = namesOf<ServeOptions>()(
-  'id cluster members data http tls listen program etcd etcdProgress maxConnections quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
+  'id cluster members data http tls listen program etcd etcdProgress maxConnections maxWatches quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
 );
 
 /**
@@ -137,6 +137,8 @@ export interface ServerConfiguration extends StoreSettings {
    * limit allows, up to 32768).
    */
   readonly maxConnections?: number | undefined;
+  /** The maximum number of watches on each member, on the native port and etcd's together (default 200000). */
+  readonly maxWatches?: number | undefined;
 }
 
 export interface MemberConfiguration extends ServerConfiguration {
@@ -171,6 +173,7 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   etcd: address.optional(),
   etcdProgress: z.number().optional(),
   maxConnections: z.number().optional(),
+  maxWatches: z.number().optional(),
   quotaBytes: z.number().optional(),
   historyBytes: z.number().optional(),
   historyRetentionSeconds: z.number().optional(),

@@ -68,7 +68,7 @@ export interface Application<Command = unknown, Answer = unknown, Question = unk
   renumber?(by: number, cause?: 'restore' | 'force'): void;
   /**
    * Tells one client of this member about changes, until it is stopped. Where `send` returns false, too much waits for the
-   * client: it gets this event, but none after it. Once it has read them, it asks again, from there on.
+   * client: it gets no event after this one. Once it has read what was sent, it asks again, from there on.
    *
    * @param end has the client ask again at once
    * @returns a function that stops it

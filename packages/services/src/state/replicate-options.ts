@@ -1,5 +1,6 @@
 import type { LogOptions } from '@synod/log';
 import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
+import { checkLimit } from '../server/client-limits.js';
 import type { Figures } from '../server/http.js';
 import type { Difference } from './comparison.js';
 
@@ -24,6 +25,8 @@ export interface ReplicateOptions
   readonly compareEvery?: number;
   /** The last command of a session that has ended is remembered for so many milliseconds (default: an hour). */
   readonly remember?: number;
+  /** The maximum number of watches that clients have open on this member (default 200000). */
+  readonly maxWatches?: number | undefined;
 }
 
 /** Those of the log, and those that only a replicated state has. */
@@ -31,13 +34,14 @@ const ofLog = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & keyof LogO
   'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log',
 );
 const own = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
-  'program timeout http figures check compareEvery remember',
+  'program timeout http figures check compareEvery remember maxWatches',
 );
 
 /** The options that the log gets. @throws RuntimeError `unknown-option`, or `bad-option` if there are none */
 export function logOptionsIn(options: ReplicateOptions): LogOptions {
   needOptions(options, 'replicate');
   refuseUnknown(options, { ...ofLog, ...own }, 'replicate');
+  if (options.maxWatches !== undefined) checkLimit('maxWatches', options.maxWatches, 10_000_000);
   return Object.fromEntries(
     Object.entries(options).filter(([name]) => !Object.hasOwn(own, name)),
   ) as unknown as LogOptions;

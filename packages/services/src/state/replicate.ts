@@ -96,9 +96,9 @@ export async function openMember<Command, Answer, Question, Reply>(
       told.leader(leader);
       if (leader !== undefined) clients.tellNews();
     },
-    onRequest: (request, answer, gone) => {
+    onRequest: (request, answer, gone, flow) => {
       clients.seen(answer, gone);
-      if (service !== undefined) answerClients(service, request, answer, gone);
+      if (service !== undefined) answerClients(service, request, answer, gone, flow);
     },
   }).catch((error: unknown) => {
     observed?.close();

@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LogError, type LogStatus, type ReplicatedLog } from '@synod/log';
+import type { NodeLog } from '@synod/runtime';
 import { decodeData, encodeData } from '../data.js';
 import type { Service } from '../server/answer-clients.js';
 import type { Condition } from '../server/member-condition.js';
+import { watchLimit } from '../server/watch-limit.js';
 import type { Outcome, Result } from './application.js';
 import type { Difference } from './comparison.js';
 import { encodeEntry } from './entry.js';
@@ -13,13 +15,15 @@ export interface ServiceOptions {
   readonly maxCommandBytes?: number;
   readonly different: () => Difference | undefined;
   readonly condition: () => Condition;
+  readonly maxWatches?: number | undefined;
+  readonly log?: NodeLog | undefined;
 }
 
 /** Makes the service of a member, which all clients use: those in this process, and those over TCP. */
 export function serviceOf(
   state: Machine,
   log: Pick<ReplicatedLog, 'propose' | 'applied' | 'barrier' | 'status' | 'standing'>,
-  { members, different, condition, maxCommandBytes }: ServiceOptions,
+  { members, different, condition, maxCommandBytes, ...options }: ServiceOptions,
 ): Service {
   const first = Array.isArray(members) ? {} : (members as Readonly<Record<string, string>>);
   const send: Service['send'] = async (entry) => {
@@ -34,6 +38,7 @@ export function serviceOf(
   };
   return {
     machine: state,
+    watches: watchLimit(options.maxWatches, options.log),
     send: upgrading(state, send, () => (log.status().ledger ?? 1) >= 3),
     current: readers(log),
     standing: () => log.standing(),

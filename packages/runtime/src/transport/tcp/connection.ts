@@ -5,6 +5,7 @@ import { decodeFrame, encodeFrame } from '../wire/codec.js';
 import { type FrameReader, frameReader } from '../wire/frame-reader.js';
 import type { Decoded, Frame } from '../wire/wire-frame.js';
 import { frameWriter } from './frame-writer.js';
+import type { InputPacer } from './input-pacer.js';
 
 /** A frame that a connection hands on. It handles pings, pongs and malformed frames itself. */
 export type Heard = Exclude<Decoded, { readonly type: 'malformed' | 'ping' | 'pong' }>;
@@ -25,6 +26,8 @@ export interface Connection {
   onClose: (closed: Closed) => void;
   /** Called when the bytes of an unfinished frame or of unsent frames may have changed; with zeros at the end. */
   onBuffered: (unfinished: number, unsent: number) => void;
+  /** Decides when a received chunk is handled (default: immediately). */
+  pace: InputPacer;
   /**
    * Writes a frame, together with all others that this callback writes. If too much waits, the connection is
    * closed.
@@ -60,7 +63,6 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
     if (closed === undefined) made.onBuffered(input.heldBytes, output.unsent);
   };
   const output = frameWriter(socket, report);
-  const frameLimit = (): number => (heart === undefined ? Math.min(helloLimit, limits.frame) : limits.frame);
 
   const made: Connection = {
     socket,
@@ -68,6 +70,7 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
     onFrame: () => undefined,
     onClose: () => undefined,
     onBuffered: () => undefined,
+    pace: (_, chunk, handle) => void handle(chunk),
     get open() {
       return closed === undefined;
     },
@@ -105,27 +108,46 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
   };
 
   socket.setNoDelay(true);
-  const input = readFrames(socket, {
-    limit: frameLimit,
-    frame: (bytes) => {
-      hear(made, heart, bytes);
-      if (heart !== undefined) clock.stop();
+  const input = readFrames(
+    socket,
+    listenerFor(made, { limits, counters, clock, heart: () => heart, report }),
+  );
+  clock.start();
+  return made;
+}
+
+/** The private parts of a connection that its input needs. */
+interface Internals {
+  readonly limits: Limits;
+  readonly counters: Counters;
+  readonly clock: Patience;
+  /** Returns undefined until the connection is trusted. */
+  readonly heart: () => Pulse | undefined;
+  readonly report: () => void;
+}
+
+function listenerFor(link: Connection, { limits, counters, clock, heart, report }: Internals): FrameListener {
+  const limit = (): number => (heart() === undefined ? Math.min(helloLimit, limits.frame) : limits.frame);
+  return {
+    limit,
+    pace: (socket, chunk, handle) => link.pace(socket, chunk, handle),
+    frame(bytes) {
+      hear(link, heart(), bytes);
+      if (heart() !== undefined) clock.stop();
     },
-    tooLarge: (first) => {
-      if (first === tlsBegins && heart === undefined) made.close('tls', noTls, [talksNoTls]);
-      else made.close('too-large', `it announced more than ${frameLimit()} bytes`);
+    tooLarge(first) {
+      if (first === tlsBegins && heart() === undefined) link.close('tls', noTls, [talksNoTls]);
+      else link.close('too-large', `it announced more than ${limit()} bytes`);
     },
-    came: (bytes) => {
+    came(bytes) {
       counters.bytesReceived += bytes;
     },
-    read: (isPartial) => {
+    read(isPartial) {
       if (isPartial) clock.start();
       report();
     },
-    ended: (detail) => made.close(undefined, detail),
-  });
-  clock.start();
-  return made;
+    ended: (detail) => link.close(undefined, detail),
+  };
 }
 
 /** @param heart set once the connection is trusted */
@@ -153,6 +175,7 @@ function endWith(socket: Socket, bytes: Buffer, time: number): void {
 interface FrameListener {
   /** Returns the longest length of a frame. */
   limit(): number;
+  readonly pace: InputPacer;
   came(bytes: number): void;
   /** Called with each complete frame. */
   frame(bytes: Buffer): void;
@@ -163,9 +186,6 @@ interface FrameListener {
   /** Called, perhaps more than once, with the reason for which nothing more will come. */
   ended(detail: string): void;
 }
-
-/** A chunk with more frames than this ends the socket's turn. Node would read up to 32 chunks before it runs a timer. */
-const maxFramesPerTurn = 1000;
 
 interface FrameInput {
   /** The memory that an unfinished frame occupies. */
@@ -178,24 +198,22 @@ interface FrameInput {
 function readFrames(socket: Socket, listener: FrameListener): FrameInput {
   let reader: FrameReader | undefined = frameReader();
   const isStopped = (): boolean => reader === undefined;
-  socket.on('data', (chunk: Buffer) => {
+  const handle = (chunk: Buffer): number => {
     // Bytes after the end are read and thrown away. If they stayed unread, the other side could not read the
     // last frames.
-    if (reader === undefined) return;
+    if (reader === undefined) return 0;
     listener.came(chunk.length);
     let frames = 0;
     for (const frame of reader.read(chunk, () => listener.limit())) {
       if (frame === 'too-large') listener.tooLarge(chunk[0]);
       else listener.frame(frame);
-      if (isStopped()) return;
       frames += 1;
-    }
-    if (frames > maxFramesPerTurn) {
-      socket.pause();
-      setImmediate(() => socket.resume());
+      if (isStopped()) return frames;
     }
     listener.read(reader.partial);
-  });
+    return frames;
+  };
+  socket.on('data', (chunk: Buffer) => listener.pace(socket, chunk, handle));
   socket.on('error', (error) => listener.ended(error.message));
   socket.on('end', () => listener.ended('the other side ended it'));
   socket.on('close', () => listener.ended('the connection was lost'));

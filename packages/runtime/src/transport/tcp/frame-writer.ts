@@ -23,7 +23,8 @@ export function frameWriter(socket: Socket, onWritten: () => void): FrameWriter 
   const write = (isForced: boolean): void => {
     if (batch.length > 0) backlog.push(batch.length === 1 ? (batch[0] as Buffer) : Buffer.concat(batch));
     batch = [];
-    while (next < backlog.length && socket.writable && (isForced || !socket.writableNeedDrain)) {
+    while (next < backlog.length && socket.writable) {
+      if (socket.writableNeedDrain && !isForced) break;
       const bytes = backlog[next] as Buffer;
       const isLast = bytes.length <= sliceBytes;
       backlog[next] = isLast ? empty : bytes.subarray(sliceBytes);

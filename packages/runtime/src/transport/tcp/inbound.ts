@@ -10,6 +10,7 @@ import { encodeFrame, headerLength } from '../wire/codec.js';
 import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/wire-frame.js';
 import { type ClientMemory, clientMemory, defaultBudgetBytes, sweepIntervalMs } from './client-memory.js';
 import { type Connection, connection, type Heard } from './connection.js';
+import { type InputPacer, inputPacer } from './input-pacer.js';
 import { type HelloProblem, helloProblem, type TcpContext, versionProblem } from './tcp-context.js';
 
 /** The connections that others have made to this node. */
@@ -31,6 +32,7 @@ interface Shared {
   readonly peers: Peers;
   readonly port: GuardedPort;
   readonly memory: ClientMemory;
+  readonly pace: InputPacer;
 }
 
 /**
@@ -42,7 +44,7 @@ interface Shared {
 export function inbound(contexts: readonly TcpContext[], context: TcpContext, port: GuardedPort): Inbound {
   const peers: Peers = new Map();
   const memory = clientMemory(Math.max(defaultBudgetBytes, context.limits.queue, 2 * context.limits.frame));
-  const shared = { peers, port, memory };
+  const shared = { peers, port, memory, pace: inputPacer() };
   const sweeping = setInterval(() => memory.sweep(), sweepIntervalMs).unref();
   const links = new Set<Connection>();
   const latest = (): TcpContext => contexts.at(-1) ?? context;
@@ -121,7 +123,7 @@ function greet(context: TcpContext, shared: Shared, link: Connection, frame: Hea
 
 function admitClient(
   context: TcpContext,
-  { port, memory }: Shared,
+  { port, memory, pace }: Shared,
   link: Connection,
   { admin }: ClientHello,
 ): void {
@@ -130,6 +132,7 @@ function admitClient(
   if (refusal === undefined) {
     link.write(context.hello);
     link.trust();
+    link.pace = pace;
     serveClient(context, link, memory.track(link));
     return;
   }

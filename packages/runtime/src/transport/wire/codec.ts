@@ -88,16 +88,29 @@ export function countElements(bytes: Uint8Array, most: number): number {
 /** The encoder stops at 100 levels. */
 const maxDepth = 128;
 
+/** An object of one or two bytes takes up to 200 on the heap. */
+const maxObjects = 2_000_000;
+
+/** Whether an element that starts with this byte is a map, an array, a string, binary data or an extension. */
+function isObject(first: number): boolean {
+  return (
+    (first >= 0x80 && first < 0xc0) || (first >= 0xc4 && first < 0xca) || (first >= 0xd4 && first < 0xe0)
+  );
+}
+
 /**
  * Checks MessagePack from a client before it is decoded. The decoder allocates each array as soon as it reads the
  * length, so a few hundred bytes of false lengths could exhaust the heap.
  *
- * @returns the reason to refuse it; undefined if decoding takes memory in proportion to its size
+ * @returns the reason to refuse it; undefined if it is safe to decode
  */
 export function structureProblem(bytes: Uint8Array): string | undefined {
   const outer: number[] = [];
   let left = 1;
+  let objects = 0;
   for (let at = 0; at < bytes.length; ) {
+    if (isObject(bytes[at] as number)) objects += 1;
+    if (objects > maxObjects) return `it has more than ${maxObjects} strings, arrays and objects`;
     const { length, size, each, within } = forms[bytes[at] as number] as Form;
     const number = numberAt(bytes, at + 1, size);
     at += length + size + (each === 0 ? number : 0);

@@ -1,0 +1,52 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import { type Query, queryScheduler } from './query-scheduler.js';
+
+function scheduler() {
+  let now = 0;
+  const ran: string[] = [];
+  return {
+    ran,
+    queueFor: queryScheduler(() => now),
+    query:
+      (name: string, ms: number): Query =>
+      () => {
+        now += ms;
+        ran.push(name);
+        return 0;
+      },
+  };
+}
+
+const free = { canSend: () => true };
+
+it('expensive queries yield to the event loop, and connections take turns', async () => {
+  const { ran, queueFor, query } = scheduler();
+  const [greedy, other] = [queueFor(free), queueFor(free)];
+  for (const name of ['a', 'b', 'c', 'd']) greedy.add(query(name, 50));
+  other.add(query('other', 0));
+  expect(ran).toEqual(['a']);
+  await turn();
+  expect(ran).toEqual(['a', 'b']);
+  await vi.waitFor(() => expect(ran).toEqual(['a', 'b', 'other', 'c', 'd']));
+});
+
+it('a response that does not fit is computed again only when it does, and delays no other connection', async () => {
+  const { ran, queueFor, query } = scheduler();
+  const flow = {
+    space: 10,
+    canSend: vi.fn<(bytes: number) => boolean>((bytes): boolean => bytes <= flow.space),
+  };
+  const slow = queueFor(flow);
+  slow.add(() => {
+    ran.push('large');
+    return flow.space < 100 ? 100 : 0;
+  });
+  slow.add(query('next', 0));
+  queueFor(free).add(query('other', 0));
+  while (flow.canSend.mock.calls.length < 3) await turn();
+  expect(ran).toEqual(['large', 'other']);
+  flow.space = 100;
+  while (ran.length < 4) await turn();
+  expect(ran).toEqual(['large', 'other', 'large', 'next']);
+});

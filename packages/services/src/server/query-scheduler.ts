@@ -1,0 +1,88 @@
+import type { ClientFlow } from '@synod/runtime';
+
+/**
+ * Runs a query and sends its response, unless the response does not fit into the client's output.
+ *
+ * @returns 0 if it is done; otherwise the size of the response, and it is run again when that fits
+ */
+export type Query = () => number;
+
+/** The queries of one connection. They run in order. */
+export interface QueryQueue {
+  add(query: Query): void;
+  /** Removes the queries that have not run, and returns them. */
+  clear(): readonly Query[];
+}
+
+/** After queries have run for this time, the event loop gets a turn, so that heartbeats and writes are not delayed. */
+const sliceMs = 10;
+
+/** How often connections that wait for output space are checked. */
+const pollMs = 5;
+
+interface Waiting {
+  readonly flow: Pick<ClientFlow, 'canSend'>;
+  readonly queries: Set<Query>;
+  /** The size of the first query's response, if it is known. */
+  neededBytes: number;
+}
+
+/**
+ * Shares the event loop and the memory for responses between connections. A query normally runs immediately. It waits if
+ * its client has too much unread output or the time slice is used up, and waiting connections take turns.
+ *
+ * @returns a function that creates the queue of a connection
+ */
+export function queryScheduler(
+  now: () => number = () => performance.now(),
+): (flow: Waiting['flow']) => QueryQueue {
+  const waiting = new Set<Waiting>();
+  let spentMs = 0;
+  let isResuming = false;
+  let poll: NodeJS.Timeout | undefined;
+  const attempt = (connection: Waiting, query: Query): boolean => {
+    if (spentMs >= sliceMs || !connection.flow.canSend(connection.neededBytes)) return false;
+    const start = now();
+    connection.neededBytes = query();
+    spentMs += now() - start;
+    return connection.neededBytes === 0;
+  };
+  const schedule = (): void => {
+    if (isResuming || waiting.size === 0) return;
+    isResuming = spentMs >= sliceMs;
+    if (isResuming) setImmediate(resume);
+    else poll ??= setTimeout(resume, pollMs).unref();
+  };
+  const resume = (): void => {
+    clearTimeout(poll);
+    [poll, isResuming, spentMs] = [undefined, false, 0];
+    // A connection that has had its turn goes to the end, where this loop meets it again.
+    for (const connection of waiting) {
+      if (spentMs >= sliceMs) break;
+      const [query] = connection.queries;
+      if (query !== undefined && !attempt(connection, query)) continue;
+      if (query !== undefined) connection.queries.delete(query);
+      waiting.delete(connection);
+      if (connection.queries.size > 0) waiting.add(connection);
+    }
+    schedule();
+  };
+  return (flow) => {
+    const connection: Waiting = { flow, queries: new Set(), neededBytes: 0 };
+    const { queries } = connection;
+    return {
+      add(query) {
+        if (queries.size === 0 && attempt(connection, query)) return;
+        queries.add(query);
+        waiting.add(connection);
+        schedule();
+      },
+      clear() {
+        const removed = [...queries];
+        queries.clear();
+        waiting.delete(connection);
+        return removed;
+      },
+    };
+  };
+}
