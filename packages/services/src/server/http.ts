@@ -14,9 +14,10 @@ import {
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import { within } from '../client/service-client-options.js';
 import type { Service } from './answer-clients.js';
+import { timeoutsOf } from './election-timing.js';
 import { registerConnectionMetrics, registerWatchMetrics } from './limit-metrics.js';
 import { limitedHttpServer } from './limited-http-server.js';
-import { problemIn } from './member-condition.js';
+import { alarmTypes, problemIn } from './member-condition.js';
 
 export interface ObservationOptions extends MetricsOptions {
   /** `HOST:PORT` */
@@ -28,10 +29,6 @@ export interface ObservationOptions extends MetricsOptions {
 export interface Observation extends Pick<ServiceMetrics, 'log' | 'measure'> {
   close(): void;
 }
-
-/** How long a member that is asked whether it is ready may take to show that it is, in milliseconds. */
-const patience = 1000;
-const late = `its state was not current within ${patience / 1000} s`;
 
 /**
  * Serves health, readiness and metrics. It does so before the member is there, which may take long to read its disk.
@@ -94,7 +91,9 @@ async function answerReady(
 async function readyProblem({ status, current }: Service): Promise<string | undefined> {
   const known = problemIn(status());
   if (known !== undefined) return known;
-  return within(patience, current(), () => late).then(
+  const { healthCheckMs } = timeoutsOf(status());
+  const late = `its state was not current within ${healthCheckMs / 1000} s`;
+  return within(healthCheckMs, current(), () => late).then(
     () => undefined,
     (error: unknown) => (error === late ? late : 'no majority of the members answers'),
   );
@@ -225,6 +224,7 @@ function gaugesIn(registry: Registry, { tls, figures }: MetricsOptions): Gauges 
   const full = gauge('disk_full', '1 while that is so little that this member takes no part if others can.');
   const data = gauge('data_bytes', 'The size of its data folder.');
   const different = gauge('state_different', '1 if members have come to different states.');
+  const alarm = gauge('alarm', '1 while the store has this alarm.', ['type']);
   const sessions = gauge('sessions', 'Open sessions: one for each client, and one for each lease.');
   const watches = gauge('watches', 'Clients of this member that wait for changes.');
   const snapshot = gauge('snapshot_bytes', 'The size of its last snapshot.');
@@ -259,6 +259,8 @@ function gaugesIn(registry: Registry, { tls, figures }: MetricsOptions): Gauges 
       full.set(status.full === true ? 1 : 0);
       data.set(status.space?.data ?? Number.NaN);
       different.set(status.different === undefined ? 0 : 1);
+      if (status.alarms !== undefined)
+        for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
       sessions.set(machine.sessions.size);
       watches.set(machine.following());
       for (const [given, value] of Object.entries(figures?.() ?? {})) {

@@ -25,8 +25,10 @@ import { fullStore, type store } from '../store/key-value-store.js';
 import { maxStoreCommandBytes } from '../store/store-settings.js';
 import { limitConnections } from './client-limits.js';
 import { splitSettings } from './configured-settings.js';
+import { type ElectionSettings, electionOptions } from './election-timing.js';
 import type { Figures } from './http.js';
 import { maintainStore } from './maintain-store.js';
+import { reportAlarms } from './store-alarms.js';
 
 export type StoreMember = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
 
@@ -39,7 +41,7 @@ export interface ServedStore extends StoreMember {
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
 const names = namesOf<ServeOptions>()(
-  'id cluster members data http tls listen program etcd etcdProgress maxConnections maxWatches quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
+  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
 );
 
 /**
@@ -72,7 +74,9 @@ async function startStore(
       ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
       : {};
   };
-  const [settings, { etcd, etcdProgress, ...others }] = splitSettings(configuration);
+  const [settings, { etcd, etcdProgress, heartbeatIntervalMs, electionTimeoutMs, ...others }] =
+    splitSettings(configuration);
+  const election = electionOptions({ heartbeatIntervalMs, electionTimeoutMs });
   const server =
     etcd === undefined
       ? undefined
@@ -84,6 +88,7 @@ async function startStore(
   // The store is tested for that which `check` looks for, and may be large. An option that is undefined counts as missing.
   const options = {
     ...others,
+    ...election,
     log: server === undefined ? log : hear,
     figures,
     check: false,
@@ -92,7 +97,7 @@ async function startStore(
   // Earlier versions refuse the snapshot, and so cannot replay the following commands differently.
   const create = (): unknown => fullStore(() => setImmediate(() => member?.takeSnapshot()));
   const opened = await openMember(create as typeof store, options, (service, stopped) =>
-    maintainStore(service, settings, log, stopped),
+    reportAlarms(maintainStore(service, settings, log, stopped), log, stopped),
   ).catch(async (error: unknown) => {
     await server?.close();
     throw error;
@@ -115,7 +120,7 @@ async function startStore(
 }
 
 /** The configuration of a store that is served: one file, the same on all machines. */
-export interface ServerConfiguration extends StoreSettings {
+export interface ServerConfiguration extends StoreSettings, ElectionSettings {
   /** The name of the cluster. Members and clients of another one are refused. */
   readonly cluster: string;
   /** All members, each with the address at which the others and clients reach it. */
@@ -172,6 +177,8 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   http: address.optional(),
   etcd: address.optional(),
   etcdProgress: z.number().optional(),
+  heartbeatIntervalMs: z.number().optional(),
+  electionTimeoutMs: z.number().optional(),
   maxConnections: z.number().optional(),
   maxWatches: z.number().optional(),
   quotaBytes: z.number().optional(),

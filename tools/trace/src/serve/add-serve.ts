@@ -1,9 +1,9 @@
 import type { LogLevel } from '@synod/runtime';
-import type { StoreSettings } from '@synod/services';
+import type { ElectionSettings, StoreSettings } from '@synod/services';
 import type { Command } from 'commander';
 import { explain, type Run } from '../commands/command-parts.js';
 import { logLevels } from '../node/add-node.js';
-import { parseBytes, parseRetention, type SettingsFlags } from './settings-flags.js';
+import { parseBytes, parseMilliseconds, parseRetention, type SettingsFlags } from './settings-flags.js';
 
 const help = `
 Runs one member of a replicated key-value store, with locks and variables, until it is told to stop. "synod kv" talks to it. Exit code 2: it cannot start, or cannot go on.
@@ -11,6 +11,8 @@ Runs one member of a replicated key-value store, with locks and variables, until
 --id <name>            which member this is (default: the one with an address of this machine)
 --etcd <address>       also answer etcd's clients there, such as 127.0.0.1:2379; with --dev, at the next two ports, too
 --etcd-progress <seconds>  tell quiet watches of etcd's clients so often how far the store is (default: 3)
+--heartbeat-interval <ms>  the interval between the leader's heartbeats, in milliseconds (default: 50)
+--election-timeout <ms>    the time without a heartbeat before an election, in milliseconds (default: 6 heartbeat intervals)
 --quota-backend-bytes <bytes>  the size limit of the store (default: 1073741824)
 --max-request-bytes <bytes>    the size limit of a request (default: 1572864)
 --max-txn-ops <n>      the maximum number of operations in a transaction (default: 128)
@@ -27,6 +29,8 @@ export function addServe(serve: Command, run: Run): void {
   explain(serve, help, {
     'log-level': (option) => option.choices(logLevels),
     'log-format': (option) => option.choices(logFormats),
+    'heartbeat-interval': (option) => option.argParser(parseMilliseconds),
+    'election-timeout': (option) => option.argParser(parseMilliseconds),
     'quota-backend-bytes': (option) => option.argParser(parseBytes),
     'max-request-bytes': (option) => option.argParser(parseBytes),
     'auto-compaction-retention': (option) => option.argParser(parseRetention),
@@ -60,7 +64,7 @@ export interface ServeCommandOptions extends EtcdOptions, SettingsFlags {
 }
 
 /** The options of one member in a process of its own. */
-export interface ServerOptions extends EtcdOptions, StoreSettings {
+export interface ServerOptions extends EtcdOptions, StoreSettings, ElectionSettings {
   readonly config: string;
   readonly id?: string;
   readonly logLevel: LogLevel;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve as absolute, join } from 'node:path';
 import type { logText, NodeLogLine } from '@synod/runtime';
-import type { StoreSettings } from '@synod/services';
+import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { InputError } from '@synod/tla';
 import { untilInterrupted } from '@synod/tlc';
 import { type Child, listen, startProcess, stopChildren, writeCluster } from '../cluster/local-cluster.js';
@@ -11,7 +11,7 @@ import { withUserErrors } from '../node/user-errors.js';
 import type { ServeCommandOptions, ServerOptions } from './add-serve.js';
 
 type DevOptions = Pick<ServeCommandOptions, 'data' | 'logLevel' | 'program' | 'etcd' | 'etcdProgress'> &
-  Pick<ServerOptions, 'logFormat'> & { readonly settings: StoreSettings };
+  Pick<ServerOptions, 'logFormat'> & { readonly settings: StoreSettings & ElectionSettings };
 
 /** A line of a member's log, as JSON has it. */
 type Line = Readonly<Record<string, string | number>>;
@@ -67,7 +67,7 @@ async function run(
     for (const [at, child] of children.entries())
       void tellEnd(
         child,
-        `--config ${config} --id ${child.id}${etcdAt[at] ? ` --etcd ${etcdAt[at]}` : ''}`,
+        `--config ${config} --id ${child.id}${etcdAt[at] ? ` --etcd ${etcdAt[at]}` : ''}${electionFlags(settings)}`,
         signal,
       );
     await new Promise<void>((resolve) => {
@@ -115,6 +115,14 @@ function introduction(
     `  kill -9 ${second?.pid}`,
     'Ctrl-C stops them.',
   ];
+}
+
+/** Unlike the store's settings, these are not replicated: a member that is restarted by hand needs them again. */
+function electionFlags({ heartbeatIntervalMs, electionTimeoutMs }: ElectionSettings): string {
+  const flags = { 'heartbeat-interval': heartbeatIntervalMs, 'election-timeout': electionTimeoutMs };
+  return Object.entries(flags)
+    .flatMap(([name, value]) => (value === undefined ? [] : [` --${name} ${value}`]))
+    .join('');
 }
 
 /** Says when a member has ended, and how it can be started again. */

@@ -1,8 +1,11 @@
-import type { StoreSettings } from '@synod/services';
+import type { ElectionSettings, StoreSettings } from '@synod/services';
 import { InvalidArgumentError } from 'commander';
 
 /** The flags of `synod serve` for the store's settings. They have etcd's names. */
 export interface SettingsFlags {
+  /** In milliseconds. */
+  readonly heartbeatInterval?: number;
+  readonly electionTimeout?: number;
   readonly quotaBackendBytes?: number;
   readonly maxRequestBytes?: number;
   readonly maxTxnOps?: number;
@@ -11,9 +14,12 @@ export interface SettingsFlags {
 }
 
 /** The fields of the configuration that the flags override. */
-export function settingsFrom(flags: SettingsFlags): StoreSettings {
+export function settingsFrom(flags: SettingsFlags): StoreSettings & ElectionSettings {
   const { quotaBackendBytes, maxRequestBytes, maxTxnOps, autoCompactionRetention: retention } = flags;
+  const { heartbeatInterval, electionTimeout } = flags;
   return {
+    ...(heartbeatInterval !== undefined && { heartbeatIntervalMs: heartbeatInterval }),
+    ...(electionTimeout !== undefined && { electionTimeoutMs: electionTimeout }),
     ...(quotaBackendBytes !== undefined && { quotaBytes: quotaBackendBytes }),
     ...(maxRequestBytes !== undefined && { maxRequestBytes }),
     ...(maxTxnOps !== undefined && { maxTxnOps }),
@@ -27,6 +33,11 @@ export function settingsFrom(flags: SettingsFlags): StoreSettings {
 export function parseBytes(text: string): number {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('it must be a whole number of bytes.');
+}
+
+export function parseMilliseconds(text: string): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('it must be a whole number of milliseconds.');
 }
 
 /** Parses a duration into seconds. As in etcd, a number without a unit means hours. */
