@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { askMembers, type ServiceStatus } from '@synod/services';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../src/cluster/local-cluster.js';
-import { start } from './nodes.js';
+import { run, start } from './nodes.js';
 
 it('keeps a paused leader if the election timeout is long', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-election-'));
@@ -46,3 +46,10 @@ it('keeps a paused leader if the election timeout is long', async () => {
   const lease = await fetch(`http://${addresses[6]}/v3/lease/grant`, { method: 'POST', body: '{"TTL":1}' });
   expect(await lease.json()).toMatchObject({ TTL: '60' });
 }, 240_000);
+
+it('exits if --dev is given an election timeout that is out of range', async () => {
+  expect(await run('serve', '--dev', '--election-timeout', '5')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('electionTimeoutMs must be a whole number from 250'),
+  });
+});

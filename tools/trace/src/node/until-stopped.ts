@@ -11,6 +11,10 @@ export async function started<T>(start: Promise<T>, withParent: boolean): Promis
   if (withParent) process.stdin.once('end', leave).once('error', leave).resume();
   try {
     return await start;
+  } catch (error) {
+    // An open pipe would keep the process alive, and the parent would wait for it forever.
+    if (withParent) process.stdin.pause().unref();
+    throw error;
   } finally {
     process.off('SIGTERM', leave).off('SIGINT', leave);
     if (withParent) process.stdin.off('end', leave).off('error', leave);
