@@ -57,7 +57,7 @@ const smallWatchBytes = 1024;
 
 interface Client {
   readonly answer: (answer: ServiceAnswer) => void;
-  readonly gone: AbortSignal;
+  isGone: boolean;
   readonly flow: ClientFlow;
   readonly queries: QueryQueue;
   requests: number;
@@ -107,9 +107,9 @@ function addClient(
   schedulers.set(machine, queueFor);
   const client: Client = {
     answer(given) {
-      if (!gone.aborted) answer(encodeServiceAnswer(given));
+      if (!client.isGone) answer(encodeServiceAnswer(given));
     },
-    gone,
+    isGone: false,
     flow,
     queries: queueFor(flow),
     requests: 0,
@@ -117,6 +117,7 @@ function addClient(
   };
   clients.set(gone, client);
   gone.addEventListener('abort', () => {
+    client.isGone = true;
     for (const { stop } of client.following.values()) stop();
     // Each of them sees that the client is gone, and only releases its memory.
     for (const query of client.queries.clear()) query();
@@ -210,7 +211,7 @@ async function serve(
   }
   client.queries.add(() => {
     // A snapshot may have begun to replace the state while the query waited.
-    if (client.gone.aborted || (type !== 'stale' && machine.index === undefined))
+    if (client.isGone || (type !== 'stale' && machine.index === undefined))
       return finish({ type: 'unavailable', id });
     const result = resultOf(() => machine.query(decodeData(body)));
     if (!client.flow.canSend(result.length)) return result.length;

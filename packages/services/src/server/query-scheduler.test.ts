@@ -50,3 +50,18 @@ it('a response that does not fit is computed again only when it does, and delays
   while (ran.length < 4) await turn();
   expect(ran).toEqual(['large', 'other', 'large', 'next']);
 });
+
+it('a query whose response closes the connection is not among those that are cleared', async () => {
+  const { ran, queueFor, query } = scheduler();
+  const queue = queueFor(free);
+  const last = query('last', 0);
+  let cleared: readonly Query[] | undefined;
+  queue.add(query('slow', 50));
+  queue.add(() => {
+    cleared = queue.clear();
+    return 0;
+  });
+  queue.add(last);
+  await turn();
+  expect([cleared, ran]).toEqual([[last], ['slow']]);
+});

@@ -17,12 +17,15 @@ export interface QueryQueue {
 /** After queries have run for this time, the event loop gets a turn, so that heartbeats and writes are not delayed. */
 const sliceMs = 10;
 
+/** A waiting connection runs queries for this time before the next one has its turn. */
+const turnMs = 1;
+
 /** How often connections that wait for output space are checked. */
 const pollMs = 5;
 
 interface Waiting {
   readonly flow: Pick<ClientFlow, 'canSend'>;
-  readonly queries: Set<Query>;
+  readonly queries: Query[];
   /** The size of the first query's response, if it is known. */
   neededBytes: number;
 }
@@ -47,6 +50,20 @@ export function queryScheduler(
     spentMs += now() - start;
     return connection.neededBytes === 0;
   };
+  /** @returns whether any query was completed */
+  const takeTurn = (connection: Waiting): boolean => {
+    const end = spentMs + turnMs;
+    let isCompleted = false;
+    // The query leaves the queue before it runs, because its response may close the connection and clear the queue.
+    for (let query = connection.queries.shift(); query !== undefined; query = connection.queries.shift()) {
+      if (spentMs >= end || !attempt(connection, query)) {
+        connection.queries.unshift(query);
+        break;
+      }
+      isCompleted = true;
+    }
+    return isCompleted;
+  };
   const schedule = (): void => {
     if (isResuming || waiting.size === 0) return;
     isResuming = spentMs >= sliceMs;
@@ -59,29 +76,24 @@ export function queryScheduler(
     // A connection that has had its turn goes to the end, where this loop meets it again.
     for (const connection of waiting) {
       if (spentMs >= sliceMs) break;
-      const [query] = connection.queries;
-      if (query !== undefined && !attempt(connection, query)) continue;
-      if (query !== undefined) connection.queries.delete(query);
+      if (!takeTurn(connection)) continue;
       waiting.delete(connection);
-      if (connection.queries.size > 0) waiting.add(connection);
+      if (connection.queries.length > 0) waiting.add(connection);
     }
     schedule();
   };
   return (flow) => {
-    const connection: Waiting = { flow, queries: new Set(), neededBytes: 0 };
-    const { queries } = connection;
+    const connection: Waiting = { flow, queries: [], neededBytes: 0 };
     return {
       add(query) {
-        if (queries.size === 0 && attempt(connection, query)) return;
-        queries.add(query);
+        if (connection.queries.length === 0 && attempt(connection, query)) return;
+        connection.queries.push(query);
         waiting.add(connection);
         schedule();
       },
       clear() {
-        const removed = [...queries];
-        queries.clear();
         waiting.delete(connection);
-        return removed;
+        return connection.queries.splice(0);
       },
     };
   };

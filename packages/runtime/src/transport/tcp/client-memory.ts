@@ -59,8 +59,8 @@ export function clientMemory(budget: number): ClientMemory {
       const account = { link, unfinished: 0, requests: 0, unread: 0, sent: 0, stalledSweeps: 0 };
       link.onBuffered = (unfinished, unread) => {
         if (unfinished !== account.unfinished) countUnfinished(pool, account, unfinished);
-        // That may have closed this connection.
-        countUnread(pool, account, link.open ? unread : 0);
+        // That may have closed this connection. Small amounts are not counted, which keeps the usual response cheap.
+        countUnread(pool, account, unread > guaranteedBytes && link.open ? unread : 0);
       };
       return flowOf(pool, account);
     },
@@ -110,10 +110,10 @@ function countUnfinished({ budget, total, receiving }: Pool, account: Account, b
 function countUnread({ budget, total, sending }: Pool, account: Account, bytes: number): void {
   if (bytes === account.unread) return;
   const hasGrown = bytes > account.unread;
+  if (account.unread === 0) sending.add(account);
+  else if (bytes === 0) sending.delete(account);
   total.unread += bytes - account.unread;
   account.unread = bytes;
-  if (bytes > 0) sending.add(account);
-  else sending.delete(account);
   if (!hasGrown || total.unread <= 2 * budget) return;
   let largest = account;
   for (const other of sending) if (other.unread > largest.unread) largest = other;

@@ -70,15 +70,16 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
     onFrame: () => undefined,
     onClose: () => undefined,
     onBuffered: () => undefined,
-    pace: (_, chunk, handle) => void handle(chunk),
+    pace: (_, __, handle) => void handle(Number.POSITIVE_INFINITY),
     get open() {
       return closed === undefined;
     },
     write(frame) {
       if (closed !== undefined || !socket.writable) return;
       output.add(encodeFrame(frame));
-      if (output.unsent > limits.queue) made.close('slow', 'it does not read what it is sent');
-      report();
+      const { unsent } = output;
+      if (unsent > limits.queue) made.close('slow', 'it does not read what it is sent');
+      else made.onBuffered(input.heldBytes, unsent);
     },
     trust() {
       clock.stop();
@@ -130,7 +131,7 @@ function listenerFor(link: Connection, { limits, counters, clock, heart, report 
   const limit = (): number => (heart() === undefined ? Math.min(helloLimit, limits.frame) : limits.frame);
   return {
     limit,
-    pace: (socket, chunk, handle) => link.pace(socket, chunk, handle),
+    pace: (socket, chunkBytes, handle) => link.pace(socket, chunkBytes, handle),
     frame(bytes) {
       hear(link, heart(), bytes);
       if (heart() !== undefined) clock.stop();
@@ -198,22 +199,27 @@ interface FrameInput {
 function readFrames(socket: Socket, listener: FrameListener): FrameInput {
   let reader: FrameReader | undefined = frameReader();
   const isStopped = (): boolean => reader === undefined;
-  const handle = (chunk: Buffer): number => {
+  const limit = (): number => listener.limit();
+  socket.on('data', (chunk: Buffer) => {
     // Bytes after the end are read and thrown away. If they stayed unread, the other side could not read the
     // last frames.
-    if (reader === undefined) return 0;
+    if (reader === undefined) return;
     listener.came(chunk.length);
-    let frames = 0;
-    for (const frame of reader.read(chunk, () => listener.limit())) {
-      if (frame === 'too-large') listener.tooLarge(chunk[0]);
-      else listener.frame(frame);
-      frames += 1;
-      if (isStopped()) return frames;
-    }
-    listener.read(reader.partial);
-    return frames;
-  };
-  socket.on('data', (chunk: Buffer) => listener.pace(socket, chunk, handle));
+    const frames = reader.read(chunk, limit);
+    listener.pace(socket, chunk.length, (max) => {
+      let count = 0;
+      for (; count < max && !isStopped(); count += 1) {
+        const next = frames.next();
+        if (next.done === true) {
+          listener.read(reader?.partial === true);
+          break;
+        }
+        if (next.value === 'too-large') listener.tooLarge(chunk[0]);
+        else listener.frame(next.value);
+      }
+      return count;
+    });
+  });
   socket.on('error', (error) => listener.ended(error.message));
   socket.on('end', () => listener.ended('the other side ended it'));
   socket.on('close', () => listener.ended('the connection was lost'));

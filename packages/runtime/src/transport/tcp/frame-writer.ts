@@ -32,7 +32,7 @@ export function frameWriter(socket: Socket, onWritten: () => void): FrameWriter 
       queued -= Math.min(bytes.length, sliceBytes);
       socket.write(isLast ? bytes : bytes.subarray(0, sliceBytes));
     }
-    if (2 * next >= backlog.length) {
+    if (next > 0 && 2 * next >= backlog.length) {
       backlog = backlog.slice(next);
       next = 0;
     }

@@ -4,26 +4,36 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { inputPacer } from './input-pacer.js';
 
-it('flooding clients take turns without losing bytes, and a small request passes them', async () => {
+it('flooding clients take turns, each in its own order, and a small request passes them', async () => {
   const pace = inputPacer();
-  const order: string[] = [];
-  const send = (name: string, chunks: number, bytes: number): (() => boolean) => {
+  const handled: string[] = [];
+  const send = (chunks: readonly string[], frames: number): void => {
     const socket = new PassThrough({ objectMode: true });
-    const sent = Array.from({ length: chunks }, (_, n) => Buffer.alloc(bytes, `${name}${n} `));
-    const handled: Buffer[] = [];
-    const handle = (part: Buffer): number => {
-      order.push(name);
-      handled.push(part);
-      return part.length / 8;
-    };
-    socket.on('data', (chunk: Buffer) => pace(socket as unknown as Socket, chunk, handle));
-    for (const chunk of sent) socket.write(chunk);
-    return () => Buffer.concat(handled).equals(Buffer.concat(sent));
+    socket.on('data', (name: string) => {
+      let left = frames;
+      pace(socket as unknown as Socket, 16 * frames, (max) => {
+        const count = Math.min(max, left);
+        left -= count;
+        handled.push(`${name}: ${count}`);
+        return count;
+      });
+    });
+    for (const name of chunks) socket.write(name);
   };
-  const complete = [send('a', 2, 16_384), send('b', 2, 16_384), send('c', 1, 8)];
+  send(['a1', 'a2'], 1500);
+  send(['b1'], 1200);
+  send(['c1'], 1);
   await turn();
-  expect(order.length).toBeLessThan(4);
-  while (order.length < 9) await turn();
-  expect(order.join('')).toBe('acabababb');
-  expect(complete.map((isComplete) => isComplete())).toEqual([true, true, true]);
+  expect(handled.length).toBeLessThan(5);
+  while (handled.length < 8) await turn();
+  expect(handled).toEqual([
+    'a1: 1000',
+    'c1: 1',
+    'a1: 500',
+    'b1: 500',
+    'b1: 700',
+    'a2: 300',
+    'a2: 1000',
+    'a2: 200',
+  ]);
 });

@@ -1,17 +1,14 @@
 import type { Socket } from 'node:net';
 
 /**
- * Handles a chunk from a client, now or in a later turn of the event loop. The socket is paused meanwhile.
+ * Handles a chunk from a client, now or in later turns of the event loop. The socket is paused meanwhile.
  *
- * @param handle takes the next part of the chunk, and returns the number of frames in it
+ * @param handle handles up to `max` more frames of the chunk, and returns their number; fewer than `max` means it is done
  */
-export type InputPacer = (socket: Socket, chunk: Buffer, handle: (chunk: Buffer) => number) => void;
+export type InputPacer = (socket: Socket, chunkBytes: number, handle: (max: number) => number) => void;
 
-/** About 10 ms of work. Node accepts only one connection per turn, so turns must stay short. */
+/** Node accepts only one connection per turn, so turns must stay short. */
 const maxFramesPerTurn = 1000;
-
-/** A chunk of 64 KiB can have thousands of frames, so it is handled in slices. */
-const sliceBytes = 8192;
 
 /** A chunk this small has few frames, and need not wait behind a flood. */
 const smallChunkBytes = 1024;
@@ -21,33 +18,30 @@ const smallChunkBytes = 1024;
  * it runs a timer, so a flood of small requests would delay heartbeats for seconds.
  */
 export function inputPacer(): InputPacer {
-  const waiting = new Set<() => void>();
+  const waiting: (() => void)[] = [];
   let frames = 0;
   let isScheduled = false;
   const nextTurn = (): void => {
     frames = 0;
-    for (const work of waiting) {
+    while (waiting.length > 0) {
       if (frames >= maxFramesPerTurn) break;
-      waiting.delete(work);
-      work();
+      waiting.shift()?.();
     }
     isScheduled = frames >= maxFramesPerTurn;
     if (isScheduled) setImmediate(nextTurn);
   };
   /** @returns whether the whole chunk is handled */
-  const advance = (...[socket, chunk, handle]: Parameters<InputPacer>): boolean => {
-    let at = 0;
-    for (; at < chunk.length && frames < maxFramesPerTurn; at += sliceBytes)
-      frames += handle(chunk.subarray(at, at + sliceBytes));
-    if (at >= chunk.length) return true;
-    waiting.add(() => {
-      if (advance(socket, chunk.subarray(at), handle)) socket.resume();
+  const advance = (socket: Socket, handle: (max: number) => number): boolean => {
+    if (frames < maxFramesPerTurn) frames += handle(maxFramesPerTurn - frames);
+    if (frames < maxFramesPerTurn) return true;
+    waiting.push(() => {
+      if (advance(socket, handle)) socket.resume();
     });
     return false;
   };
-  return (socket, chunk, handle) => {
-    if (chunk.length <= smallChunkBytes) frames += handle(chunk);
-    else if (!advance(socket, chunk, handle)) socket.pause();
+  return (socket, chunkBytes, handle) => {
+    if (chunkBytes <= smallChunkBytes) frames += handle(chunkBytes);
+    else if (!advance(socket, handle)) socket.pause();
     if (isScheduled || frames < maxFramesPerTurn) return;
     isScheduled = true;
     setImmediate(nextTurn);
