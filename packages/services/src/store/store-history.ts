@@ -126,7 +126,7 @@ export function changeFrom(history: History, revision: number): number {
 
 /** The first change after a revision that is either not compacted or pinned. */
 export function changeAfter(history: History, revision: number): number {
-  return changeFrom({ ...history, start: history.freed }, revision + 1);
+  return firstWhere({ start: history.freed, end: history.end }, (at) => revisionOf(history, at) > revision);
 }
 
 /** The value that `forgotten` has once a revision and all earlier ones are compacted. */
@@ -141,7 +141,7 @@ export function revisionWithin(history: History, bytes: number): number {
 }
 
 /** The first change for which `holds`. It must hold for all after it too. */
-function firstWhere({ start, end }: History, holds: (at: number) => boolean): number {
+function firstWhere({ start, end }: Pick<History, 'start' | 'end'>, holds: (at: number) => boolean): number {
   let low = start;
   let high = end;
   while (low < high) {

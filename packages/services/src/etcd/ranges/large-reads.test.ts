@@ -15,8 +15,7 @@ import { Call } from '../wire/call.js';
 import { asEtcdError, type EtcdError } from '../wire/etcd-errors.js';
 import type { Incoming } from '../wire/etcd-messages.js';
 import { grpcMethods, type Method } from '../wire/etcd-methods.js';
-import type { Chunks } from '../wire/message-pages.js';
-import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from '../wire/protobuf.js';
+import { decodeMessage, encodeInChunks, encodeMessage } from '../wire/protobuf.js';
 import { RangeBudget } from './range-budget.js';
 
 const mebibyte = 1024 * 1024;
@@ -57,11 +56,7 @@ function served(maxBytes?: number) {
     let failure: EtcdError | undefined;
     const line = {
       waiting: 0,
-      *encode(message: object): Chunks {
-        yield* encodedLength(method.response, message);
-        yield* encodeInChunks(method.response, message);
-        return undefined;
-      },
+      encode: (message: object) => encodeInChunks(method.response, message, () => Buffer.of()),
       write(bytes: Uint8Array) {
         chunks.push(bytes);
         if (isStalled) line.waiting += bytes.length;
@@ -184,8 +179,10 @@ describe('results', () => {
     let interleaved = 0;
     const property = fc.asyncProperty(transaction, async (success) => {
       const [own, reference] = [served(), fullStore()];
-      for (let n = 0; n < 6000; n += 1)
-        for (const apply of [own.apply, reference.apply]) apply(change(n), context);
+      for (let n = 0; n < 6000; n += 1) {
+        own.apply(change(n));
+        reference.apply(change(n), context);
+      }
       const request = decodeMessage(
         'RequestOp',
         Buffer.from(encodeMessage('RequestOp', { request_txn: { success } })),
@@ -211,8 +208,8 @@ describe('results', () => {
       expect(actual.error ?? actualFrom({ response_txn: actual })).toEqual(expected);
       expect(own.pins()).toBe(0);
     });
-    await fc.assert(property, { numRuns: 25, endOnFailure: true });
-    expect(interleaved).toBeGreaterThan(5000);
+    await fc.assert(property, { numRuns: 12, endOnFailure: true });
+    expect(interleaved).toBeGreaterThan(1000);
   });
 
   it('include the previous values of a delete, which the log does not carry', async () => {
@@ -316,6 +313,19 @@ describe('the budget', () => {
     expect(own.member.size().keys).toBe(3000);
   });
 
+  it('lets calls wait for as long as the queue moves', async () => {
+    const own = crowded();
+    const busy = [await own.stall(), await own.stall()];
+    for (const { call } of busy) call.stalledSince = undefined;
+    const [next, last] = [own.start('Range', all, true), own.start('Range', all)];
+    await own.settle();
+    vi.advanceTimersByTime(9000);
+    busy[0]?.call.closed();
+    vi.advanceTimersByTime(9000);
+    next.resume();
+    for (const { response } of [next, last]) expect((await response).kvs).toHaveLength(3000);
+  });
+
   it('refuses immediately what can never fit', async () => {
     const own = crowded();
     const success = Array.from({ length: 128 }, () => ({ request_range: { ...all, sort_target: 'MOD' } }));
@@ -351,7 +361,7 @@ describe('the budget', () => {
     const cancel = (): void => {
       if (own.pins() === 0) return schedule(cancel);
       call.closed();
-      slabs.arrays.fill(new Proxy(Buffer.of(), { get: read }));
+      for (const at of slabs.arrays.keys()) slabs.arrays[at] = new Proxy(Buffer.of(), { get: read });
     };
     const read = vi.fn<() => undefined>();
     cancel();

@@ -10,7 +10,7 @@ const mebibyte = 1024 * 1024;
 /** The cost of any large response: the page that is being encoded, and what waits for the client. */
 const bufferBytes = 2 * mebibyte;
 
-/** How long a call waits for memory, and how long a client may read nothing while others wait. */
+/** How long a call waits while no large response finishes, and how long a client may read nothing while others wait. */
 const maxWaitMs = 10_000;
 const maxStallMs = 5000;
 
@@ -43,6 +43,7 @@ function exhausted(reason: string): EtcdError {
 export class RangeBudget {
   readonly maxBytes: number;
   #freeBytes: number;
+  #lastFinished = 0;
   readonly #waiting = new Map<Call, Reservation>();
   readonly #holders = new Map<Call, Reservation>();
   readonly #currentState: () => State | undefined;
@@ -88,11 +89,10 @@ export class RangeBudget {
     return pin;
   }
 
-  /** Admits calls in their order. One that does not fit yet does not hold up smaller ones. */
+  /** Admits calls in their order, so that none starves. */
   #admit(): void {
     for (const [call, reservation] of this.#waiting) {
-      if (this.#freeBytes < bufferBytes) return;
-      if (reservation.bytes > this.#freeBytes) continue;
+      if (reservation.bytes > this.#freeBytes) return;
       this.#freeBytes -= reservation.bytes;
       this.#waiting.delete(call);
       this.#holders.set(call, reservation);
@@ -107,7 +107,8 @@ export class RangeBudget {
     this.#holders.delete(call);
     pin?.state.history.pins.delete(pin);
     this.#freeBytes += bytes;
-    if (bytes > 0) this.#admit();
+    if (bytes > 0 && call.stalledSince === undefined) this.#lastFinished = performance.now();
+    this.#admit();
     if (this.#holders.size + this.#waiting.size > 0) return;
     clearInterval(this.#timer);
     this.#timer = undefined;
@@ -127,7 +128,7 @@ export class RangeBudget {
         );
     }
     for (const [call, { since }] of this.#waiting) {
-      if (now - since < maxWaitMs) return;
+      if (now - Math.max(since, this.#lastFinished) < maxWaitMs) return;
       call.fail(exhausted('too many large responses are in progress'));
     }
   }

@@ -6,7 +6,7 @@ import type { Exchange, Head, Headers, Receiver } from './exchange.js';
 import { parseTimeout } from './grpc-timeout.js';
 import { type Chunks, isLarge } from './message-pages.js';
 import type { PortLimits } from './port-limits.js';
-import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
+import { decodeMessage, encodeInChunks, encodeMessage } from './protobuf.js';
 import { type Framing, startCall } from './request-reader.js';
 
 /** Before each message stand a byte that says whether it is compressed, and its length in four. */
@@ -124,10 +124,8 @@ class GrpcLine implements Line {
   }
 
   *encode(message: object): Chunks {
-    if (!isLarge(message)) return frameMessage(this.#response, message);
-    yield prefixFor(yield* encodedLength(this.#response, message));
-    yield* encodeInChunks(this.#response, message);
-    return undefined;
+    if (isLarge(message)) return yield* encodeInChunks(this.#response, message, prefixFor);
+    return frameMessage(this.#response, message);
   }
 
   open(): void {

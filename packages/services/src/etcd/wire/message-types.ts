@@ -83,7 +83,7 @@ export function buildTypes(
 function addField({ proto, fields }: MessageType, field: Field): void {
   const { name, number, protoType, isRepeated, isOneof } = field;
   // etcd writes JSON with the schema's names and also reads them in camel case. protobufjs writes `jsonName` and reads both.
-  const names = { jsonName: name, protoName: protobuf.util.camelCase(name) };
+  const names = { jsonName: name, protoName: protobuf.util.jsonName(name) };
   const rule = isRepeated ? 'repeated' : 'optional';
   const added = protobuf.Field.fromJSON(name, { id: number, type: protoType, rule, ...names });
   proto.add(added);

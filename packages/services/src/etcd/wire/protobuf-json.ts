@@ -27,22 +27,39 @@ const maxJsonDepth = 10_000;
 /** The errors of protobufjs quote the offending value, which may have megabytes. */
 const maxErrorLength = 200;
 
-/** Strings, even unterminated ones; outside of them, brackets, commas and integers that `JSON.parse` could round. */
-const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]|(?<![\d.eE+-])-?[1-9]\d{15,}(?![\d.eE])/gs;
+/** Strings, even unterminated ones, and outside of them brackets, commas and numbers. */
+const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"?|[[\]{},]|-?\d[\d.eE+-]*/gs;
 
-/** Enforces the limits before anything is parsed, and quotes long integers so that they keep all their digits. */
+/** A number, or a string with a decimal point, which cannot be base64. */
+const decimal = /^(?:"(?=.*\.))?(-?[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?"?$/;
+
+/** Rewrites a 64-bit integer that a double would round as a string of digits. @returns undefined for any other token */
+function exactInteger(token: string): string | undefined {
+  const [, whole, fraction = '', exponent = '0'] = (token.length < 64 && decimal.exec(token)) || [];
+  const magnitude = Math.abs(Number(`${whole}.${fraction}e${exponent}`));
+  if (!(magnitude >= 2 ** 53 && magnitude <= 2 ** 64)) return undefined;
+  const shift = Number(exponent) - fraction.length;
+  const [digits, scale] = [BigInt(whole + fraction), 10n ** BigInt(Math.abs(shift))];
+  if (shift >= 0) return `"${digits * scale}"`;
+  // A fraction must remain one, so that it is refused.
+  return digits % scale === 0n ? `"${digits / scale}"` : '0.5';
+}
+
+/** Enforces the limits before anything is parsed, and keeps `JSON.parse` from rounding long integers. */
 function prepare(name: MessageName, text: string, maxFields: number): string {
-  let [prepared, copied, depth, values] = ['', 0, 0, 0];
+  let [prepared, copied, depth, tokensSeen] = ['', 0, 0, 0];
   for (const { 0: token, index } of text.matchAll(tokens)) {
     if (token === '{' || token === '[') depth += 1;
     else if (token === '}' || token === ']') depth -= 1;
-    else if (token.length > 1 && !token.startsWith('"')) {
-      prepared += `${text.slice(copied, index)}"${token}"`;
+    const exact = token.length > 1 ? exactInteger(token) : undefined;
+    if (exact !== undefined) {
+      prepared += text.slice(copied, index) + exact;
       copied = index + token.length;
     }
-    if (token === '{' || token === '[' || token === ',') values += 1;
+    tokensSeen += 1;
     if (depth > maxJsonDepth) throw new RangeError(`JSON may be nested at most ${maxJsonDepth} levels deep`);
-    if (values <= maxFields) continue;
+    // A field has a name, a value and a comma.
+    if (tokensSeen <= 3 * maxFields) continue;
     if (name === 'TxnRequest') throw etcdError('too-many-operations');
     throw new RangeError('it has too many fields');
   }

@@ -4,7 +4,7 @@ import { enumerations, type FieldDefinition, type MessageName, messages } from '
 import { grpcMethods } from './etcd-methods.js';
 import { isLarge } from './message-pages.js';
 import { portLimits } from './port-limits.js';
-import { decodeMessage, encodedLength, encodeInChunks, encodeMessage } from './protobuf.js';
+import { decodeMessage, encodeInChunks, encodeMessage } from './protobuf.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
 
 const { maxMessageFields } = portLimits();
@@ -23,6 +23,8 @@ function drain<T>(steps: Iterator<T, T>): T[] {
 
 const jsonChunks = (name: MessageName, message: object) =>
   drain(messageToJson(name, message, ['', ''])).filter((chunk) => chunk !== undefined);
+const binaryChunks = (name: MessageName, message: object) =>
+  drain(encodeInChunks(name, message, (length) => b(String(length)))).filter((chunk) => chunk !== undefined);
 const toJson = (name: MessageName, message: object) => String(Buffer.concat(jsonChunks(name, message)));
 
 const scalars: Record<string, fc.Arbitrary<unknown>> = {
@@ -132,14 +134,20 @@ describe('JSON format', () => {
     });
   });
 
-  it('accepts an integer with an exponent in a string', () => {
-    expect(messageFromJson('RangeRequest', '{"limit": "1e1"}').limit).toBe(10);
+  it.each([
+    ['"1e1"', '10'],
+    ['"9.007199254740993e15"', '9007199254740993'],
+    ['-9007199254740995.0', '-9007199254740995'],
+    ['92233720368547758e2', '9223372036854775800'],
+  ])('reads the integer %s exactly', (text, ID) => {
+    expect(messageFromJson('Lease', `{"ID": ${text}}`)).toEqual({ ID });
   });
 
   it.each<[string, MessageName, string, RegExp]>([
     ['a repeated name', 'RangeRequest', '{"limit": 1, "limit": 2}', /duplicate/],
     ['both spellings of a name', 'RangeRequest', '{"keys_only": true, "keysOnly": true}', /duplicate/],
     ['two members of a oneof', 'Compare', '{"version": 1, "value": "YQ=="}', /oneof/],
+    ['a large fraction', 'Lease', '{"ID": 9007199254740995.5}', /integer/],
     ['text after base64 padding', 'PutRequest', '{"value": "YQ==AAAAAAAA"}', /value must be base64/],
     ['an unterminated string', 'PutRequest', `{"key": "${'\\"'.repeat(200_000)}`, /JSON/],
     [
@@ -223,14 +231,29 @@ it('encodes a large message in bounded chunks that add up to the whole, also fro
   );
   for (const message of [response(lazy), response((list) => list)]) {
     expect(isLarge(message)).toBe(true);
-    expect(drain<unknown>(encodedLength('TxnResponse', message)).at(-1)).toBe(whole.length);
-    const [binary, json] = [
-      [...encodeInChunks('TxnResponse', message)].filter((chunk) => chunk !== undefined),
-      jsonChunks('TxnResponse', message),
-    ];
+    const [binary, json] = [binaryChunks('TxnResponse', message), jsonChunks('TxnResponse', message)];
     expect(Math.max(...[...binary, ...json].map(({ length }) => length))).toBeLessThan(500_000);
-    expect(Buffer.concat(binary).equals(whole)).toBe(true);
+    expect(Buffer.concat(binary).equals(Buffer.concat([b(String(whole.length)), whole]))).toBe(true);
     const parsed = messageFromJson('TxnResponse', String(Buffer.concat(json)));
     expect(encodeMessage('TxnResponse', parsed).equals(whole)).toBe(true);
   }
+});
+
+it('iterates a short lazy list once, and refuses a message beyond 2 GiB before it sends anything', () => {
+  let passes = 0;
+  const repeated = (length: number, key: Buffer) => ({
+    length,
+    *[Symbol.iterator]() {
+      passes += 1;
+      for (let at = 0; at < length; at += 1) yield key;
+    },
+  });
+  const [, ...chunks] = binaryChunks('TimeToLiveResponse', { keys: repeated(5000, b('a')) });
+  expect([decodeMessage('TimeToLiveResponse', Buffer.concat(chunks)).keys.length, passes]).toEqual([5000, 1]);
+  const huge = encodeInChunks('TimeToLiveResponse', { keys: repeated(2048, Buffer.alloc(2 ** 20)) }, () =>
+    b('sent'),
+  );
+  expect(() => {
+    for (const chunk of huge) expect(chunk).toBeUndefined();
+  }).toThrow(expect.objectContaining({ code: 8 }));
 });

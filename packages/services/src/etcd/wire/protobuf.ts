@@ -2,7 +2,7 @@ import protobuf from 'protobufjs/light.js';
 import type { Steps } from '../time-slices.js';
 import { EtcdError, etcdError } from './etcd-errors.js';
 import type { Incoming, MessageName } from './etcd-messages.js';
-import { splitMessage } from './message-pages.js';
+import { type Chunks, splitMessage } from './message-pages.js';
 import { buildTypes, fromProto, type MessageType, toProto } from './message-types.js';
 
 const types = buildTypes();
@@ -51,14 +51,14 @@ function write(type: MessageType, message: object): protobuf.Writer {
   // If the encoder throws, the writer is left within a nested message and must not be reused.
   idleWriter = undefined;
   type.proto.encode(toProto(type, message), writer);
-  if (writer.len <= maxIdleWriterBytes) idleWriter = writer;
+  if (writer.pos <= maxIdleWriterBytes) idleWriter = writer;
   return writer;
 }
 
 /** Encodes a message without lazy lists in one piece. @param headroom uninitialized bytes to leave before it */
 export function encodeMessage(name: MessageName, message: object, headroom = 0): Buffer {
   const writer = write(types[name], message);
-  return writer.finishInto(Buffer.allocUnsafe(headroom + writer.len), headroom) as Buffer;
+  return writer.finishInto(Buffer.allocUnsafe(headroom + writer.pos), headroom) as Buffer;
 }
 
 /** The largest message that Protocol Buffers and gRPC clients support. */
@@ -67,16 +67,38 @@ const maxMessageBytes = 2 ** 31 - 1;
 /** The lengths of large messages, so that nested ones are measured once and not at each level. */
 const lengths = new WeakMap<object, number>();
 
-/** Measures a large message by encoding its pages and discarding them. @throws EtcdError if it is too large to send */
-export function encodedLength(name: MessageName, message: object): Steps<number> {
-  return measure(types[name], message);
+/** Up to this size, the pages of a message are kept while it is measured, instead of being encoded twice. */
+const maxKeptBytes = 1_048_576;
+
+/**
+ * Encodes a large message page by page. Concatenated partial messages decode as one message.
+ *
+ * @param prefixFor returns the bytes that precede a message of the given length
+ * @throws EtcdError before the first chunk, if the message is too large to send
+ */
+export function* encodeInChunks(
+  name: MessageName,
+  message: object,
+  prefixFor: (length: number) => Uint8Array,
+): Chunks {
+  const kept: Uint8Array[] = [];
+  const length = yield* measure(types[name], message, kept);
+  yield prefixFor(length);
+  const isComplete = kept.reduce((sum, page) => sum + page.length, 0) === length;
+  if (!isComplete) kept.length = 0;
+  for (const chunk of isComplete ? kept : chunksOf(types[name], message)) yield chunk;
+  return undefined;
 }
 
-function* measure(type: MessageType, message: object): Steps<number> {
+/** Finds the length of a large message by encoding its pages. @param kept collects the first pages that are not nested */
+function* measure(type: MessageType, message: object, kept?: Uint8Array[]): Steps<number> {
   let length = 0;
   for (const page of splitMessage(type, message)) {
-    if ('partial' in page) length += write(type, page.partial).len;
-    else {
+    if ('partial' in page) {
+      const writer = write(type, page.partial);
+      length += writer.pos;
+      if (length <= maxKeptBytes) kept?.push(writer.finish());
+    } else {
       const nested = yield* measure(page.type, page.nested);
       lengths.set(page.nested, nested);
       length += fieldHeader(page.field.number, nested).length + nested;
@@ -88,22 +110,12 @@ function* measure(type: MessageType, message: object): Steps<number> {
   return length;
 }
 
-/** Encodes a large message that `encodedLength` has measured. Concatenated partial messages decode as one message. */
-export function encodeInChunks(
-  name: MessageName,
-  message: object,
-): Generator<Uint8Array | undefined, void, undefined> {
-  return chunksOf(types[name], message);
-}
-
 function* chunksOf(type: MessageType, message: object): Generator<Uint8Array | undefined, void, undefined> {
   for (const page of splitMessage(type, message)) {
     if ('partial' in page) yield write(type, page.partial).finish();
     else {
-      yield fieldHeader(
-        page.field.number,
-        lengths.get(page.nested) ?? (yield* measure(page.type, page.nested)),
-      );
+      const length = lengths.get(page.nested) ?? (yield* measure(page.type, page.nested));
+      yield fieldHeader(page.field.number, length);
       yield* chunksOf(page.type, page.nested);
     }
   }
