@@ -41,7 +41,7 @@ export interface ServedStore extends StoreMember {
 type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
 
 const names = namesOf<ServeOptions>()(
-  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
+  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches maxRangeMemoryBytes quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
 );
 
 /**
@@ -74,13 +74,21 @@ async function startStore(
       ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
       : {};
   };
-  const [settings, { etcd, etcdProgress, heartbeatIntervalMs, electionTimeoutMs, ...others }] =
-    splitSettings(configuration);
+  const [
+    settings,
+    { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...others },
+  ] = splitSettings(configuration);
   const election = electionOptions({ heartbeatIntervalMs, electionTimeoutMs });
   const server =
     etcd === undefined
       ? undefined
-      : await (await import('../etcd/serve-etcd.js')).serveEtcd({ ...others, etcd, etcdProgress, log });
+      : await (await import('../etcd/serve-etcd.js')).serveEtcd({
+          ...others,
+          etcd,
+          etcdProgress,
+          maxRangeMemoryBytes,
+          log,
+        });
   const hear: NodeLog = (line) => {
     if (line.event === 'joining') server?.wait();
     log(line);
@@ -144,6 +152,8 @@ export interface ServerConfiguration extends StoreSettings, ElectionSettings {
   readonly maxConnections?: number | undefined;
   /** The maximum number of watches on each member, on the native port and etcd's together (default 200000). */
   readonly maxWatches?: number | undefined;
+  /** The memory that large responses on etcd's port share (default 256 MiB). It does not limit the size of a response. */
+  readonly maxRangeMemoryBytes?: number | undefined;
 }
 
 export interface MemberConfiguration extends ServerConfiguration {
@@ -181,6 +191,7 @@ const schema: z.ZodType<ServerConfiguration> = z.strictObject({
   electionTimeoutMs: z.number().optional(),
   maxConnections: z.number().optional(),
   maxWatches: z.number().optional(),
+  maxRangeMemoryBytes: z.number().optional(),
   quotaBytes: z.number().optional(),
   historyBytes: z.number().optional(),
   historyRetentionSeconds: z.number().optional(),

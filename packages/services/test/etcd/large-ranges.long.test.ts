@@ -67,7 +67,10 @@ async function smallHeapMember(settings: object) {
 
 it('returns more keys than its heap could hold, from every kind of request', async () => {
   const count = 120_000;
-  const { call, url, alongside } = await smallHeapMember({ maxTxnOps: 4000 });
+  const { call, url, alongside } = await smallHeapMember({
+    maxTxnOps: 4000,
+    maxRangeMemoryBytes: 8 * mebibyte,
+  });
   await eventually(() => call('LeaseGrant', { ID: '7', TTL: 3000 }));
   for (let from = 0; from < count; from += 4000) {
     const success = Array.from({ length: 4000 }, (_, at) => ({
@@ -78,6 +81,9 @@ it('returns more keys than its heap could hold, from every kind of request', asy
   const summary = (kvs: readonly { key: Buffer }[]) => [kvs.length, String(kvs[0]?.key)];
   const [{ kvs }] = await alongside(call('Range', { ...prefix, sort_target: 'MOD', sort_order: 'DESCEND' }));
   expect(summary(kvs)).toEqual([count, 'key/116000']);
+
+  const tooMany = { success: Array.from({ length: 20 }, () => ({ request_range: prefix })) };
+  await expect(call('Txn', tooMany)).rejects.toThrow(/^8: .*paginate, or raise maxRangeMemoryBytes/);
 
   const body = JSON.stringify({ key: btoa('key/'), range_end: btoa('key0'), keys_only: true });
   const json = alongside(
@@ -113,7 +119,7 @@ function requestRange(session: ClientHttp2Session, request: object, headers = {}
 }
 
 it('keeps no copy of the store for concurrent, unread or abandoned ranges', async () => {
-  const { call, url, alongside, rss } = await smallHeapMember({});
+  const { call, url, alongside, rss } = await smallHeapMember({ maxRangeMemoryBytes: 100 * mebibyte });
   const value = Buffer.alloc(50_000);
   for (let from = 0; from < 400; from += 20) {
     const success = Array.from({ length: 20 }, (_, at) => ({
