@@ -55,7 +55,7 @@ test('a removal is refused if it needs a member that stopped a moment ago', asyn
   const { log } = await leaderOf(members);
   await expect.poll(() => log.status().ledger, { timeout: 30_000 }).toBeGreaterThan(2);
   const [stopped, healthy] = members.filter((member) => member.log !== log).map((member) => member.log);
-  const [stoppedId = '', healthyId = ''] = [stopped?.status().member, healthy?.status().member];
+  const [stoppedId, healthyId] = [stopped?.status().member ?? '', healthy?.status().member ?? ''];
   await stopped?.stop();
   await expect(log.changeMembers({ type: 'remove', id: healthyId })).rejects.toMatchObject({
     code: 'members',

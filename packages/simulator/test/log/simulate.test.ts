@@ -64,7 +64,7 @@ describe('the election check', () => {
     ...deployedLog,
     openReplica(...given) {
       const opened = deployedLog.openReplica(...given);
-      const { step } = opened.replica;
+      const step = opened.replica.step.bind(opened.replica);
       opened.replica.step = (...inputs) => step(...inputs.flatMap(change));
       return opened;
     },
