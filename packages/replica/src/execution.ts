@@ -89,8 +89,29 @@ export function fetch(core: Core, from: NodeId): void {
 
 /** Answers `fetch`: with chosen batches, or with a snapshot if they are gone. */
 export function serve(core: Core, to: NodeId, { from }: LogMessage & { readonly type: 'fetch' }): void {
-  if (from <= core.state.gone) core.atOnce.push({ type: 'send-snapshot', to });
-  else send(core, to, { type: 'chosen', from, batches: chosenFrom(core, from) });
+  const { state, timing } = core;
+  if (from <= state.gone) return void core.atOnce.push({ type: 'send-snapshot', to });
+  // The asker repeats its request without knowing how large the answer is.
+  const last = state.largeAnswers.get(to);
+  if (last?.from === from && state.now < last.until) return;
+  const batches = chosenFrom(core, from);
+  const factor = resendFactor(batches);
+  if (factor > 1) state.largeAnswers.set(to, { from, until: state.now + factor * timing.resend });
+  send(core, to, { type: 'chosen', from, batches });
+}
+
+const mebibyte = 1_048_576;
+
+/**
+ * The number of resend intervals to wait for these batches: one for each MiB of those with 2 MiB or more. Retransmitting a
+ * large batch while it is still in transit would delay it further.
+ */
+export function resendFactor(batches: readonly Batch[]): number {
+  const sizes = batches.map((batch) => Math.floor(bytesOf(batch) / mebibyte)).filter((size) => size >= 2);
+  return Math.max(
+    1,
+    sizes.reduce((sum, size) => sum + size, 0),
+  );
 }
 
 /** Takes in chosen batches, and asks for more if it has asked for these: then the sender may have some. */

@@ -1,5 +1,5 @@
 import { asked, forsake, prefer, remind, respond, takeWhile, tell, weight } from './answers.js';
-import { execute, fetch } from './execution.js';
+import { execute, fetch, resendFactor } from './execution.js';
 import { accept, stopLeading } from './following.js';
 import { type Batch, batchName, bytesOf, type LogMessage, type NodeId, noop, type Vote } from './message.js';
 import {
@@ -285,10 +285,11 @@ export function tickLeader(core: Core, role: Leading): void {
   if (state.now % timing.heartbeat === 0 || role.untold > 0) sayAlive(core, role);
   // Another member may be the fastest by now.
   if (state.now % timing.outcome === 0) role.near = undefined;
+  const resend = timing.resend * resendFactor(Array.from(role.flights.values(), ({ batch }) => batch));
   for (const [slot, flight] of role.flights) {
     flight.age += 1;
     if (flight.age > 1) askOthers(core, role);
-    if (flight.age % timing.resend !== 0) continue;
+    if (flight.age % resend !== 0) continue;
     const { bal } = role;
     const message = { type: '2a', bal, slot, batch: flight.batch, chosen: state.executed } as const;
     tell(

@@ -118,6 +118,8 @@ export class ReplicaState {
   attempts = 0;
   /** The node that was asked for chosen batches, the first slot of them, and the ticks since then. */
   fetching: { readonly from: NodeId; readonly first: number; waited: number } | undefined;
+  /** The last large answer to each member's `fetch`, and the tick until which it is not sent again. */
+  readonly largeAnswers: Map<NodeId, { readonly from: number; readonly until: number }> = new Map();
   /** Commands that wait for a slot, or for a leader; and their bytes. */
   waiting: { readonly request: Request; readonly since: number }[] = [];
   waitingBytes = 0;
