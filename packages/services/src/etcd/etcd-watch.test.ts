@@ -1,10 +1,12 @@
+import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { run } from '../../test/applications.js';
 import { memoryService } from '../../test/memory-service.js';
 import { watchLimit } from '../server/watch-limit.js';
 import { encodeEntry } from '../state/entry.js';
+import type { StoreEvent, WatchReply } from '../store/commands.js';
 import { store } from '../store/key-value-store.js';
 import { EtcdMember, type MemberParts } from './etcd-member.js';
 import { WatchStream } from './etcd-watch.js';
@@ -169,4 +171,63 @@ it('sends old changes a thousand revisions at a time, or more if they are small'
   watch({ ...everything, start_revision: 1 });
   await settled();
   expect(heard.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 1500]);
+});
+
+describe('previous values at the compaction revision', () => {
+  const keys = Array.from({ length: 1200 }, (_, at) => `k${at}`);
+  const deleteAll = { type: 'delete', key: Buffer.of(0), rangeEnd: Buffer.of(0) };
+  type Watched = ReturnType<typeof watched>;
+  /** Each deletes all keys in one revision, and leaves the store compacted at that revision. */
+  const deletions: Record<string, (own: Watched) => void> = {
+    'a deletion larger than the history': ({ execute }) => {
+      execute({ type: 'quota', history: 1000 });
+      execute(deleteAll);
+    },
+    'a lease expiry larger than the history': ({ execute, machine }) => {
+      execute({ type: 'quota', history: 1000 });
+      machine.apply(10_000, encodeEntry({ type: 'close', session: 1 }));
+    },
+    "a client's compaction": ({ execute }) => {
+      execute(deleteAll);
+      execute({ type: 'compact', revision: keys.length + 2 });
+    },
+  };
+  const cases = Object.keys(deletions).flatMap((cause) =>
+    ['open', 'slow', 'started later', 'moved by a snapshot'].map((watcher) => [watcher, cause] as const),
+  );
+
+  it.each(cases)('reach a watch that is %s, after %s', async (watcher, cause) => {
+    const own = watched();
+    const { machine, execute, heard } = own;
+    for (const key of keys) execute({ ...put(key), lease: 1 });
+    const revision = keys.length + 2;
+    const native: StoreEvent[] = [];
+    const followNative = (): void => {
+      const send = (reply: unknown) => native.push(...(reply as WatchReply).events) >= 0;
+      machine.follow({ ...deleteAll, type: 'watch', revision, prevKv: true }, send, () => {});
+    };
+    const watch = () => own.watch({ ...everything, start_revision: revision, prev_kv: true });
+    const isNativeOpen = watcher === 'open' || watcher === 'slow';
+    if (watcher !== 'started later') watch();
+    if (isNativeOpen) followNative();
+    own.slow(watcher === 'slow' || watcher === 'moved by a snapshot');
+    deletions[cause]?.(own);
+    expect(own.member.size()).toMatchObject({ revision, compacted: revision });
+    if (watcher === 'moved by a snapshot') {
+      const chunks: Buffer[] = [];
+      for await (const chunk of machine.snapshot()) chunks.push(Buffer.from(chunk));
+      await machine.restore(Readable.from(chunks));
+    }
+    await turn();
+    if (watcher === 'started later') watch();
+    if (!isNativeOpen) followNative();
+    own.slow(false);
+    await own.settled();
+    while (native.length === 0) await turn();
+    const values = keys.map(() => 'v');
+    expect(heard.flatMap(({ events = [] }) => events).map((one) => String(one.prev_kv?.value))).toEqual(
+      values,
+    );
+    expect(native.map((one) => String(one.prevKv?.value))).toEqual(values);
+  });
 });
