@@ -79,6 +79,7 @@ async function startStore(
     { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...others },
   ] = splitSettings(configuration);
   const election = electionOptions({ heartbeatIntervalMs, electionTimeoutMs });
+  const { maxRequestBytes } = settings;
   const server =
     etcd === undefined
       ? undefined
