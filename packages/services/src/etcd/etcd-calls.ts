@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { timeoutsOf } from '../server/election-timing.js';
 import { alarmHandlers } from './etcd-alarms.js';
 import { clusterHandlers } from './etcd-cluster.js';
@@ -103,7 +103,7 @@ function listenerOf(method: Method, handler: unknown, call: Call): Listener<obje
     take(request) {
       isAsked = true;
       if (method.isStream) return (handler as Stream)(call).take(request);
-      void answer(handler as Unary, request, call, returnsValues(method, request));
+      void answer(handler as Unary, request, call, method);
     },
     end() {
       if (!isAsked) call.fail(new EtcdError('internal', 'grpc: the call has no request.'));
@@ -124,9 +124,11 @@ function returnsValues({ name }: Method, request: object): boolean {
   );
 }
 
-async function answer(handler: Unary, request: object, call: Call, needsRoom: boolean): Promise<void> {
+async function answer(handler: Unary, request: object, call: Call, method: Method): Promise<void> {
   try {
-    if (needsRoom) await call.roomToWrite();
+    // A stream that arrives while nghttp2 has a GOAWAY queued is refused in this turn, and its client sends it again.
+    if (method.name !== 'Range') await turn();
+    if (returnsValues(method, request)) await call.roomToWrite();
     call.checkActive();
     call.send(await handler(request, call));
     call.end();

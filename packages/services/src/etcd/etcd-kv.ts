@@ -23,6 +23,9 @@ import type { Handlers } from './wire/etcd-methods.js';
 type Write = Exclude<FullOperation, AnyRange>;
 type Answer<Type> = FullAnswer & { readonly type: Type };
 
+/** The limit on calls bounds responses of this size, so they never wait for unread responses to drain. */
+const tinyReadBytes = 2048;
+
 /** etcd's service KV. */
 export function kvHandlers(
   member: EtcdMember,
@@ -32,8 +35,9 @@ export function kvHandlers(
       const range = readRange({ ...rangeOf(request) });
       checkAlarms(member);
       if (!request.serializable) await member.currentToRead(call);
-      await call.roomToRespond();
-      const reply = readSmallRange(member.state(), range);
+      const tiny = call.lacksRoom ? readSmallRange(member.state(), range, tinyReadBytes) : undefined;
+      if (tiny === undefined) await call.roomToRespond();
+      const reply = tiny ?? readSmallRange(member.state(), range);
       if (reply !== undefined) return rangeResponse(reply, member.header(reply.revision));
       await reserveFor(member, call, [range]);
       checkReadable(member.state(), range.revision);

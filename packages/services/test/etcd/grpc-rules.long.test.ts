@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -5,7 +6,17 @@ import { join } from 'node:path';
 import { connectionLimiter } from '@synod/runtime/internal';
 import { expect, it, onTestFinished } from 'vitest';
 import { authority } from '../../../runtime/test/certificates.js';
-import { openSession, startCall, statusOf, unfinished } from './raw-clients.js';
+import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import {
+  grpcHeadersFrame,
+  http2Frame,
+  http2Start,
+  openSession,
+  openSocket,
+  startCall,
+  statusOf,
+  unfinished,
+} from './raw-clients.js';
 import { eventually, freeAddress, servedMembers } from './served-members.js';
 
 const key = Buffer.from('k');
@@ -68,6 +79,24 @@ it('ends locks, campaigns and streams at their deadline, and removes their keys'
   expect(await post({ 'grpc-timeout': 'soon' })).toMatchObject([400, { code: 3 }]);
   expect(new Set(await Promise.all(statuses))).toEqual(new Set(['4 context deadline exceeded']));
   await eventually(async () => expect(await call('Range', all)).toMatchObject([{ count: 1 }]));
+});
+
+it('does not run a write that a GOAWAY for too many resets reports as unprocessed', async () => {
+  const { call, url } = await alone();
+  const socket = await openSocket(url);
+  const goaway = Buffer.concat([http2Frame(7, 0, 0, Buffer.alloc(8)).subarray(0, 9), Buffer.of(0, 0, 0, 1)]);
+  let isRefused = false;
+  socket.on('data', (bytes: Buffer) => (isRefused ||= bytes.includes(goaway)));
+  socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
+  await once(socket, 'data');
+  // Node 20 allows a burst of 1,000 resets and later versions 10,000. The put must be in the same read as the excess.
+  const count = process.versions.node.startsWith('20.') ? 2000 : 14_000;
+  const resets = Buffer.alloc(13 * count, http2Frame(3, 0, 1, Buffer.of(0, 0, 0, 8)));
+  const put = http2Frame(0, 1, 3, frameMessage('PutRequest', { key }));
+  socket.write(Buffer.concat([resets, grpcHeadersFrame(3, '/etcdserverpb.KV/Put'), put]));
+  await eventually(async () => expect(isRefused).toBe(true));
+  await call('Put', { key: Buffer.from('later') });
+  expect(await call('Range', { key })).toMatchObject([{ count: 0 }]);
 });
 
 it('answers a burst of reads and of writes that return values, beyond the response budget', async () => {

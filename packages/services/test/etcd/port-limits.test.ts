@@ -139,6 +139,31 @@ describe('calls', () => {
     },
   );
 
+  it('ends the calls of a connection after a protocol error', async () => {
+    const { url, untilOpen } = await testPort({ receiveTimeoutMs: 400 });
+    const socket = await openSocket(url);
+    socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
+    await untilOpen(1);
+    socket.write(http2Frame(0, 0, 0));
+    await untilOpen(0);
+  });
+
+  it.each([0, 2])('survives streams that follow a GOAWAY with code %i from the client', async (code) => {
+    const { url } = await testPort();
+    const path = '/etcdserverpb.Watch/Watch';
+    const frames = [
+      grpcHeadersFrame(1, path),
+      http2Frame(7, 0, 0, Buffer.of(0, 0, 0, 0, 0, 0, 0, code)),
+      grpcHeadersFrame(3, path),
+      http2Frame(0, 0, 3, Buffer.of(0)),
+    ];
+    for (let count = 0; count < 50; count += 1) {
+      const socket = await openSocket(url);
+      await once(socket.end(Buffer.concat([http2Start, ...frames])).resume(), 'close');
+    }
+    expect(await statusOf(openSession(url), 'Put', {})).toBe('0');
+  });
+
   it('finishes running calls after GOAWAY', async () => {
     const { url, port, open, untilOpen } = await testPort();
     const session = openSession(url);
@@ -291,7 +316,7 @@ describe('unread responses', () => {
   it('moves a client that keeps cancelling large responses to a new connection', async () => {
     const session = openSession((await testPort()).url, stalled);
     const goaway = once(session, 'goaway');
-    while (!session.closed) {
+    while (!session.closed && !session.destroyed) {
       const { stream, status } = startCall(session, 'Range', { limit: 250_000 });
       stream.once('response', () => stream.resume().close(constants.NGHTTP2_CANCEL));
       expect(await status).not.toBe(`reset ${constants.NGHTTP2_ENHANCE_YOUR_CALM}`);

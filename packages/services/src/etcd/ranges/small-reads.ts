@@ -30,10 +30,11 @@ function ifSmall<Reply>(
   state: State,
   ranges: readonly Range[],
   read: (room: Room) => Reply,
+  maxBytes: number = smallRead.bytes,
 ): Reply | undefined {
   if (!hasFewKeys(state, ranges)) return undefined;
   try {
-    return read({ left: smallRead.bytes, all: smallRead.bytes });
+    return read({ left: maxBytes, all: maxBytes });
   } catch (error) {
     if (hasCode(error, 'too-large')) return undefined;
     throw error;
@@ -41,9 +42,9 @@ function ifSmall<Reply>(
 }
 
 /** @returns undefined if the range is large @throws Refusal */
-export function readSmallRange(state: State, range: Range): RangeReply | undefined {
+export function readSmallRange(state: State, range: Range, maxBytes?: number): RangeReply | undefined {
   checkReadable(state, range.revision);
-  return ifSmall(state, [range], (room) => answerRange(state, range, room));
+  return ifSmall(state, [range], (room) => answerRange(state, range, room), maxBytes);
 }
 
 /** The same for a transaction whose operations are all ranges. */

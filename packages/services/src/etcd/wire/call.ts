@@ -99,6 +99,11 @@ export class Call<Response extends object = object> {
     this.onResume?.();
   }
 
+  /** Whether `roomToRespond` would wait. */
+  get lacksRoom(): boolean {
+    return this.#responses?.hasRoom === false;
+  }
+
   /**
    * Waits until the connection has room for a large response. Call it just before the response is built.
    *

@@ -36,37 +36,71 @@ const maxPings = 200;
 /** Node keeps `:authority` and `:scheme` for the life of the stream. */
 const maxOriginLength = 512;
 
+interface Session {
+  readonly session: ServerHttp2Session;
+  readonly connection: Connection;
+  /** Whether we have sent GOAWAY, or are about to. */
+  refusesStreams: boolean;
+  hasReceivedGoaway: boolean;
+}
+
 export function http2Server(limits: PortLimits, answer: Answer): HttpServer {
   const server = createServer(sessionOptions(limits));
-  const sessions = new Set<ServerHttp2Session>();
+  const sessions = new Set<Session>();
   return {
     accept(connection) {
       server.once('session', (session) => {
-        sessions.add(session);
-        session.once('close', () => sessions.delete(session));
+        const state = { session, connection, refusesStreams: false, hasReceivedGoaway: false };
+        sessions.add(state);
+        session.once('close', () => sessions.delete(state));
         session.setLocalWindowSize(connectionWindowBytes);
-        supervise(session, connection);
-        serveStreams(session, connection, answer);
+        deferShutdown(state);
+        limitPings(state);
+        superviseLiveness(state);
+        serveStreams(state, answer);
       });
       server.emit('connection', connection.socket);
     },
     drain() {
-      for (const session of sessions) session.close();
+      for (const state of sessions) goAway(state);
     },
   };
 }
 
+/**
+ * Node closes or destroys a session from within nghttp2's callbacks, on a GOAWAY or a protocol error. If more frames
+ * follow in the same read, Node 20 corrupts its heap and Node 22 aborts. So the session ends in a later turn instead.
+ */
+function deferShutdown(state: Session): void {
+  const { session } = state;
+  const destroy = session.destroy.bind(session);
+  session.close = () => void (state.hasReceivedGoaway = true);
+  session.destroy = (...reason) => {
+    state.refusesStreams = true;
+    setImmediate(destroy, ...reason);
+  };
+}
+
+function goAway(state: Session, code: number = constants.NGHTTP2_NO_ERROR, reason?: Buffer): void {
+  if (state.refusesStreams || state.session.destroyed) return;
+  state.refusesStreams = true;
+  state.session.goaway(code, 0, reason);
+}
+
 function ignore(): void {}
 
-function serveStreams(session: ServerHttp2Session, connection: Connection, answer: Answer): void {
+function serveStreams(state: Session, answer: Answer): void {
+  const { session, connection } = state;
   let abandonedBytes = 0;
-  const abandoned = (bytes: number): void => {
-    abandonedBytes += bytes;
-    if (abandonedBytes > maxAbandonedBytes) setImmediate(() => session.close());
+  const abandoned = (unsentBytes: number): void => {
+    abandonedBytes += unsentBytes;
+    if (abandonedBytes > maxAbandonedBytes) goAway(state);
   };
   session.on('stream', (stream, given) => {
     stream.on('error', ignore);
     if (stream.closed) return void stream.destroy();
+    // The GOAWAY tells the client that this stream was not processed. A reset is not safe within nghttp2's callback.
+    if (state.refusesStreams) return void setImmediate(() => stream.close(constants.NGHTTP2_REFUSED_STREAM));
     const headers = given as Headers;
     const refusal = refusalOf(connection, headers);
     const exchange = new Http2Exchange(connection, stream, abandoned);
@@ -85,38 +119,52 @@ function refusalOf(connection: Connection, headers: Headers): EtcdError | undefi
   return reason === undefined ? undefined : new EtcdError('exhausted', `synod: ${reason}.`);
 }
 
+function limitPings(state: Session): void {
+  const { session, connection } = state;
+  session.on('ping', () => {
+    connection.pings += 1;
+    if (connection.pings <= maxPings) return;
+    session.removeAllListeners('ping');
+    // gRPC clients recognize this text and double their keepalive interval.
+    goAway(state, constants.NGHTTP2_ENHANCE_YOUR_CALM, Buffer.from('too_many_pings'));
+    connection.onTick = () => connection.drop(`it sent more than ${maxPings} PINGs per second`);
+  });
+}
+
 /**
- * Limits PINGs, and closes a connection that does not acknowledge our SETTINGS or, while it has no calls, our PING.
- * This is also the timeout for headers: Node does not report an unfinished header block, but no frame can follow one.
+ * Closes a connection after its last call once either side has sent GOAWAY, or if it does not acknowledge our
+ * SETTINGS or our periodic PING.
+ *
+ * The PING is the timeout for headers: Node does not report an unfinished header block, but no frame can follow one. It
+ * also finds sessions that nghttp2 has ended for a protocol error, which Node 20 neither reports nor closes.
  */
-function supervise(session: ServerHttp2Session, connection: Connection): void {
-  const { receiveTimeoutMs } = connection.port.limits;
+function superviseLiveness(state: Session): void {
+  const { session, connection } = state;
+  const { socket, exchanges, responses, port } = connection;
+  const { receiveTimeoutMs } = port.limits;
   let awaited: 'SETTINGS' | 'PING' | undefined = 'SETTINGS';
-  let waitedMs = 0;
+  let [waitedMs, writtenBeforePing] = [0, 0];
   const acknowledged = (): void => {
     awaited = undefined;
     waitedMs = 0;
   };
   session.once('localSettings', acknowledged);
-  session.on('ping', () => {
-    connection.pings += 1;
-    if (connection.pings <= maxPings) return;
-    // gRPC clients recognize this text and double their keepalive interval.
-    session
-      .removeAllListeners('ping')
-      .goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
-    connection.onTick = () => connection.drop(`it sent more than ${maxPings} PINGs per second`);
-  });
   connection.onTick = (elapsedMs) => {
-    connection.pings = 0;
-    waitedMs = connection.exchanges.size > 0 && awaited !== 'SETTINGS' ? 0 : waitedMs + elapsedMs;
-    if (waitedMs <= (awaited === undefined ? receiveTimeoutMs / 2 : receiveTimeoutMs)) return;
-    if (session.closed || session.destroyed) connection.socket.destroy();
-    else if (awaited !== undefined)
-      connection.drop(`it did not acknowledge ${awaited} within ${receiveTimeoutMs / 1000} s`);
+    const isIdle = exchanges.size === 0;
+    if (isIdle && (state.refusesStreams || state.hasReceivedGoaway)) session.destroy();
+    // A paused client keeps its calls, as long as the PING could be sent.
+    const isPaused = awaited === 'PING' && !isIdle && socket.bytesWritten > writtenBeforePing;
+    waitedMs = isPaused ? 0 : waitedMs + elapsedMs;
+    const pingIntervalMs = isIdle ? receiveTimeoutMs / 2 : 3 * receiveTimeoutMs;
+    // Behind unread responses, a PING may take long to leave.
+    const timeoutMs = awaited === 'PING' && responses.unread > 0 ? 15 * receiveTimeoutMs : receiveTimeoutMs;
+    if (waitedMs <= (awaited === undefined ? pingIntervalMs : timeoutMs)) return;
+    if (awaited !== undefined)
+      connection.drop(`it did not acknowledge ${awaited} within ${timeoutMs / 1000} s`);
+    else if (session.destroyed) socket.destroy();
     else {
       awaited = 'PING';
-      waitedMs = 0;
+      [waitedMs, writtenBeforePing] = [0, socket.bytesWritten];
       session.ping(acknowledged);
     }
   };

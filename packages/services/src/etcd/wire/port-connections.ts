@@ -55,6 +55,7 @@ export class Connection {
   }
 
   tick(elapsedMs: number): void {
+    this.pings = 0;
     this.onTick?.(elapsedMs);
     for (const exchange of this.exchanges) exchange.tick(elapsedMs);
     if (this.responses.unread === 0) return;
