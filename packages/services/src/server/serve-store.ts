@@ -79,7 +79,6 @@ async function startStore(
     { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...others },
   ] = splitSettings(configuration);
   const election = electionOptions({ heartbeatIntervalMs, electionTimeoutMs });
-  const { maxRequestBytes } = settings;
   const server =
     etcd === undefined
       ? undefined
@@ -88,6 +87,7 @@ async function startStore(
           etcd,
           etcdProgress,
           maxRangeMemoryBytes,
+          maxRequestBytes: settings.maxRequestBytes,
           log,
         });
   const hear: NodeLog = (line) => {
