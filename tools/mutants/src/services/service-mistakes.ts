@@ -110,8 +110,8 @@ store/snapshot-changes (snapshots): Changes keys in place that a snapshot is sti
 @ store/sorted-items.js
 - sorted.copies += 1;
 @ store/store-snapshot.js
-- arrays: copyArrays(state.slabs)
-+ arrays: state.slabs.arrays
+- ...pinArrays(state.slabs)
++ arrays: state.slabs.arrays, release() {}
 
 # What clients make of the store
 
