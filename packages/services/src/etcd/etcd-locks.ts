@@ -188,13 +188,13 @@ async function observe(
   await member.current(call);
   let told: number | undefined;
   for (let revision = 0; !call.isOver; ) {
+    while (call.isCongested && !call.isOver) await new Promise<void>((resolve) => call.whenFree(resolve));
     const { compacted, revision: now } = member.size();
     if (revision <= compacted) revision = now;
     const [kv] = oldest(member, line, revision).kvs;
     if (kv !== undefined && kv.modRevision !== told)
       call.send({ header: member.header(revision), kv: keyValueOf(kv) });
     told = kv?.modRevision;
-    await new Promise<void>((resolve) => call.whenFree(resolve));
     revision = await nextChange(member, line, revision + 1, call);
   }
 }

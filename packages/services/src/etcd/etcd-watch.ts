@@ -253,6 +253,7 @@ class Watch {
       this.#stream.held += bytes;
     }
     this.#held.revisions += 1;
+    this.#stream.call.hold(this.#stream.held);
   }
 
   /** Sends the changes that it holds. It has everything up to the revision in the header: some clients go on after that. */
@@ -260,6 +261,7 @@ class Watch {
     const events = this.#unsent;
     this.#unsent = [];
     this.#stream.held -= this.#held.bytes;
+    this.#stream.call.hold(this.#stream.held);
     this.#held = { revisions: 0, bytes: 0 };
     if (events.length === 0) return;
     const { member, call } = this.#stream;

@@ -249,6 +249,15 @@ describe('unread responses', () => {
     expect(new Set(await Promise.all(statuses))).toEqual(new Set(['0']));
   });
 
+  it('counts large responses before they are encoded', async () => {
+    const { url, seen } = await testPort({ maxUnreadBytesPerConnection: 10_000_000 });
+    const session = openSession(url, stalled);
+    times(200, () => startCall(session, 'Range', { limit: 300_000 }));
+    await eventually(async () => expect(seen.taken).toBe(200));
+    await statusOf(openSession(url), 'Put', {});
+    expect(seen.built).toBeLessThan(70);
+  });
+
   it('bounds the total over many connections, and closes stalled ones to serve others', async () => {
     const { url, seen } = await testPort(limits);
     for (const session of times(20, () => openSession(url, stalled)))
@@ -271,21 +280,16 @@ describe('unread responses', () => {
     const session = openSession(url);
     const watches = times(20, () => startCall(session, 'Watch'));
     await untilOpen(20);
-    let encoded = 0;
-    const value = Buffer.alloc(200_000);
-    for (const call of open) {
-      let isRead = false;
-      call.send({
-        get events() {
-          if (!isRead) encoded += 1;
-          isRead = true;
-          return [{ kv: { value } }];
-        },
-      });
+    let produced = 0;
+    const produce = (call: Call): void => {
+      if (call.isCongested) return call.whenFree(() => produce(call));
+      produced += 1;
+      call.send({ events: [{ kv: { value: Buffer.alloc(300_000) } }] });
       call.end();
-    }
+    };
+    for (const call of [...open]) produce(call);
     await once(startCall(session, 'LeaseKeepAlive', frameMessage('Lease', { ID: '1' })).stream, 'data');
-    expect(encoded).toBeLessThan(5);
+    expect(produced).toBeLessThan(5);
     for (const { stream } of watches) stream.resume();
     expect(await Promise.all(watches.map(({ status }) => status))).toEqual(times(20, () => '0'));
   });

@@ -34,7 +34,8 @@ function ifSmall<Reply>(
 ): Reply | undefined {
   if (!hasFewKeys(state, ranges)) return undefined;
   try {
-    return read({ left: maxBytes, all: maxBytes });
+    // A room that is already partly used does not exempt the first key.
+    return read({ left: maxBytes, all: smallRead.bytes });
   } catch (error) {
     if (hasCode(error, 'too-large')) return undefined;
     throw error;

@@ -1,6 +1,6 @@
 import { runInSlices, type Steps, schedule } from '../time-slices.js';
 import { asEtcdError, EtcdError } from './etcd-errors.js';
-import type { Chunks } from './message-pages.js';
+import { type Chunks, weightOf } from './message-pages.js';
 import type { ResponseShare } from './response-budget.js';
 
 /** The way back to a client: gRPC, or the JSON gateway. */
@@ -26,8 +26,6 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** The response budget of the connection. */
   readonly responses?: ResponseShare;
-  /** Whether messages wait for room in that budget before they are encoded. */
-  readonly isThrottled?: boolean;
 }
 
 /** One call of a client. Its answers go out in their order, also where one is so long that it is written in steps. */
@@ -42,12 +40,13 @@ export class Call<Response extends object = object> {
   onResume: (() => void) | undefined;
   readonly #line: Line;
   readonly #responses: ResponseShare | undefined;
-  readonly #isThrottled: boolean;
   readonly #deadline: number;
   #maxWaiting = mostWaiting;
   #isPaused = false;
   #cancelRoomWait: (() => void) | undefined;
-  #isWriteBlocked = false;
+  /** The bytes charged to the response budget for messages that are not encoded yet, and for those not sent yet. */
+  #queuedBytes = 0;
+  #heldBytes = 0;
   readonly #unwritten: Chunks[] = [];
   #ending: { readonly error: EtcdError | undefined } | undefined;
   readonly #whenOver = new Set<() => void>();
@@ -58,7 +57,6 @@ export class Call<Response extends object = object> {
     this.#line = line;
     this.needsLeader = needsLeader;
     this.#responses = options.responses;
-    this.#isThrottled = options.isThrottled === true;
     this.#deadline = performance.now() + timeoutMs;
     if (timeoutMs > maxTimerMs) return;
     const timer = setTimeout(() => this.abort(deadlineExceeded()), Math.ceil(timeoutMs));
@@ -132,7 +130,24 @@ export class Call<Response extends object = object> {
   }
 
   send(message: Response): void {
-    if (!this.isOver && this.#unwritten.push(this.#line.encode(message)) === 1) this.#write();
+    if (this.isOver) return;
+    if (this.#unwritten.push(this.#line.encode(message)) === 1) this.#write();
+    if (this.#unwritten.length === 0) return;
+    // A lazy list is weighed as infinite, but takes no memory.
+    const weight = weightOf(message, Number.POSITIVE_INFINITY);
+    if (Number.isFinite(weight)) this.#setQueued(this.#queuedBytes + weight);
+  }
+
+  /** Sets the bytes that the handler has collected for later messages. They count as unread. */
+  hold(bytes: number): void {
+    const held = this.isOver ? 0 : bytes;
+    this.#responses?.addUnread(held - this.#heldBytes);
+    this.#heldBytes = held;
+  }
+
+  #setQueued(bytes: number): void {
+    this.#responses?.addUnread(bytes - this.#queuedBytes);
+    this.#queuedBytes = bytes;
   }
 
   /** Sends the only response of a call, encoding it no faster than the client reads. Resolves early if the call ends. */
@@ -200,6 +215,7 @@ export class Call<Response extends object = object> {
   /** The line says so when the client is gone. */
   closed(): void {
     this.#unwritten.length = 0;
+    this.#setQueued(0);
     this.#cancelRoomWait?.();
     this.#over();
   }
@@ -209,13 +225,13 @@ export class Call<Response extends object = object> {
     if (this.#responses?.isFull !== true) return;
     this.#cancelRoomWait ??= this.#responses.whenRoom(() => {
       this.#cancelRoomWait = undefined;
-      if (this.#isWriteBlocked) this.#write();
-      else this.drained();
+      this.drained();
     });
   }
 
   #over(): void {
     this.isOver = true;
+    this.hold(0);
     for (const work of this.#whenOver) work();
     this.#whenOver.clear();
     this.drained();
@@ -223,8 +239,6 @@ export class Call<Response extends object = object> {
 
   #write(): void {
     for (let first = this.#unwritten[0]; first !== undefined; first = this.#unwritten[0]) {
-      this.#isWriteBlocked = this.#isThrottled && this.#responses?.isFull === true;
-      if (this.#isWriteBlocked) return this.#awaitRoom();
       let step: ReturnType<typeof first.next>;
       try {
         step = first.next();
@@ -234,6 +248,8 @@ export class Call<Response extends object = object> {
         return this.closed();
       }
       if (step.done === true) this.#unwritten.shift();
+      const left = this.#unwritten.length === 0 ? 0 : this.#queuedBytes - (step.value?.length ?? 0);
+      this.#setQueued(Math.max(0, left));
       if (step.value !== undefined) this.#line.write(step.value);
       if (step.done !== true) return schedule(() => this.#write());
       if (this.#ending !== undefined && this.#unwritten.length === 0) this.#line.finish(this.#ending.error);

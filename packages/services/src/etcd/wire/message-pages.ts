@@ -9,16 +9,16 @@ const pageWeight = 262_144;
 /** Objects and buffers cost time and heap beyond their bytes. */
 const objectWeight = 64;
 
-/** Estimates the cost of encoding a value, in bytes. It stops counting beyond one page. */
-function weightOf(value: unknown): number {
+/** Estimates the cost of encoding a value, in bytes. It stops counting beyond `max`. */
+export function weightOf(value: unknown, max: number = pageWeight): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 0;
   if (value instanceof Uint8Array) return objectWeight + value.length;
   let weight = objectWeight;
   if (Array.isArray(value))
-    for (let at = 0; at < value.length && weight <= pageWeight; at += 1) weight += 8 + weightOf(value[at]);
+    for (let at = 0; at < value.length && weight <= max; at += 1) weight += 8 + weightOf(value[at], max);
   else if (Symbol.iterator in value) return Infinity;
-  else for (const name in value) weight += weightOf((value as Fields)[name]);
+  else for (const name in value) weight += weightOf((value as Fields)[name], max);
   return weight;
 }
 

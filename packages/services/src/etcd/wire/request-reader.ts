@@ -31,9 +31,7 @@ export interface CallRequest {
 /** Starts a call. @returns the receiver for its request body */
 export function startCall(connection: Connection, begin: Begin, request: CallRequest): Receiver {
   const { method, needsLeader, timeoutMs, line } = request;
-  // Renewals are tiny, and a lease must not expire because another call's response is unread.
-  const isThrottled = method.isStream && method.name !== 'LeaseKeepAlive';
-  const call = new Call(line, needsLeader, { timeoutMs, responses: connection.responses, isThrottled });
+  const call = new Call(line, needsLeader, { timeoutMs, responses: connection.responses });
   return new RequestReader(connection, call, request, begin(method, call));
 }
 
