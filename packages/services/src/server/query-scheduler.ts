@@ -34,11 +34,10 @@ interface Waiting {
  * Shares the event loop and the memory for responses between connections. A query normally runs immediately. It waits if
  * its client has too much unread output or the time slice is used up, and waiting connections take turns.
  *
+ * @param now the clock. `Date.now` is much cheaper than `performance.now`, and its rounding evens out over many queries
  * @returns a function that creates the queue of a connection
  */
-export function queryScheduler(
-  now: () => number = () => performance.now(),
-): (flow: Waiting['flow']) => QueryQueue {
+export function queryScheduler(now: () => number = Date.now): (flow: Waiting['flow']) => QueryQueue {
   const waiting = new Set<Waiting>();
   let spentMs = 0;
   let isResuming = false;
@@ -47,7 +46,7 @@ export function queryScheduler(
     if (spentMs >= sliceMs || !connection.flow.canSend(connection.neededBytes)) return false;
     const start = now();
     connection.neededBytes = query();
-    spentMs += now() - start;
+    spentMs += Math.max(0, now() - start);
     return connection.neededBytes === 0;
   };
   /** @returns whether any query was completed */
@@ -65,10 +64,11 @@ export function queryScheduler(
     return isCompleted;
   };
   const schedule = (): void => {
-    if (isResuming || waiting.size === 0) return;
-    isResuming = spentMs >= sliceMs;
+    if (isResuming) return;
+    // The slice is renewed early, so that ordinary load never uses it up.
+    isResuming = spentMs >= sliceMs / 4;
     if (isResuming) setImmediate(resume);
-    else poll ??= setTimeout(resume, pollMs).unref();
+    else if (waiting.size > 0) poll ??= setTimeout(resume, pollMs).unref();
   };
   const resume = (): void => {
     clearTimeout(poll);
@@ -86,9 +86,10 @@ export function queryScheduler(
     const connection: Waiting = { flow, queries: [], neededBytes: 0 };
     return {
       add(query) {
-        if (connection.queries.length === 0 && attempt(connection, query)) return;
-        connection.queries.push(query);
-        waiting.add(connection);
+        if (connection.queries.length > 0 || !attempt(connection, query)) {
+          connection.queries.push(query);
+          waiting.add(connection);
+        }
         schedule();
       },
       clear() {

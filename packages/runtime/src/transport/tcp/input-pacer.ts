@@ -42,7 +42,8 @@ export function inputPacer(): InputPacer {
   return (socket, chunkBytes, handle) => {
     if (chunkBytes <= smallChunkBytes) frames += handle(chunkBytes);
     else if (!advance(socket, handle)) socket.pause();
-    if (isScheduled || frames < maxFramesPerTurn) return;
+    // The count is reset early, so that ordinary load never reaches the limit, but not in every turn, which would cost time.
+    if (isScheduled || frames < maxFramesPerTurn / 4) return;
     isScheduled = true;
     setImmediate(nextTurn);
   };
