@@ -169,3 +169,11 @@ describe('nodes with certificates', () => {
     await before.close();
   });
 });
+
+it('a client that names only a CA is told that it needs a certificate', async () => {
+  const connecting = connect({ host: '127.0.0.1', port: 1 }, { tls: { ca: 'ca.pem' } as never });
+  await expect(connecting).rejects.toMatchObject({
+    code: 'certificate',
+    message: expect.stringContaining('lacks "cert"'),
+  });
+});

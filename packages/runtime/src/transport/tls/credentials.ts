@@ -68,6 +68,11 @@ export function credentials(
   { member, log = () => undefined }: Owner = {},
 ): CurrentCredentials {
   refuseUnknown(files, fileNames, 'The option "tls"');
+  const missing = (['ca', 'cert', 'key'] as const).find((name) => (files[name] as unknown) === undefined);
+  if (missing !== undefined) {
+    const message = `The option "tls" lacks "${missing}": members and clients each need a CA, a certificate and its key.`;
+    throw new RuntimeError('certificate', message);
+  }
   let seen = stampOf(files);
   let reported: string | undefined;
   let read = readCredentials(files, member);
