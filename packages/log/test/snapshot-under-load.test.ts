@@ -16,14 +16,14 @@ test('writes wait for a slow snapshot, advance with it, and all succeed', async 
     data: memoryLogDisk(),
     tick: 10,
     timing: { outcome: 30_000 },
-    limits: { behindBytes: 2 * maxLeadBytes },
+    limits: { behindBytes: 4 * maxLeadBytes },
     snapshotEvery: commandBytes,
     snapshotAside: true,
     async *snapshot() {
       isStarted = true;
       for (let chunk = 1; chunk <= 3; chunk += 1) {
         await vi.waitUntil(() => granted >= chunk, { timeout: 60_000, interval: 1 });
-        yield new Uint8Array(30 * commandBytes);
+        yield new Uint8Array(40 * commandBytes);
       }
     },
   });

@@ -118,7 +118,7 @@ export function partsOf(given: MemberOptions, perform: (effect: OuterEffect) => 
     state: snapshot,
     isAside: options.snapshotAside === true,
     every: snapshotEvery,
-    maxLeadBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 2,
+    maxLeadBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 4,
     factor: 1 + cluster.acceptors.indexOf(id) / cluster.acceptors.length,
     send: (member, message) => to.send(member, message),
     flush: () => recorder.flush(),

@@ -4,7 +4,7 @@ import type { SnapshotWriter } from '../log-store.js';
  * The bytes by which the log may grow for each byte of the snapshot: before the snapshot gives up its pauses, and before
  * the log has to wait for it.
  */
-const logPerSnapshotByte = { relaxed: 1 / 16, max: 1 / 3 };
+const logPerSnapshotByte = { relaxed: 1 / 16, max: 1 / 4 };
 
 /**
  * Keeps a snapshot in pace with the log that grows while it is written. That log stays in memory, and so do the parts of
@@ -28,7 +28,7 @@ export class SnapshotPace {
 
   /** Whether the snapshot should take all the processor time and disk bandwidth that it can get. */
   get isUrgent(): boolean {
-    return this.#logBytes > this.#maxLeadBytes / 4 + logPerSnapshotByte.relaxed * this.#snapshotBytes;
+    return this.#logBytes > this.#maxLeadBytes / 2 + logPerSnapshotByte.relaxed * this.#snapshotBytes;
   }
 
   addLog(bytes: number): void {

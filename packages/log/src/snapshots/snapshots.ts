@@ -93,7 +93,8 @@ export class Snapshots {
   async atRest(place: SnapshotPlace, bytes: number): Promise<boolean> {
     const { state, isAside, factor, every, fail } = this.#options;
     if (state === undefined || this.#taking !== undefined || this.#isOver) return false;
-    if (bytes < factor * Math.max(every, logShare * this.#size)) return false;
+    // Large states are staggered less, because the later member pays for it in memory.
+    if (bytes < Math.max(factor * every, Math.sqrt(factor) * logShare * this.#size)) return false;
     // Somebody wants one, and the latest has everything.
     if (place.slot <= this.#latest) return true;
     const chunks = state();
