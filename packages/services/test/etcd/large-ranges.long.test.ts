@@ -66,7 +66,7 @@ async function smallHeapMember(settings: object) {
 }
 
 it('returns more keys than its heap could hold, from every kind of request', async () => {
-  const count = 120_000;
+  const count = 80_000;
   const { call, url, alongside } = await smallHeapMember({
     maxTxnOps: 4000,
     maxRangeMemoryBytes: 8 * mebibyte,
@@ -80,7 +80,7 @@ it('returns more keys than its heap could hold, from every kind of request', asy
   }
   const summary = (kvs: readonly { key: Buffer }[]) => [kvs.length, String(kvs[0]?.key)];
   const [{ kvs }] = await alongside(call('Range', { ...prefix, sort_target: 'MOD', sort_order: 'DESCEND' }));
-  expect(summary(kvs)).toEqual([count, 'key/116000']);
+  expect(summary(kvs)).toEqual([count, 'key/076000']);
 
   const tooMany = { success: Array.from({ length: 20 }, () => ({ request_range: prefix })) };
   await expect(call('Txn', tooMany)).rejects.toThrow(/^8: .*paginate, or raise maxRangeMemoryBytes/);

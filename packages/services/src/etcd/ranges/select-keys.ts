@@ -25,7 +25,7 @@ export interface Selection {
 const keysPerStep = 1000;
 
 /** An upper bound on the keys in a span at any revision that is still in memory. */
-export function candidatesIn({ live, gone }: State, span: Span): number {
+function candidatesIn({ live, gone }: State, span: Span): number {
   return countItems(live, span) + countItems(gone, span);
 }
 
