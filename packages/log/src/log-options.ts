@@ -65,7 +65,7 @@ export interface LogOptions {
    * until it has room, as long as the others can go on without it.
    */
   readonly reserve?: number;
-  /** The size limit of a command that this member proposes, from 8 MiB (the default) to 20 MiB. */
+  /** The size limit of a command that this member proposes, from 8 MiB (the default) to 15 MiB. */
   readonly maxCommandBytes?: number;
   /** The address at which the member listens, if others reach it at a different one. */
   readonly listen?: string;
@@ -93,8 +93,8 @@ const names = namesOf<LogOptions>()(
   'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log onLeader metrics',
 );
 
-/** A promise in an election reports all batches in flight, and must fit into one frame. */
-const largestCommandBytes = 20_971_520;
+/** A vote must fit into one record of 16 MiB on disk, and a promise with all batches in flight into one frame of 64 MiB. */
+const largestCommandBytes = 15 * 1024 ** 2;
 
 /** @throws RuntimeError `unknown-option`, or `bad-option` if there are none or one is out of range */
 export function checkLogOptions(options: LogOptions): void {

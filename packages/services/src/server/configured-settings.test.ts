@@ -102,7 +102,7 @@ it('enforces raised and lowered request limits, also after a snapshot that earli
 
 it.each<[object, string]>([
   [{ quotaBytes: 0 }, 'quotaBytes must be an integer from 1 to'],
-  [{ maxRequestBytes: 2 ** 25 }, 'maxRequestBytes must be an integer from 1024 to 16777216'],
+  [{ maxRequestBytes: 2 ** 25 }, 'maxRequestBytes must be an integer from 1024 to 12582912'],
   [{ maxTxnOps: '1024' }, 'maxTxnOps must be an integer from 1 to 32768'],
   [{ historyRetentionSeconds: 0.5 }, 'historyRetentionSeconds must be'],
   [{ autoCompaction: 'no' }, 'autoCompaction must be true or false'],

@@ -177,7 +177,7 @@ export interface StoreSettings {
   readonly historyRetentionSeconds?: number | undefined;
   /** If false, only clients compact, and writes are refused when data and history fill the quota (default true). */
   readonly autoCompaction?: boolean | undefined;
-  /** The maximum size of the keys and values in one request (default 1.5 MiB, up to 16 MiB). */
+  /** The maximum size of the keys and values in one request (default 1.5 MiB, up to 12 MiB). */
   readonly maxRequestBytes?: number | undefined;
   /** The maximum number of conditions, and of operations in each branch, of a transaction (default 128, up to 32768). */
   readonly maxTxnOps?: number | undefined;

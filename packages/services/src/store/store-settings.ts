@@ -19,12 +19,12 @@ const ranges = {
   quotaBytes: [1, Number.MAX_SAFE_INTEGER],
   historyBytes: [0, Number.MAX_SAFE_INTEGER],
   historyRetentionSeconds: [1, 365 * 86_400],
-  maxRequestBytes: [1024, 16 * 1024 ** 2],
+  maxRequestBytes: [1024, 12 * 1024 ** 2],
   maxTxnOps: [1, 32_768],
 } as const;
 
 /** The size limit of a store's log entries: the largest request, plus the encoding of its operations. */
-export const maxStoreCommandBytes: number = ranges.maxRequestBytes[1] + 4 * 1024 ** 2;
+export const maxStoreCommandBytes: number = ranges.maxRequestBytes[1] + 3 * 1024 ** 2;
 
 /** @returns what the value must be, or undefined if it is valid */
 export function settingProblem(name: SettingName, value: unknown): string | undefined {
