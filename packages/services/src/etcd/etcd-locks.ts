@@ -188,7 +188,10 @@ async function observe(
   await member.current(call);
   let told: number | undefined;
   for (let revision = 0; !call.isOver; ) {
-    while (call.isCongested && !call.isOver) await new Promise<void>((resolve) => call.whenFree(resolve));
+    if (call.isCongested) {
+      await new Promise<void>((resolve) => call.whenFree(resolve));
+      continue;
+    }
     const { compacted, revision: now } = member.size();
     if (revision <= compacted) revision = now;
     const [kv] = oldest(member, line, revision).kvs;

@@ -129,10 +129,10 @@ it('tells a client without a valid certificate why, and runs none of its calls',
   members['a1'] = await freeAddress();
   const { etcd: url = '' } = await start('a1', { tls: own.files('a1') });
   const trust = { ca: readFileSync(own.files('a1').ca), checkServerIdentity: () => undefined };
-  const presenting = ({ files }: typeof own) => ({
+  const presenting = (issuer: typeof own) => ({
     ...trust,
-    cert: readFileSync(files('client').cert),
-    key: readFileSync(files('client').key),
+    cert: readFileSync(issuer.files('client').cert),
+    key: readFileSync(issuer.files('client').key),
   });
   const get = (options: object) =>
     new Promise<string>((resolve, reject) => {

@@ -62,8 +62,7 @@ async function testPort(limits: Partial<PortLimits> = {}) {
     port.close();
   });
   const url = `http://127.0.0.1:${port.port}`;
-  const untilOpen = (count: number) => eventually(async () => expect(open.size).toBe(count));
-  return { port, url, open, seen, untilOpen };
+  return { port, url, open, seen };
 }
 
 const times = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
@@ -108,21 +107,21 @@ describe('headers', () => {
 
 describe('calls', () => {
   it('announces the limit per connection, and keeps part of the total for quiet connections', async () => {
-    const { url, untilOpen } = await testPort({ maxCallsPerConnection: 500, maxCalls: 200 });
+    const { url, open } = await testPort({ maxCallsPerConnection: 500, maxCalls: 200 });
     const greedy = openSession(url);
     const locks = times(160, () => startCall(greedy, 'Lock', {}));
     expect(await locks.at(-1)?.status).toMatch(/^8 .*too many concurrent calls on this member/);
-    await untilOpen(150);
+    await eventually(async () => expect(open.size).toBe(150));
     expect(greedy.remoteSettings.maxConcurrentStreams).toBe(500);
     expect(await statusOf(openSession(url), 'Put', {})).toBe('0');
     greedy.destroy();
-    await untilOpen(0);
+    await eventually(async () => expect(open.size).toBe(0));
   });
 
   it('refuses a gateway call over the limit with 429', async () => {
-    const { url, untilOpen } = await testPort({ maxCalls: 1 });
+    const { url, open } = await testPort({ maxCalls: 1 });
     startCall(openSession(url), 'Lock', {});
-    await untilOpen(1);
+    await eventually(async () => expect(open.size).toBe(1));
     const response = await fetch(`${url}/v3/kv/put`, { method: 'POST' });
     expect([response.status, await response.json()]).toMatchObject([429, { code: 8 }]);
   });
@@ -130,22 +129,22 @@ describe('calls', () => {
   it.each([constants.NGHTTP2_CANCEL, constants.NGHTTP2_NO_ERROR])(
     'ends a call that is reset with code %i',
     async (code) => {
-      const { url, untilOpen } = await testPort();
+      const { url, open } = await testPort();
       const socket = await openSocket(url);
       socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
-      await untilOpen(1);
+      await eventually(async () => expect(open.size).toBe(1));
       socket.write(http2Frame(3, 0, 1, Buffer.of(0, 0, 0, code)));
-      await untilOpen(0);
+      await eventually(async () => expect(open.size).toBe(0));
     },
   );
 
   it('ends the calls of a connection after a protocol error', async () => {
-    const { url, untilOpen } = await testPort({ receiveTimeoutMs: 400 });
+    const { url, open } = await testPort({ receiveTimeoutMs: 400 });
     const socket = await openSocket(url);
     socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.Watch/Watch')]));
-    await untilOpen(1);
+    await eventually(async () => expect(open.size).toBe(1));
     socket.write(http2Frame(0, 0, 0));
-    await untilOpen(0);
+    await eventually(async () => expect(open.size).toBe(0));
   });
 
   it.each([0, 2])('survives streams that follow a GOAWAY with code %i from the client', async (code) => {
@@ -165,10 +164,10 @@ describe('calls', () => {
   });
 
   it('finishes running calls after GOAWAY', async () => {
-    const { url, port, open, untilOpen } = await testPort();
+    const { url, port, open } = await testPort();
     const session = openSession(url);
     const status = statusOf(session, 'Lock', {});
-    await untilOpen(1);
+    await eventually(async () => expect(open.size).toBe(1));
     port.sendAway();
     expect((await once(session, 'goaway'))[0]).toBe(constants.NGHTTP2_NO_ERROR);
     for (const call of open) call.end();
@@ -211,13 +210,13 @@ describe('unfinished requests', () => {
   });
 
   it('refuses a large message in frames of one byte', async () => {
-    const { url, untilOpen } = await testPort();
+    const { url, open } = await testPort();
     const socket = await openSocket(url);
     const start = http2Frame(0, 0, 1, unfinished(100_000).subarray(0, 5));
     socket.write(Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.KV/Put'), start]));
-    await untilOpen(1);
+    await eventually(async () => expect(open.size).toBe(1));
     socket.write(Buffer.alloc(10 * 20_000, http2Frame(0, 0, 1, Buffer.of(0))));
-    await untilOpen(0);
+    await eventually(async () => expect(open.size).toBe(0));
   });
 
   it('times out a stalled request, but not a quiet stream', async () => {
@@ -276,10 +275,10 @@ describe('unread responses', () => {
   });
 
   it('holds back the messages of streams on a full connection, but still renews leases', async () => {
-    const { url, open, untilOpen } = await testPort(limits);
+    const { url, open } = await testPort(limits);
     const session = openSession(url);
     const watches = times(20, () => startCall(session, 'Watch'));
-    await untilOpen(20);
+    await eventually(async () => expect(open.size).toBe(20));
     let produced = 0;
     const produce = (call: Call): void => {
       if (call.isCongested) return call.whenFree(() => produce(call));
@@ -287,7 +286,7 @@ describe('unread responses', () => {
       call.send({ events: [{ kv: { value: Buffer.alloc(300_000) } }] });
       call.end();
     };
-    for (const call of [...open]) produce(call);
+    for (const call of open) produce(call);
     await once(startCall(session, 'LeaseKeepAlive', frameMessage('Lease', { ID: '1' })).stream, 'data');
     expect(produced).toBeLessThan(5);
     for (const { stream } of watches) stream.resume();
@@ -295,12 +294,12 @@ describe('unread responses', () => {
   });
 
   it('closes a connection whose running calls overshoot the total', async () => {
-    const { url, open, seen, untilOpen } = await testPort(limits);
+    const { url, open, seen } = await testPort(limits);
     const session = openSession(url, stalled);
     times(30, () => startCall(session, 'Lock', {}));
-    await untilOpen(30);
+    await eventually(async () => expect(open.size).toBe(30));
     for (const call of open) call.send({ key: Buffer.alloc(100_000) });
-    await untilOpen(0);
+    await eventually(async () => expect(open.size).toBe(0));
     expect(seen.log).toEqual([expect.stringContaining('unread responses on this member')]);
   });
 

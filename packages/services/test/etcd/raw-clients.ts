@@ -38,7 +38,7 @@ export function startCall(
   const stream = session
     .request({ ...defaults, ...requestHeaders }, { endStream: false })
     .on('error', () => {});
-  const headers: Record<string, unknown> = {};
+  const headers: Record<string, string | number | undefined> = {};
   const status = new Promise<string>((resolve) => {
     const received = (more: object): void => {
       const { 'grpc-status': code, 'grpc-message': message = '' } = Object.assign(headers, more);

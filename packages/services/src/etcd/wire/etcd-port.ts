@@ -12,7 +12,7 @@ import {
 import { EtcdError } from './etcd-errors.js';
 import type { Begin } from './etcd-methods.js';
 import type { Exchange, Headers, Receiver } from './exchange.js';
-import { answerGrpc, grpcRefusal, isGrpc } from './grpc.js';
+import { answerGrpc, isGrpc, refuseGrpc } from './grpc.js';
 import { http1Server } from './http1-server.js';
 import { http2Server } from './http2-server.js';
 import { answerJson, type Pages, refuse } from './json-gateway.js';
@@ -142,7 +142,7 @@ function refusingServers(
   const limits = { ...portLimits(), maxCallsPerConnection: 128, maxCalls: 4096 };
   const servers = httpServers(limits, report, (exchange, headers, isGrpcCall) => {
     const reason = reasons.get(exchange.connection.socket) as EtcdError;
-    if (isGrpcCall) return void exchange.end(grpcRefusal(reason));
+    if (isGrpcCall) return refuseGrpc(exchange, reason);
     const isProbe = reason.http === 503 && probePath.test(headers[':path'] ?? '');
     return isProbe ? answerJson(exchange, headers, begin, pages) : refuse(exchange, reason);
   });

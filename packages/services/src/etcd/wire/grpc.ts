@@ -26,15 +26,14 @@ export function answerGrpc(exchange: Exchange, headers: Headers, begin: Begin): 
   const timeoutMs = parseTimeout(headers['grpc-timeout'], 'internal');
   if (!grpcContentType.test(type)) {
     const error = new EtcdError('invalid', `invalid gRPC request content-type "${type.slice(0, 100)}"`);
-    return void exchange.end({ ...grpcRefusal(error), ':status': '415' });
+    return refuseGrpc(exchange, error, { ':status': '415' });
   }
   if (verb !== 'POST') {
     const error = new EtcdError('internal', 'gRPC requests must use the method POST');
-    return void exchange.end({ ...grpcRefusal(error), ':status': '405', allow: 'POST' });
+    return refuseGrpc(exchange, error, { ':status': '405', allow: 'POST' });
   }
-  if (timeoutMs instanceof EtcdError)
-    return void exchange.end({ ...grpcRefusal(timeoutMs), ':status': '400' });
-  if (method === undefined) return void exchange.end(grpcRefusal(noMethod(path, 'unimplemented')));
+  if (timeoutMs instanceof EtcdError) return refuseGrpc(exchange, timeoutMs, { ':status': '400' });
+  if (method === undefined) return refuseGrpc(exchange, noMethod(path, 'unimplemented'));
   const line = new GrpcLine(
     exchange,
     method.response,
@@ -144,9 +143,9 @@ class GrpcLine implements Line {
   }
 }
 
-/** The trailers-only response for a call that is refused before it starts. */
-export function grpcRefusal(error: EtcdError): Head {
-  return { ...fullHead, ...trailersOf(error) };
+/** Refuses a call before it starts, with a trailers-only response. */
+export function refuseGrpc(exchange: Exchange, error: EtcdError, overrides?: Head): undefined {
+  exchange.end({ ...fullHead, ...trailersOf(error), ...overrides });
 }
 
 /** The characters of an error that are sent: all headers must fit into one frame. */

@@ -1,7 +1,7 @@
 import { constants, createServer, type ServerHttp2Session, type ServerHttp2Stream } from 'node:http2';
 import { EtcdError } from './etcd-errors.js';
 import { type Answer, Exchange, type Head, type Headers } from './exchange.js';
-import { grpcRefusal, isGrpc } from './grpc.js';
+import { isGrpc, refuseGrpc } from './grpc.js';
 import type { Connection, HttpServer } from './port-connections.js';
 import type { PortLimits } from './port-limits.js';
 
@@ -106,7 +106,7 @@ function serveStreams(state: Session, answer: Answer): void {
     const exchange = new Http2Exchange(connection, stream, abandoned);
     if (refusal === undefined) return exchange.listen(answer, headers);
     // A refusal has no body, because flow control would let the client keep the stream open.
-    exchange.end({ ...grpcRefusal(refusal), ...(!isGrpc(headers) && { ':status': String(refusal.http) }) });
+    refuseGrpc(exchange, refusal, isGrpc(headers) ? undefined : { ':status': String(refusal.http) });
     exchange.closed();
   });
 }

@@ -13,7 +13,7 @@ export class ResponseBudget {
   /** The connections with calls that wait for room, in round-robin order. */
   readonly blocked: Set<ResponseShare> = new Set();
   readonly #reservations = new Set<() => void>();
-  #expiry: NodeJS.Immediate | undefined;
+  #isExpiring = false;
   #isWaking = false;
 
   constructor(limits: PortLimits) {
@@ -23,14 +23,17 @@ export class ResponseBudget {
   /** Releases a reservation in the next turn of the event loop at the latest. @returns a function that releases it now */
   expireSoon(release: () => void): () => void {
     this.#reservations.add(release);
-    this.#expiry ??= setImmediate(() => {
-      this.#expiry = undefined;
-      for (const due of this.#reservations) due();
-      this.#reservations.clear();
-    });
+    if (!this.#isExpiring) setImmediate(() => this.#expire());
+    this.#isExpiring = true;
     return () => {
       if (this.#reservations.delete(release)) release();
     };
+  }
+
+  #expire(): void {
+    this.#isExpiring = false;
+    for (const release of this.#reservations) release();
+    this.#reservations.clear();
   }
 
   /** Resumes waiting calls, in a microtask because the caller may be in the middle of applying a command. */
