@@ -316,15 +316,14 @@ describe('unread responses', () => {
     expect((await untilClosed(socket)).match(/HTTP\/1.1 200/g)).toHaveLength(1202);
   });
 
-  it('moves a client that keeps cancelling large responses to a new connection', async () => {
+  it('does not start refusing a client that keeps cancelling large responses', async () => {
     const session = openSession((await testPort()).url, stalled);
-    const goaway = once(session, 'goaway');
-    while (!session.closed && !session.destroyed) {
+    // 900 responses exceed `maxSessionMemory`. Where Node leaks them, a GOAWAY closes the session before that.
+    for (let count = 0; count < 900 && !session.closed; count += 1) {
       const { stream, status } = startCall(session, 'Range', { limit: 250_000 });
       stream.once('response', () => stream.resume().close(constants.NGHTTP2_CANCEL));
       expect(await status).not.toBe(`reset ${constants.NGHTTP2_ENHANCE_YOUR_CALM}`);
     }
-    expect((await goaway)[0]).toBe(constants.NGHTTP2_NO_ERROR);
   });
 });
 
