@@ -93,7 +93,7 @@ const names = namesOf<LogOptions>()(
   'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log onLeader metrics',
 );
 
-/** A vote must fit into one record of 16 MiB on disk, and a promise with all batches in flight into one frame of 64 MiB. */
+/** A vote must fit into one record of 16 MiB on disk. The replica's limit on the size of a promise relies on this, too. */
 const largestCommandBytes = 15 * 1024 ** 2;
 
 /** @throws RuntimeError `unknown-option`, or `bad-option` if there are none or one is out of range */

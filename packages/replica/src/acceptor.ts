@@ -2,8 +2,8 @@ import { isFar } from '@synod/roles';
 import { chosenFrom } from './answers.js';
 import { heardChosen } from './execution.js';
 import { follow, setLeader, yieldTo } from './following.js';
-import { batchName, isSameBatch, type LogMessage, type NodeId } from './message.js';
-import { type Core, send, sendDurably, setVote, write } from './replica-state.js';
+import { batchName, bytesOf, isSameBatch, type LogMessage, type NodeId } from './message.js';
+import { type Core, maxAheadBytes, send, sendDurably, setVote, write } from './replica-state.js';
 
 /** Phase 1b: promises to take part in no lower ballot, and reports its votes. */
 export function promise(core: Core, from: NodeId, { bal, from: first }: LogMessage & { type: '1a' }): void {
@@ -46,7 +46,9 @@ export function vote(core: Core, from: NodeId, message: LogMessage & { type: '2a
   }
   if (state.votes.get(slot)?.bal !== bal) {
     // It must remember its votes until it can execute them. The next slot is never too much.
-    if (slot > state.executed + 1 && state.aheadBytes > limits.behindBytes) return;
+    const isFull =
+      state.aheadBytes > limits.behindBytes || state.aheadBytes + bytesOf(batch) > maxAheadBytes.follower;
+    if (slot > state.executed + 1 && isFull) return;
     setVote(state, slot, { bal, batch });
     write(core, { type: 'vote', bal, slot, batch, chosen: state.executed });
     const params = { a: id, b: bal, s: slot, v: batchName(batch) };

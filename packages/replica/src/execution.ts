@@ -102,16 +102,17 @@ export function serve(core: Core, to: NodeId, { from }: LogMessage & { readonly 
 
 const mebibyte = 1_048_576;
 
+/** A throttled follower drops batches, and they must be retransmitted well before their clients time out. */
+const maxResendFactor = 8;
+
 /**
  * The number of resend intervals to wait for these batches: one for each MiB of those with 2 MiB or more. Retransmitting a
  * large batch while it is still in transit would delay it further.
  */
 export function resendFactor(batches: readonly Batch[]): number {
   const sizes = batches.map((batch) => Math.floor(bytesOf(batch) / mebibyte)).filter((size) => size >= 2);
-  return Math.max(
-    1,
-    sizes.reduce((sum, size) => sum + size, 0),
-  );
+  const total = sizes.reduce((sum, size) => sum + size, 0);
+  return Math.min(Math.max(1, total), maxResendFactor);
 }
 
 /** Takes in chosen batches, and asks for more if it has asked for these: then the sender may have some. */

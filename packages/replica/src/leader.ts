@@ -8,6 +8,7 @@ import {
   isThrottled,
   type Leading,
   type Member,
+  maxAheadBytes,
   type Request,
   send,
   sendDurably,
@@ -94,7 +95,7 @@ export function flush(core: Core): void {
   const { role } = state;
   if (role.type !== 'leading') return;
   while (state.waiting.length > 0 && role.flights.size < limits.inFlight && !role.isEnding) {
-    if (isThrottled(core)) return;
+    if (isThrottled(core) || (role.flights.size > 0 && state.aheadBytes > maxAheadBytes.leader)) return;
     const requests: Request[] = [];
     const commands: Uint8Array[] = [];
     let bytes = 0;

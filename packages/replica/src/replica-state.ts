@@ -139,7 +139,7 @@ export class ReplicaState {
   synced = 0;
   /** The tick of that question. */
   askedAt = 0;
-  /** The tick since which the host has throttled this member, if it does. */
+  /** The tick at which the host last confirmed that it throttles this member, if it does. */
   throttledAt: number | undefined;
   /** The ticks since the start. */
   now = 0;
@@ -195,6 +195,12 @@ export function write(core: Core, record: LogRecord): void {
   core.records.push(record);
   core.state.written += record.type === 'promise' ? 1 : bytesOf(record.batch);
 }
+
+/**
+ * Limits on votes for slots that cannot be executed yet, because an earlier slot is undecided. A promise reports all of them
+ * in one frame of at most 64 MiB, and an election needs that promise. The margins leave room for one batch of the largest size.
+ */
+export const maxAheadBytes = { leader: 31_457_280, follower: 49_283_072 } as const;
 
 /** Remembers a vote, which is a promise too. */
 export function setVote(state: ReplicaState, slot: number, vote: Vote): void {

@@ -154,7 +154,7 @@ function react(core: Core, input: LogInput): void {
     case 'install':
       return install(core, input.slot, input.index);
     case 'throttle':
-      core.state.throttledAt = input.isOn ? (core.state.throttledAt ?? core.state.now) : undefined;
+      core.state.throttledAt = input.isOn ? core.state.now : undefined;
       return;
     case 'hand-over':
       return handOver(core, input.to);

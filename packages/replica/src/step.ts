@@ -21,7 +21,10 @@ export type LogInput =
   | { readonly type: 'snapshot'; readonly slot: number; readonly index: number }
   /** This node has received the snapshot of another one, and it is durable. */
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
-  /** Backpressure from the host. While it is on, this member neither proposes nor accepts batches. */
+  /**
+   * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host repeats it as long
+   * as it makes progress: otherwise its disk counts as hung after `outcome` ticks.
+   */
   | { readonly type: 'throttle'; readonly isOn: boolean }
   /** This node is about to stop: if it leads, this member is to begin a ballot at once. */
   | { readonly type: 'hand-over'; readonly to: NodeId }

@@ -1,3 +1,4 @@
+import { encodeMessage } from '@synod/replica';
 import { describe, expect, it } from 'vitest';
 import { batch, lead, member, propose } from './member.js';
 
@@ -54,13 +55,44 @@ describe('a leader that its host throttles', () => {
     expect(a1.sent('2a')).toHaveLength(2);
   });
 
-  it('steps down if the throttle is never released', () => {
+  it('steps down only if the host stops reporting progress', () => {
     const a1 = member({ timing: { outcome: 5 } });
     lead(a1);
+    a1.take({ type: 'throttle', isOn: true });
+    a1.wait(4);
     a1.take({ type: 'throttle', isOn: true });
     a1.wait(4);
     expect(a1.replica.status.role).toBe('leading');
     a1.wait(1);
     expect(a1.replica.status.role).toBe('follower');
+  });
+});
+
+describe('votes behind an undecided slot', () => {
+  const mebibyte = 1024 ** 2;
+  const largest = new Uint8Array(15 * mebibyte);
+
+  it.each([1, 15])('fit into one promise with batches of %i MiB', (size) => {
+    const a1 = member();
+    const send = (slot: number, bytes: Uint8Array): void =>
+      a1.hear('a2', { type: '2a', bal: 1, slot, batch: { bal: 1, slot, commands: [bytes] }, chosen: 0 });
+    for (let slot = 2; slot <= 100; slot += 1) send(slot, largest.subarray(0, size * mebibyte));
+    send(1, largest);
+    a1.hear('a3', { type: '1a', bal: 2, from: 1 });
+    const [promise] = a1.sent('1b');
+    expect(promise?.votes.map(({ slot }) => slot)).toEqual(expect.arrayContaining([1, 2, 3, 4]));
+    expect(encodeMessage(promise as NonNullable<typeof promise>).length).toBeLessThan(63 * mebibyte);
+  });
+
+  it('make the leader wait for that slot', () => {
+    const a1 = member();
+    const bal = lead(a1);
+    for (let id = 1; id <= 50; id += 1) {
+      a1.take({ type: 'propose', id, command: largest.subarray(0, mebibyte) });
+      if (id > 1) a1.hear('a2', { type: '2b', bal, slot: id });
+    }
+    expect(a1.replica.status).toMatchObject({ slot: 0, waiting: 20 });
+    a1.hear('a2', { type: '2b', bal, slot: 1 });
+    expect(a1.replica.status).toMatchObject({ slot: 30, waiting: 17 });
   });
 });

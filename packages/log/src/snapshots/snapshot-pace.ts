@@ -19,7 +19,7 @@ export class SnapshotPace {
 
   /**
    * @param maxLeadBytes how far the log may be ahead of its share
-   * @param throttle called when the log must start or stop waiting
+   * @param throttle called when the log must start or stop waiting, and again for each chunk that is written while it waits
    */
   constructor(maxLeadBytes: number, throttle: (isOn: boolean) => void) {
     this.#maxLeadBytes = maxLeadBytes;
@@ -43,6 +43,7 @@ export class SnapshotPace {
         await writer.write(chunk, this.isUrgent);
         this.#snapshotBytes += chunk.length;
         this.#update();
+        if (this.#isThrottling) this.#throttle(true);
       },
       commit: () => writer.commit(),
       discard: () => writer.discard(),
