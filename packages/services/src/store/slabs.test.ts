@@ -42,6 +42,16 @@ function filled() {
   };
 }
 
+it.each([100, 5000, 16_000, 16_500, 30_000, 70_000])(
+  'wastes at most a quarter on pieces of %i bytes',
+  (bytes) => {
+    const slabs = noSlabs();
+    const pieces = Math.ceil(2e6 / bytes);
+    for (let added = 0; added < pieces; added += 1) addPiece(slabs, bytes);
+    expect(slabs.bytes).toBeLessThan(1.25 * pieces * bytes);
+  },
+);
+
 describe('pinned slabs', () => {
   it('cost only the memory that is overwritten, and reuse it after the release', () => {
     const store = filled();

@@ -165,7 +165,7 @@ function addSlab(all: Slabs, length: number): number {
   const { arrays, slabs, unused, copies } = all;
   const number = unused.pop() ?? slabs.length;
   if (number >= mostSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
-  const count = Math.max(1, Math.floor(slabLength / length));
+  const count = length > longestShared ? 1 : Math.floor(slabLength / length);
   const free = Uint16Array.from({ length: count }, (_, at) => ((count - 1 - at) * length) / unit);
   slabs[number] = { length, free, room: count, copies };
   arrays[number] = Buffer.allocUnsafeSlow(count * length);
