@@ -97,11 +97,17 @@ function roomOf(
     id: options.id,
     free,
     // The next snapshot is written beside the last one.
-    reserve: () => (options.reserve ?? standard.reserve) + kept.size,
+    reserve: () => (options.reserve ?? standard.reserve) + kept.nextSize,
     others: () => versions.disks,
     isQuorum: (some) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(some),
     log,
   });
+}
+
+/** Part of the reserve may be used: the quorum may need this member, and the snapshot replaces its log. */
+async function hasRoom({ free, options }: MemberOptions, bytes: number): Promise<boolean> {
+  const freeBytes = (await free().catch(() => undefined)) ?? Infinity;
+  return freeBytes >= bytes + (options.reserve ?? standard.reserve) / 4;
 }
 
 /** @param perform lets an effect of the replica take place */
@@ -123,6 +129,7 @@ export function partsOf(given: MemberOptions, perform: (effect: OuterEffect) => 
     send: (member, message) => to.send(member, message),
     flush: () => recorder.flush(),
     executed: () => replica.status.slot,
+    hasRoom: (bytes) => hasRoom(given, bytes),
     fail,
   });
   const source: Source = {

@@ -35,6 +35,7 @@ function given(state: () => Chunks, more: Partial<SnapshotOptions> = {}): Tested
     send: () => {},
     flush: () => {},
     executed: () => 9,
+    hasRoom: async () => true,
     fail: (error) => failures.push(error),
     ...more,
   });
@@ -91,6 +92,34 @@ test('the next snapshot starts when the log has reached a third of the last one'
   expect(await made.atRest({ slot: 1, index: 1 }, 10)).toBe(true);
   expect(await made.atRest({ slot: 2, index: 2 }, 999)).toBe(false);
   expect(await made.atRest({ slot: 3, index: 3 }, 1000)).toBe(true);
+});
+
+test('disk space is reserved for the last snapshot and for the commands since', async () => {
+  const { made } = given(() => ['x'.repeat(3000)], { isAside: false });
+  const batch = { bal: 1, slot: 1, commands: [new Uint8Array(500)] };
+  made.onExecute(batch);
+  await made.atRest({ slot: 1, index: 1 }, 500);
+  expect(made.nextSize).toBe(3000);
+  made.onExecute(batch);
+  expect(made.nextSize).toBe(3500);
+});
+
+test('a snapshot from another member is pulled only when it fits on the disk', async () => {
+  let freeBytes = 999;
+  const sent: string[] = [];
+  const { made } = given(() => [], {
+    hasRoom: async (bytes) => bytes <= freeBytes,
+    send: (_, { type }) => sent.push(type),
+  });
+  const offer = async (): Promise<void> => {
+    made.transfers.hear('a2', { type: 'offer', slot: 20, index: 20, size: 1000 });
+    await turn();
+  };
+  await offer();
+  expect([sent, made.nextSize]).toEqual([[], 1000]);
+  freeBytes = 1000;
+  await offer();
+  expect(sent).toEqual(['pull']);
 });
 
 test('a state that cannot be written ends the member', async () => {

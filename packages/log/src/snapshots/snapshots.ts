@@ -24,6 +24,8 @@ export interface SnapshotOptions {
   /** Hands the trace to the operating system. */
   readonly flush: () => void;
   readonly executed: () => number;
+  /** Whether the disk has room for a snapshot of this size. */
+  readonly hasRoom: (bytes: number) => Promise<boolean>;
   readonly fail: (error: unknown) => void;
 }
 
@@ -41,6 +43,8 @@ export class Snapshots {
   #latest: number;
   #offered: number;
   #size = 0;
+  /** The bytes of commands since the last snapshot began. */
+  #logBytes = 0;
   /** Members that want the first one. */
   readonly #wanted = new Set<NodeId>();
   /** Settled when the last one that was finished has its name. */
@@ -59,6 +63,11 @@ export class Snapshots {
     this.transfers = transfers({
       ...options,
       offered: () => this.#offered,
+      accepts: (size) => {
+        // If it does not fit, the member reports a full disk until it does.
+        this.#size = Math.max(this.#size, size);
+        return options.hasRoom(size);
+      },
       install: async (place, writer) => void (await this.#commit('install', place, writer)),
     });
   }
@@ -74,8 +83,9 @@ export class Snapshots {
     return this.#latest >= 0;
   }
 
-  get size(): number {
-    return this.#size;
+  /** An estimate of the size of the next snapshot. The state may have grown by every command since the last. */
+  get nextSize(): number {
+    return this.#size + (this.#options.state === undefined ? 0 : this.#logBytes);
   }
 
   async open(): Promise<StoredSnapshot | undefined> {
@@ -98,6 +108,7 @@ export class Snapshots {
     // Somebody wants one, and the latest has everything.
     if (place.slot <= this.#latest) return true;
     const chunks = state();
+    this.#logBytes = 0;
     this.#taking = (isAside ? this.#takeAside(place, chunks) : this.#take(place, chunks)).finally(() => {
       this.#taking = undefined;
     });
@@ -108,7 +119,9 @@ export class Snapshots {
 
   /** Call it for each executed batch, so that a snapshot in progress keeps pace with the log. */
   onExecute({ commands }: Batch): void {
-    this.#pace?.addLog(commands.reduce((sum, { length }) => sum + length, 0));
+    const bytes = commands.reduce((sum, { length }) => sum + length, 0);
+    this.#logBytes += bytes;
+    this.#pace?.addLog(bytes);
   }
 
   /** Gives up the snapshots that are being written. */

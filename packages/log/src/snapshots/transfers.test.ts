@@ -39,6 +39,7 @@ async function pair(loses: (message: Transfer, count: number) => boolean): Promi
   };
   const common = {
     offered: () => 9,
+    accepts: async () => true,
     fail: (error: unknown) => {
       throw error;
     },
@@ -120,6 +121,7 @@ test('what opens while the member ends is closed, and nobody hears of it', async
     },
     send: (_, { type }) => sent.push(type),
     offered: () => 9,
+    accepts: async () => true,
     executed: () => 7,
     install: async () => {},
     fail: (error) => {

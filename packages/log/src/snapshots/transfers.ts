@@ -8,6 +8,8 @@ export interface TransferOptions {
   /** The last slot of the latest snapshot that others may have: the trace says that it was taken. */
   readonly offered: () => number;
   readonly executed: () => number;
+  /** Whether to receive a snapshot of this size now. The sender offers it again later. */
+  readonly accepts: (size: number) => Promise<boolean>;
   /** Makes a received snapshot the latest one, and lets the member take it over. */
   readonly install: (place: SnapshotPlace, writer: SnapshotWriter) => Promise<void>;
   readonly fail: (error: unknown) => void;
@@ -155,7 +157,7 @@ function sendSnapshots({ store, send, offered }: TransferOptions): {
   };
 }
 
-function receiveSnapshots({ store, send, executed, install }: TransferOptions): {
+function receiveSnapshots({ store, send, executed, accepts, install }: TransferOptions): {
   readonly begin: (from: NodeId, message: PeerMessage & { readonly type: 'offer' }) => Promise<void>;
   readonly take: (from: NodeId, message: PeerMessage & { readonly type: 'piece' }) => Promise<void>;
   readonly tick: () => Promise<void>;
@@ -185,8 +187,9 @@ function receiveSnapshots({ store, send, executed, install }: TransferOptions): 
       if (receiving !== undefined && receiving.from === from && receiving.slot !== slot) await end();
       if (beginning || receiving !== undefined || slot <= executed()) return;
       beginning = true;
-      const writer = await store.writeSnapshot({ slot, index });
+      const writer = (await accepts(size)) ? await store.writeSnapshot({ slot, index }) : undefined;
       beginning = false;
+      if (writer === undefined) return;
       receiving = { from, slot, index, size, writer, at: 0, busy: false, quiet: 0 };
       await goOn(receiving);
     },
