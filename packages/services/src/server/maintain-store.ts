@@ -14,7 +14,9 @@ import {
 import { HistoryRetention, type RetentionView, settingsVersion } from './history-retention.js';
 import { oneAtATime } from './member-condition.js';
 
+/** The interval between steps while commands are being applied, and while the store is idle. */
 const intervalMs = 50;
+const idleIntervalMs = 1000;
 
 /** How long clients wait for the member's settings once there is a leader. Members announce their versions every second. */
 const maxStartupDelayMs = 2500;
@@ -65,6 +67,7 @@ class Maintenance {
   /** When the member first had an up-to-date state. */
   #currentSince: number | undefined;
   #hasWarned = false;
+  #lastStep: { readonly index: number; readonly time: number } | undefined;
 
   constructor(service: Service, own: StoreSettings, log: NodeLog) {
     this.#service = service;
@@ -87,8 +90,16 @@ class Maintenance {
   }
 
   async step(): Promise<void> {
+    const [{ index }, time, last] = [this.#service.machine, performance.now(), this.#lastStep];
+    const isIdle =
+      this.starting === undefined &&
+      last !== undefined &&
+      last.index === index &&
+      time - last.time < idleIntervalMs;
+    if (index === undefined || isIdle) return;
     const status = this.#service.status();
-    if (status.leader === undefined || this.#service.machine.index === undefined) return;
+    if (status.leader === undefined) return;
+    this.#lastStep = { index, time };
     if (!this.#isConfigured) await this.#configure(status);
     const view = this.#view(status);
     this.#retention.observe(view.retention(), performance.now());

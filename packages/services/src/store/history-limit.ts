@@ -12,7 +12,7 @@ export function isManagedLimit(bytes: number): boolean {
 }
 
 /** The history limit that an operator has set, if any. */
-export function fixedHistoryLimit({ requestedHistory, historyQuota, settings }: State): number | undefined {
+function fixedHistoryLimit({ requestedHistory, historyQuota, settings }: State): number | undefined {
   if (requestedHistory !== undefined) return requestedHistory === 'auto' ? undefined : requestedHistory;
   return !isManagedLimit(historyQuota) || settings.historyBytes === historyQuota ? historyQuota : undefined;
 }
