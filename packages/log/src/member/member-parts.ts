@@ -30,8 +30,6 @@ const standard = { every: 16_777_216, reserve: 268_435_456 };
 export interface Parts {
   readonly recorder: Recorder;
   readonly replica: { readonly status: ReplicaStatus };
-  /** The first thing that the replica has to do. */
-  readonly start: LogStep;
   readonly core: Host;
   readonly peers: Peers;
   readonly versions: OtherMembers;
@@ -54,7 +52,11 @@ function beforeOf({ beginning }: LogStore): number | undefined {
 }
 
 /** Lets the program and the replica go on from what the disk has. */
-export function begin({ store, program }: MemberOptions, { replica, source, core, start }: Parts): void {
+export function begin(
+  { store, program }: MemberOptions,
+  { replica, source, core }: Parts,
+  start: LogStep,
+): void {
   // Otherwise the snapshot is the first that the program gets.
   if (hasState({ replica }) && store.recovered.snapshot === undefined)
     program.begin(source, beforeOf(store) ?? 0, skippedBefore(store.beginning));
@@ -66,7 +68,7 @@ function replicaOf({
   configuration,
   options,
   store,
-}: MemberOptions): Pick<Parts, 'recorder' | 'start'> & Pick<ReturnType<typeof openReplica>, 'replica'> {
+}: MemberOptions): Pick<Parts, 'recorder'> & ReturnType<typeof openReplica> {
   const { id, trace, limits, timing } = options;
   const { recovered, beginning } = store;
   const before = beforeOf(store);
@@ -110,8 +112,14 @@ async function hasRoom({ free, options }: MemberOptions, bytes: number): Promise
   return freeBytes >= bytes + (options.reserve ?? standard.reserve) / 4;
 }
 
-/** @param perform lets an effect of the replica take place */
-export function partsOf(given: MemberOptions, perform: (effect: OuterEffect) => void): Parts {
+/**
+ * @param perform lets an effect of the replica take place
+ * @returns the parts, and the replica's first step. That holds the whole recovered log, so it must not be kept
+ */
+export function partsOf(
+  given: MemberOptions,
+  perform: (effect: OuterEffect) => void,
+): readonly [Parts, LogStep] {
   const { cluster, options, store, others, fail } = given;
   const { id, snapshot, snapshotEvery = standard.every } = options;
   const { recorder, replica, start } = replicaOf(given);
@@ -146,10 +154,9 @@ export function partsOf(given: MemberOptions, perform: (effect: OuterEffect) => 
     isAside: () => disk.isAside && replica.status.role !== 'leading',
     hasState: () => hasState({ replica }),
   });
-  return {
+  const parts = {
     recorder,
     replica,
-    start,
     core,
     peers: to,
     versions,
@@ -159,6 +166,7 @@ export function partsOf(given: MemberOptions, perform: (effect: OuterEffect) => 
     snapshots: kept,
     door,
   };
+  return [parts, start];
 }
 
 interface RoomOptions {

@@ -41,8 +41,8 @@ const askAgain = 10;
 
 /** Puts the parts of a member together, from what its disk has, and starts it. */
 export function startMember(given: MemberOptions): Member {
-  const parts = partsOf(given, (effect) => performIn(given, parts, effect));
-  begin(given, parts);
+  const [parts, start] = partsOf(given, (effect): void => performIn(given, parts, effect));
+  begin(given, parts, start);
   const { recorder, core, clients, door, versions } = parts;
   const { transfers } = parts.snapshots;
   const { id } = given.options;

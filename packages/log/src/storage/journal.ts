@@ -28,9 +28,8 @@ export interface Journal {
 }
 
 export interface JournalOptions extends Omit<SegmentWriterOptions, 'acquaintances'> {
-  /** The head of the first segment to write, and the records that it begins with. */
+  /** The head of the first segment to write. */
   readonly head: SegmentHead;
-  readonly records: readonly LogRecord[];
   readonly acquaintances: readonly AcquaintanceRecord[];
 }
 
@@ -38,10 +37,11 @@ export interface JournalOptions extends Omit<SegmentWriterOptions, 'acquaintance
 const maxCheckpointShare = 1 / 16;
 
 /**
- * Begins a segment, and goes on with it.
+ * Begins a segment with these records, and goes on with it. Unlike the options, the records are not kept: they refer to the
+ * bytes of a whole recovered segment.
  */
-export async function beginJournal(options: JournalOptions): Promise<Journal> {
-  const { head, records, segmentBytes } = options;
+export async function beginJournal(options: JournalOptions, records: readonly LogRecord[]): Promise<Journal> {
+  const { head, segmentBytes } = options;
   const known = new Map<string, AcquaintanceRecord>();
   for (const record of options.acquaintances) keep(known, record);
   const segments = segmentWriter({ ...options, acquaintances: () => known.values() });

@@ -106,8 +106,8 @@ async function open(
   };
   const latest = await named(place, found.snapshot, nextNumber);
   const sweeper = sweep(place);
-  const journal = await beginWithRoom(place, {
-    ...next,
+  const journal = await beginWithRoom(place, next.records, {
+    head: next.head,
     place,
     acquaintances,
     nextNumber,
@@ -172,15 +172,19 @@ function obsoleteFiles(
 }
 
 /** Begins the journal. If the disk is full, that may be because of files that a crash has left: they go first then. */
-async function beginWithRoom(place: LogFolder, options: JournalOptions): Promise<Journal> {
+async function beginWithRoom(
+  place: LogFolder,
+  records: RecoveredLog['records'],
+  options: JournalOptions,
+): Promise<Journal> {
   try {
-    return await beginJournal(options);
+    return await beginJournal(options, records);
   } catch (error) {
     const { unfinished } = await logFiles(place);
     if (!(error instanceof RuntimeError && error.code === 'disk-full') || unfinished.length === 0)
       throw error;
     for (const name of unfinished) await place.disk.remove(join(place.folder, name));
-    return beginJournal(options);
+    return beginJournal(options, records);
   }
 }
 
