@@ -3,7 +3,8 @@ import { Notes } from '../etcd/member-notes.js';
 import type { Service, ServiceStatus } from './answer-clients.js';
 import { type AlarmType, alarmTypes } from './member-condition.js';
 
-const intervalMs = 50;
+/** How often alarms are checked for the log. A request for the status checks them, too. */
+const intervalMs = 500;
 
 const effects: Readonly<Record<AlarmType, string>> = {
   NOSPACE: 'the store reached its quota, and puts and new leases of etcd clients are rejected',
