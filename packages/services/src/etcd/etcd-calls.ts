@@ -47,8 +47,11 @@ export class Calls {
     call.whenOver(() => this.#all.delete(call));
     const start = (): Listener<object> => this.#start(method, call);
     if (!this.#isStarting()) return start();
-    const { requestMs } = this.member?.timeouts ?? timeoutsOf({});
-    return held(call, () => this.#isStarting(), start, requestMs);
+    return held(call, () => this.#isStarting(), start, this.#requestMs);
+  }
+
+  get #requestMs(): number {
+    return (this.member?.timeouts ?? timeoutsOf({})).requestMs;
   }
 
   /** Before the member has its state, a read would find an empty store, and a watch from now on take old changes for new ones. */
@@ -72,7 +75,7 @@ export class Calls {
       (member.status.leader ?? member.look().leader) === undefined
     )
       call.fail(etcdError('no-leader'));
-    return call.isOver ? { take() {} } : listenerOf(method, handler, call);
+    return call.isOver ? { take() {} } : listenerOf(method, handler, call, this.#requestMs);
   }
 
   /** A client that wants a leader goes to another member, and does not wait here for changes that never come. */
@@ -96,14 +99,14 @@ export class Calls {
   }
 }
 
-function listenerOf(method: Method, handler: unknown, call: Call): Listener<object> {
+function listenerOf(method: Method, handler: unknown, call: Call, timeoutMs: number): Listener<object> {
   if (takesManyRequests(method)) return (handler as Stream)(call);
   let isAsked = false;
   return {
     take(request) {
       isAsked = true;
       if (method.isStream) return (handler as Stream)(call).take(request);
-      void answer(handler as Unary, request, call, method);
+      void answer(handler as Unary, request, call, method, timeoutMs);
     },
     end() {
       if (!isAsked) call.fail(new EtcdError('internal', 'grpc: the call has no request.'));
@@ -124,11 +127,17 @@ function returnsValues({ name }: Method, request: object): boolean {
   );
 }
 
-async function answer(handler: Unary, request: object, call: Call, method: Method): Promise<void> {
+async function answer(
+  handler: Unary,
+  request: object,
+  call: Call,
+  method: Method,
+  timeoutMs: number,
+): Promise<void> {
   try {
     // A stream that arrives while nghttp2 has a GOAWAY queued is refused in this turn, and its client sends it again.
     if (method.name !== 'Range') await turn();
-    if (returnsValues(method, request)) await call.roomToWrite();
+    if (returnsValues(method, request)) await call.within(timeoutMs, call.roomToWrite());
     call.checkActive();
     call.send(await handler(request, call));
     call.end();

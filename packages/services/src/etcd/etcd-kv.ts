@@ -119,7 +119,7 @@ async function writeThenRead(
   call: Call,
 ): Promise<{ readonly header: Header; readonly response: Outgoing<'ResponseOp'> }> {
   const ranges = readsOf(command, 'all');
-  await reserveFor(member, call, ranges);
+  await call.within(member.timeouts.requestMs, reserveFor(member, call, ranges));
   const reader = new RangeReader(member, call, ranges);
   const answer = await write(member, withoutReads(command), call);
   reader.advanceTo(answer.revision);

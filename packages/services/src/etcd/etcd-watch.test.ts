@@ -12,10 +12,12 @@ import { EtcdMember, type MemberParts } from './etcd-member.js';
 import { WatchStream } from './etcd-watch.js';
 import { Call } from './wire/call.js';
 import type { Incoming, Outgoing } from './wire/etcd-messages.js';
+import { portLimits } from './wire/port-limits.js';
 import { decodeMessage } from './wire/protobuf.js';
+import { ResponseBudget, ResponseShare } from './wire/response-budget.js';
 
 /** A stream of watches on a store without a log. Its client takes answers only while it is not `slow`. */
-function watched(every = 2 ** 30) {
+function watched(every = 2 ** 30, responses?: ResponseShare) {
   const { machine } = memoryService(store);
   const status = () => ({ member: 'a1', cluster: 'log', addresses: {}, configuration: 1, ballot: 0 });
   const member = new EtcdMember({
@@ -32,7 +34,7 @@ function watched(every = 2 ** 30) {
     write() {},
     finish() {},
   };
-  const call = new Call(line, false);
+  const call = new Call(line, false, responses && { responses });
   const stream = new WatchStream(member, call, every);
   onTestFinished(() => call.closed());
   machine.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));
@@ -173,6 +175,27 @@ it('sends old changes a thousand revisions at a time, or more if they are small'
   expect(heard.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 1500]);
 });
 
+it('makes a revision above the limit of a connection wait while other watches hold too many of them', async () => {
+  const budget = new ResponseBudget({
+    ...portLimits(),
+    maxUnreadBytesPerConnection: 10_000,
+    maxUnreadBytes: 80_000,
+  });
+  const { watch, execute, heard, settled } = watched(undefined, new ResponseShare(budget));
+  const other = watched(undefined, new ResponseShare(budget)).call;
+  const keysHeard = () => heard.flatMap(({ events = [] }) => [...events]).map(({ kv }) => String(kv?.key));
+  other.hold(1_000_000);
+  watch(everything);
+  execute(put('small'));
+  execute({ ...put('large'), value: Buffer.alloc(20_000) });
+  await turn();
+  expect(keysHeard()).toEqual(['small']);
+  other.closed();
+  await settled();
+  expect(keysHeard()).toEqual(['small', 'large']);
+  expect([budget.unread, budget.excess]).toEqual([0, 0]);
+});
+
 describe('previous values at the compaction revision', () => {
   const keys = Array.from({ length: 1200 }, (_, at) => `k${at}`);
   const deleteAll = { type: 'delete', key: Buffer.of(0), rangeEnd: Buffer.of(0) };
@@ -225,7 +248,7 @@ describe('previous values at the compaction revision', () => {
     await own.settled();
     while (native.length === 0) await turn();
     const values = keys.map(() => 'v');
-    expect(heard.flatMap(({ events = [] }) => events).map((one) => String(one.prev_kv?.value))).toEqual(
+    expect(heard.flatMap(({ events = [] }) => [...events]).map((one) => String(one.prev_kv?.value))).toEqual(
       values,
     );
     expect(native.map((one) => String(one.prevKv?.value))).toEqual(values);

@@ -39,6 +39,7 @@ export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
   constructor(member: EtcdMember, call: Call<Response>, every: number) {
     this.member = member;
     this.call = call;
+    call.allowsExcess = true;
     const timer = setInterval(() => this.#notify(), every);
     call.whenOver(() => {
       clearInterval(timer);
@@ -211,6 +212,10 @@ class Watch {
       this.#comeAgain();
       return false;
     }
+    if (call.lacksRoomFor(events.reduce((sum, { kv, prevKv }) => sum + sizeOf(kv) + sizeOf(prevKv), 0))) {
+      this.#comeAgain('whenRoomForExcess');
+      return false;
+    }
     this.#next = Math.max(this.#next, revision + 1);
     if (isBehind === true) behind.add(this);
     const hasCaughtUp = events.length === 0 && isBehind !== true && behind.delete(this);
@@ -226,13 +231,13 @@ class Watch {
     return true;
   }
 
-  #comeAgain(): void {
+  #comeAgain(when: 'whenFree' | 'whenRoomForExcess' = 'whenFree'): void {
     const { behind, call } = this.#stream;
     behind.add(this);
     this.send();
     if (this.#isComing) return;
     this.#isComing = true;
-    call.whenFree(() => {
+    call[when](() => {
       this.#isComing = false;
       this.follow();
     });

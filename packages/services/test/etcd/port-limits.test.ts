@@ -1,9 +1,14 @@
 import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { constants } from 'node:http2';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { connect as connectTls } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { authority } from '../../../runtime/test/certificates.js';
 import type { Call } from '../../src/etcd/wire/call.js';
 import type { Begin } from '../../src/etcd/wire/etcd-methods.js';
-import { openPort } from '../../src/etcd/wire/etcd-port.js';
+import { openPort, type PortOptions } from '../../src/etcd/wire/etcd-port.js';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
 import { type PortLimits, portLimits } from '../../src/etcd/wire/port-limits.js';
 import {
@@ -27,7 +32,7 @@ const noTimeouts = { receiveTimeoutMs: never, stallTimeoutMs: never, exhaustedSt
  * A real port in front of simple handlers: a range returns `limit` bytes, other unary calls return at once, and locks and
  * streams stay open for the test to drive.
  */
-async function testPort(limits: Partial<PortLimits> = {}) {
+async function testPort(limits: Partial<PortLimits> = {}, options: Partial<PortOptions> = {}) {
   const open = new Set<Call>();
   const seen = { built: 0, taken: 0, log: [] as string[] };
   const respond = async (call: Call, bytes = 0): Promise<void> => {
@@ -56,6 +61,7 @@ async function testPort(limits: Partial<PortLimits> = {}) {
     begin,
     pages: async () => [200, 'ok'],
     limits: { ...portLimits(), ...noTimeouts, ...limits },
+    ...options,
   });
   onTestFinished(() => {
     port.sendAway();
@@ -102,6 +108,48 @@ describe('headers', () => {
     onTestFinished(() => clearInterval(drip));
     await untilClosed(socket);
     expect(socket.bytesWritten).toBeLessThan(250);
+  });
+});
+
+describe('connections', () => {
+  it.each([[[]], [['http/1.1']]])(
+    'serves HTTP/2 over TLS with ALPN %j, and the next client too',
+    async (protocols) => {
+      const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-alpn-'));
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      const issuer = authority(folder);
+      const { port, seen } = await testPort({}, { tls: issuer.files('a1') });
+      const { ca, cert, key } = issuer.files('client');
+      const client = {
+        ca: readFileSync(ca),
+        cert: readFileSync(cert),
+        key: readFileSync(key),
+        checkServerIdentity: () => undefined,
+      };
+      const socket = connectTls({ ...client, host: '127.0.0.1', port: port.port, ALPNProtocols: protocols });
+      onTestFinished(() => void socket.destroy());
+      socket.on('error', () => {}).write(http2Start);
+      const [first] = (await once(socket, 'data')) as [Buffer];
+      const settingsFrame = 4;
+      expect(first[3]).toBe(settingsFrame);
+      expect(await statusOf(openSession(`https://127.0.0.1:${port.port}`, client), 'Put', {})).toBe('0');
+      expect(seen.taken).toBe(1);
+    },
+  );
+
+  it.each([
+    ['HTTP/1.1', http1Post('kv/put', {})],
+    ['HTTP/2', Buffer.concat([http2Start, grpcHeadersFrame(1, '/etcdserverpb.KV/Put')])],
+  ])('closes only the %s connection whose handler throws', async (_, request) => {
+    const begin = (): never => {
+      throw new Error('a bug');
+    };
+    const { url, seen } = await testPort({}, { begin });
+    const socket = await openSocket(url);
+    socket.write(request);
+    await untilClosed(socket);
+    expect(seen.log).toEqual([expect.stringMatching(/internal error.*a bug/)]);
+    expect((await fetch(`${url}/livez`)).status).toBe(200);
   });
 });
 
@@ -291,6 +339,38 @@ describe('unread responses', () => {
     expect(produced).toBeLessThan(5);
     for (const { stream } of watches) stream.resume();
     expect(await Promise.all(watches.map(({ status }) => status))).toEqual(times(20, () => '0'));
+  });
+
+  it('sends a watch a revision above all limits at its own pace, and serves others meanwhile', async () => {
+    const { url, open, seen } = await testPort({
+      maxUnreadBytesPerConnection: 320_000,
+      maxUnreadBytes: 4_000_000,
+    });
+    const { stream, status } = startCall(openSession(url), 'Watch');
+    await eventually(async () => expect(open.size).toBe(1));
+    for (const call of open) {
+      call.allowsExcess = true;
+      call.send({ events: times(120, () => ({ kv: { value: Buffer.alloc(100_000) } })) });
+      call.end();
+    }
+    await once(stream, 'readable');
+    const other = openSession(url);
+    for (let count = 0; count < 20; count += 1) expect(await statusOf(other, 'Range', range)).toBe('0');
+    expect(Buffer.concat(await stream.toArray()).length).toBeGreaterThan(12_000_000);
+    expect([await status, seen.log]).toEqual(['0', []]);
+  });
+
+  it('records the progress of a connection only when its client reads', async () => {
+    const { url, open } = await testPort({ exhaustedStallTimeoutMs: 30 });
+    const session = openSession(url);
+    const { stream } = startCall(session, 'Watch');
+    await eventually(async () => expect(open.size).toBe(1));
+    const [call] = open;
+    call?.send({ events: [{ kv: { value: Buffer.alloc(1_000_000) } }] });
+    await once(stream, 'readable');
+    expect(call?.responses?.progressedAt).toBe(Number.NEGATIVE_INFINITY);
+    await statusOf(session, 'Range', { limit: 1_000_000 });
+    await eventually(async () => expect(call?.responses?.progressedAt).toBeGreaterThan(0));
   });
 
   it('closes a connection whose running calls overshoot the total', async () => {

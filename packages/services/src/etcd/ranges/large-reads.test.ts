@@ -6,6 +6,7 @@ import { machine as machineFor } from '../../state/machine.js';
 import type { KeyValue } from '../../store/commands.js';
 import type { FullAnswer, FullCommand, FullOperation } from '../../store/full-commands.js';
 import { fullStore } from '../../store/key-value-store.js';
+import { Calls } from '../etcd-calls.js';
 import { kvHandlers, rangeOf } from '../etcd-kv.js';
 import { leaseHandlers } from '../etcd-leases.js';
 import { maintenanceHandlers } from '../etcd-maintenance.js';
@@ -15,7 +16,9 @@ import { Call } from '../wire/call.js';
 import { asEtcdError, type EtcdError } from '../wire/etcd-errors.js';
 import type { Incoming } from '../wire/etcd-messages.js';
 import { grpcMethods, type Method } from '../wire/etcd-methods.js';
+import { portLimits } from '../wire/port-limits.js';
 import { decodeMessage, encodeInChunks, encodeMessage } from '../wire/protobuf.js';
+import { ResponseBudget, ResponseShare } from '../wire/response-budget.js';
 import { RangeBudget } from './range-budget.js';
 
 const mebibyte = 1024 * 1024;
@@ -50,7 +53,12 @@ function served(maxBytes?: number) {
   const member: EtcdMember = new EtcdMember({ service, budget } as unknown as MemberParts);
   onTestFinished(() => member.close());
   const handlers = { ...kvHandlers(member), ...leaseHandlers(member), ...maintenanceHandlers(member) };
-  const start = (name: keyof typeof handlers, request: object, isStalled = false) => {
+  const start = (
+    name: keyof typeof handlers,
+    request: object,
+    isStalled = false,
+    responses?: ResponseShare,
+  ) => {
     const method = [...grpcMethods.values()].find((one) => one.name === name) as Method;
     const chunks: Uint8Array[] = [];
     let failure: EtcdError | undefined;
@@ -63,7 +71,7 @@ function served(maxBytes?: number) {
       },
       finish: (error: EtcdError | undefined) => (failure = error),
     };
-    const call = new Call(line, false);
+    const call = new Call(line, false, responses && { responses });
     onTestFinished(() => call.closed());
     const handler = handlers[name] as (request: object, call: Call) => Promise<object>;
     const response = async (): Promise<ReturnType<typeof JSON.parse>> => {
@@ -250,8 +258,8 @@ describe('the budget', () => {
     onTestFinished(() => void vi.useRealTimers());
     const own = served(5 * mebibyte);
     own.fill(3000, 1000);
-    const stall = async () => {
-      const started = own.start('Range', all, true);
+    const stall = async (responses?: ResponseShare) => {
+      const started = own.start('Range', all, true, responses);
       await until(() => started.call.stalledSince !== undefined);
       return started;
     };
@@ -261,6 +269,7 @@ describe('the budget', () => {
     return { ...own, stall, settle };
   }
 
+  const connection = () => new ResponseShare(new ResponseBudget(portLimits()));
   const refusal = (reason: string) => ({ code: 8, error: expect.stringMatching(`${reason}.*paginate`) });
 
   it('makes large reads wait, but not small ones, until a cancelled call returns its memory', async () => {
@@ -324,6 +333,55 @@ describe('the budget', () => {
     vi.advanceTimersByTime(9000);
     next.resume();
     for (const { response } of [next, last]) expect((await response).kvs).toHaveLength(3000);
+  });
+
+  it('keeps the responses and the waiting calls of a connection that is being read, but not for ever', async () => {
+    const own = crowded();
+    const slow = connection();
+    const [first] = [await own.stall(slow), await own.stall(connection())];
+    const read = (seconds: number): void => {
+      for (let second = 0; second < seconds; second += 1) {
+        slow.progressedAt = performance.now();
+        vi.advanceTimersByTime(1000);
+      }
+    };
+    const next = own.start('Range', all, false, slow);
+    await own.settle();
+    read(30);
+    expect([first.call.isOver, next.call.isOver]).toEqual([false, false]);
+    read(31);
+    expect(await first.response).toEqual(refusal('stopped reading'));
+    expect((await next.response).kvs).toHaveLength(3000);
+  });
+
+  it('leaves room for other connections when one starts many reads', async () => {
+    const own = crowded();
+    const greedy = connection();
+    const reads = Array.from({ length: 5 }, () => own.start('Range', all, true, greedy));
+    await until(() => reads[0]?.call.stalledSince !== undefined);
+    expect((await own.start('Range', all, false, connection()).response).kvs).toHaveLength(3000);
+    for (const { resume } of reads) resume();
+    for (const { response } of reads) expect((await response).kvs).toHaveLength(3000);
+  });
+
+  it.each(['range memory', 'unread responses'])('times out a write that waits for %s', async (cause) => {
+    const own = crowded();
+    const responses = connection();
+    if (cause === 'unread responses') responses.addUnread(responses.maxUnread);
+    else for (const { call } of [await own.stall(), await own.stall()]) call.stalledSince = undefined;
+    vi.useRealTimers();
+    Object.assign(own.member, { hasState: true, timeouts: { requestMs: 10 } });
+    const calls = new Calls();
+    calls.serve(own.member, 1000);
+    const error = await new Promise<EtcdError | undefined>((finish) => {
+      const line = { waiting: 0, encode: vi.fn<() => never>(), write() {}, finish };
+      const method = grpcMethods.get('/etcdserverpb.KV/DeleteRange') as Method;
+      calls.begin(method, new Call(line, false, { responses })).take({ ...all, prev_kv: true });
+    });
+    expect(error?.message).toBe('etcdserver: request timed out');
+    responses.addUnread(-responses.unread);
+    await own.settle();
+    expect(own.member.size().keys).toBe(3000);
   });
 
   it('refuses immediately what can never fit', async () => {

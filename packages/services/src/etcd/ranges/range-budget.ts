@@ -10,9 +10,12 @@ const mebibyte = 1024 * 1024;
 /** The cost of any large response: the page that is being encoded, and what waits for the client. */
 const bufferBytes = 2 * mebibyte;
 
-/** How long a call waits while no large response finishes, and how long a client may read nothing while others wait. */
+/** How long a call waits while no large response makes progress, and how long a connection may read nothing while others wait. */
 const maxWaitMs = 10_000;
 const maxStallMs = 5000;
+
+/** The same for one response on a connection that is being read. It is long, because many responses may share a slow link. */
+const maxCallStallMs = 60_000;
 
 const checkIntervalMs = 100;
 
@@ -29,7 +32,14 @@ interface Reservation {
   readonly bytes: number;
   readonly since: number;
   readonly wake: () => void;
+  readonly share: Share;
   pin?: Pin;
+}
+
+/** The part of the budget that one connection holds, and its waiting calls in order. */
+interface Share {
+  bytes: number;
+  readonly waiting: Map<Call, Reservation>;
 }
 
 function exhausted(reason: string): EtcdError {
@@ -43,7 +53,10 @@ function exhausted(reason: string): EtcdError {
 export class RangeBudget {
   readonly maxBytes: number;
   #freeBytes: number;
-  #lastFinished = 0;
+  #lastProgress = 0;
+  readonly #shares = new WeakMap<object, Share>();
+  /** The shares with waiting calls, in round-robin order. */
+  readonly #turns = new Set<Share>();
   readonly #waiting = new Map<Call, Reservation>();
   readonly #holders = new Map<Call, Reservation>();
   readonly #currentState: () => State | undefined;
@@ -70,8 +83,14 @@ export class RangeBudget {
   async reserve(call: Call, indexBytes: number): Promise<void> {
     const bytes = bufferBytes + indexBytes;
     if (bytes > this.maxBytes) throw exhausted('the request covers too many keys');
+    const connection = call.responses ?? call;
+    const share = this.#shares.get(connection) ?? { bytes: 0, waiting: new Map() };
+    this.#shares.set(connection, share);
     await new Promise<void>((wake) => {
-      this.#waiting.set(call, { bytes, since: performance.now(), wake });
+      const reservation = { bytes, since: performance.now(), wake, share };
+      this.#waiting.set(call, reservation);
+      share.waiting.set(call, reservation);
+      this.#turns.add(share);
       this.#timer ??= setInterval(() => this.#check(), checkIntervalMs).unref();
       call.whenOver(() => this.#release(call));
       this.#admit();
@@ -89,25 +108,43 @@ export class RangeBudget {
     return pin;
   }
 
-  /** Admits calls in their order, so that none starves. */
+  /**
+   * Admits the calls of each connection in order, and lets connections take turns. A connection that already holds memory must
+   * leave about as much free as it holds. One that holds none keeps its turn until its call fits, so that no call starves.
+   */
   #admit(): void {
-    for (const [call, reservation] of this.#waiting) {
-      if (reservation.bytes > this.#freeBytes) return;
+    for (const share of this.#turns) {
+      const [call, reservation] = share.waiting.entries().next().value as [Call, Reservation];
+      if (share.bytes + reservation.bytes > this.#freeBytes) {
+        if (share.bytes === 0) return;
+        continue;
+      }
       this.#freeBytes -= reservation.bytes;
-      this.#waiting.delete(call);
+      share.bytes += reservation.bytes;
       this.#holders.set(call, reservation);
-      reservation.wake();
+      this.#stopWaiting(call);
+      if (this.#turns.delete(share)) this.#turns.add(share);
     }
   }
 
-  #release(call: Call): void {
-    const { bytes = 0, pin } = this.#holders.get(call) ?? {};
-    this.#waiting.get(call)?.wake();
+  #stopWaiting(call: Call): void {
+    const reservation = this.#waiting.get(call);
+    if (reservation === undefined) return;
+    const { share, wake } = reservation;
     this.#waiting.delete(call);
+    share.waiting.delete(call);
+    if (share.waiting.size === 0) this.#turns.delete(share);
+    wake();
+  }
+
+  #release(call: Call): void {
+    const { bytes = 0, pin, share } = this.#holders.get(call) ?? {};
+    this.#stopWaiting(call);
     this.#holders.delete(call);
     pin?.state.history.pins.delete(pin);
     this.#freeBytes += bytes;
-    if (bytes > 0 && call.stalledSince === undefined) this.#lastFinished = performance.now();
+    if (share !== undefined) share.bytes -= bytes;
+    if (bytes > 0 && call.stalledSince === undefined) this.#lastProgress = performance.now();
     this.#admit();
     if (this.#holders.size + this.#waiting.size > 0) return;
     clearInterval(this.#timer);
@@ -117,7 +154,10 @@ export class RangeBudget {
   #check(): void {
     const now = performance.now();
     for (const [call, { pin }] of this.#holders) {
-      const isStalled = now - (call.stalledSince ?? now) >= maxStallMs;
+      const progressedAt = call.responses?.progressedAt ?? Number.NEGATIVE_INFINITY;
+      this.#lastProgress = Math.max(this.#lastProgress, progressedAt);
+      const stalledMs = now - (call.stalledSince ?? now);
+      const isStalled = stalledMs >= (now - progressedAt >= maxStallMs ? maxStallMs : maxCallStallMs);
       // After a snapshot from the leader has replaced the state, a pin keeps the whole old one in memory.
       const isObsolete = pin !== undefined && pin.state !== this.#currentState();
       if (isStalled && (this.#waiting.size > 0 || isObsolete))
@@ -128,7 +168,7 @@ export class RangeBudget {
         );
     }
     for (const [call, { since }] of this.#waiting) {
-      if (now - Math.max(since, this.#lastFinished) < maxWaitMs) return;
+      if (now - Math.max(since, this.#lastProgress) < maxWaitMs) return;
       call.fail(exhausted('too many large responses are in progress'));
     }
   }

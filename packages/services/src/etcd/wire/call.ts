@@ -1,5 +1,5 @@
 import { runInSlices, type Steps, schedule } from '../time-slices.js';
-import { asEtcdError, EtcdError } from './etcd-errors.js';
+import { asEtcdError, EtcdError, etcdError } from './etcd-errors.js';
 import { type Chunks, weightOf } from './message-pages.js';
 import type { ResponseShare } from './response-budget.js';
 
@@ -38,15 +38,24 @@ export class Call<Response extends object = object> {
   stalledSince: number | undefined;
   /** Called when requests are no longer paused. */
   onResume: (() => void) | undefined;
+  /**
+   * Whether a backlog may exceed the limit of the connection, as a watch needs: it cannot split a revision. The excess is encoded
+   * at the client's pace and does not count as unread, so it neither blocks other connections nor gets this one closed.
+   */
+  allowsExcess = false;
+  /** Shared by all calls of the connection. */
+  readonly responses: ResponseShare | undefined;
   readonly #line: Line;
-  readonly #responses: ResponseShare | undefined;
   readonly #deadline: number;
   #maxWaiting = mostWaiting;
   #isPaused = false;
   #cancelRoomWait: (() => void) | undefined;
-  /** The bytes charged to the response budget for messages that are not encoded yet, and for those not sent yet. */
+  /** The backlog: the bytes of messages that are not encoded yet, and of those not sent yet. */
   #queuedBytes = 0;
   #heldBytes = 0;
+  #chargedBytes = 0;
+  #excessBytes = 0;
+  #isWritePaused = false;
   readonly #unwritten: Chunks[] = [];
   #ending: { readonly error: EtcdError | undefined } | undefined;
   readonly #whenOver = new Set<() => void>();
@@ -56,7 +65,7 @@ export class Call<Response extends object = object> {
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
     this.#line = line;
     this.needsLeader = needsLeader;
-    this.#responses = options.responses;
+    this.responses = options.responses;
     this.#deadline = performance.now() + timeoutMs;
     if (timeoutMs > maxTimerMs) return;
     const timer = setTimeout(() => this.abort(deadlineExceeded()), Math.ceil(timeoutMs));
@@ -66,13 +75,13 @@ export class Call<Response extends object = object> {
   /** Whether so much waits for the client that nothing more should be sent before `whenFree`. */
   get isCongested(): boolean {
     return (
-      this.#unwritten.length > 0 || this.#line.waiting > this.#maxWaiting || this.#responses?.isFull === true
+      this.#unwritten.length > 0 || this.#line.waiting > this.#maxWaiting || this.responses?.isFull === true
     );
   }
 
   /** Unlike `isCongested`, this does not wait for other calls to drain, because leases must still be renewed. */
   get acceptsRequests(): boolean {
-    const maxWaiting = this.#responses?.isFull === true ? 0 : mostWaiting;
+    const maxWaiting = this.responses?.isFull === true ? 0 : mostWaiting;
     return !this.#isPaused && this.#unwritten.length === 0 && this.#line.waiting <= maxWaiting;
   }
 
@@ -99,7 +108,7 @@ export class Call<Response extends object = object> {
 
   /** Whether `roomToRespond` would wait. */
   get lacksRoom(): boolean {
-    return this.#responses?.hasRoom === false;
+    return this.responses?.hasRoom === false;
   }
 
   /**
@@ -108,7 +117,7 @@ export class Call<Response extends object = object> {
    * @throws EtcdError if the call is over by then
    */
   async roomToRespond(): Promise<void> {
-    const responses = this.#responses;
+    const responses = this.responses;
     this.checkActive();
     if (responses === undefined) return;
     if (responses.hasRoom) return void this.whenOver(responses.reserve());
@@ -123,10 +132,35 @@ export class Call<Response extends object = object> {
   async roomToWrite(): Promise<void> {
     await new Promise<void>((resolve) => {
       this.whenOver(resolve);
-      if (this.#responses === undefined) resolve();
-      else this.whenOver(this.#responses.whenWriteSlot(resolve));
+      if (this.responses === undefined) resolve();
+      else this.whenOver(this.responses.whenWriteSlot(resolve));
     });
-    if (this.#responses?.isFull === true) await this.roomToRespond();
+    if (this.responses?.isFull === true) await this.roomToRespond();
+  }
+
+  /** Limits a wait that ends with the call, such as `roomToWrite`. @throws EtcdError if the call is over by then */
+  async within(timeoutMs: number, wait: Promise<void>): Promise<void> {
+    const timer = setTimeout(() => this.abort(etcdError('timed-out')), timeoutMs);
+    try {
+      await wait;
+    } finally {
+      clearTimeout(timer);
+    }
+    this.checkActive();
+  }
+
+  /** Whether a backlog of this size must wait for `whenRoomForExcess`. */
+  lacksRoomFor(bytes: number): boolean {
+    return this.responses?.hasRoomForExcess === false && bytes > this.responses.maxUnread;
+  }
+
+  /** Runs `work` when other calls have sent their excess, unless this call is over first. */
+  whenRoomForExcess(work: () => void): void {
+    const cancel = this.responses?.whenRoomForExcess(() => {
+      forget();
+      work();
+    });
+    const forget = this.whenOver(() => cancel?.());
   }
 
   send(message: Response): void {
@@ -140,14 +174,26 @@ export class Call<Response extends object = object> {
 
   /** Sets the bytes that the handler has collected for later messages. They count as unread. */
   hold(bytes: number): void {
-    const held = this.isOver ? 0 : bytes;
-    this.#responses?.addUnread(held - this.#heldBytes);
-    this.#heldBytes = held;
+    this.#heldBytes = this.isOver ? 0 : bytes;
+    this.#charge();
   }
 
   #setQueued(bytes: number): void {
-    this.#responses?.addUnread(bytes - this.#queuedBytes);
     this.#queuedBytes = bytes;
+    this.#charge();
+  }
+
+  #charge(): void {
+    const { responses } = this;
+    if (responses === undefined) return;
+    const backlog = this.#queuedBytes + this.#heldBytes;
+    const charged = this.allowsExcess ? Math.min(backlog, responses.maxUnread) : backlog;
+    // A message stays in memory until all of it is encoded, so the excess does not shrink gradually.
+    const excess = backlog === charged ? 0 : Math.max(this.#excessBytes, backlog - charged);
+    responses.addUnread(charged - this.#chargedBytes);
+    responses.addExcess(excess - this.#excessBytes);
+    this.#chargedBytes = charged;
+    this.#excessBytes = excess;
   }
 
   /** Sends the only response of a call, encoding it no faster than the client reads. Resolves early if the call ends. */
@@ -207,6 +253,8 @@ export class Call<Response extends object = object> {
 
   /** The line says so when the client has taken everything. */
   drained(): void {
+    if (this.#isWritePaused) schedule(() => this.#write());
+    this.#isWritePaused = false;
     if (this.#whenFree.length === 0) return;
     if (this.isCongested && !this.isOver) return this.#awaitRoom();
     for (const work of this.#whenFree.splice(0)) work();
@@ -222,8 +270,8 @@ export class Call<Response extends object = object> {
 
   /** Continues when other calls have drained, if they are what holds this one up. */
   #awaitRoom(): void {
-    if (this.#responses?.isFull !== true) return;
-    this.#cancelRoomWait ??= this.#responses.whenRoom(() => {
+    if (this.responses?.isFull !== true) return;
+    this.#cancelRoomWait ??= this.responses.whenRoom(() => {
       this.#cancelRoomWait = undefined;
       this.drained();
     });
@@ -239,6 +287,8 @@ export class Call<Response extends object = object> {
 
   #write(): void {
     for (let first = this.#unwritten[0]; first !== undefined; first = this.#unwritten[0]) {
+      this.#isWritePaused = this.#excessBytes > 0 && this.#line.waiting > mostWaiting;
+      if (this.#isWritePaused) return;
       let step: ReturnType<typeof first.next>;
       try {
         step = first.next();

@@ -90,7 +90,10 @@ export abstract class Exchange {
     for (; count < this.#unsent.length && this.sending < chunkBytes; count += 1)
       this.sending += (this.#unsent[count] as Uint8Array).length;
     const parts = this.#unsent.splice(0, count);
-    this.send(count === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts), () => this.#written());
+    this.send(
+      count === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts),
+      this.connection.guard(() => this.#written()),
+    );
     if (this.#ending !== undefined && this.#unsent.length === 0) this.finish(this.#ending.trailers);
   }
 

@@ -16,9 +16,10 @@ export function http1Server({ receiveTimeoutMs }: PortLimits, answer: Answer): H
     // The request of a watch never ends, so `RequestReader` times each message instead.
     requestTimeout: 0,
   };
-  const server = createServer(options, (request, response) =>
-    serveRequest(connections.get(request.socket) as Connection, request, response, answer),
-  );
+  const server = createServer(options, (request, response) => {
+    const connection = connections.get(request.socket) as Connection;
+    connection.guard(serveRequest)(connection, request, response, answer);
+  });
   // Node starts checking `headersTimeout` on this event.
   server.emit('listening');
   return {
@@ -53,7 +54,7 @@ function serveRequest(
   if (exchanges.size > maxPipelined) socket.pause();
   // Pipelined requests run one at a time: in order, and no faster than the client reads the responses.
   if (response.socket !== null) exchange.listen(request, answer);
-  else response.once('socket', () => setImmediate(() => exchange.listen(request, answer)));
+  else response.once('socket', () => setImmediate(connection.guard(() => exchange.listen(request, answer))));
 }
 
 class Http1Exchange extends Exchange {
@@ -68,10 +69,16 @@ class Http1Exchange extends Exchange {
     if (this.isClosed) return;
     const { method, url, headers } = request;
     this.receiver = answer(this, { ...(headers as Headers), ':method': method, ':path': url });
-    request.on('data', (bytes: Buffer) => this.receiver?.data(bytes));
-    request.on('end', () => this.receiver?.end());
+    request.on(
+      'data',
+      this.connection.guard((bytes: Buffer) => this.receiver?.data(bytes)),
+    );
+    request.on(
+      'end',
+      this.connection.guard(() => this.receiver?.end()),
+    );
     this.#response.on('close', () => {
-      this.closed();
+      this.connection.guard(() => this.closed())();
       const { socket, exchanges, port } = this.connection;
       if (exchanges.size === maxPipelined) socket.resume();
       if (request.complete || socket.destroyed) return;

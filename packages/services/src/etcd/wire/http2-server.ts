@@ -1,4 +1,5 @@
 import { constants, createServer, type ServerHttp2Session, type ServerHttp2Stream } from 'node:http2';
+import { TLSSocket } from 'node:tls';
 import { EtcdError } from './etcd-errors.js';
 import { type Answer, Exchange, type Head, type Headers } from './exchange.js';
 import { isGrpc, refuseGrpc } from './grpc.js';
@@ -49,7 +50,7 @@ export function http2Server(limits: PortLimits, answer: Answer): HttpServer {
   const sessions = new Set<Session>();
   return {
     accept(connection) {
-      server.once('session', (session) => {
+      const start = connection.guard((session: ServerHttp2Session) => {
         const state = { session, connection, refusesStreams: false, hasReceivedGoaway: false };
         sessions.add(state);
         session.once('close', () => sessions.delete(state));
@@ -59,7 +60,12 @@ export function http2Server(limits: PortLimits, answer: Answer): HttpServer {
         superviseLiveness(state);
         serveStreams(state, answer);
       });
-      server.emit('connection', connection.socket);
+      // The client has sent the HTTP/2 preface, but Node starts no session on a TLS socket that negotiated anything else.
+      if (connection.socket instanceof TLSSocket) connection.socket.alpnProtocol = 'h2';
+      // Node emits the session synchronously. A listener that stayed would take the session of the next client.
+      server.on('session', start);
+      connection.guard(() => server.emit('connection', connection.socket))();
+      server.off('session', start);
     },
     drain() {
       for (const state of sessions) goAway(state);
@@ -96,7 +102,7 @@ function serveStreams(state: Session, answer: Answer): void {
     abandonedBytes += unsentBytes;
     if (abandonedBytes > maxAbandonedBytes) goAway(state);
   };
-  session.on('stream', (stream, given) => {
+  const serve = (stream: ServerHttp2Stream, given: object): void => {
     stream.on('error', ignore);
     if (stream.closed) return void stream.destroy();
     // The GOAWAY tells the client that this stream was not processed. A reset is not safe within nghttp2's callback.
@@ -108,7 +114,8 @@ function serveStreams(state: Session, answer: Answer): void {
     // A refusal has no body, because flow control would let the client keep the stream open.
     refuseGrpc(exchange, refusal, isGrpc(headers) ? undefined : { ':status': String(refusal.http) });
     exchange.closed();
-  });
+  };
+  session.on('stream', connection.guard(serve));
 }
 
 function refusalOf(connection: Connection, headers: Headers): EtcdError | undefined {
@@ -121,14 +128,15 @@ function refusalOf(connection: Connection, headers: Headers): EtcdError | undefi
 
 function limitPings(state: Session): void {
   const { session, connection } = state;
-  session.on('ping', () => {
+  const pinged = (): void => {
     connection.pings += 1;
     if (connection.pings <= maxPings) return;
     session.removeAllListeners('ping');
     // gRPC clients recognize this text and double their keepalive interval.
     goAway(state, constants.NGHTTP2_ENHANCE_YOUR_CALM, Buffer.from('too_many_pings'));
     connection.onTick = () => connection.drop(`it sent more than ${maxPings} PINGs per second`);
-  });
+  };
+  session.on('ping', connection.guard(pinged));
 }
 
 /**
@@ -186,13 +194,23 @@ class Http2Exchange extends Exchange {
   listen(answer: Answer, headers: Headers): void {
     const stream = this.#stream;
     this.receiver = answer(this, headers);
-    stream.on('data', (bytes: Buffer) => this.receiver?.data(bytes));
+    const { connection } = this;
+    stream.on(
+      'data',
+      connection.guard((bytes: Buffer) => this.receiver?.data(bytes)),
+    );
     // Node reports a reset with NO_ERROR as the end of the request.
-    stream.on('end', () => (stream.closed ? stream.destroy() : this.receiver?.end()));
-    stream.on('close', () => {
-      if (this.sending > 0) this.#abandoned(this.sending);
-      this.closed();
-    });
+    stream.on(
+      'end',
+      connection.guard(() => (stream.closed ? stream.destroy() : this.receiver?.end())),
+    );
+    stream.on(
+      'close',
+      connection.guard(() => {
+        if (this.sending > 0) this.#abandoned(this.sending);
+        this.closed();
+      }),
+    );
   }
 
   respond(head: Head, hasTrailers = false): void {
@@ -213,16 +231,19 @@ class Http2Exchange extends Exchange {
     } else if (trailers === undefined) stream.end(() => this.#stopRequest());
     else
       stream
-        .on('wantTrailers', () => {
-          stream.sendTrailers(trailers);
-          this.#stopRequest();
-        })
+        .on(
+          'wantTrailers',
+          this.connection.guard(() => {
+            stream.sendTrailers(trailers);
+            this.#stopRequest();
+          }),
+        )
         .end();
   }
 
   /** Tells the client not to send the rest of a request whose response is complete. */
   #stopRequest(): void {
     // Node submits trailers in an immediate, and the reset must follow them.
-    if (!this.#stream.readableEnded) setImmediate(() => this.#stream.resume().close());
+    if (!this.#stream.readableEnded) setImmediate(this.connection.guard(() => this.#stream.resume().close()));
   }
 }

@@ -24,6 +24,12 @@ const fewCalls = 64;
 /** A client that reads this much within each stall timeout is slow, not stalled. */
 const progressBytes = 262_144;
 
+/** Node passes the pending data of all HTTP/2 streams to one write, and `bytesWritten` counts that write when it starts. */
+function bytesSent(socket: Socket): number {
+  const { _handle: handle } = socket as { _handle?: { writeQueueSize?: number } | null };
+  return socket.bytesWritten - (handle?.writeQueueSize ?? 0);
+}
+
 /** One client connection, over either version of HTTP. */
 export class Connection {
   readonly port: Connections;
@@ -59,9 +65,12 @@ export class Connection {
     this.onTick?.(elapsedMs);
     for (const exchange of this.exchanges) exchange.tick(elapsedMs);
     if (this.responses.unread === 0) return;
-    const { bytesWritten } = this.socket;
+    const bytesWritten = bytesSent(this.socket);
     if (bytesWritten - this.#lastProgress.bytesWritten < progressBytes) this.#lastProgress.agoMs += elapsedMs;
-    else this.#lastProgress = { bytesWritten, agoMs: 0 };
+    else {
+      this.#lastProgress = { bytesWritten, agoMs: 0 };
+      this.responses.progressedAt = performance.now();
+    }
   }
 
   /** Many streams share a slow link, so one of them alone does not show a stall. */
@@ -79,8 +88,20 @@ export class Connection {
     this.closed();
   }
 
+  /** Wraps an event handler, so that an exception in it closes this connection instead of ending the process. */
+  guard<Args extends unknown[]>(handler: (...args: Args) => unknown): (...args: Args) => void {
+    return (...args) => {
+      try {
+        handler(...args);
+      } catch (error) {
+        // The handler may have run within one of nghttp2's callbacks, where closing the socket is not safe.
+        setImmediate(() => this.drop(`an internal error occurred on its connection: ${String(error)}`));
+      }
+    };
+  }
+
   closed(): void {
-    for (const exchange of this.exchanges) exchange.closed();
+    for (const exchange of this.exchanges) this.guard(() => exchange.closed())();
   }
 }
 
@@ -128,7 +149,7 @@ export class Connections {
   }
 
   #tick(elapsedMs: number): void {
-    for (const connection of this.#all) connection.tick(elapsedMs);
+    for (const connection of this.#all) connection.guard(() => connection.tick(elapsedMs))();
     // Stalled clients may stay as long as their memory is not needed.
     const { maxUnreadBytes, maxUnreadBytesPerConnection, stallTimeoutMs } = this.limits;
     const isExhausted = this.responses.unread >= maxUnreadBytes;

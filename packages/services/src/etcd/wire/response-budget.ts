@@ -10,6 +10,9 @@ export class ResponseBudget {
   readonly limits: PortLimits;
   unread = 0;
   reserved = 0;
+  /** The part of watch backlogs that exceeds the limit of a connection. It delays only other revisions of that size. */
+  excess = 0;
+  readonly excessWaiters: Set<() => void> = new Set();
   /** The connections with calls that wait for room, in round-robin order. */
   readonly blocked: Set<ResponseShare> = new Set();
   readonly #reservations = new Set<() => void>();
@@ -56,6 +59,8 @@ const maxReturningWrites = 128;
 /** The part of the response budget that one connection uses. */
 export class ResponseShare {
   unread = 0;
+  /** The last time at which the client was seen to read at a useful rate. */
+  progressedAt: number = Number.NEGATIVE_INFINITY;
   #reserved = 0;
   #writes = 0;
   readonly #port: ResponseBudget;
@@ -85,6 +90,27 @@ export class ResponseShare {
     this.unread += bytes;
     this.#port.unread += bytes;
     if (bytes < 0) this.#port.wake();
+  }
+
+  get maxUnread(): number {
+    return this.#port.limits.maxUnreadBytesPerConnection;
+  }
+
+  get hasRoomForExcess(): boolean {
+    return this.#port.excess < this.#port.limits.maxUnreadBytes;
+  }
+
+  addExcess(bytes: number): void {
+    this.#port.excess += bytes;
+    if (bytes >= 0 || !this.hasRoomForExcess) return;
+    for (const resume of this.#port.excessWaiters) queueMicrotask(resume);
+    this.#port.excessWaiters.clear();
+  }
+
+  /** @returns a function that cancels the wait */
+  whenRoomForExcess(resume: () => void): () => void {
+    this.#port.excessWaiters.add(resume);
+    return () => void this.#port.excessWaiters.delete(resume);
   }
 
   /**
