@@ -153,7 +153,7 @@ describe.runIf(process.platform === 'linux')('a member under a memory cap keeps 
     expect(await member.metric('synod_watches_rejected_total')).toBe(2);
 
     first.abort();
-    await native.return();
+    await native.return?.();
     await until(member, async () => (await member.metric('synod_watches')) === 0);
     for (let n = 0; n < 2; n += 1) await store.watch('key', { progress: true }).next();
   });

@@ -83,27 +83,20 @@ export async function openLogStorage(options: LogStorageOptions): Promise<LogSto
   }
 }
 
+const defaultSegmentBytes = 64 * 1024 ** 2;
+
 async function open(
   place: LogFolder,
-  {
-    cluster,
-    node,
-    configuration = 1,
-    segmentBytes = 64 * 1024 ** 2,
-    first,
-    hasEnded = false,
-  }: LogStorageOptions,
+  options: LogStorageOptions,
   release: () => Promise<void>,
 ): Promise<LogStorage> {
+  const { cluster, node, configuration = 1, first, hasEnded = false } = options;
   const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
   const files = await logFiles(place);
   const { next, needed, records, acquaintances, ...found } =
     (await recoverLog(place, files, hasEnded ? undefined : owner)) ?? newLog(owner, first);
   let { last } = files;
-  const nextNumber = (): number => {
-    last += 1;
-    return last;
-  };
+  const nextNumber = (): number => (last += 1);
   const latest = await named(place, found.snapshot, nextNumber);
   const sweeper = sweep(place);
   const journal = await beginWithRoom(place, next.records, {
@@ -112,7 +105,7 @@ async function open(
     acquaintances,
     nextNumber,
     needed,
-    segmentBytes,
+    segmentBytes: options.segmentBytes ?? defaultSegmentBytes,
     tidy: (number) => sweeper.remove((old) => old.segments.filter((one) => one < number).map(segmentName)),
   });
   const snapshots = openSnapshots({

@@ -16,7 +16,9 @@ function cluster(onFormatChange?: () => void) {
     );
   /** Starts a member with a configuration, and returns the settings of the store afterwards. */
   const start = (id: string, own: StoreSettings): StoreSettings => {
-    const notes = new Map((store.query({ type: 'notes' }) as { notes: [string, string][] }).notes);
+    const notes = new Map(
+      (store.query({ type: 'notes' }) as { notes: readonly (readonly [string, string])[] }).notes,
+    );
     const view = { id, members: ['a1', 'a2', 'a3'], notes, effective: effective() };
     for (const command of settingsCommands(own, view)) apply(command);
     return effective();

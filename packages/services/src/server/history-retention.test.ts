@@ -95,12 +95,12 @@ describe('by default', () => {
       tick();
       return size().historyQuota > allowance;
     };
-    expect([isLiftedAt(3, 'leading'), isLiftedAt(2, 'leading'), isLiftedAt(4, 'following')]).not.toContain(
+    expect([isLiftedAt(3, 'leading'), isLiftedAt(2, 'leading'), isLiftedAt(4, 'follower')]).not.toContain(
       true,
     );
     // Version 2 stands for a member that is down.
     expect([isLiftedAt(4, 'leading'), isLiftedAt(2, 'leading')]).toEqual([true, true]);
-    expect(isLiftedAt(3, 'following')).toBe(false);
+    expect(isLiftedAt(3, 'follower')).toBe(false);
   });
 });
 

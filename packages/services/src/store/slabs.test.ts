@@ -32,7 +32,7 @@ function filled() {
       const before = read();
       return {
         release,
-        expectUnchanged: () => expect(read()).toEqual(before),
+        isUnchanged: () => read().every((round, at) => round === before[at]),
         /** The memory of the store and of this reader together, as a multiple of the data. */
         memory: () =>
           [...new Set([...arrays, ...slabs.arrays])].reduce((sum, each) => sum + each.length, 0) /
@@ -58,7 +58,7 @@ describe('pinned slabs', () => {
     for (let snapshot = 0; snapshot < 5; snapshot += 1) {
       const reader = store.pin();
       store.overwrite(count / 10);
-      reader.expectUnchanged();
+      expect(reader.isUnchanged()).toBe(true);
       expect(reader.memory()).toBeLessThan(1.15);
       reader.release();
     }
@@ -70,7 +70,7 @@ describe('pinned slabs', () => {
     store.overwrite(100);
     first.release();
     store.overwrite(1000);
-    second.expectUnchanged();
+    expect(second.isUnchanged()).toBe(true);
   });
 
   it('stay unchanged and bounded if a reader never finishes, also for later readers', () => {
@@ -78,10 +78,10 @@ describe('pinned slabs', () => {
     const abandoned = store.pin();
     store.overwrite(10.5 * count);
     const later = store.pin();
-    abandoned.expectUnchanged();
+    expect(abandoned.isUnchanged()).toBe(true);
     abandoned.release();
     store.overwrite(count / 2);
-    later.expectUnchanged();
+    expect(later.isUnchanged()).toBe(true);
     expect(store.slabs.bytes).toBeLessThan(2.1 * count * length);
   });
 });

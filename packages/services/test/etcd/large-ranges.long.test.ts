@@ -128,7 +128,7 @@ it('keeps no copy of the store for concurrent, unread or abandoned ranges', asyn
     await eventually(() => call('Txn', { success }));
   }
   const session = connect(url, { maxSessionMemory: 1000 }).on('error', () => {});
-  onTestFinished(() => void session.destroy());
+  onTestFinished(() => session.destroy());
   const before = await rss();
   // Together they would have 800 MB.
   const ranges = Array.from({ length: 40 }, () => requestRange(session, prefix));
