@@ -119,7 +119,7 @@ function requestRange(session: ClientHttp2Session, request: object, headers = {}
 }
 
 it('keeps no copy of the store for concurrent, unread or abandoned ranges', async () => {
-  const { call, url, alongside, rss } = await smallHeapMember({ maxRangeMemoryBytes: 100 * mebibyte });
+  const { call, url, alongside, rss } = await smallHeapMember({ maxRangeMemoryBytes: 200 * mebibyte });
   const value = Buffer.alloc(50_000);
   for (let from = 0; from < 400; from += 20) {
     const success = Array.from({ length: 20 }, (_, at) => ({

@@ -9,7 +9,7 @@ it.each([
   [{ services: true, nodes: 5 }, /3 nodes: leave out --nodes/],
   [{ services: true, rounds: 0 }, /--rounds must be at least 1/],
   [{ life: 1, earlier: '/nowhere' }, /nowhere has no built clone of synod/],
-  [{ seed: 1 }, /--seed is for --rounds, --log, --services and --life/],
+  [{ seed: 1 }, /--seed is for --rounds, --log, --services, --life and --soak/],
 ])('synod cluster refuses %j, and says what to do', async (options, message) => {
   await expect(clusterCommand({ ...usual, ...options })).rejects.toThrow(message);
 });
