@@ -139,14 +139,19 @@ function watchOver(member: EtcdMember, calls: Calls): () => void {
       // The next tick tries again.
     }
   });
+  let lastPosition = '';
   return () => {
+    ticks += 1;
+    // A full status is most of an idle member's CPU time, so it is read less often while nothing happens.
+    const position = `${service.machine.index} ${service.standing()?.ballot}`;
+    if (member.hasState && alone === 0 && position === lastPosition && ticks % tending !== 0) return;
+    lastPosition = position;
     const { leader, joining, applied, index } = member.look();
     alone = leader === undefined ? alone + 1 : 0;
     if (!member.hasState && leader !== undefined) getState();
     if (alone * tick >= member.timeouts.startupMs)
       member.hasState ||= joining === undefined && applied >= index;
     if (alone * tick >= member.timeouts.leaderlessMs) calls.endLeaderless();
-    ticks += 1;
     if (member.hasState && ticks % tending === 0) tendNotes();
   };
 }
