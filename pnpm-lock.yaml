@@ -48,7 +48,7 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
-  packages/compiler:
+  packages/checker/compiler:
     dependencies:
       '@synod/spec':
         specifier: workspace:*
@@ -57,7 +57,7 @@ importers:
         specifier: workspace:*
         version: link:../tla
 
-  packages/conformance:
+  packages/checker/conformance:
     dependencies:
       '@synod/compiler':
         specifier: workspace:*
@@ -78,22 +78,13 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
-  packages/consensus:
-    dependencies:
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../tla
-
-  packages/linearizable:
+  packages/checker/linearizable:
     dependencies:
       '@synod/options':
         specifier: workspace:*
-        version: link:../options
+        version: link:../../shared/options
 
-  packages/liveness:
+  packages/checker/liveness:
     dependencies:
       '@synod/spec':
         specifier: workspace:*
@@ -104,16 +95,30 @@ importers:
     devDependencies:
       '@synod/consensus':
         specifier: workspace:*
-        version: link:../consensus
+        version: link:../../consensus
       '@synod/paxos':
         specifier: workspace:*
-        version: link:../paxos
+        version: link:../../paxos
 
-  packages/log:
+  packages/checker/spec:
+    dependencies:
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+
+  packages/checker/tla: {}
+
+  packages/checker/tlc:
+    dependencies:
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+
+  packages/cluster/log:
     dependencies:
       '@synod/recorder':
         specifier: workspace:*
-        version: link:../recorder
+        version: link:../../shared/recorder
       '@synod/replica':
         specifier: workspace:*
         version: link:../replica
@@ -124,43 +129,7 @@ importers:
         specifier: workspace:*
         version: link:../runtime
 
-  packages/multipaxos:
-    dependencies:
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../tla
-      '@synod/voting':
-        specifier: workspace:*
-        version: link:../voting
-
-  packages/options: {}
-
-  packages/paxos:
-    dependencies:
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../tla
-      '@synod/voting':
-        specifier: workspace:*
-        version: link:../voting
-
-  packages/recorder:
-    dependencies:
-      '@synod/options':
-        specifier: workspace:*
-        version: link:../options
-    devDependencies:
-      '@synod/conformance':
-        specifier: workspace:*
-        version: link:../conformance
-
-  packages/replica:
+  packages/cluster/replica:
     dependencies:
       '@synod/roles':
         specifier: workspace:*
@@ -168,31 +137,31 @@ importers:
     devDependencies:
       '@synod/multipaxos':
         specifier: workspace:*
-        version: link:../multipaxos
+        version: link:../../multipaxos
 
-  packages/roles:
+  packages/cluster/roles:
     devDependencies:
       '@synod/paxos':
         specifier: workspace:*
-        version: link:../paxos
+        version: link:../../paxos
       '@synod/spec':
         specifier: workspace:*
-        version: link:../spec
+        version: link:../../checker/spec
       '@synod/tla':
         specifier: workspace:*
-        version: link:../tla
+        version: link:../../checker/tla
 
-  packages/runtime:
+  packages/cluster/runtime:
     dependencies:
       '@msgpack/msgpack':
         specifier: 3.1.3
         version: 3.1.3
       '@synod/options':
         specifier: workspace:*
-        version: link:../options
+        version: link:../../shared/options
       '@synod/recorder':
         specifier: workspace:*
-        version: link:../recorder
+        version: link:../../shared/recorder
       '@synod/roles':
         specifier: workspace:*
         version: link:../roles
@@ -206,7 +175,7 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
-  packages/services:
+  packages/cluster/services:
     dependencies:
       '@msgpack/msgpack':
         specifier: 3.1.3
@@ -229,13 +198,13 @@ importers:
     devDependencies:
       '@synod/conformance':
         specifier: workspace:*
-        version: link:../conformance
+        version: link:../../checker/conformance
 
-  packages/simulator:
+  packages/cluster/simulator:
     dependencies:
       '@synod/options':
         specifier: workspace:*
-        version: link:../options
+        version: link:../../shared/options
       '@synod/replica':
         specifier: workspace:*
         version: link:../replica
@@ -245,27 +214,64 @@ importers:
     devDependencies:
       '@synod/conformance':
         specifier: workspace:*
-        version: link:../conformance
+        version: link:../../checker/conformance
       '@synod/multipaxos':
         specifier: workspace:*
-        version: link:../multipaxos
+        version: link:../../multipaxos
       '@synod/paxos':
         specifier: workspace:*
-        version: link:../paxos
+        version: link:../../paxos
       '@synod/spec':
         specifier: workspace:*
-        version: link:../spec
+        version: link:../../checker/spec
       '@synod/tla':
         specifier: workspace:*
-        version: link:../tla
+        version: link:../../checker/tla
 
-  packages/spec:
+  packages/consensus:
     dependencies:
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
       '@synod/tla':
         specifier: workspace:*
-        version: link:../tla
+        version: link:../checker/tla
 
-  packages/tla: {}
+  packages/multipaxos:
+    dependencies:
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      '@synod/voting':
+        specifier: workspace:*
+        version: link:../voting
+
+  packages/paxos:
+    dependencies:
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      '@synod/voting':
+        specifier: workspace:*
+        version: link:../voting
+
+  packages/shared/options: {}
+
+  packages/shared/recorder:
+    dependencies:
+      '@synod/options':
+        specifier: workspace:*
+        version: link:../options
+    devDependencies:
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../../checker/conformance
 
   packages/voting:
     dependencies:
@@ -274,34 +280,34 @@ importers:
         version: link:../consensus
       '@synod/spec':
         specifier: workspace:*
-        version: link:../spec
+        version: link:../checker/spec
       '@synod/tla':
         specifier: workspace:*
-        version: link:../tla
+        version: link:../checker/tla
 
-  tools/bench:
+  tools/dev/bench:
     dependencies:
       '@synod/conformance':
         specifier: workspace:*
-        version: link:../../packages/conformance
+        version: link:../../../packages/checker/conformance
       '@synod/log':
         specifier: workspace:*
-        version: link:../../packages/log
+        version: link:../../../packages/cluster/log
       '@synod/paxos':
         specifier: workspace:*
-        version: link:../../packages/paxos
+        version: link:../../../packages/paxos
       '@synod/services':
         specifier: workspace:*
-        version: link:../../packages/services
+        version: link:../../../packages/cluster/services
       '@synod/spec':
         specifier: workspace:*
-        version: link:../../packages/spec
+        version: link:../../../packages/checker/spec
       '@synod/tla':
         specifier: workspace:*
-        version: link:../../packages/tla
+        version: link:../../../packages/checker/tla
       '@synod/tlc':
         specifier: workspace:*
-        version: link:../tlc
+        version: link:../../../packages/checker/tlc
       cli-table3:
         specifier: 0.6.5
         version: 0.6.5
@@ -311,103 +317,12 @@ importers:
     devDependencies:
       '@synod/linearizable':
         specifier: workspace:*
-        version: link:../../packages/linearizable
+        version: link:../../../packages/checker/linearizable
       etcd3:
         specifier: 1.1.2
         version: 1.1.2
 
-  tools/mutants:
-    dependencies:
-      '@synod/conformance':
-        specifier: workspace:*
-        version: link:../../packages/conformance
-      '@synod/consensus':
-        specifier: workspace:*
-        version: link:../../packages/consensus
-      '@synod/log':
-        specifier: workspace:*
-        version: link:../../packages/log
-      '@synod/multipaxos':
-        specifier: workspace:*
-        version: link:../../packages/multipaxos
-      '@synod/paxos':
-        specifier: workspace:*
-        version: link:../../packages/paxos
-      '@synod/replica':
-        specifier: workspace:*
-        version: link:../../packages/replica
-      '@synod/roles':
-        specifier: workspace:*
-        version: link:../../packages/roles
-      '@synod/services':
-        specifier: workspace:*
-        version: link:../../packages/services
-      '@synod/simulator':
-        specifier: workspace:*
-        version: link:../../packages/simulator
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../../packages/spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../../packages/tla
-      '@synod/voting':
-        specifier: workspace:*
-        version: link:../../packages/voting
-      acorn:
-        specifier: 8.19.0
-        version: 8.19.0
-      acorn-walk:
-        specifier: 8.3.5
-        version: 8.3.5
-
-  tools/page:
-    dependencies:
-      '@synod/compiler':
-        specifier: workspace:*
-        version: link:../../packages/compiler
-      '@synod/conformance':
-        specifier: workspace:*
-        version: link:../../packages/conformance
-      '@synod/replica':
-        specifier: workspace:*
-        version: link:../../packages/replica
-      '@synod/roles':
-        specifier: workspace:*
-        version: link:../../packages/roles
-      '@synod/simulator':
-        specifier: workspace:*
-        version: link:../../packages/simulator
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../../packages/spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../../packages/tla
-    devDependencies:
-      '@codemirror/commands':
-        specifier: 6.11.2
-        version: 6.11.2
-      '@codemirror/lint':
-        specifier: 6.9.8
-        version: 6.9.8
-      '@codemirror/state':
-        specifier: 6.7.6
-        version: 6.7.6
-      '@codemirror/view':
-        specifier: 6.44.3
-        version: 6.44.3
-      '@synod/specrefs':
-        specifier: workspace:*
-        version: link:../specrefs
-      esbuild:
-        specifier: 0.28.2
-        version: 0.28.2
-      preact:
-        specifier: 11.3.0
-        version: 11.3.0
-
-  tools/setup:
+  tools/dev/setup:
     devDependencies:
       '@arethetypeswrong/core':
         specifier: 0.18.5
@@ -423,73 +338,73 @@ importers:
         version: 7.60.1(@types/node@20.19.25)
       '@synod/compiler':
         specifier: workspace:*
-        version: link:../../packages/compiler
+        version: link:../../../packages/checker/compiler
       '@synod/conformance':
         specifier: workspace:*
-        version: link:../../packages/conformance
+        version: link:../../../packages/checker/conformance
       '@synod/consensus':
         specifier: workspace:*
-        version: link:../../packages/consensus
+        version: link:../../../packages/consensus
       '@synod/linearizable':
         specifier: workspace:*
-        version: link:../../packages/linearizable
+        version: link:../../../packages/checker/linearizable
       '@synod/liveness':
         specifier: workspace:*
-        version: link:../../packages/liveness
+        version: link:../../../packages/checker/liveness
       '@synod/log':
         specifier: workspace:*
-        version: link:../../packages/log
+        version: link:../../../packages/cluster/log
       '@synod/multipaxos':
         specifier: workspace:*
-        version: link:../../packages/multipaxos
+        version: link:../../../packages/multipaxos
       '@synod/mutants':
         specifier: workspace:*
-        version: link:../mutants
+        version: link:../../selfcheck/mutants
       '@synod/options':
         specifier: workspace:*
-        version: link:../../packages/options
+        version: link:../../../packages/shared/options
       '@synod/page':
         specifier: workspace:*
-        version: link:../page
+        version: link:../../page
       '@synod/paxos':
         specifier: workspace:*
-        version: link:../../packages/paxos
+        version: link:../../../packages/paxos
       '@synod/recorder':
         specifier: workspace:*
-        version: link:../../packages/recorder
+        version: link:../../../packages/shared/recorder
       '@synod/replica':
         specifier: workspace:*
-        version: link:../../packages/replica
+        version: link:../../../packages/cluster/replica
       '@synod/roles':
         specifier: workspace:*
-        version: link:../../packages/roles
+        version: link:../../../packages/cluster/roles
       '@synod/runtime':
         specifier: workspace:*
-        version: link:../../packages/runtime
+        version: link:../../../packages/cluster/runtime
       '@synod/services':
         specifier: workspace:*
-        version: link:../../packages/services
+        version: link:../../../packages/cluster/services
       '@synod/simulator':
         specifier: workspace:*
-        version: link:../../packages/simulator
+        version: link:../../../packages/cluster/simulator
       '@synod/spec':
         specifier: workspace:*
-        version: link:../../packages/spec
+        version: link:../../../packages/checker/spec
       '@synod/specrefs':
         specifier: workspace:*
-        version: link:../specrefs
+        version: link:../../selfcheck/specrefs
       '@synod/tla':
         specifier: workspace:*
-        version: link:../../packages/tla
+        version: link:../../../packages/checker/tla
       '@synod/tlc':
         specifier: workspace:*
-        version: link:../tlc
+        version: link:../../../packages/checker/tlc
       '@synod/trace':
         specifier: workspace:*
-        version: link:../trace
+        version: link:../../trace
       '@synod/voting':
         specifier: workspace:*
-        version: link:../../packages/voting
+        version: link:../../../packages/voting
       '@vitest/coverage-v8':
         specifier: 4.1.12
         version: 4.1.12(vitest@4.1.12)
@@ -524,17 +439,108 @@ importers:
         specifier: 4.1.12
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.25)(@vitest/coverage-v8@4.1.12)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.15)(yaml@2.9.1)
 
-  tools/specrefs:
+  tools/page:
+    dependencies:
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../../packages/checker/compiler
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../../packages/checker/conformance
+      '@synod/replica':
+        specifier: workspace:*
+        version: link:../../packages/cluster/replica
+      '@synod/roles':
+        specifier: workspace:*
+        version: link:../../packages/cluster/roles
+      '@synod/simulator':
+        specifier: workspace:*
+        version: link:../../packages/cluster/simulator
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../../packages/checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../../packages/checker/tla
+    devDependencies:
+      '@codemirror/commands':
+        specifier: 6.11.2
+        version: 6.11.2
+      '@codemirror/lint':
+        specifier: 6.9.8
+        version: 6.9.8
+      '@codemirror/state':
+        specifier: 6.7.6
+        version: 6.7.6
+      '@codemirror/view':
+        specifier: 6.44.3
+        version: 6.44.3
+      '@synod/specrefs':
+        specifier: workspace:*
+        version: link:../selfcheck/specrefs
+      esbuild:
+        specifier: 0.28.2
+        version: 0.28.2
+      preact:
+        specifier: 11.3.0
+        version: 11.3.0
+
+  tools/selfcheck/mutants:
+    dependencies:
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../../../packages/checker/conformance
+      '@synod/consensus':
+        specifier: workspace:*
+        version: link:../../../packages/consensus
+      '@synod/log':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/log
+      '@synod/multipaxos':
+        specifier: workspace:*
+        version: link:../../../packages/multipaxos
+      '@synod/paxos':
+        specifier: workspace:*
+        version: link:../../../packages/paxos
+      '@synod/replica':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/replica
+      '@synod/roles':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/roles
+      '@synod/services':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/services
+      '@synod/simulator':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/simulator
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../../../packages/checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../../../packages/checker/tla
+      '@synod/voting':
+        specifier: workspace:*
+        version: link:../../../packages/voting
+      acorn:
+        specifier: 8.19.0
+        version: 8.19.0
+      acorn-walk:
+        specifier: 8.3.5
+        version: 8.3.5
+
+  tools/selfcheck/specrefs:
     dependencies:
       '@sveltejs/acorn-typescript':
         specifier: 1.0.13
         version: 1.0.13(acorn@8.19.0)
       '@synod/compiler':
         specifier: workspace:*
-        version: link:../../packages/compiler
+        version: link:../../../packages/checker/compiler
       '@synod/tla':
         specifier: workspace:*
-        version: link:../../packages/tla
+        version: link:../../../packages/checker/tla
       acorn:
         specifier: 8.19.0
         version: 8.19.0
@@ -543,11 +549,29 @@ importers:
         specifier: workspace:*
         version: link:../mutants
 
-  tools/tlc:
+  tools/selfcheck/trials:
     dependencies:
+      '@synod/linearizable':
+        specifier: workspace:*
+        version: link:../../../packages/checker/linearizable
+      '@synod/log':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/log
+      '@synod/roles':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/roles
+      '@synod/runtime':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/runtime
+      '@synod/services':
+        specifier: workspace:*
+        version: link:../../../packages/cluster/services
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../../../packages/checker/spec
       '@synod/tla':
         specifier: workspace:*
-        version: link:../../packages/tla
+        version: link:../../../packages/checker/tla
 
   tools/trace:
     dependencies:
@@ -562,28 +586,28 @@ importers:
         version: 1.0.13(acorn@8.19.0)
       '@synod/compiler':
         specifier: workspace:*
-        version: link:../../packages/compiler
+        version: link:../../packages/checker/compiler
       '@synod/conformance':
         specifier: workspace:*
-        version: link:../../packages/conformance
+        version: link:../../packages/checker/conformance
       '@synod/consensus':
         specifier: workspace:*
         version: link:../../packages/consensus
       '@synod/linearizable':
         specifier: workspace:*
-        version: link:../../packages/linearizable
+        version: link:../../packages/checker/linearizable
       '@synod/liveness':
         specifier: workspace:*
-        version: link:../../packages/liveness
+        version: link:../../packages/checker/liveness
       '@synod/log':
         specifier: workspace:*
-        version: link:../../packages/log
+        version: link:../../packages/cluster/log
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../packages/multipaxos
       '@synod/mutants':
         specifier: workspace:*
-        version: link:../mutants
+        version: link:../selfcheck/mutants
       '@synod/page':
         specifier: workspace:*
         version: link:../page
@@ -592,31 +616,31 @@ importers:
         version: link:../../packages/paxos
       '@synod/roles':
         specifier: workspace:*
-        version: link:../../packages/roles
+        version: link:../../packages/cluster/roles
       '@synod/runtime':
         specifier: workspace:*
-        version: link:../../packages/runtime
+        version: link:../../packages/cluster/runtime
       '@synod/services':
         specifier: workspace:*
-        version: link:../../packages/services
+        version: link:../../packages/cluster/services
       '@synod/simulator':
         specifier: workspace:*
-        version: link:../../packages/simulator
+        version: link:../../packages/cluster/simulator
       '@synod/spec':
         specifier: workspace:*
-        version: link:../../packages/spec
+        version: link:../../packages/checker/spec
       '@synod/specrefs':
         specifier: workspace:*
-        version: link:../specrefs
+        version: link:../selfcheck/specrefs
       '@synod/tla':
         specifier: workspace:*
-        version: link:../../packages/tla
+        version: link:../../packages/checker/tla
       '@synod/tlc':
         specifier: workspace:*
-        version: link:../tlc
+        version: link:../../packages/checker/tlc
       '@synod/trials':
         specifier: workspace:*
-        version: link:../trials
+        version: link:../selfcheck/trials
       '@synod/voting':
         specifier: workspace:*
         version: link:../../packages/voting
@@ -663,30 +687,6 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
-
-  tools/trials:
-    dependencies:
-      '@synod/linearizable':
-        specifier: workspace:*
-        version: link:../../packages/linearizable
-      '@synod/log':
-        specifier: workspace:*
-        version: link:../../packages/log
-      '@synod/roles':
-        specifier: workspace:*
-        version: link:../../packages/roles
-      '@synod/runtime':
-        specifier: workspace:*
-        version: link:../../packages/runtime
-      '@synod/services':
-        specifier: workspace:*
-        version: link:../../packages/services
-      '@synod/spec':
-        specifier: workspace:*
-        version: link:../../packages/spec
-      '@synod/tla':
-        specifier: workspace:*
-        version: link:../../packages/tla
 
 packages:
 

@@ -1,13 +1,15 @@
 packages:
   - .
   - packages/*
+  - packages/{checker,cluster,shared}/*
   - tools/*
+  - tools/{selfcheck,dev}/*
 # What it would build or download at install time is not needed: it ships ready to run.
 allowBuilds:
   esbuild: false
-# What a package may be used with, vitest say, is installed where it is used: by tools/setup.
+# What a package may be used with, vitest say, is installed where it is used: by tools/dev/setup.
 autoInstallPeers: false
-# The tools of the whole clone. They are dependencies of tools/setup and tools/trace, because whoever installs the
+# The tools of the whole clone. They are dependencies of tools/dev/setup and tools/trace, because whoever installs the
 # top-level package from a git URL gets its devDependencies too; node_modules/.bin has them all the same.
 publicHoistPattern:
   - '@biomejs/biome'

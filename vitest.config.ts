@@ -25,11 +25,11 @@ class DearestFirst extends BaseSequencer {
 
 export default defineConfig({
   test: {
-    reporters: ['default', './tools/setup/closing-line.mjs'],
-    include: [`{packages,tools}/*/{src,test}/**/${tier === 'long' ? '*.long.test.ts' : '*.test.ts'}`],
+    reporters: ['default', './tools/dev/setup/closing-line.mjs'],
+    include: [`{packages,tools}/{*,*/*}/{src,test}/**/${tier === 'long' ? '*.long.test.ts' : '*.test.ts'}`],
     exclude: tier === 'quick' ? [...configDefaults.exclude, '**/*.long.test.ts'] : configDefaults.exclude,
-    setupFiles: ['./tools/setup/seed.mjs'],
-    globalSetup: tier === 'quick' ? [] : ['./tools/setup/quick-java.mjs'],
+    setupFiles: ['./tools/dev/setup/seed.mjs'],
+    globalSetup: tier === 'quick' ? [] : ['./tools/dev/setup/quick-java.mjs'],
     // Files share a process and what it has imported: to start one for each file, or for each package, took as long as many tests.
     // So a test compares what is open in its process, or what is in its environment, with what was there before.
     isolate: false,
@@ -37,7 +37,7 @@ export default defineConfig({
     maxWorkers: availableParallelism() + (tier === 'quick' ? 0 : 1),
     sequence: { sequencer: DearestFirst },
     // Built packages need no transforming, and Node loads them faster by itself.
-    server: { deps: { external: [/\/(?:packages|tools)\/[^/]+\/dist\//] } },
+    server: { deps: { external: [/\/(?:packages|tools)\/(?:[^/]+\/){1,2}dist\//] } },
     // A test that hangs must end; how fast the machine is must decide nothing.
     testTimeout: 300_000,
     hookTimeout: 300_000,

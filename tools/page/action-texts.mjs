@@ -108,13 +108,13 @@ function functionLines(text, first) {
 
 /** The functions of the roles that say which action they take. */
 function programFunctions(workspace) {
-  const folder = join(workspace, 'packages/roles/src');
+  const folder = join(workspace, 'packages/cluster/roles/src');
   const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!\.test)\.ts$/.test(file));
   return files.toSorted().flatMap((file) => {
     const text = readFileSync(join(folder, file), 'utf8');
     return [...text.matchAll(/@spec (\w+!\w+)(?: \(\w+\))?\n/g)].map(({ 1: of, index }) => {
       const first = text.slice(0, index).split('\n').length;
-      return { of, file: `packages/roles/src/${file}`, lines: functionLines(text, first) };
+      return { of, file: `packages/cluster/roles/src/${file}`, lines: functionLines(text, first) };
     });
   });
 }

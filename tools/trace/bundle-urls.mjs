@@ -14,7 +14,9 @@ export function withUrls({ workspace, bundle, entries, dependencies }) {
   const pattern = /new URL\((['"])(\.[^'"]+)\1, import\.meta\.url\)|import\.meta\.url/g;
 
   function urlOf(file) {
-    const [, folder, inPackage] = /^((?:packages|tools)\/[^/]+)\/(.*)$/.exec(relative(workspace, file));
+    const [, folder, inPackage] = /^(.*?)\/((?:dist|library|src|package\.json)\b.*)$/.exec(
+      relative(workspace, file),
+    );
     if (join(workspace, folder) === import.meta.dirname) return ['import.meta.url', relative(bundle, file)];
     const { name } = JSON.parse(readFileSync(join(workspace, folder, 'package.json'), 'utf8'));
     if (!Object.hasOwn(dependencies, name)) {

@@ -19,10 +19,10 @@ const entries = {
   'check-worker': 'tools/trace/dist/check/check-worker.js',
   'simulate-worker': 'tools/trace/dist/simulate/simulate-worker.js',
   'node-process': 'tools/trace/dist/cluster/node-process.js',
-  'member-process': 'tools/trials/dist/member-process.js',
+  'member-process': 'tools/selfcheck/trials/dist/member-process.js',
   'server-process': 'tools/trace/dist/serve/server-process.js',
-  'explore-worker': 'packages/compiler/dist/run/explore/worker.js',
-  'load-program': 'packages/compiler/dist/code/load-program.js',
+  'explore-worker': 'packages/checker/compiler/dist/run/explore/worker.js',
+  'load-program': 'packages/checker/compiler/dist/code/load-program.js',
 };
 
 const { outputFiles } = await build({

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { packageFolder } from '../../dev/setup/packages.mjs';
 import { bundled, expected } from './bundled-packages.js';
 
 it('bundles the entry points that docs/page.md names for a browser, and they need nothing of Node', async () => {
@@ -17,8 +18,10 @@ it('bundles the entry points that docs/page.md names for a browser, and they nee
       ?.match(/^\| `.*?\|/gm)
       ?.join()
       .matchAll(/`synod(.*?)`/g) ?? [],
-    ([, name]) =>
-      join(root, exports[`.${name}`]?.default.replace('dist', 'packages') ?? `no entry point ${name}`),
+    ([, name]) => {
+      const [, , folder = '', ...file] = exports[`.${name}`]?.default.split('/') ?? [];
+      return join(root, packageFolder(root, folder), ...file);
+    },
   );
   expect(named.length).toBeGreaterThan(10);
   const input = `const { stdout } = process;

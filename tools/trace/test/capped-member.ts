@@ -6,12 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { encodeFrame } from '../../../packages/runtime/src/transport/wire/codec.js';
-import { encodeData } from '../../../packages/services/src/data.js';
+import { encodeFrame } from '../../../packages/cluster/runtime/src/transport/wire/codec.js';
+import { encodeData } from '../../../packages/cluster/services/src/data.js';
 import {
   encodeServiceRequest,
   type ServiceRequest,
-} from '../../../packages/services/src/server/service-wire.js';
+} from '../../../packages/cluster/services/src/server/service-wire.js';
 import { freePorts } from '../src/cluster/local-cluster.js';
 import { main } from './synod.js';
 

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { frameMessage } from '../../../packages/services/src/etcd/wire/grpc.js';
+import { frameMessage } from '../../../packages/cluster/services/src/etcd/wire/grpc.js';
 import {
   grpcHeadersFrame,
   http1Post,
@@ -10,7 +10,7 @@ import {
   startCall,
   statusOf,
   unfinished,
-} from '../../../packages/services/test/etcd/raw-clients.js';
+} from '../../../packages/cluster/services/test/etcd/raw-clients.js';
 import { cappedMember, openSocket, write } from './capped-member.js';
 
 const key = Buffer.from('large');

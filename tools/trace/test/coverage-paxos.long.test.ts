@@ -10,7 +10,7 @@ import {
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Subject, subject } from './agree/materials.js';
 
-const executions = join(import.meta.dirname, '..', '..', '..', 'traces', 'executions');
+const executions = join(import.meta.dirname, '../../../traces/executions');
 const actions = ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'];
 
 describe('what the recorded executions exercise of MCPaxosTiny', () => {

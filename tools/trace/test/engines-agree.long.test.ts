@@ -4,7 +4,7 @@ import type { TransitionSystem } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { bruteForce } from '../../../packages/conformance/test/oracle/brute-force.js';
+import { bruteForce } from '../../../packages/checker/conformance/test/oracle/brute-force.js';
 import { validateWithTlc } from '../src/validate/tlc/validate-with-tlc.js';
 import { type Said, saidByOracle, saidBySpace, saidByTlc, traceOf } from './agree/answers.js';
 import { type Case, cases, caseText } from './agree/cases.js';

@@ -16,7 +16,7 @@ import { main, root, synod } from './synod.js';
 
 const slow = { timeout: 60_000 };
 const one = join(root, 'traces/tlc/MCPaxosOne');
-const fixture = (name: string): string => join(root, 'packages/tla/fixtures', name);
+const fixture = (name: string): string => join(root, 'packages/checker/tla/fixtures', name);
 
 let folder = '';
 beforeEach(() => {

@@ -22,8 +22,8 @@ import { InputError, describe as inWords } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root } from './synod.js';
 
-const fixtures = join(root, 'packages/tla/fixtures');
-const outputs = join(root, 'packages/tla/test/outputs');
+const fixtures = join(root, 'packages/checker/tla/fixtures');
+const outputs = join(root, 'packages/checker/tla/test/outputs');
 const exportOf = (model: string): string => join(root, 'traces/tlc', model);
 
 /** Those whose graph is kept. The largest take long: `npm run trials` sets `SYNOD_MODELS=all`. */

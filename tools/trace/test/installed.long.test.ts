@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packWhole } from '../../setup/test/tarballs.js';
+import { packWhole } from '../../dev/setup/test/tarballs.js';
 import { root } from './synod.js';
 import { runAction, runWorkflow } from './workflow.js';
 

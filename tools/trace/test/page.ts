@@ -80,7 +80,7 @@ function installed(): string {
     if (!name.startsWith('.') && name !== '@synod')
       symlinkSync(join(there, name), join(modules, name), 'dir');
   }
-  const assembled = spawnSync(process.execPath, [join(root, 'tools/setup/run.cjs'), 'whole'], {
+  const assembled = spawnSync(process.execPath, [join(root, 'tools/dev/setup/run.cjs'), 'whole'], {
     encoding: 'utf8',
   });
   if (assembled.status !== 0) throw new Error(assembled.stderr);

@@ -132,7 +132,7 @@ it('the program of the documentation changes a key, and hears of it', async () =
   const page = readFileSync(join(root, 'docs/services.md'), 'utf8');
   const code = /```js\n(import \{ connectStore \}.*?)```/su.exec(page)?.[1] ?? '';
   const file = join(place, 'pears.mjs');
-  const services = new URL('../../../packages/services/dist/index.js', import.meta.url).href;
+  const services = new URL('../../../packages/cluster/services/dist/index.js', import.meta.url).href;
   // Somebody may run a store at the addresses of the page.
   writeFileSync(
     file,

@@ -66,7 +66,7 @@ describe.skipIf(!existsSync(browserPath))('the sign-up example, in a browser', (
       bundle: true,
       format: 'esm',
       platform: 'node',
-      alias: { 'synod/services': join(root, 'packages/services/dist/index.js') },
+      alias: { 'synod/services': join(root, 'packages/cluster/services/dist/index.js') },
       banner: {
         js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
       },

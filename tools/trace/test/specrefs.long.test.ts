@@ -103,7 +103,7 @@ describe('an export whose specification has changed since', () => {
       'by a new definition',
       'Send(m) ==',
       'Quiet == msgs = {}\n\nSend(m) ==',
-      ': Quiet has no counterpart in packages/paxos: it needs an exported function of its name with "@spec Paxos!Quiet", or a reason in tools/specrefs/src/exceptions.ts',
+      ': Quiet has no counterpart in packages/paxos: it needs an exported function of its name with "@spec Paxos!Quiet", or a reason in tools/selfcheck/specrefs/src/exceptions.ts',
     ],
     [
       'by the first of several changes',

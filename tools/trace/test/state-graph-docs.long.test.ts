@@ -70,9 +70,9 @@ describe('the schema', () => {
   const files = [
     ...exports,
     ...['Lab-tlchead.dot', 'Val-tlc174.dump', 'ConST-tlc173.out', 'BadL.json', 'Lz-tlc174.dump'].map(
-      (name) => `packages/tla/fixtures/${name}`,
+      (name) => `packages/checker/tla/fixtures/${name}`,
     ),
-    'packages/tla/test/outputs/Lasso.tool',
+    'packages/checker/tla/test/outputs/Lasso.tool',
   ];
 
   it('that is published is the one of the tests', () => {
@@ -105,8 +105,8 @@ describe('the schema', () => {
 
 describe('Graphviz', () => {
   it.each([
-    'packages/tla/fixtures/Lab-tlchead.dot',
-    'packages/tla/fixtures/Val-tlc174.dump',
+    'packages/checker/tla/fixtures/Lab-tlchead.dot',
+    'packages/checker/tla/fixtures/Val-tlc174.dump',
     'traces/tlc/MCPaxosOne',
   ])('draws %s, every state and step once', { timeout: 60_000 }, async (file) => {
     const exported: ExportedGraph = await openGraph(join(root, file));

@@ -43,7 +43,7 @@ describe('synod story', () => {
   it('tells one as it is written down, without colours where there is no terminal', async () => {
     const { status, stdout } = await synod(['story', 'duel'], { env: { FORCE_COLOR: '1', CI: '1' } });
     expect(status).toBe(0);
-    expect(stdout).toBe(readFileSync(join(root, 'packages/simulator/stories/duel.txt'), 'utf8'));
+    expect(stdout).toBe(readFileSync(join(root, 'packages/cluster/simulator/stories/duel.txt'), 'utf8'));
   });
 
   it('prints a schedule that can be told again, and that synod simulate conforms', async () => {

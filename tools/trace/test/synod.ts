@@ -16,6 +16,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, vi } from 'vitest';
+import { packageFolder } from '../../dev/setup/packages.mjs';
 
 export const root: string = resolve(import.meta.dirname, '../../..');
 
@@ -152,20 +153,20 @@ export async function synodWith(
     const changed = ['consensus', 'voting', 'paxos', ...reader];
     copy('tools/trace');
     // It has the table of the specifications.
-    copy('tools/mutants');
-    for (const name of changed) copy(`packages/${name}`);
+    copy('tools/selfcheck/mutants');
+    for (const name of changed) copy(packageFolder(root, name));
     const modules = join(tree, 'node_modules');
-    for (const folder of ['tools/trace', ...reader.map((name) => `packages/${name}`)]) {
+    for (const folder of ['tools/trace', ...reader.map((name) => packageFolder(root, name))]) {
       link(
         join(root, folder, 'node_modules'),
         modules,
         (name) => !changed.includes(name) && name !== 'mutants',
       );
     }
-    for (const name of changed) link1(join(tree, 'packages', name), join(modules, '@synod', name));
-    link1(join(tree, 'tools/mutants'), join(modules, '@synod/mutants'));
+    for (const name of changed) link1(join(tree, packageFolder(root, name)), join(modules, '@synod', name));
+    link1(join(tree, 'tools/selfcheck/mutants'), join(modules, '@synod/mutants'));
 
-    const file = join(tree, 'packages', change.package, 'dist', change.file);
+    const file = join(tree, packageFolder(root, change.package), 'dist', change.file);
     const text = readFileSync(file, 'utf8');
     if (!text.includes(change.from)) throw new Error(`${change.file} has no ${change.from}`);
     writeFileSync(file, text.replace(change.from, change.to));

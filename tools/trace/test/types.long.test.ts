@@ -53,10 +53,12 @@ describe('synod types', () => {
     const { status, stdout, stderr } = await synod([
       'types',
       '--spec',
-      'packages/conformance/test/lock/Lock.tla',
+      'packages/checker/conformance/test/lock/Lock.tla',
     ]);
     expect([status, stderr]).toEqual([0, '']);
-    expect(stdout).toBe(readFileSync(join(root, 'packages/conformance/test/lock/lock-words.ts'), 'utf8'));
+    expect(stdout).toBe(
+      readFileSync(join(root, 'packages/checker/conformance/test/lock/lock-words.ts'), 'utf8'),
+    );
   });
 
   it.each([

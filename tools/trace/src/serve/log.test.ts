@@ -8,7 +8,7 @@ afterEach(() => vi.restoreAllMocks());
 
 /** The events that a member of a store can log, each with the text around it. */
 const events = ['runtime', 'log', 'services'].flatMap((name) => {
-  const folder = join(root, 'packages', name, 'src');
+  const folder = join(root, 'packages/cluster', name, 'src');
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
   return files
     .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))

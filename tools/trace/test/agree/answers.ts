@@ -11,8 +11,8 @@ import {
 } from '@synod/conformance/internal';
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import type { Answer } from '../../../../packages/conformance/test/oracle/brute-force.js';
-import { type TraceLines, textOf } from '../../../../packages/conformance/test/oracle/lines.js';
+import type { Answer } from '../../../../packages/checker/conformance/test/oracle/brute-force.js';
+import { type TraceLines, textOf } from '../../../../packages/checker/conformance/test/oracle/lines.js';
 import type { TlcTraceOutcome } from '../../src/validate/tlc/validate-with-tlc.js';
 
 /**

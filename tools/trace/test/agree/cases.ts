@@ -1,9 +1,9 @@
-import { damage } from '../../../../packages/conformance/test/oracle/damage.js';
-import { linesOfDraft, split } from '../../../../packages/conformance/test/oracle/draft.js';
-import { type TraceLines, textOf } from '../../../../packages/conformance/test/oracle/lines.js';
-import type { Material } from '../../../../packages/conformance/test/oracle/material.js';
-import { randomTrace } from '../../../../packages/conformance/test/oracle/random-trace.js';
-import { random } from '../../../../packages/tla/fuzz/random.js';
+import { damage } from '../../../../packages/checker/conformance/test/oracle/damage.js';
+import { linesOfDraft, split } from '../../../../packages/checker/conformance/test/oracle/draft.js';
+import { type TraceLines, textOf } from '../../../../packages/checker/conformance/test/oracle/lines.js';
+import type { Material } from '../../../../packages/checker/conformance/test/oracle/material.js';
+import { randomTrace } from '../../../../packages/checker/conformance/test/oracle/random-trace.js';
+import { random } from '../../../../packages/checker/tla/fuzz/random.js';
 
 /** An execution that every engine is to judge the same. */
 export interface Case {

@@ -1,8 +1,8 @@
 import type { TlcExport } from '@synod/conformance/internal';
 import type { StateGraph, TransitionSystem } from '@synod/spec';
 import { parseValue, type TlaValue, toJson } from '@synod/tla';
-import { jobs } from '../../../../packages/conformance/test/oracle/jobs.js';
-import { type Material, material } from '../../../../packages/conformance/test/oracle/material.js';
+import { jobs } from '../../../../packages/checker/conformance/test/oracle/jobs.js';
+import { type Material, material } from '../../../../packages/checker/conformance/test/oracle/material.js';
 import { openModel } from '../../src/bundled-model.js';
 import { openProject } from '../../src/open-project.js';
 import { committedExport } from '../../src/tlc-export.js';

@@ -2,7 +2,7 @@ import type { Trace } from '@synod/conformance';
 import { type Json, parseValue } from '@synod/tla';
 import type { Tlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import { matches, type Pattern } from '../../../../packages/conformance/src/trace/pattern.js';
+import { matches, type Pattern } from '../../../../packages/checker/conformance/src/trace/pattern.js';
 import { validateWithTlc } from '../../src/validate/tlc/validate-with-tlc.js';
 import { modelOf, theTlc, traceOf } from './tlc.js';
 

@@ -197,8 +197,8 @@ describe('what cannot be judged at all', () => {
     ['a file that is not there', () => ['gone.ndjson'], 'gone.ndjson: There is no such file.'],
     [
       'a folder without traces',
-      () => [join(root, 'packages/spec/src')],
-      `${join(root, 'packages/spec/src')}: There is no trace in this folder: the names of traces end with .ndjson, .jsonl, .json, .log or .txt, and perhaps .gz.`,
+      () => [join(root, 'packages/checker/spec/src')],
+      `${join(root, 'packages/checker/spec/src')}: There is no trace in this folder: the names of traces end with .ndjson, .jsonl, .json, .log or .txt, and perhaps .gz.`,
     ],
     [
       'a graph of another specification',

@@ -1,6 +1,14 @@
 import { expect, it } from 'vitest';
-import { emptyObjectCases, shelfConfig, shelfModule } from '../../../../packages/conformance/test/shelf.js';
-import { invariantCases, tillConfig, tillModule } from '../../../../packages/conformance/test/till.js';
+import {
+  emptyObjectCases,
+  shelfConfig,
+  shelfModule,
+} from '../../../../packages/checker/conformance/test/shelf.js';
+import {
+  invariantCases,
+  tillConfig,
+  tillModule,
+} from '../../../../packages/checker/conformance/test/till.js';
 import { reportsSchema } from '../validate-output/report-schema.js';
 import { bench, slow } from './bench.js';
 

@@ -17,7 +17,9 @@ function modulesRun(args: readonly string[], folder: string, run: string): reado
     .flatMap(
       (name): Profiler.ScriptCoverage[] => JSON.parse(readFileSync(join(coverage, name), 'utf8')).result,
     )
-    .filter(({ url, functions }) => /\/(packages|tools)\/[^/]+\/dist\//.test(url) && functions.some(ran))
+    .filter(
+      ({ url, functions }) => /\/(packages|tools)\/([^/]+\/){1,2}dist\//.test(url) && functions.some(ran),
+    )
     .map(({ url }) => url);
   return [...new Set(urls)];
 }

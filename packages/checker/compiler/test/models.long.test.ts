@@ -1,0 +1,104 @@
+import { createReadStream } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
+import { createGunzip } from 'node:zlib';
+import { key, readDot, stateReader } from '@synod/tla';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { type Engine, exploreEngine } from '../src/index.js';
+import { compiledSpec } from './support.js';
+
+const root = new URL('../../../../', import.meta.url);
+
+interface Model {
+  readonly name: string;
+  readonly distinct: number;
+  readonly generated: number;
+  readonly depth: number;
+  readonly committed: boolean;
+  readonly folder?: string;
+}
+
+const { models } = JSON.parse(await readFile(new URL('specs/models.json', root), 'utf8')) as {
+  models: Model[];
+};
+/** The larger ones take long: `npm run trials` sets `SYNOD_MODELS=all`. */
+const most = process.env['SYNOD_MODELS'] === 'all' ? Number.POSITIVE_INFINITY : 3000;
+/** `synod study` holds those in folders to TLC's figures, by the same engine. */
+const committed = models.filter(
+  ({ committed: isKept, folder, distinct }) => isKept && folder === undefined && distinct <= most,
+);
+
+describe.each(committed)('$name, compiled', ({ name, distinct, generated, depth }) => {
+  it('has as many states and steps as TLC found, and what is checked holds', async () => {
+    const found = await exploreEngine((await compiledSpec(name)).engine);
+    expect(found).toMatchObject({ ending: { type: 'complete' }, distinct, generated, depth });
+  });
+});
+
+/** A labelled step, or an initial state, as a line. */
+type Lines = Map<string, number>;
+
+function count(lines: Lines, line: string): void {
+  lines.set(line, (lines.get(line) ?? 0) + 1);
+}
+
+/** Reads TLC's export. Its labels are names that stand for an action with its parameters: `Phase2a_0_v1`. */
+async function exported(model: string, variables: readonly string[]): Promise<Lines> {
+  const file = fileURLToPath(new URL(`traces/tlc/${model}/steps.dot.gz`, root));
+  const reader = stateReader(variables);
+  const states = new Map<string, string>();
+  const lines: Lines = new Map();
+  const edges: (readonly [string, string, string])[] = [];
+  await readDot(createReadStream(file).pipe(createGunzip()), {
+    node: (id, text, initial, { place }) => {
+      states.set(id, key(reader(text, place)));
+      if (initial) count(lines, states.get(id) as string);
+    },
+    edge: (from, to, label) => edges.push([from, label ?? '', to]),
+  });
+  for (const [from, label, to] of edges) lines.set(`${states.get(from)} ${label} ${states.get(to)}`, 1);
+  return lines;
+}
+
+function explored(engine: Engine): Lines {
+  const lines: Lines = new Map();
+  const words: number[][] = [];
+  const known = new Map<string, string>();
+  const textOf = (state: readonly number[]): string => key(engine.decode(Int32Array.from(state), 0));
+  const meet = (): string => {
+    const state = [...engine.successor];
+    const id = state.join(' ');
+    const met = known.get(id);
+    if (met !== undefined) return met;
+    const text = textOf(state);
+    known.set(id, text);
+    words.push(state);
+    return text;
+  };
+  engine.init(() => count(lines, meet()));
+  for (const state of words) {
+    const from = textOf(state);
+    engine.next(Int32Array.from(state), 0, (number) => {
+      const { action, parameters } = engine.label(number);
+      lines.set(`${from} ${action}_${parameters.map(key).join('_')} ${meet()}`, 1);
+    });
+  }
+  return lines;
+}
+
+describe.each(committed.filter(({ name }) => /^MC(?:Consensus|Voting|Paxos)/.test(name)))(
+  'the labelled steps of $name',
+  ({ name: model }) => {
+    let engine: Engine;
+    beforeAll(async () => {
+      ({ engine } = await compiledSpec(model));
+    });
+
+    it('are those of the export', async () => {
+      const [theirs, ours] = [await exported(model, engine.variables), explored(engine)];
+      expect([...theirs.keys()].filter((line) => !ours.has(line)).slice(0, 3)).toEqual([]);
+      expect([...ours.keys()].filter((line) => !theirs.has(line)).slice(0, 3)).toEqual([]);
+      expect(ours.size).toBe(theirs.size);
+    });
+  },
+);

@@ -1,0 +1,26 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { openEngine } from '../engine/open-engine.js';
+import { stepGraphOf } from '../engine/step-graph.js';
+import { certifyEngine, certifyGraph } from './certify-engine.js';
+
+const spec = (name: string): string =>
+  fileURLToPath(new URL(`../../../../../specs/${name}`, import.meta.url));
+
+describe('the certificate of a compiled specification', () => {
+  it('is that of its graph', async () => {
+    const { engine } = await openEngine({ spec: spec('MCPaxosOne.tla') });
+    const { graph } = stepGraphOf(engine);
+    // Some steps can be taken in several ways: each is one.
+    expect(certifyEngine(engine)).toEqual(certifyGraph(graph));
+    expect(certifyEngine(engine).states.count).toBe(graph.size);
+  });
+
+  it('ends where there are more states than are looked for', async () => {
+    const { engine } = await openEngine({ spec: spec('MCPaxosOne.tla') });
+    const whole = certifyEngine(engine).states.count;
+    const found = certifyEngine(engine, { limit: 5 }).states.count;
+    expect(found).toBeGreaterThan(5);
+    expect(found).toBeLessThan(whole);
+  });
+});

@@ -1,0 +1,28 @@
+import { resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { openEngine } from './open-engine.js';
+import { stepGraphOf } from './step-graph.js';
+
+const spec = resolve(import.meta.dirname, '../../../../../specs/MCPaxosOne.tla');
+
+it('finds a state by its values, and has each step once', async () => {
+  const { engine } = await openEngine({ spec });
+  const { graph, expanded, isCut } = stepGraphOf(engine);
+  // TLC has these figures in specs/models.json.
+  expect([graph.size, graph.generated, expanded, isCut(0)]).toEqual([25, 82, 25, false]);
+  expect(graph.find(graph.values(7))).toBe(7);
+  const steps = Array.from({ length: graph.size }, (_, from) => {
+    const own = Array.from({ length: graph.offsets[from + 1] as number }, (__, step) => step).slice(
+      graph.offsets[from],
+    );
+    return own.map((step) => `${from} ${graph.stepLabels[step]} ${graph.targets[step]}`);
+  }).flat();
+  expect(new Set(steps).size).toBe(graph.targets.length);
+});
+
+it('ends when there are more states than the limit', async () => {
+  const { engine } = await openEngine({ spec });
+  const { expanded, graph } = stepGraphOf(engine, { limit: 10 });
+  expect(expanded).toBeLessThan(graph.size);
+  expect(graph.offsets[graph.size]).toBe(graph.targets.length);
+});

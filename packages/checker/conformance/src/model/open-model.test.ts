@@ -1,0 +1,142 @@
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, it } from 'vitest';
+import { fileOf, refusal } from '../../test/traces.js';
+import { readTrace } from '../trace/read/bytes/trace-bytes.js';
+import type { Trace } from '../trace/trace.js';
+import { type OpenModelOptions, openModel } from './open-model.js';
+import { vocabularyText } from './vocabulary-text.js';
+
+const folder = mkdtempSync(join(tmpdir(), 'synod-model-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const example = new URL('../../../../../examples/two-phase-commit/', import.meta.url);
+const inExample = (name: string): URL => new URL(name, example);
+const graph = inExample('export');
+const spec = inExample('MCTwoPhase.tla');
+const cfg = inExample('MCTwoPhase.cfg');
+
+/** A copy of the example, which may be damaged. */
+function copy(name: string): (file: string) => string {
+  const at = join(folder, name);
+  cpSync(fileURLToPath(example), at, { recursive: true, filter: (file) => !file.includes('node_modules') });
+  return (file) => join(at, file);
+}
+
+describe('openModel', () => {
+  it('opens an export with its module: names, operators and guards', async () => {
+    const model = await openModel({ graph, spec, cfg });
+    expect(model.spec).toBe('MCTwoPhase');
+    expect(model.name).toMatch(/export$/);
+    expect(model.name).not.toMatch(/^file:/);
+    expect(model.space.actions.get('CountYes')).toEqual({ formals: ['p'], arity: 1 });
+    expect(model.space.operators).toContain('TypeOK');
+    expect(model.graph().size).toBe(model.graph().offsets.length - 1);
+    expect(model.guards?.('AskAll', [], model.space.initial[0] as number)).toMatchObject({ holds: true });
+    expect(model.warnings).toEqual([]);
+  });
+
+  it('opens it alone, with paths and with the texts of URLs too', async () => {
+    const alone = await openModel({ graph: fileURLToPath(graph) });
+    expect(alone.guards).toBeUndefined();
+    expect(alone.space.operators).toBeUndefined();
+    const texts = await openModel({ graph: graph.href, spec: spec.href });
+    expect(texts.space.actions.get('Finish')?.formals).toEqual(['p', 'd']);
+    expect(alone.graph().size).toBe(texts.graph().size);
+  });
+
+  it('has a vocabulary', async () => {
+    const text = vocabularyText(await openModel({ graph, spec }), 'TwoPhase');
+    expect(text).toContain(
+      "readonly Finish: { readonly p: 'p1' | 'p2' | 'p3'; readonly d: 'abort' | 'commit' };",
+    );
+    expect(text).not.toMatch(/\bNext\b/);
+  });
+
+  it('reads the cfg file that an export was made with, unless one is named', async () => {
+    const model = await openModel({ graph, spec });
+    expect(Object.keys(model.constants ?? {})).toEqual(['Participant']);
+    expect(model.space.operators).toContain('TypeOK');
+    const trace = (participants: string): Promise<Trace> => {
+      const header = `{"trace":1,"spec":"TwoPhase","constants":{"Participant":${participants}}}`;
+      return readTrace({ file: 'run.ndjson', chunks: [fileOf(header, '{"action":"AskAll"}')] });
+    };
+    expect(model.admit?.(await trace('["p1","p2","p3"]'))).toEqual([]);
+    // Such a trace was taken, with a warning, when the cfg file had to be named.
+    const other = await trace('["p1"]');
+    expect(model.admit?.(other)).toEqual([expect.stringMatching(/the trace has \{p1\}, and .*export has/)]);
+    const named = await openModel({ graph, spec, cfg });
+    expect(() => named.admit?.(other)).toThrow(/the trace has \{p1\}/);
+
+    const parent = await openModel({ graph, spec: inExample('TwoPhase.tla') });
+    expect(parent.spec).toBe('TwoPhase');
+    expect(parent.warnings).toEqual([]);
+  });
+
+  it('holds an export to the cfg file that its manifest names, wherever that lies', async () => {
+    const at = copy('cfg');
+    const manifest = readFileSync(at('export/manifest.json'), 'utf8');
+    mkdirSync(at('small'));
+    renameSync(at('MCTwoPhase.cfg'), at('small/two phases.cfg'));
+    writeFileSync(at('export/manifest.json'), manifest.replace('"MCTwoPhase.cfg"', '"small/two phases.cfg"'));
+    const options = { graph: at('export'), spec: at('MCTwoPhase.tla') };
+    const made = at('small/two phases.cfg');
+    expect((await openModel({ ...options, cfg: made })).constants).toBeDefined();
+
+    writeFileSync(at('MCTwoPhase.cfg'), readFileSync(made, 'utf8').replace(/, p3\b/, ''));
+    expect(await refusal(() => openModel({ ...options, cfg: at('MCTwoPhase.cfg') }))).toMatch(
+      /MCTwoPhase\.cfg: \w+ is \{p1, p2\} here, and \{p1, p2, p3\} in the graph, .* made with \S+small\/two phases\.cfg/,
+    );
+    appendFileSync(made, '\n');
+    expect(await refusal(() => openModel(options))).toMatch(
+      /two phases\.cfg: has changed .* --spec \S+MCTwoPhase\.tla --cfg \S+small\/two phases\.cfg --out/,
+    );
+  });
+
+  it('refuses an export of files that have changed since, where they lie beside the module', async () => {
+    const at = copy('changed');
+    const options = { graph: at('export'), spec: at('MCTwoPhase.tla') };
+    await openModel(options);
+    appendFileSync(at('TwoPhase.tla'), '\n\\* A remark.\n');
+    expect(await refusal(() => openModel(options))).toMatch(
+      /TwoPhase\.tla: has changed since MCTwoPhase was exported: run "synod export --spec \S+MCTwoPhase\.tla --out \S+export", or undo the change$/,
+    );
+    await openModel({ graph: at('export') });
+  });
+
+  it.each<[string, (at: (file: string) => string) => OpenModelOptions, RegExp]>([
+    ['is not there', (at) => ({ graph: at('nowhere') }), /nowhere: There is no such file/],
+    ['is a folder without a manifest', (at) => ({ graph: at('src') }), /there is no export here/],
+    [
+      'has other variables',
+      (at) => {
+        writeFileSync(
+          at('Other.tla'),
+          "---- MODULE Other ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n",
+        );
+        return { graph: at('export'), spec: at('Other.tla') };
+      },
+      /this is a graph of another specification/,
+    ],
+    [
+      'has a module that is none',
+      (at) => ({ graph: at('export'), spec: at('MCTwoPhase.cfg') }),
+      /ends in \.tla/,
+    ],
+    ['has no module', (at) => ({ graph: at('export'), spec: at('No.tla') }), /cannot be read/],
+    ['has a cfg that is not there', (at) => ({ graph: at('export'), cfg: at('No.cfg') }), /No\.cfg/],
+  ])('refuses a graph that %s', async (name, options, message) => {
+    expect(await refusal(() => openModel(options(copy(name))))).toMatch(message);
+  });
+});

@@ -1,0 +1,59 @@
+import { resolve } from 'node:path';
+import {
+  type DriveReport,
+  driveBehaviours,
+  generateBehaviours,
+  type Model,
+  openSpecification,
+  type SpaceBehaviour,
+} from '@synod/conformance';
+import { openReplica } from '@synod/replica';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { type DriveLogOptions, logAdapter } from './log-adapter.js';
+
+const root = resolve(import.meta.dirname, '../../../../..');
+const acceptors = ['a1', 'a2'];
+
+let model: Model;
+let behaviours: readonly SpaceBehaviour[];
+
+beforeAll(async () => {
+  model = await openSpecification({
+    graph: resolve(root, 'traces/tlc/MCMultiPaxosLeader'),
+    spec: resolve(root, 'specs/MultiPaxosLeader.tla'),
+    cfg: resolve(root, 'specs/MCMultiPaxosLeader.cfg'),
+  });
+  ({ behaviours } = generateBehaviours(model.graph(), { cover: 'steps' }));
+});
+
+/** Drives the members through behaviours that cover the graph, or through the first of them. */
+async function drive(
+  options: DriveLogOptions,
+  most?: number,
+): Promise<DriveReport & { readonly taken: number }> {
+  const taken = new Set<string>();
+  const bounds = { acceptors, quorums: [acceptors], lastBallot: 1, lastSlot: 2, noop: 'noop' };
+  const report = await driveBehaviours(model, logAdapter(bounds, options), behaviours.slice(0, most), {
+    shrink: false,
+    onStep: (from, { label, to }) => void taken.add(`${from} ${to} ${label.key}`),
+  });
+  return { ...report, taken: taken.size };
+}
+
+describe('the members of a log, driven through MCMultiPaxosLeader', () => {
+  // All 3,880 steps, and with crashes: `synod drive --model MCMultiPaxosLeader --roles --restart`.
+  it('take its steps and refuse all others, though they crash before each', async () => {
+    const report = await drive({ restart: true }, 5);
+    expect(report.failure?.message).toBeUndefined();
+    expect(report).toMatchObject({ verdict: 'conforms', left: 0, warnings: [] });
+    expect(report.taken).toBeGreaterThan(150);
+    expect(report.refusals).toBeGreaterThan(500);
+  });
+
+  it('are found out if they forget their promises in a crash', async () => {
+    const forgetful: typeof openReplica = (options, { records } = { records: [] }) =>
+      openReplica(options, { records: records.filter(({ type }) => type !== 'promise') });
+    expect((await drive({ openReplica: forgetful }, 1)).failure).toBeUndefined();
+    expect((await drive({ openReplica: forgetful, restart: true }, 1)).failure?.kind).toBe('not-allowed');
+  });
+});

@@ -1,0 +1,116 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { openEngine, stateValues, stepGraphOf } from '@synod/conformance/internal';
+import type { Label, StateGraph } from '@synod/spec';
+import { key, set, TlaSet, type TlaValue } from '@synod/tla';
+import { describe, expect, it } from 'vitest';
+import { studyPrograms } from './study-programs.js';
+import { findStudyFailure, type StudyFailure } from './study-run.js';
+import {
+  moved,
+  movesFrom,
+  openStudy,
+  type StudyMove,
+  type StudySystem,
+  type StudyWorld,
+  studyMovesOf,
+} from './study-world.js';
+
+const folder = resolve(import.meta.dirname, '../../../../../specs/study');
+
+interface Entry {
+  readonly model: string;
+  readonly fails: { readonly [question: string]: number | 'endless' };
+}
+
+const { algorithms } = JSON.parse(readFileSync(`${folder}/study.json`, 'utf8')) as {
+  readonly algorithms: readonly Entry[];
+};
+
+const keysOf = (value: TlaValue | undefined): readonly string[] =>
+  value instanceof TlaSet ? value.keys : [];
+
+async function opened(model: string): Promise<{ readonly graph: StateGraph; readonly system: StudySystem }> {
+  const { engine, spec } = await openEngine({ spec: `${folder}/${model}.tla` });
+  const { constants = {}, text } = spec;
+  const inOrder = (name: string): readonly string[] => {
+    const all = constants[name] as TlaSet;
+    const first = (of: TlaSet): TlaValue => text?.evaluate('First', undefined, [of]) as TlaValue;
+    const sorted: string[] = [];
+    for (let left = all; left.size > 0; ) {
+      const next = first(left);
+      sorted.push(key(next));
+      left = set([...left].filter((one) => one !== next));
+    }
+    return sorted;
+  };
+  const cluster = { nodes: inOrder('Node'), values: inOrder('Value'), leaders: keysOf(constants['Ballot']) };
+  const program = studyPrograms[model] as StudySystem['program'];
+  return { graph: stepGraphOf(engine).graph, system: { program, cluster, faults: 1 } };
+}
+
+const textOf = ({ type, to, of }: StudyMove): string => `${type} ${to} ${of ?? ''}`;
+
+/** The steps that change something, as moves, with the states that they lead to. */
+function stepsOf(graph: StateGraph, state: number): ReadonlyMap<string, number> {
+  const found = new Map<string, number>();
+  for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
+    const { action, parameters } = graph.labels[graph.stepLabels[step] as number] as Label;
+    const [move] = studyMovesOf(action, parameters.map(key));
+    const to = graph.targets[step] as number;
+    if (to !== state && move !== undefined) found.set(textOf(move), to);
+  }
+  return found;
+}
+
+/** Walks both side by side, from each initial state. @returns the first state in which the program has other steps */
+function difference(graph: StateGraph, system: StudySystem): unknown {
+  const seen = new Map<number, StudyWorld>();
+  for (const initial of graph.initial) {
+    const proposed = keysOf(stateValues(graph, initial)['proposed']);
+    seen.set(initial, openStudy(system, proposed));
+  }
+  for (const [state, world] of seen) {
+    const expected = stepsOf(graph, state);
+    const moves = movesFrom(system, world);
+    const [has, should] = [moves.map(textOf).toSorted(), [...expected.keys()].toSorted()];
+    if (has.join() !== should.join())
+      return { state: stateValues(graph, state), program: has, specification: should };
+    for (const move of moves) {
+      const to = expected.get(textOf(move)) as number;
+      if (!seen.has(to)) seen.set(to, moved(system, world, move) as StudyWorld);
+    }
+  }
+  return undefined;
+}
+
+/** These have many states, or no program; the programs are those of others. */
+const left = new Set([
+  'MajorityThreeValues',
+  'MajorityOfFour',
+  'ViewServerDoubled',
+  'MCEndlessPaxos',
+  'PaxosTwoBallots',
+]);
+
+describe.each(algorithms.filter(({ model }) => !left.has(model)))('$model', ({ model, fails }) => {
+  it('does in the program what it does in the specification, and fails by chance as search has found', async () => {
+    const { graph, system } = await opened(model);
+    expect(difference(graph, system)).toBeUndefined();
+    const failures: { readonly [question: string]: StudyFailure } = {
+      Agreement: 'two answers',
+      Validity: 'not proposed',
+      AlwaysPossible: 'no answer',
+    };
+    for (const [question, failure] of Object.entries(failures)) {
+      const found = findStudyFailure(system, failure, fails[question] === undefined ? 60 : 300);
+      expect([question, found?.moves.length]).toEqual([question, fails[question]]);
+    }
+  });
+});
+
+it('has a program for each algorithm that fails', () => {
+  const failing = algorithms.filter(({ fails }) => Object.keys(fails).length > 0).map(({ model }) => model);
+  expect(failing.filter((model) => studyPrograms[model] === undefined)).toEqual([]);
+  expect(Object.keys(studyPrograms).filter((model) => !existsSync(`${folder}/${model}.tla`))).toEqual([]);
+});

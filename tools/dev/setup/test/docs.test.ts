@@ -1,0 +1,111 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { packageFolders } from '../packages.mjs';
+
+const root = resolve(import.meta.dirname, '../../../..');
+const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+const pages = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md') && name !== 'README.md');
+
+/** The names that GitHub gives the headings of a page in links. */
+function anchors(file: string): ReadonlySet<string> {
+  const headings = read(file).matchAll(/^#+ (.*)$/gm);
+  return new Set(
+    Array.from(headings, ([, text = '']) =>
+      text
+        .toLowerCase()
+        .replaceAll(/[^\p{L}\p{N}_\- ]/gu, '')
+        .replaceAll(' ', '-'),
+    ),
+  );
+}
+
+/** The links of a page that lead nowhere. */
+function broken(file: string): readonly string[] {
+  const text = read(file)
+    .replaceAll(/^```.*?^```/gms, '')
+    .replaceAll(/`[^`\n]*`/g, '');
+  return Array.from(text.matchAll(/\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)/g)).flatMap(
+    ([link, path = '', anchor]) => {
+      const target = path === '' ? file : join(dirname(file), path);
+      const isThere = existsSync(join(root, target));
+      const isInPage =
+        anchor === undefined || !target.endsWith('.md') || (isThere && anchors(target).has(anchor));
+      return isThere && isInPage ? [] : [`${file}: ${link}`];
+    },
+  );
+}
+
+it('every link in the documentation leads somewhere', () => {
+  const top = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'docs/README.md'];
+  const files = [...top, ...pages.map((page) => `docs/${page}`)];
+  const examples = readdirSync(join(root, 'examples')).map((name) => `examples/${name}/README.md`);
+  const readmes = packageFolders(root).map((folder) => `${folder}/README.md`);
+  const all = [...files, ...readmes, ...examples.filter((file) => existsSync(join(root, file)))];
+  expect(all.flatMap(broken)).toEqual([]);
+});
+
+it('the way to the running log names what is there, and quotes it', () => {
+  const page = 'docs/replicated-log.md';
+  const text = read(page);
+  const links = [...text.matchAll(/\[`([^`]+)`\]\(([^)#]+\.(?:ts|tla))\)/g)];
+  const sources = new Map(links.map(([, , path = '']) => [path, read(join('docs', path))]));
+  const isDefined = (name: string, path: string): boolean => {
+    const source = sources.get(path) ?? '';
+    if (path.endsWith(name)) return true;
+    const definition = path.endsWith('.tla')
+      ? `^${name}(?:\\(.*\\))? ==`
+      : `\\b(?:function\\*?|const|interface|class) ${name}\\b`;
+    return new RegExp(definition, 'm').test(source);
+  };
+  expect(links.length).toBeGreaterThan(25);
+  expect(links.filter(([, name = '', path = '']) => !isDefined(name, path)).map(([link]) => link)).toEqual(
+    [],
+  );
+  const quoted = [...text.matchAll(/^```(?:ts|tla)\n(.*?)^```/gms)].flatMap(([, code = '']) =>
+    code.trimEnd().split('\n'),
+  );
+  const lines = new Set([...sources.values()].flatMap((source) => source.split('\n')));
+  expect(quoted.length).toBeGreaterThan(4);
+  expect(quoted.filter((line) => !lines.has(line))).toEqual([]);
+});
+
+it('the index has every page', () => {
+  const index = read('docs/README.md');
+  expect(pages.filter((page) => !index.includes(`](${page})`))).toEqual([]);
+});
+
+/** For each row of the README's performance table, the first cells of its source row in docs/performance.md. */
+const sourceRows: Readonly<Record<string, string>> = {
+  'Explore large public models': 'all large models',
+  'Explore Paxos with three ballots': '3 ballots, bare | synod',
+  'Explore Paxos, checking the invariant and the refinement':
+    '3 ballots, Inv and the refinement of Voting at every step',
+  'Validate a trace of 5,000 events': '5,000 events, fully observed | spec engine',
+  'Validate a trace of 1,000,000 events': '1,000,000 events, fully observed',
+  'Key-value puts per second, 256 clients': '256, put',
+  'Key-value puts per second, one client': '1, put',
+};
+
+/** The numbers in a text, without the ranges and percentiles in parentheses. */
+const figuresIn = (text: string): readonly string[] =>
+  text.replaceAll(/\(.*?\)/g, '').match(/\d+(?:[,.]\d+)*/g) ?? [];
+
+it("every figure in the README's performance table is in its row of docs/performance.md", () => {
+  const [, section = ''] = /^## Performance\n(.*?)^## /ms.exec(read('README.md')) ?? [];
+  const rows = [...section.matchAll(/^\| (.*?) \|(.*)$/gm)].slice(1);
+  expect(rows.map(([, task]) => task)).toEqual(Object.keys(sourceRows));
+  const lines = read('docs/performance.md').split('\n');
+  for (const [, task = '', cells = ''] of rows) {
+    const start = `| ${sourceRows[task]} |`;
+    const sources = lines.filter((line) => line.startsWith(start));
+    expect(sources, task).toHaveLength(1);
+    const claimed = figuresIn(cells);
+    expect(claimed, task).not.toEqual([]);
+    // Comparing in order also detects swapped columns.
+    const measured = figuresIn(sources.join().slice(start.length)).filter((figure) =>
+      claimed.includes(figure),
+    );
+    expect([...new Set(measured)], task).toEqual([...new Set(claimed)]);
+  }
+});

@@ -1,0 +1,231 @@
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
+import { publint } from 'publint';
+import { formatMessage } from 'publint/utils';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packageFolder, packageFolders, publishedPackages } from '../packages.mjs';
+import { bin, root, run } from './run.js';
+import { packAll, tarballs } from './tarballs.js';
+
+const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-publish-'));
+const packed = tarballs(folder);
+const patient = { timeout: 300_000 };
+/** `npm run trials` sets `SYNOD_INSTALL=all`: it has npm install the packages, and looks at the types of each. */
+const all = process.env['SYNOD_INSTALL'] === 'all';
+
+beforeAll(async () => {
+  const { status, output } = await packAll(folder);
+  if (status !== 0) throw new Error(output);
+}, 300_000);
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+describe('what is published', () => {
+  const published = publishedPackages(root);
+
+  it('depends on nothing that is not', () => {
+    const names = new Set(published.map(({ manifest }) => manifest.name));
+    const missing = published.flatMap(({ manifest: { name, dependencies = {} } }) =>
+      Object.keys(dependencies)
+        .filter((dependency) => dependency.startsWith('@synod/') && !names.has(dependency))
+        .map((dependency) => `${name} needs ${dependency}`),
+    );
+    expect(missing).toEqual([]);
+    expect(names).toContain('@synod/paxos');
+    expect(names).not.toContain('@synod/setup');
+  });
+
+  it.each(packed)('of $name is all that is needed, and no more', patient, async ({ file }) => {
+    const { output } = await run('tar', ['tzf', file]);
+    const files = output.trimEnd().split('\n');
+    for (const wanted of ['LICENSE', 'README.md', 'dist/index.js', 'dist/index.d.ts', 'src/index.ts']) {
+      expect(files).toContain(`package/${wanted}`);
+    }
+    const needless = /\.test\.|tsbuildinfo|tsconfig|\/(?:test|fuzz|fixtures|node_modules)\//;
+    expect(files.filter((name) => needless.test(name))).toEqual([]);
+    const manifest = await run('tar', ['xzOf', file, 'package/package.json']);
+    expect(manifest.output).not.toContain('workspace:');
+    expect(JSON.parse(manifest.output)).toMatchObject({ license: 'MIT', type: 'module', engines: {} });
+  });
+
+  it.each(packed)('of $name is as publint has it', patient, async ({ file }) => {
+    const bytes = readFileSync(file);
+    const tarball = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength);
+    const { messages, pkg } = await publint({ pack: { tarball }, strict: true });
+    expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
+  });
+
+  // The others have one entry point each, all in the same form.
+  const several = new Set(
+    published.flatMap(({ manifest: { name, exports } }) => (Object.keys(exports).length > 2 ? [name] : [])),
+  );
+  const typed = packed.filter(({ name }) => all || several.has(name));
+  it.each(typed)('of $name has types that every way of importing it finds', patient, async ({ file }) => {
+    const analysis = await checkPackage(createPackageFromTarballData(readFileSync(file)));
+    if (!analysis.types) throw new Error(`${file} has no types`);
+    // It is for `import` alone, and for what reads "exports".
+    const problems = analysis.problems.filter(
+      (problem) =>
+        !('resolutionKind' in problem) || !['node10', 'node16-cjs'].includes(problem.resolutionKind),
+    );
+    expect(problems).toEqual([]);
+  });
+});
+
+describe('in an empty project', () => {
+  const project = join(folder, 'project');
+  const program = join(project, 'node_modules/@synod/trace/dist/bundle/synod.cjs');
+  const synod = (...args: string[]) => run(process.execPath, [program, ...args], project);
+
+  beforeAll(async () => {
+    cpSync(join(root, 'tools/dev/setup/consumer'), project, { recursive: true });
+    await (all ? installWithNpm(project) : install(project));
+  }, 300_000);
+
+  it('the packages compile strictly, those for anywhere without the types of Node', patient, async () => {
+    for (const config of ['tsconfig.anywhere.json', 'tsconfig.json', 'tsconfig.tests.json']) {
+      const { status, output } = await run(bin('tsc'), ['-p', config], project);
+      expect(status, output).toBe(0);
+    }
+  });
+
+  it('the packages do what they are for', patient, async () => {
+    const { status, output } = await run(process.execPath, ['dist/main.js'], project);
+    expect(output.trimEnd().split('\n')).toEqual([
+      'tla: [acc |-> {1, 2}, bal |-> 0]; assumption',
+      'tla/node: 2 states; error: Invariant Inv is violated.',
+      'paxos: 25 states, 81 steps, 9 deep',
+      'voting: {v1}',
+      'liveness: holds, refuted',
+      "compiler: x' = 1 - x; 2 states of 3 generated",
+      'conformance: true, step step',
+      'roles: persist, action, send',
+      'simulator: 1 value chosen, 0 violations',
+      'recorder: {"process":"a1","seq":0,"clock":{"a1":1},"action":"Open"}',
+      'runtime: olives',
+      'tlc: an invariant is violated',
+      'specrefs: true',
+      'mutants: true',
+      'trace: synod',
+    ]);
+    expect(status).toBe(0);
+  });
+
+  it('its tests hold executions against a model', patient, async () => {
+    const { status, output } = await run(
+      bin('vitest'),
+      ['run', '--root', project, 'conforms.test.ts'],
+      project,
+    );
+    expect(output).toMatch(/Tests\s+2 passed/);
+    expect(status, output).toBe(0);
+  });
+
+  it('synod helps, and checks a project that it is given', patient, async () => {
+    const help = await synod('--help');
+    expect(help.output).toMatch(/^Usage: synod /);
+    expect(help.status).toBe(0);
+    const checked = await synod('--project', root, 'check', 'MCPaxosOne');
+    expect(checked.output).toMatch(/^MCPaxosOne .* conforms$/m);
+    expect(checked.status).toBe(0);
+  });
+
+  it('synod says in one line that it needs one', patient, async () => {
+    const { status, output } = await synod('check');
+    expect(output).toMatch(/^synod: [^\n]*--project[^\n]*\n$/);
+    expect(status).toBe(2);
+  });
+});
+
+/** The tools that the project itself has. */
+const tools = ['@types/node', 'fast-check', 'vitest'];
+
+/**
+ * Puts into node_modules what npm would: the packages from their tarballs, and of other packages those that their package.json files
+ * name.
+ */
+async function install(project: string): Promise<void> {
+  const modules = join(project, 'node_modules');
+  writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }\n');
+  for (const { name, file } of packed) {
+    mkdirSync(join(modules, name), { recursive: true });
+    const { status, output } = await run('tar', [
+      'xzf',
+      file,
+      '--strip-components=1',
+      '-C',
+      join(modules, name),
+    ]);
+    if (status !== 0) throw new Error(output);
+  }
+  const needed = new Map(tools.map((name) => [name, join(root, 'node_modules', name)]));
+  for (const { folder: own, manifest } of publishedPackages(root)) {
+    for (const name of Object.keys(manifest.dependencies ?? {})) {
+      if (!name.startsWith('@synod/')) needed.set(name, join(root, own, 'node_modules', name));
+    }
+  }
+  for (const [name, place] of needed) {
+    mkdirSync(dirname(join(modules, name)), { recursive: true });
+    symlinkSync(realpathSync(place), join(modules, name), 'dir');
+  }
+}
+
+async function installWithNpm(project: string): Promise<void> {
+  const own = Object.fromEntries(packed.map(({ name, file }) => [name, `file:${file}`]));
+  const versions = Object.assign({}, ...['setup', 'trace'].map(developmentOf));
+  const manifest = {
+    private: true,
+    type: 'module',
+    dependencies: own,
+    devDependencies: Object.fromEntries(tools.map((name) => [name, versions[name]])),
+    // Dependencies between the packages must come from the tarballs too.
+    overrides: Object.fromEntries(packed.map(({ name }) => [name, `$${name}`])),
+  };
+  writeFileSync(join(project, 'package.json'), JSON.stringify(manifest));
+  // Install scripts are run, so that one that needs more than npm would fail here.
+  const { status, output } = await run(
+    'npm',
+    ['install', '--prefer-offline', '--no-audit', '--no-fund'],
+    project,
+  );
+  if (status !== 0) throw new Error(output);
+}
+
+/** The development tools of a package, with their versions. */
+function developmentOf(name: string): Record<string, string> {
+  return JSON.parse(readFileSync(join(root, packageFolder(root, name), 'package.json'), 'utf8'))
+    .devDependencies;
+}
+
+describe('the next release', () => {
+  it('gives all packages one version, each with its changes', patient, async () => {
+    const copy = join(folder, 'release');
+    const manifests = packageFolders(root).map((name) => join(name, 'package.json'));
+    for (const file of ['package.json', 'pnpm-workspace.yaml', '.changeset', ...manifests]) {
+      mkdirSync(dirname(join(copy, file)), { recursive: true });
+      cpSync(join(root, file), join(copy, file), { recursive: true });
+    }
+    const added = "---\n'@synod/tla': minor\n---\n\nA change that this test makes.\n";
+    writeFileSync(join(copy, '.changeset', 'test.md'), added);
+    const { status, output } = await run(bin('changeset'), ['version'], copy);
+    expect(status, output).toBe(0);
+    const whole = JSON.parse(readFileSync(join(copy, 'package.json'), 'utf8')) as { version: string };
+    const released = [whole, ...publishedPackages(copy).map(({ manifest }) => manifest)].map(
+      ({ version }) => version,
+    );
+    expect(new Set(released).size).toBe(1);
+    expect(released[0]).not.toBe(publishedPackages(root)[0]?.manifest.version);
+    const changes = readFileSync(join(copy, 'packages/checker/tla/CHANGELOG.md'), 'utf8');
+    expect(changes).toContain('A change that this test makes.');
+  });
+});

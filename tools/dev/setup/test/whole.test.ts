@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { parse } from 'acorn';
+import { describe, expect, it } from 'vitest';
+import { publishedPackages, wholeManifest } from '../packages.mjs';
+import { root } from './run.js';
+
+const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+  exports: unknown;
+  dependencies: unknown;
+  devDependencies?: unknown;
+  engines: { node: string };
+};
+
+describe('the package synod', () => {
+  it('has the entry points and the dependencies of all packages; "npm run api" writes them', () => {
+    const { exports, dependencies } = wholeManifest(root);
+    expect(manifest.exports).toEqual(exports);
+    expect(manifest.dependencies).toEqual(dependencies);
+  });
+
+  it('has only packages that the command line needs: whoever installs from a git URL builds no others', () => {
+    const packages = new Map(publishedPackages(root).map((each) => [each.manifest.name, each.manifest]));
+    const built = new Set(['@synod/trace']);
+    // What is added while it goes on is visited too.
+    for (const name of built) {
+      for (const dependency of Object.keys(packages.get(name)?.dependencies ?? {})) built.add(dependency);
+    }
+    expect([...packages.keys()].filter((name) => !built.has(name))).toEqual([]);
+  });
+
+  it('has no development tools, which npm would install for whoever takes it from a git URL', () => {
+    expect(manifest.devDependencies).toBeUndefined();
+  });
+});
+
+describe.each(['tools/trace/synod.cjs', 'tools/dev/setup/run.cjs'])('%s', (file) => {
+  const text = readFileSync(join(root, file), 'utf8');
+  const needed = manifest.engines.node.replace('>=', '');
+
+  it('can be read by an old Node', () => {
+    expect(() => parse(text, { ecmaVersion: 2020, sourceType: 'script', allowHashBang: true })).not.toThrow();
+  });
+
+  it.each(['12.22.12', '20.18.3'])('says in one line that Node %s is too old', (node) => {
+    const told: string[] = [];
+    const process: { versions: object; exitCode?: number } = { versions: { node } };
+    runInNewContext(text, { process, console: { error: (line: string) => told.push(line) } });
+    expect(told).toEqual([`synod: Node ${node} is too old; install Node ${needed} or newer`]);
+    expect(process.exitCode).toBe(2);
+  });
+});

@@ -1,0 +1,126 @@
+// `npm run trials`: trials too long for every change, to be run before work on the protocol is called done. Each run draws new
+// seeds, and each row prints the command that repeats it alone. Exit code 1 if a row fails, 2 if one could not tell.
+import { spawnSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+
+const root = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
+
+const usage = `npm run trials [-- [--list] [--seed N] [name...]]
+
+  name...   only the rows whose name contains one of these
+  --list    print the rows and their commands, and run none
+  --seed    the number that all seeds follow from (default: drawn anew)`;
+
+/** All rows. Whatever draws by chance gets its seed in the command, so that the command alone repeats it. */
+const rows = (seed) => {
+  const synod = './synod';
+  return [
+    ['faults', 'node tools/dev/setup/faults.mjs'],
+    ['properties', `SYNOD_SEED=${seed} SYNOD_RUNS=20 npm run test:all`],
+    ['simulate', `${synod} simulate --seeds ${seed}..${seed + 9_999}`],
+    ['simulate a log', `${synod} simulate --log --seeds ${seed}..${seed + 9_999}`],
+    [
+      'simulate in a model',
+      `${synod} simulate --model MCPaxosTiny --coverage --min-states 95 --seeds ${seed}..${seed + 49_999}`,
+    ],
+    ['cluster', `${synod} cluster --rounds 200 --bound 30 --seed ${seed}`],
+    ['services', `${synod} cluster --services --rounds 200 --seed ${seed}`],
+    ['upgrades', `${synod} cluster --life 10 --earlier "$(node tools/dev/setup/earlier.mjs)" --seed ${seed}`],
+    ['soak', `${synod} cluster --soak 1024 --seed ${seed}`],
+    ['ledger', `${synod} ledger --trial --every-value`],
+    ['drive', `${synod} drive --model MCPaxosTiny --roles --restart`],
+    [
+      'drive Python',
+      `${synod} drive --model MCPaxosTiny -- python3 -B examples/python-paxos/driven.py --restart`,
+    ],
+    ['mutants of the transcriptions', `${synod} mutants`],
+    ['mutants of the protocol', `${synod} mutants --protocol`],
+    [
+      'TLC and the compiler',
+      `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run packages/checker/compiler/test/differential`,
+    ],
+    [
+      'TLC and the engines',
+      `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run tools/trace/test/engines-agree`,
+    ],
+    ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
+    ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],
+    ['liveness, with TLC', `${synod} live --tlc`],
+    ['certificates', `${synod} certificate --tlc`],
+    ['exports', `${synod} export --compare`],
+    [
+      'large models',
+      'SYNOD_MODELS=all npx vitest run values-models.long tiers.long graph-open.long state-graph-docs.long',
+    ],
+    ['installations', 'SYNOD_INSTALL=all npx vitest run install.long publish.long'],
+    ['Node 22', '.ci/under-node 22'],
+    ['Node 24', '.ci/under-node 24'],
+  ];
+};
+
+const verdicts = new Map([
+  [0, 'holds'],
+  [2, 'could not tell'],
+]);
+
+process.exitCode = main();
+
+function main() {
+  const { values, positionals } = read();
+  if (values.help) {
+    console.log(usage);
+    return 0;
+  }
+  const seed = values.seed === undefined ? randomInt(1, 1_000_000_000) : Number(values.seed);
+  if (!Number.isSafeInteger(seed) || seed < 1)
+    return fail(`--seed ${values.seed} is not a whole number from 1 on`);
+
+  const all = rows(seed);
+  const chosen = all.filter(
+    ([name]) => positionals.length === 0 || positionals.some((part) => name.includes(part)),
+  );
+  if (chosen.length === 0)
+    return fail(`no row has such a name; there are ${all.map(([name]) => name).join(', ')}`);
+  if (values.list) {
+    for (const [name, command] of chosen) console.log(`${name.padEnd(30)} ${command}`);
+    return 0;
+  }
+  return run(chosen);
+}
+
+/** Runs one row after the other: each uses all processors by itself. */
+function run(chosen) {
+  const results = chosen.map(([name, command]) => {
+    console.log(`\n== ${name}\n${command}`);
+    const start = performance.now();
+    const { status } = spawnSync(command, { cwd: root, shell: true, stdio: 'inherit' });
+    const seconds = Math.round((performance.now() - start) / 1000);
+    return { name, command, status, verdict: verdicts.get(status) ?? 'FAILS', seconds };
+  });
+
+  console.log(`\n${'trial'.padEnd(30)} ${'verdict'.padEnd(14)} ${'time'.padStart(8)}  command`);
+  for (const { name, verdict, seconds, command } of results) {
+    console.log(`${name.padEnd(30)} ${verdict.padEnd(14)} ${`${seconds} s`.padStart(8)}  ${command}`);
+  }
+  if (results.some(({ verdict }) => verdict === 'FAILS')) return 1;
+  return results.every(({ status }) => status === 0) ? 0 : 2;
+}
+
+function read() {
+  try {
+    return parseArgs({
+      allowPositionals: true,
+      options: { list: { type: 'boolean' }, seed: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+    });
+  } catch (error) {
+    process.exit(fail(error.message));
+  }
+}
+
+function fail(message) {
+  console.error(`synod: ${message}`);
+  return 2;
+}

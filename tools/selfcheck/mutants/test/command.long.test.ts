@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest';
+import { type Run, synod } from '../../../trace/test/synod.js';
+
+const mutants = (...args: string[]): Promise<Run> => synod(['mutants', ...args]);
+
+describe('synod mutants', { timeout: 120_000 }, () => {
+  it('tells of each mutant what gave it away, and counts them', async () => {
+    const { status, stdout, stderr } = await mutants('--only', 'Paxos!Send');
+    expect(stderr).toBe('');
+    expect(stdout).toMatch(
+      /^Paxos!Send:including\(s\.msgs,m\)→what was there {2}msgs' = msgs \\cup \{m\} {2}packages\/paxos\/src\/Send\.ts:\d+$/m,
+    );
+    expect(stdout).toMatch(/^ {2}MCPaxosOne: step Phase1a\(0\) only in the code after 0 steps$/m);
+    expect(stdout).toMatch(/^MCPaxosOne, step {2,}2$/m);
+    expect(stdout).toMatch(/^2 mutants, 0 of them not caught, in \d+ s$/m);
+    expect(status).toBe(0);
+  });
+
+  it('tells programs', async () => {
+    const { status, stdout } = await mutants('--only', 'Consensus!Inv:s.chosen.size<=→', '--json');
+    const result = JSON.parse(stdout) as { mutants: { id: string; outcome: { type: string } }[] };
+    expect(result).toMatchObject({ format: 1, exitCode: 0, unknown: [] });
+    expect(result.mutants.map(({ id, outcome }) => `${id} ${outcome.type}`)).toEqual([
+      'Consensus!Inv:s.chosen.size<=→< caught',
+      'Consensus!Inv:s.chosen.size<=→>= caught',
+    ]);
+    expect(status).toBe(0);
+  });
+
+  it('lists them without trying any', async () => {
+    const { status, stdout } = await mutants('--list');
+    const lines = stdout.trim().split('\n');
+    expect(lines.length).toBeGreaterThan(500);
+    expect(lines).toContainEqual(
+      expect.stringMatching(
+        /^Paxos!Phase2b:m\.bal>=→> {2}a comparison changed {2}packages\/paxos\/src\/Phase2b\.ts:\d+$/,
+      ),
+    );
+    expect(status).toBe(0);
+  });
+
+  it('lists those that one of several texts chooses, each once', async () => {
+    const { stdout } = await mutants('--list', '--only', 'Paxos!Send', 'Log!Init', '--only', 'Paxos!Send:');
+    const names = stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.replace(/:.*/, ''));
+    expect(names).toEqual(['Paxos!Send', 'Paxos!Send', 'Log!Init']);
+  });
+
+  it('refuses a text that no id contains', async () => {
+    const { status, stdout, stderr } = await mutants('--only', 'Send', 'Phase3');
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toBe(`synod: no mutant's id contains "Phase3"; synod mutants --list lists them\n`);
+  });
+});
