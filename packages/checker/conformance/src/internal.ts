@@ -9,14 +9,60 @@ export {
   certificateDifference,
   type GraphCertificate,
   type Tally,
-} from './certificate/certificate.js';
-export { type CertifyEngineOptions, certifyEngine, certifyGraph } from './certificate/certify-engine.js';
+} from './check/certificate/certificate.js';
+export {
+  type CertifyEngineOptions,
+  certifyEngine,
+  certifyGraph,
+} from './check/certificate/certify-engine.js';
 export {
   type CertifiedSource,
   type CertifyExportOptions,
   certifyExport,
-} from './certificate/certify-export.js';
-export { checkRefinement, type RefinementCheck, type View, viewsOf } from './check-refinement.js';
+} from './check/certificate/certify-export.js';
+export {
+  type ExplainContext,
+  explainContext,
+  explainDivergence,
+  explainDivergences,
+  lastState,
+} from './check/explain-divergence.js';
+export type { GuardTask } from './check/guards/deciding-guard.js';
+export { decidingGuard } from './check/guards/deciding-guard.js';
+export { pickByReads } from './check/operators/by-reads.js';
+export { operatorColumn } from './check/operators/compiled-column.js';
+export {
+  type OperatorColumn,
+  type OperatorTable,
+  operatorTable,
+  type Signature,
+} from './check/operators/operator-table.js';
+export { checkRefinement, type RefinementCheck, type View, viewsOf } from './check/refinement.js';
+export { compareGraphs, type GraphComparison } from './check/sides/compare-sides.js';
+export {
+  type CheckOptions,
+  check,
+  compareFound,
+  compareOperators,
+  type Verdict,
+} from './check/sides/compare-values.js';
+export type { Found, FoundInCode, FoundInText } from './check/sides/look-at-code.js';
+export { evaluateOperators, type LookOptions, lookAtCode, signatures } from './check/sides/look-at-code.js';
+export { askedOperators, type LookAtTextOptions, lookAtText } from './check/sides/look-at-text.js';
+export {
+  buffersOf,
+  type PackedCode,
+  type PackedFound,
+  type PackedText,
+  packCode,
+  packFound,
+  packText,
+  unpackCode,
+  unpackFound,
+  unpackText,
+} from './check/sides/packed-sides.js';
+export { variablesOf } from './check/transcription/common-operators.js';
+export { compareWithTlc } from './check/transcription/tlc-graph.js';
 export { rateText } from './coverage/thresholds.js';
 export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/trace-coverage.js';
 export { named, pathTo, stateValues } from './divergence.js';
@@ -28,20 +74,11 @@ export {
   type StepGraphOptions,
   stepGraphOf,
 } from './engine/step-graph.js';
-export {
-  type ExplainContext,
-  explainContext,
-  explainDivergence,
-  explainDivergences,
-  lastState,
-} from './explain-divergence.js';
 export { covers } from './generate/goal.js';
 export { observations } from './generate/trace-texts.js';
 export { type Recognised, readGraphAs, recogniseGraph } from './graph/read-any-graph.js';
 export { readPrintedTraces } from './graph/read-printed-traces.js';
 export { type Numbering, numberStates } from './graph/state-numbering.js';
-export type { GuardTask } from './guards/deciding-guard.js';
-export { decidingGuard } from './guards/deciding-guard.js';
 export { graphBytes, readConfig, standardInput } from './model/input-bytes.js';
 export {
   divergenceOf,
@@ -68,14 +105,6 @@ export {
 export { engineModel, modelOf, specSpace } from './model/spec-model.js';
 export { didYouMean, nearest } from './nearest.js';
 export { madeOnce } from './once.js';
-export { pickByReads } from './operators/by-reads.js';
-export { operatorColumn } from './operators/compiled-column.js';
-export {
-  type OperatorColumn,
-  type OperatorTable,
-  operatorTable,
-  type Signature,
-} from './operators/operator-table.js';
 export * from './public.js';
 export {
   exportSource,
@@ -83,29 +112,6 @@ export {
   type TlcExport,
   type TlcExportSource,
 } from './read-export.js';
-export { compareGraphs, type GraphComparison } from './sides/compare-sides.js';
-export {
-  type CheckOptions,
-  check,
-  compareFound,
-  compareOperators,
-  type Verdict,
-} from './sides/compare-values.js';
-export type { Found, FoundInCode, FoundInText } from './sides/look-at-code.js';
-export { evaluateOperators, type LookOptions, lookAtCode, signatures } from './sides/look-at-code.js';
-export { askedOperators, type LookAtTextOptions, lookAtText } from './sides/look-at-text.js';
-export {
-  buffersOf,
-  type PackedCode,
-  type PackedFound,
-  type PackedText,
-  packCode,
-  packFound,
-  packText,
-  unpackCode,
-  unpackFound,
-  unpackText,
-} from './sides/packed-sides.js';
 export { withoutViolations } from './trace/check-invariants.js';
 export { exactTrace, wildcardWarning } from './trace/empty-objects.js';
 export { type EngineSpaceOptions, engineSpace } from './trace/engine-space.js';
@@ -147,5 +153,3 @@ export { type EventLog, type Said } from './trace/trace.js';
 export { asksForOperators, eventCount } from './trace/trace-events.js';
 export { gapReason, gapText, isMidRun } from './trace/trace-gap.js';
 export { type Following, followTrace, nextEvents, type SearchContext } from './trace/validate-trace.js';
-export { variablesOf } from './transcription/common-operators.js';
-export { compareWithTlc } from './transcription/tlc-graph.js';

@@ -1,11 +1,11 @@
 // The exports that are needed to compare executions with a graph, and no more: who imports them loads little else. All of them are in
 // `@synod/conformance` too.
 
+export { type PackedGraph, packGraph, unpackGraph } from './check/sides/packed-sides.js';
 export { graphBytes, standardInput } from './model/input-bytes.js';
 export { headerConstants, refuseOtherConstants } from './model/model-config.js';
 export { openGraph } from './model/open-graph.js';
 export { nearest } from './nearest.js';
-export { type PackedGraph, packGraph, unpackGraph } from './sides/packed-sides.js';
 export { beyondModel, damagedBefore, nearBound } from './trace/explain/beyond-model.js';
 export { explainTrace } from './trace/explain/explain-trace.js';
 export { shrinkTrace } from './trace/explain/shrink.js';

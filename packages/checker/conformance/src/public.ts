@@ -3,6 +3,12 @@
 export type { Json } from '@synod/tla';
 export { randomBehaviour } from './behaviour/behaviour-of.js';
 export type { SpaceBehaviour } from './behaviour/reached.js';
+export { checkTranscription } from './check/transcription/check-transcription.js';
+export type {
+  TranscriptionCounts,
+  TranscriptionOptions,
+  TranscriptionReport,
+} from './check/transcription/transcription-report.js';
 export type * from './coverage/coverage-report.js';
 export {
   type CoverageSuite,
@@ -55,9 +61,3 @@ export type { ActionVocabulary, SpaceStep, StateInvariant, StateSpace, StepQuest
 export type * from './trace/trace.js';
 export type * from './trace/trace-report.js';
 export { type Validation, validateTrace } from './trace/validate-trace.js';
-export { checkTranscription } from './transcription/check-transcription.js';
-export type {
-  TranscriptionCounts,
-  TranscriptionOptions,
-  TranscriptionReport,
-} from './transcription/transcription-report.js';

@@ -11,9 +11,9 @@ import {
   type Understand,
 } from '@synod/tla';
 import { readExportFile, readManifest } from '@synod/tla/node';
+import { type OperatorTable, operatorTable, type Signature } from './check/operators/operator-table.js';
 import { readDotGraph } from './graph/dot-graph.js';
 import type { LabelMeaning } from './graph/exported-graph.js';
-import { type OperatorTable, operatorTable, type Signature } from './operators/operator-table.js';
 
 /** The content of an export, with its two files unpacked. */
 export interface TlcExportSource {

@@ -10,11 +10,11 @@ import {
   type TlcOutcome,
 } from '@synod/tla';
 import { readBytes } from '@synod/tla/node';
+import { packGraph, unpackGraph } from '../check/sides/packed-sides.js';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
 import { readGraphAs, recogniseGraph } from '../graph/read-any-graph.js';
 import { readPrintedTraces } from '../graph/read-printed-traces.js';
 import { exportSource } from '../read-export.js';
-import { packGraph, unpackGraph } from '../sides/packed-sides.js';
 import { graphBytes, readConfig, standardInput } from './input-bytes.js';
 import type { Keep } from './model.js';
 import { isConstrained, modelValuesOf, plainTrace } from './model-config.js';

@@ -1,17 +1,17 @@
 import type { Specification } from '@synod/spec';
 import { expect } from 'vitest';
+import type { TranscriptionOptions } from '../check/transcription/transcription-report.js';
 import type { Thresholds } from '../coverage/thresholds.js';
 import type { Model } from '../model/model.js';
 import type { FileReference } from '../model/model-config.js';
 import type { Vocabulary } from '../model/model-vocabulary.js';
-import type { TranscriptionOptions } from '../transcription/transcription-report.js';
 import { type ConformOptions, toConformTo, toCover } from './expect-matchers.js';
 import { toTranscribe } from './to-transcribe.js';
 
 export type { Json } from '@synod/tla';
+export type { TranscriptionOptions } from '../check/transcription/transcription-report.js';
 export type { Thresholds } from '../coverage/thresholds.js';
 export * from '../model/index.js';
-export type { TranscriptionOptions } from '../transcription/transcription-report.js';
 export type { ConformOptions, TraceInput, TraceLine, TraceValue } from './expect-matchers.js';
 
 /** The matchers of `expect` for executions. Import this module to get them. */

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { Specification, Vocabulary } from '@synod/spec';
 import { InputError } from '@synod/tla';
+import { checkTranscription } from '../check/transcription/check-transcription.js';
+import type { TranscriptionOptions } from '../check/transcription/transcription-report.js';
 import type { FileReference } from '../model/model-config.js';
-import { checkTranscription } from '../transcription/check-transcription.js';
-import type { TranscriptionOptions } from '../transcription/transcription-report.js';
 import type { MatcherResult } from './expect-matchers.js';
 
 /** The promises that vitest waits for before a test ends, beside those that the test itself awaits. */

@@ -1,7 +1,7 @@
 import { IntList, labelKey, TupleTable } from '@synod/spec';
 import { type Chunks, key, readDotValues } from '@synod/tla';
-import { labelReader } from '../graph/graph-labels.js';
-import type { TlcExportSource } from '../read-export.js';
+import { labelReader } from '../../graph/graph-labels.js';
+import type { TlcExportSource } from '../../read-export.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
 /** An export to be certified. */

@@ -6,8 +6,8 @@ import {
   type StateGraph,
   type TransitionSystem,
 } from '@synod/spec';
-import type { RefinementDivergence } from './divergence.js';
-import { named, pathTo, stateValues } from './divergence.js';
+import type { RefinementDivergence } from '../divergence.js';
+import { named, pathTo, stateValues } from '../divergence.js';
 import { byReads, type ForAllStates } from './operators/by-reads.js';
 import { unwatched } from './operators/watch-states.js';
 

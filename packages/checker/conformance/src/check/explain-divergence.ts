@@ -9,10 +9,10 @@ import type {
   RefinementDivergence,
   StateValues,
   StepDivergence,
-} from './divergence.js';
+} from '../divergence.js';
+import { located, shownConjuncts } from '../trace/explain/mismatch.js';
+import type { ExplainedDivergence } from '../trace/text/difference-text.js';
 import { applied } from './operators/applications.js';
-import { located, shownConjuncts } from './trace/explain/mismatch.js';
-import type { ExplainedDivergence } from './trace/text/difference-text.js';
 
 /** The data for explaining divergences. */
 export interface ExplainContext {

@@ -1,7 +1,7 @@
 import { explore, instantiate, type StateGraph } from '@synod/spec';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Change, constants, counter } from '../../test/counter.js';
+import { type Change, constants, counter } from '../../../test/counter.js';
 import { certificateDifference, DigestSum, sha256 } from './certificate.js';
 import { certifyGraph } from './certify-engine.js';
 import { type CertifiedSource, certifyExport } from './certify-export.js';

@@ -1,7 +1,7 @@
 import { explore, instantiate } from '@synod/spec';
 import { expect, it } from 'vitest';
-import { type Change, constants, counter } from '../../test/counter.js';
-import type { Divergence } from '../divergence.js';
+import { type Change, constants, counter } from '../../../test/counter.js';
+import type { Divergence } from '../../divergence.js';
 import { compareSides } from './compare-sides.js';
 import { compareFound } from './compare-values.js';
 import type { FoundInCode, FoundInText } from './look-at-code.js';

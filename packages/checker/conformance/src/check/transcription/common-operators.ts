@@ -9,7 +9,7 @@ import {
 } from '@synod/compiler';
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
-import { namesOf } from '../model/opened-module.js';
+import { namesOf } from '../../model/opened-module.js';
 import { applied, findApplied } from '../operators/applications.js';
 import { implementedBy, type ModuleText } from './open-sides.js';
 

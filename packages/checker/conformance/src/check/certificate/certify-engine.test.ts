@@ -1,11 +1,11 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { openEngine } from '../engine/open-engine.js';
-import { stepGraphOf } from '../engine/step-graph.js';
+import { openEngine } from '../../engine/open-engine.js';
+import { stepGraphOf } from '../../engine/step-graph.js';
 import { certifyEngine, certifyGraph } from './certify-engine.js';
 
 const spec = (name: string): string =>
-  fileURLToPath(new URL(`../../../../../specs/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../../../../../specs/${name}`, import.meta.url));
 
 describe('the certificate of a compiled specification', () => {
   it('is that of its graph', async () => {

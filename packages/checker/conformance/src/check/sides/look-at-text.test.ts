@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Engine } from '@synod/compiler';
 import { key, product, set, type TlaValue } from '@synod/tla';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openEngine } from '../engine/open-engine.js';
+import { openEngine } from '../../engine/open-engine.js';
 import type { Signature } from '../operators/operator-table.js';
 import type { FoundInText } from './look-at-code.js';
 import { lookAtText } from './look-at-text.js';

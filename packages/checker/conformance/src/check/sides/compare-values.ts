@@ -1,10 +1,10 @@
 import { depth, type Paths, type StateGraph, type TransitionSystem } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import type { RefinementCheck } from '../check-refinement.js';
-import type { Divergence, OperatorDivergence, Side } from '../divergence.js';
-import { pathTo } from '../divergence.js';
+import type { Divergence, OperatorDivergence, Side } from '../../divergence.js';
+import { pathTo } from '../../divergence.js';
+import type { TlcExport } from '../../read-export.js';
 import type { OperatorColumn, OperatorTable } from '../operators/operator-table.js';
-import type { TlcExport } from '../read-export.js';
+import type { RefinementCheck } from '../refinement.js';
 import { compareSides } from './compare-sides.js';
 import { type FoundInCode, type FoundInText, lookAtCode } from './look-at-code.js';
 

@@ -1,8 +1,8 @@
 import type { Engine } from '@synod/compiler';
 import type { Label, StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
-import { visitEngine } from '../engine/step-graph.js';
-import { onceForEach } from '../once.js';
+import { visitEngine } from '../../engine/step-graph.js';
+import { onceForEach } from '../../once.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
 /** How a compiled specification is certified. */

@@ -1,12 +1,12 @@
 import { type EngineOperator, searching } from '@synod/compiler';
 import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
 import { describe, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
-import { pathOf } from '../engine/open-engine.js';
+import { pathOf } from '../../engine/open-engine.js';
+import type { FileReference } from '../../model/model-config.js';
+import { openModel } from '../../model/open-model.js';
+import { tooMany } from '../../model/spec-model.js';
+import { didYouMean } from '../../nearest.js';
 import { explainDivergences } from '../explain-divergence.js';
-import type { FileReference } from '../model/model-config.js';
-import { openModel } from '../model/open-model.js';
-import { tooMany } from '../model/spec-model.js';
-import { didYouMean } from '../nearest.js';
 import { compareFound } from '../sides/compare-values.js';
 import { type FoundInText, lookAtCode, signatures } from '../sides/look-at-code.js';
 import { lookAtText } from '../sides/look-at-text.js';

@@ -1,16 +1,16 @@
 import type { TransitionSystem } from '@synod/spec';
 import { thousands } from '@synod/tla';
-import type { FileReference } from '../model/model-config.js';
-import type { TlcExport } from '../read-export.js';
-import type { Verdict } from '../sides/compare-values.js';
-import type { FoundInText } from '../sides/look-at-code.js';
+import type { FileReference } from '../../model/model-config.js';
+import type { TlcExport } from '../../read-export.js';
 import {
   differenceText,
   differenceTitle,
   type ExplainedDivergence,
   type SideNames,
-} from '../trace/text/difference-text.js';
-import { noColours } from '../trace/text/shown-values.js';
+} from '../../trace/text/difference-text.js';
+import { noColours } from '../../trace/text/shown-values.js';
+import type { Verdict } from '../sides/compare-values.js';
+import type { FoundInText } from '../sides/look-at-code.js';
 import type { TlcComparison } from './tlc-graph.js';
 
 /** The findings of comparing a module with its transcription. */

@@ -1,7 +1,7 @@
 import { InputError, parseValue, type Understand } from '@synod/tla';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { StateLines } from '../read-export.js';
+import { StateLines } from '../../read-export.js';
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 

@@ -1,11 +1,11 @@
 import { set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { lend, loans, type Mistake } from '../../test/loans/loans.js';
-import { Lock } from '../../test/lock/lock-specification.js';
+import { lend, loans, type Mistake } from '../../../test/loans/loans.js';
+import { Lock } from '../../../test/lock/lock-specification.js';
 import { checkTranscription } from './check-transcription.js';
 import type { TranscriptionOptions } from './transcription-report.js';
 
-const file = (name: string): URL => new URL(`../../test/${name}`, import.meta.url);
+const file = (name: string): URL => new URL(`../../../test/${name}`, import.meta.url);
 
 /** The verdict, and the text with the module's name alone for its path. */
 async function told(mistake: Mistake, options?: TranscriptionOptions, module = 'Loans'): Promise<string> {

@@ -20,12 +20,12 @@ import {
   type Vocabulary,
 } from '@synod/spec';
 import { type Config, InputError, type TlaValue } from '@synod/tla';
-import { openModule } from '../engine/open-engine.js';
-import { isWithin } from '../engine/step-graph.js';
+import { openModule } from '../../engine/open-engine.js';
+import { isWithin } from '../../engine/step-graph.js';
+import { namesOf, type OpenedModule } from '../../model/opened-module.js';
+import { didYouMean } from '../../nearest.js';
+import { once } from '../../once.js';
 import { type ExplainContext, explainContext } from '../explain-divergence.js';
-import { namesOf, type OpenedModule } from '../model/opened-module.js';
-import { didYouMean } from '../nearest.js';
-import { once } from '../once.js';
 import { pickByReads } from '../operators/by-reads.js';
 
 /** A module's text, and how its cfg file uses it. */

@@ -1,6 +1,6 @@
 import { depth, type StateGraph } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
-import type { Divergence } from '../divergence.js';
+import type { Divergence } from '../../divergence.js';
 import { compareGraphs } from '../sides/compare-sides.js';
 
 /** The findings of TLC for a module, beside those of its compiled text. */

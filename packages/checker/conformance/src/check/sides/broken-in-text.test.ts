@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { openEngine } from '../engine/open-engine.js';
+import { openEngine } from '../../engine/open-engine.js';
 import { lookAtText } from './look-at-text.js';
 
 const text = `---- MODULE Up ----

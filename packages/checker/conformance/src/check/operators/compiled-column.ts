@@ -1,8 +1,8 @@
 import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
 import { InputError, key, type TlaValue } from '@synod/tla';
-import { type EngineStates } from '../engine/step-graph.js';
-import { type OpenedEngine } from '../model/opened-module.js';
-import { onceForEach } from '../once.js';
+import { type EngineStates } from '../../engine/step-graph.js';
+import { type OpenedEngine } from '../../model/opened-module.js';
+import { onceForEach } from '../../once.js';
 import { findApplied } from './applications.js';
 import { type OperatorColumn, setsOfArguments } from './operator-table.js';
 

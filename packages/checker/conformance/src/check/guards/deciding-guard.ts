@@ -3,7 +3,7 @@ import { SourceMap } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import type { Conjunct } from '../divergence.js';
+import type { Conjunct } from '../../divergence.js';
 
 /**
  * The guard of a transcribed action that keeps it from being taken at the end of a behaviour: of the guards that

@@ -1,8 +1,8 @@
 import { explore, instantiate } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { type Change, constants, counter } from '../../test/counter.js';
-import type { TlcExport } from '../read-export.js';
+import { type Change, constants, counter } from '../../../test/counter.js';
+import type { TlcExport } from '../../read-export.js';
 import { check } from './compare-values.js';
 import { evaluateOperators } from './look-at-code.js';
 

@@ -7,8 +7,8 @@ import {
 } from '@synod/compiler';
 import { type Label, shortestPaths } from '@synod/spec';
 import { InputError, product, type TlaValue } from '@synod/tla';
-import { type PropertyDivergence, pathTo, stateValues } from '../divergence.js';
-import { type StepGraph, stepGraphOf } from '../engine/step-graph.js';
+import { type PropertyDivergence, pathTo, stateValues } from '../../divergence.js';
+import { type StepGraph, stepGraphOf } from '../../engine/step-graph.js';
 import { findApplied } from '../operators/applications.js';
 import { type Asked, compiledColumns, packedStates } from '../operators/compiled-column.js';
 import { operatorTable, type Signature } from '../operators/operator-table.js';

@@ -8,7 +8,7 @@ import {
   type StateValues,
   type StepDivergence,
   stateValues,
-} from '../divergence.js';
+} from '../../divergence.js';
 
 /** A graph to be held against the expected one. */
 export interface OtherSide {

@@ -7,9 +7,8 @@ import {
   type TransitionSystem,
 } from '@synod/spec';
 import { key, product } from '@synod/tla';
-import { checkRefinement, type RefinementCheck, type View, viewsOf } from '../check-refinement.js';
-import type { InvariantDivergence, PropertyDivergence } from '../divergence.js';
-import { pathTo } from '../divergence.js';
+import type { InvariantDivergence, PropertyDivergence } from '../../divergence.js';
+import { pathTo } from '../../divergence.js';
 import { byReads, type ForAllStates } from '../operators/by-reads.js';
 import {
   type OperatorColumn,
@@ -18,6 +17,7 @@ import {
   type Signature,
   setsOfArguments,
 } from '../operators/operator-table.js';
+import { checkRefinement, type RefinementCheck, type View, viewsOf } from '../refinement.js';
 
 /**
  * How many times as many states as TLC found a side may have before its exploration ends: it diverges then, and
