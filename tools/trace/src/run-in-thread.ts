@@ -58,7 +58,7 @@ export function runInThread(): Promise<number> {
       if (exitCode === unsettled) return;
       if (failure === undefined) return resolve(exitCode);
       const { error } = failure;
-      import('./report-failure.js').then(
+      import('./terminal/report-failure.js').then(
         ({ reportFailure }) => resolve(reportFailure(error, isPrinted)),
         reject,
       );

@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { commandLine } from './command-line.js';
 import { load } from './command-table.js';
-import { asksForJson } from './output/json-frame.js';
+import { asksForJson } from './terminal/json-frame.js';
 
 /**
  * Runs the command that `process.argv` names, and sets the exit code.
@@ -40,7 +40,7 @@ export async function run(onPrint?: () => void): Promise<void> {
     await synod.parseAsync(listsAll ? [node, file, '--help'] : withHelpAtEnd(process.argv, synod));
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return;
-    const { reportFailure } = await import('./report-failure.js');
+    const { reportFailure } = await import('./terminal/report-failure.js');
     process.exitCode = reportFailure(error, isPrinted);
   }
 }

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { certifyGraph, openGraph } from '@synod/conformance/internal';
 import { describe, expect, it } from 'vitest';
-import { committed, writeCertificate } from '../src/commands/certificate-command.js';
 import { openProject } from '../src/open-project.js';
+import { committed, writeCertificate } from '../src/selfcheck/certificate-command.js';
 import { synod, synodWith, withProject } from './synod.js';
 
 const slow = { timeout: 120_000 };

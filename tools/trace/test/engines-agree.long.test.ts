@@ -5,7 +5,7 @@ import { InputError } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bruteForce } from '../../../packages/checker/conformance/test/oracle/brute-force.js';
-import { validateWithTlc } from '../src/validate/tlc/validate-with-tlc.js';
+import { validateWithTlc } from '../src/checker/validate/tlc/validate-with-tlc.js';
 import { type Said, saidByOracle, saidBySpace, saidByTlc, traceOf } from './agree/answers.js';
 import { type Case, cases, caseText } from './agree/cases.js';
 import { type Subject, subject } from './agree/materials.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asksForJson } from '../src/output/json-frame.js';
+import { asksForJson } from '../src/terminal/json-frame.js';
 import { expectOneLine, synod } from './synod.js';
 
 describe('a command that was asked for JSON and has no result', () => {

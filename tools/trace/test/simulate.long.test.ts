@@ -5,8 +5,8 @@ import type { Input } from '@synod/roles';
 import { deployed, type Protocol } from '@synod/simulator';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openProject } from '../src/open-project.js';
-import { simulateCommand } from '../src/simulate/simulate-command.js';
-import type { SimulateOptions } from '../src/simulate/simulate-options.js';
+import { simulateCommand } from '../src/paxos/simulate/simulate-command.js';
+import type { SimulateOptions } from '../src/paxos/simulate/simulate-options.js';
 import { synod } from './synod.js';
 
 let folder: string;

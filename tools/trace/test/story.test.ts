@@ -5,7 +5,12 @@ import { stories, storySchedules } from '@synod/simulator';
 import { describe as describeError, InputError } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openProject } from '../src/open-project.js';
-import { type StoryOptions, scheduleOf, storyCalled, storyCommand } from '../src/story/story-command.js';
+import {
+  type StoryOptions,
+  scheduleOf,
+  storyCalled,
+  storyCommand,
+} from '../src/paxos/story/story-command.js';
 import { root, synod } from './synod.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-story-'));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { percentText, readPercent } from '../../src/coverage/coverage-summary.js';
+import { percentText, readPercent } from '../../src/checker/coverage/coverage-summary.js';
 
 describe('a percentage', () => {
   it.each(['', '-1', '101', '100.1', 'x', '95%', '1e2', '9.', '.5', ' 5', '0x10', '1000', '5.1234567890'])(

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
-import { exploreCommand } from '../../src/explore/explore-command.js';
+import { exploreCommand } from '../../src/checker/explore/explore-command.js';
 import { openProject } from '../../src/open-project.js';
 import { main, root, synod } from '../synod.js';
 import { lift, liftFile } from './lift.js';

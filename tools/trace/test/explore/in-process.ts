@@ -2,8 +2,8 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { exploreCommand } from '../../src/explore/explore-command.js';
-import type { ExploreOptions } from '../../src/explore/explore-result.js';
+import { exploreCommand } from '../../src/checker/explore/explore-command.js';
+import type { ExploreOptions } from '../../src/checker/explore/explore-result.js';
 import type { Run } from '../synod.js';
 
 /** Explores a module with these units, and x for its variable, in this process: what it prints, and its exit code. */

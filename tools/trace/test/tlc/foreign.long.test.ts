@@ -1,7 +1,7 @@
 import { key } from '@synod/tla';
 import type { Tlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import { type TlcTraceOutcome, validateWithTlc } from '../../src/validate/tlc/validate-with-tlc.js';
+import { type TlcTraceOutcome, validateWithTlc } from '../../src/checker/validate/tlc/validate-with-tlc.js';
 import { storeModel } from './store.js';
 import { theTlc, traceOf } from './tlc.js';
 

@@ -1,7 +1,7 @@
 import type { Tlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import type { TlcModel } from '../../src/validate/tlc/tlc-model.js';
-import { validateEachWithTlc, validateWithTlc } from '../../src/validate/tlc/validate-with-tlc.js';
+import type { TlcModel } from '../../src/checker/validate/tlc/tlc-model.js';
+import { validateEachWithTlc, validateWithTlc } from '../../src/checker/validate/tlc/validate-with-tlc.js';
 import { storeModel } from './store.js';
 import { modelOf, theTlc, traceOf } from './tlc.js';
 

@@ -1,4 +1,4 @@
-import type { TlcModel } from '../../src/validate/tlc/tlc-model.js';
+import type { TlcModel } from '../../src/checker/validate/tlc/tlc-model.js';
 import { modelOf } from './tlc.js';
 
 /** It has names that the generated module would like to have. */

@@ -5,7 +5,7 @@ import { readTrace, type Trace } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
 import { onTestFinished } from 'vitest';
-import type { TlcModel } from '../../src/validate/tlc/tlc-model.js';
+import type { TlcModel } from '../../src/checker/validate/tlc/tlc-model.js';
 
 /** TLC, if there is one at hand: nothing is fetched for tests. Says in a line that it is not, where tests are skipped. */
 export async function theTlc(): Promise<Tlc | undefined> {

@@ -3,7 +3,7 @@ import { type Json, parseValue } from '@synod/tla';
 import type { Tlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
 import { matches, type Pattern } from '../../../../packages/checker/conformance/src/trace/pattern.js';
-import { validateWithTlc } from '../../src/validate/tlc/validate-with-tlc.js';
+import { validateWithTlc } from '../../src/checker/validate/tlc/validate-with-tlc.js';
 import { modelOf, theTlc, traceOf } from './tlc.js';
 
 const tlc = await theTlc();

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { DivergenceReport, PrefixReport, TraceReport } from '@synod/conformance';
 import pc from 'picocolors';
 import { describe, expect, it } from 'vitest';
-import { reasonLine, reportText, warningLines } from '../../src/validate/print-reports.js';
+import { reasonLine, reportText, warningLines } from '../../src/checker/validate/print-reports.js';
 import { hostile } from './hostile-report.js';
 import { longLanes, twoCuts } from './lane-reports.js';
 import * as reports from './reports.js';

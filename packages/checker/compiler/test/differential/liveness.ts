@@ -1,6 +1,6 @@
 import { compileModel, exploreEngine, loadModules } from '@synod/compiler';
 import { parseConfig } from '@synod/tla';
-import { checkLiveness } from '../../../../../tools/trace/src/explore/liveness.js';
+import { checkLiveness } from '../../../../../tools/trace/src/checker/explore/liveness.js';
 import { type Live, liveModel } from './generate/temporal.js';
 
 /** Whether the property of a specification holds, as `synod explore` finds it. */

@@ -1,5 +1,5 @@
 import type { LogEvent } from '@synod/multipaxos';
-import type { LoggedEvent } from '../../../src/validate/window/read-log.js';
+import type { LoggedEvent } from '../../../src/checker/validate/window/read-log.js';
 import { generatedRun, type RunOptions } from './run.js';
 
 /** Numbers below a limit, the same for the same seed. */

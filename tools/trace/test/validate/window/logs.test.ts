@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { divergenceText } from '@synod/conformance/text';
 import { describe, expect, it } from 'vitest';
+import { separateLogs } from '../../../src/checker/validate/executions.js';
+import { type LogContext, validateLog } from '../../../src/checker/validate/window/validate-log.js';
 import { openProject } from '../../../src/open-project.js';
-import { terminalProgress } from '../../../src/output/terminal.js';
-import { separateLogs } from '../../../src/validate/executions.js';
-import { type LogContext, validateLog } from '../../../src/validate/window/validate-log.js';
+import { terminalProgress } from '../../../src/terminal/terminal.js';
 import { root } from '../../synod.js';
 import { bench } from '../bench.js';
 import { generatedRun, header, lineOf } from './run.js';

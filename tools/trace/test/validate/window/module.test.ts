@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lineOf } from '../../../src/validate/window/window-report.js';
+import { lineOf } from '../../../src/checker/validate/window/window-report.js';
 import { root } from '../../synod.js';
 import { compared, graphOf } from './beside.js';
 import type { Sets } from './events.js';

@@ -1,8 +1,8 @@
 import { newWindow } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { Merge } from '../../../src/validate/window/merge-logs.js';
-import type { LoggedEvent } from '../../../src/validate/window/read-log.js';
+import { Merge } from '../../../src/checker/validate/window/merge-logs.js';
+import type { LoggedEvent } from '../../../src/checker/validate/window/read-log.js';
 import { chanceFrom, damaged, runOf } from './damage.js';
 import { textOf } from './events.js';
 import { header } from './run.js';

@@ -1,0 +1,105 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  certifyExport,
+  exportSource,
+  type GraphCertificate,
+  readTlcExport,
+  type TlcExport,
+  type TlcExportSource,
+} from '@synod/conformance/internal';
+import { InputError } from '@synod/tla';
+import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
+import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
+import type { ModelEntry, Project } from '../../open-project.js';
+import { withScratch } from '../../scratch.js';
+import { planOf } from '../export/export-plan.js';
+import { verifyFreshness } from './named-specification.js';
+
+/**
+ * Reads the states and steps that TLC found for a model from the export in `traces/tlc`.
+ *
+ * @throws InputError if there is none, it is damaged, or the specification has changed since
+ */
+export async function committedExport(
+  project: Project,
+  { entry }: { readonly entry: ModelEntry },
+): Promise<TlcExport> {
+  return readTlcExport(await committedSource(project, entry));
+}
+
+/** The export in `traces/tlc` before it is read. @throws InputError if there is none, or the specification has changed since */
+export async function committedSource(project: Project, entry: ModelEntry): Promise<TlcExportSource> {
+  const { name, committed } = entry;
+  const folder = join(project.traces, name);
+  if (!committed && !existsSync(join(folder, 'manifest.json'))) {
+    const message = `the export of ${name} is too large to be kept: use "check ${name} --tlc", which runs TLC, or "certificate ${name}"`;
+    throw new InputError('no-export', message);
+  }
+  const manifest = await readManifest(folder);
+  await verifyFreshness(manifest, project);
+  return sourceOf(folder, manifest, entry);
+}
+
+/** Runs TLC on a model now, and removes the files that it writes. */
+export async function liveExport(
+  project: Project,
+  entry: ModelEntry,
+  onProgress: (text: string) => void,
+): Promise<TlcExport & Pick<TlcExportSource, 'counts'>> {
+  // Without the figures expected: a specification that has other ones is to be compared, not refused.
+  const { expected: _, ...plan } = await planOf(project, entry);
+  return withLiveExport(plan, onProgress, async (folder, manifest) => {
+    const source = await sourceOf(folder, manifest, entry);
+    return { ...(await readTlcExport(source)), counts: source.counts };
+  });
+}
+
+/** The certificate of what TLC finds for a model now. */
+export async function liveCertificate(
+  project: Project,
+  { entry }: { readonly entry: ModelEntry },
+  onProgress: (text: string) => void,
+): Promise<GraphCertificate> {
+  const plan = { ...(await planOf(project, entry)), operators: [] };
+  return withLiveExport(plan, onProgress, async (folder, manifest) => {
+    const source = await sourceOf(folder, manifest, entry);
+    const open = (): AsyncIterable<Uint8Array> => readExportFile(folder, manifest, 'steps.dot');
+    return certifyExport({ ...source, steps: { open, file: source.steps.file } });
+  });
+}
+
+async function withLiveExport<T>(
+  plan: ExportPlan,
+  onProgress: (text: string) => void,
+  read: (folder: string, manifest: Manifest) => Promise<T>,
+): Promise<T> {
+  const tlc = await findTlc({ log: onProgress });
+  return withScratch(async (folder, signal) => {
+    const out = join(folder, plan.model);
+    const options = { tlc, raw: true, judge: false, workers: 'auto', onProgress, signal } as const;
+    const manifest = await exportModel(plan, out, options);
+    onProgress('reading what TLC wrote');
+    return read(out, manifest);
+  });
+}
+
+/** Whether TLC's figures are those that the list of models says. Several workers make the depth inexact. */
+export function assertFigures(entry: ModelEntry, { distinct, generated }: TlcExportSource['counts']): void {
+  if (distinct === entry.distinct && generated === entry.generated) return;
+  const found = `${distinct} distinct and ${generated} generated states`;
+  const message = `TLC finds ${found} for ${entry.name}, where specs/models.json has ${entry.distinct} and ${entry.generated}: correct the list, or the specification`;
+  throw new InputError('unexpected-figures', message);
+}
+
+/** Reads an export, whose manifest must be of this model. */
+export async function readExport(folder: string, manifest: Manifest, entry: ModelEntry): Promise<TlcExport> {
+  return readTlcExport(await sourceOf(folder, manifest, entry));
+}
+
+/** @throws InputError if an export is of another model */
+async function sourceOf(folder: string, manifest: Manifest, entry: ModelEntry): Promise<TlcExportSource> {
+  if (manifest.model === entry.name && manifest.module === entry.module) return exportSource(folder);
+  const message = `this is the export of ${manifest.model}, a model of ${manifest.module}, and not of ${entry.name}; put the right one here, or run "synod export ${entry.name}"`;
+  throw new InputError('other-model', message, { file: join(folder, 'manifest.json') });
+}

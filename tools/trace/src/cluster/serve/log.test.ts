@@ -1,0 +1,47 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { logText, textLog } from '@synod/runtime';
+import { afterEach, expect, it, vi } from 'vitest';
+import { root } from '../../../test/synod.js';
+
+afterEach(() => vi.restoreAllMocks());
+
+/** The events that a member of a store can log, each with the text around it. */
+const events = ['runtime', 'log', 'services'].flatMap((name) => {
+  const folder = join(root, 'packages/cluster', name, 'src');
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return files
+    .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts'))
+    .flatMap((file) => {
+      const text = readFileSync(join(folder, file), 'utf8');
+      return Array.from(text.matchAll(/event: '([\w-]+)'/g), ({ 1: event = '', index }) => ({
+        event,
+        around: text.slice(index, text.indexOf('}', text.indexOf('fields', index)) + 30),
+      }));
+    });
+});
+
+it('every event has a sentence', () => {
+  expect(events.length).toBeGreaterThan(20);
+  const detail = 'the reason';
+  const fields = { node: 'a2', detail, reason: 'reason', leader: 'a2', ballot: 3 };
+  const wordless = events
+    .filter(({ around }) => !/\bmessage\b/.test(around))
+    .map(({ event }) => event)
+    .filter((event) => logText('a1', { level: 'info', event, fields }).includes(`: ${event}`));
+  expect(wordless).toEqual([]);
+});
+
+it('people read when something happened, how bad it is, and what it was', () => {
+  const lines: unknown[] = [];
+  vi.spyOn(console, 'error').mockImplementation((line) => void lines.push(line));
+  const log = textLog('a1', 'warn');
+  log({ level: 'info', event: 'leader', fields: { leader: 'a2', ballot: 3 } });
+  const fields = { node: 'a3', remote: 'h:7501', reason: 'ECONNREFUSED', detail: 'refused', times: 4 };
+  log({ level: 'warn', event: 'unreachable', fields });
+  log({ level: 'error', event: 'news', fields: { index: 7 } });
+  expect(lines.map((line) => String(line).replace(/^[\d-]{10} [\d:]{8} {2}/, ''))).toEqual([
+    'warning: a1 cannot reach a3 at h:7501: refused (4 times by now)',
+    'error: a1: news, index 7',
+  ]);
+});

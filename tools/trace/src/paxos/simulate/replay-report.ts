@@ -1,0 +1,108 @@
+import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
+import { counted } from '@synod/tla';
+import { framed } from '../../terminal/json-frame.js';
+import { type Colours, colours } from '../../terminal/terminal.js';
+import type { ShrunkRun } from './run-batch.js';
+import type { SimulateOptions } from './simulate-options.js';
+
+export const verdicts = { 0: 'conforms', 1: 'fails', 2: 'stopped' } as const;
+
+/** A run of either kind of cluster. */
+interface SimulatedRun {
+  readonly schedule: { readonly moves: readonly AnyMove[] };
+}
+
+/** How a failing run fails: the moves that are left of it, and what came of them. */
+export function shrunkText(
+  { seed, moves, replays, run: { schedule } }: ShrunkRun<SimulatedRun>,
+  outcome: readonly string[],
+  paint: Colours,
+): string {
+  const left = `${schedule.moves.length} of ${moves} moves, found with ${counted(replays, 'replay')}`;
+  const title = `seed ${seed} fails. A shortest schedule that fails in the same way (${left}):`;
+  return [paint.bold(title), scheduleLines(schedule), ...outcome].join('\n');
+}
+
+function scheduleLines({ moves }: SimulatedRun['schedule']): string {
+  return moves.map((move, at) => `${String(at + 1).padStart(4)}  ${moveText(move)}`).join('\n');
+}
+
+/** Prints what comes of a saved schedule. */
+export function printReplay(
+  { moves }: SimulatedRun['schedule'],
+  { schedule }: SimulatedRun,
+  { json, color }: Pick<SimulateOptions, 'json' | 'color'>,
+  judged: {
+    readonly failure: string | undefined;
+    /** The fields that only this kind of run has. */
+    readonly json: object;
+    readonly lines: (paint: Colours) => readonly string[];
+    readonly specification: string;
+  },
+): 0 | 1 {
+  const { failure } = judged;
+  const exitCode = failure === undefined ? 0 : 1;
+  const made = schedule.moves.length;
+  if (json === true) {
+    const verdict = verdicts[exitCode];
+    console.log(framed(exitCode, { verdict, failure, moves: made, of: moves.length, ...judged.json }));
+    return exitCode;
+  }
+  const paint = colours(color);
+  console.log(scheduleLines(schedule));
+  if (made < moves.length)
+    console.log(`${moves.length - made} of ${moves.length} moves were not possible, and passed over.`);
+  for (const line of judged.lines(paint)) console.log(line);
+  if (exitCode === 0)
+    console.log(`${paint.green('conforms')}: the run is a behaviour of ${judged.specification}.`);
+  return exitCode;
+}
+
+export function violationLines(
+  violations: readonly (Violation | LogViolation)[],
+  paint: Colours,
+): readonly string[] {
+  return violations.map(({ type, message, moves }) => `${paint.red(type)}, after move ${moves}: ${message}`);
+}
+
+type AnyMove = Move | LogMove;
+
+/** Moves, for people. */
+const moveTexts: { readonly [M in AnyMove['move']]: (move: AnyMove & { readonly move: M }) => string } = {
+  propose: (move) =>
+    'commands' in move
+      ? `clients propose ${move.commands.join(', ')} to ${move.node}`
+      : `a client proposes ${move.value} to ${move.node}`,
+  read: ({ node }) => `a client of ${node} wants to read`,
+  tick: ({ node }) => `a tick of ${node}`,
+  snapshot({ node, behind = 0 }) {
+    const late = behind === 0 ? '' : `, as it was ${counted(behind, 'slot')} before`;
+    return `${node} writes down its state${late}`;
+  },
+  query: ({ node }) => `a client asks ${node}`,
+  deliver: (move) => `${messageText(move)} arrives`,
+  lose: (move) => `${messageText(move)} is lost`,
+  duplicate: (move) => `${messageText(move)} is there twice`,
+  timeout: ({ node, of }) => `the time of ${node}'s ${of} is up`,
+  sync: ({ node }) => `${node}'s disk has it all`,
+  crash: (move) => `${move.node} crashes${crashText(move)}`,
+  restart: ({ node }) => `${node} starts again`,
+  empty: ({ node }) => `${node} loses its ledger`,
+  greet: ({ from, to }) => `${to} hears of ledgers from ${from}`,
+};
+
+function moveText(move: AnyMove): string {
+  return (moveTexts[move.move] as (move: AnyMove) => string)(move);
+}
+
+function messageText({ from, to, type, bal, slot }: MessageName & { readonly slot?: number }): string {
+  const ballot = bal === undefined ? '' : ` of ballot ${bal}`;
+  return `${type}${ballot}${slot === undefined ? '' : ` for slot ${slot}`} from ${from} to ${to}`;
+}
+
+function crashText({ kept, between, sync }: Extract<Move, { readonly move: 'crash' }>): string {
+  if (sync === 'failed') return ', for a sync failed: what it wrote can be read, and is not on the disk';
+  if (between === 'ledger') return ', its ledger synced and nothing in its trace yet';
+  if (between === 'trace') return ', its trace written and nothing sent yet';
+  return kept === undefined ? '' : `, with ${kept} bytes of what was not synced`;
+}
