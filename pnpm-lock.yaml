@@ -237,6 +237,27 @@ importers:
         specifier: workspace:*
         version: link:../checker/tla
 
+  packages/models:
+    dependencies:
+      '@synod/consensus':
+        specifier: workspace:*
+        version: link:../consensus
+      '@synod/multipaxos':
+        specifier: workspace:*
+        version: link:../multipaxos
+      '@synod/paxos':
+        specifier: workspace:*
+        version: link:../paxos
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../checker/spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../checker/tla
+      '@synod/voting':
+        specifier: workspace:*
+        version: link:../voting
+
   packages/multipaxos:
     dependencies:
       '@synod/spec':
@@ -354,6 +375,9 @@ importers:
       '@synod/log':
         specifier: workspace:*
         version: link:../../../packages/cluster/log
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../../../packages/models
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../../packages/multipaxos
@@ -496,6 +520,9 @@ importers:
       '@synod/log':
         specifier: workspace:*
         version: link:../../../packages/cluster/log
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../../../packages/models
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../../packages/multipaxos
@@ -545,9 +572,9 @@ importers:
         specifier: 8.19.0
         version: 8.19.0
     devDependencies:
-      '@synod/mutants':
+      '@synod/models':
         specifier: workspace:*
-        version: link:../mutants
+        version: link:../../../packages/models
 
   tools/selfcheck/trials:
     dependencies:
@@ -602,6 +629,9 @@ importers:
       '@synod/log':
         specifier: workspace:*
         version: link:../../packages/cluster/log
+      '@synod/models':
+        specifier: workspace:*
+        version: link:../../packages/models
       '@synod/multipaxos':
         specifier: workspace:*
         version: link:../../packages/multipaxos

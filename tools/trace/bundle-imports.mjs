@@ -1,4 +1,4 @@
-// Imports from @synod/conformance and @synod/tlc go directly to the files that define the names. An entry point exports
+// Imports from @synod/conformance, @synod/models and @synod/tlc go directly to the files that define the names. An entry point exports
 // everything, so a command that used it would load parts, such as zod, that only others need.
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -32,10 +32,12 @@ export function withoutEntryPoint({ onResolve, onLoad, find }) {
 
   return async (text, path) => {
     let replaced = text.replace(
-      /const \{([^}]*)\} = await import\('(@synod\/conformance(?:\/internal)?)'\)/g,
+      /const \{([^}]*)\} = await import\('(@synod\/(?:conformance|models)(?:\/internal)?)'\)/g,
       (_, names, specifier) => `const {${names}} = await import('names:${split(names)} of ${specifier}')`,
     );
-    const imports = text.matchAll(/^import \{([^}]*)\} from '(@synod\/(?:conformance(?:\/.*)?|tlc))';$/gm);
+    const imports = text.matchAll(
+      /^import \{([^}]*)\} from '(@synod\/(?:conformance|models|tlc)(?:\/.*)?)';$/gm,
+    );
     for (const [statement, names, specifier] of imports) {
       replaced = replaced.replace(statement, await each('import', names, specifier, dirname(path)));
     }
@@ -46,7 +48,7 @@ export function withoutEntryPoint({ onResolve, onLoad, find }) {
 /** The files that define what a file exports: itself, or others that it takes names from. */
 function exportsOf(path) {
   const text = readFileSync(path, 'utf8');
-  const from = (file) => resolve(dirname(path), file);
+  const from = (file) => (file.startsWith('.') ? resolve(dirname(path), file) : file);
   return new Map([
     ...Array.from(text.matchAll(/^export \* from '(.*)';$/gm), ([, file]) => [
       ...exportsOf(from(file)),

@@ -21,7 +21,7 @@ export async function assemble(root) {
   if (isAssembled(root)) return;
   // The program names lines of the transcribed specifications to its users: their source maps come along, and lead to
   // packages/NAME/src.
-  const table = pathToFileURL(join(root, 'tools/selfcheck/mutants/dist/transcriptions.js')).href;
+  const table = pathToFileURL(join(root, 'packages/models/dist/transcriptions.js')).href;
   const withMaps = new Set((await import(table)).transcribedPackages);
   const packages = publishedPackages(root);
   const manifests = new Map(packages.map(({ manifest }) => [manifest.name, manifest]));

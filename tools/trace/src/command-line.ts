@@ -65,7 +65,10 @@ Example:
 
   const run: Run = async (work) => {
     const { color, project } = synod.opts<{ readonly project?: string; readonly color: boolean }>();
-    const open = async () => (await import('./open-project.js')).openProject(project);
+    const open = async () => {
+      const { openProject } = await import('@synod/models/internal');
+      return openProject(project);
+    };
     finish(await work({ color, project: open }));
   };
   const define = (command: Command, add: Add): void => {

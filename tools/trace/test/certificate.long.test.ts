@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { certifyGraph, openGraph } from '@synod/conformance/internal';
+import { openProject } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
-import { openProject } from '../src/open-project.js';
 import { committed, writeCertificate } from '../src/selfcheck/certificate-command.js';
 import { synod, synodWith, withProject } from './synod.js';
 

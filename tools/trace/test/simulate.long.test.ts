@@ -1,10 +1,10 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openProject } from '@synod/models/internal';
 import type { Input } from '@synod/roles';
 import { deployed, type Protocol } from '@synod/simulator';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { openProject } from '../src/open-project.js';
 import { simulateCommand } from '../src/paxos/simulate/simulate-command.js';
 import type { SimulateOptions } from '../src/paxos/simulate/simulate-options.js';
 import { synod } from './synod.js';

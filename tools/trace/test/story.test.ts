@@ -1,10 +1,10 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { openProject } from '@synod/models/internal';
 import { stories, storySchedules } from '@synod/simulator';
 import { describe as describeError, InputError } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openProject } from '../src/open-project.js';
 import {
   type StoryOptions,
   scheduleOf,

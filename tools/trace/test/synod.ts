@@ -150,21 +150,14 @@ export async function synodWith(
     };
     // A package that is not copied would find the unchanged one.
     const reader = ['compiler', 'conformance'].includes(change.package) ? ['compiler', 'conformance'] : [];
-    const changed = ['consensus', 'voting', 'paxos', ...reader];
+    const changed = ['consensus', 'voting', 'paxos', 'models', ...reader];
     copy('tools/trace');
-    // It has the table of the specifications.
-    copy('tools/selfcheck/mutants');
     for (const name of changed) copy(packageFolder(root, name));
     const modules = join(tree, 'node_modules');
     for (const folder of ['tools/trace', ...reader.map((name) => packageFolder(root, name))]) {
-      link(
-        join(root, folder, 'node_modules'),
-        modules,
-        (name) => !changed.includes(name) && name !== 'mutants',
-      );
+      link(join(root, folder, 'node_modules'), modules, (name) => !changed.includes(name));
     }
     for (const name of changed) link1(join(tree, packageFolder(root, name)), join(modules, '@synod', name));
-    link1(join(tree, 'tools/selfcheck/mutants'), join(modules, '@synod/mutants'));
 
     const file = join(tree, packageFolder(root, change.package), 'dist', change.file);
     const text = readFileSync(file, 'utf8');

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { transcribedPackages } from '@synod/mutants/transcriptions';
+import { transcribedPackages } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
 
 const root = resolve(import.meta.dirname, '../../../..');
@@ -79,6 +79,7 @@ describe('the rooms', () => {
     ['log', ['roles', 'recorder', 'replica', 'runtime']],
     ['services', ['log', 'runtime']],
     ['linearizable', ['options']],
+    ['models', ['tla', 'spec', 'conformance', 'consensus', 'voting', 'paxos', 'multipaxos']],
     ['tlc', ['tla', 'spec']],
     ['specrefs', ['tla', 'compiler']],
   ])('%s depends on nothing but %j', (name, allowed) => {
@@ -100,7 +101,7 @@ describe('the rooms', () => {
       '@synod/runtime/internal',
       '@synod/conformance/browser',
       '@synod/conformance/judge',
-      '@synod/mutants/transcriptions',
+      '@synod/models/internal',
       '@synod/conformance/text',
       '@synod/conformance/vitest',
       '@synod/conformance/fast-check',

@@ -3,9 +3,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { SourceMap } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { type TranscriptionName, transcriptions } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type AnyNode, type Comment, type Program, parse } from 'acorn';
-import { type TranscriptionName, transcriptions } from './transcriptions.js';
 
 /** A compiled file of a transcription, parsed, and the TypeScript that it was compiled from. */
 export interface SourceFile {

@@ -1,7 +1,7 @@
+import { transcriptions } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
 import { sourceFiles } from './compiled-source.js';
 import { reaches } from './damage-reach.js';
-import { transcriptions } from './transcriptions.js';
 
 const files = await Promise.all(transcriptions.map(({ package: name }) => sourceFiles(name)));
 const reach = reaches(files.flat());

@@ -1,7 +1,7 @@
+import { transcriptions } from '@synod/models/internal';
 import type { AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { definitions, moduleOf, type SourceFile } from './compiled-source.js';
-import { transcriptions } from './transcriptions.js';
 
 /** The things that damage to a definition can change. */
 export interface Reach {

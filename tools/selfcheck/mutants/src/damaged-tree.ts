@@ -3,12 +3,12 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'n
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { transcribedPackages, transcriptions } from '@synod/models/internal';
 import type { Specification } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { packageFolder } from './compiled-source.js';
 import type { Mutant } from './mutant.js';
 import { notEvaluated } from './mutant-errors.js';
-import { transcribedPackages, transcriptions } from './transcriptions.js';
 
 /** Copies of transcriptions, damaged, in a folder of their own; all else is this repository's. */
 export interface Tree {

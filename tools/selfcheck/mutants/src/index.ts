@@ -1,3 +1,4 @@
+export type { TranscriptionName } from '@synod/models/internal';
 export type { Change, Mutant } from './mutant.js';
 export { catalogue } from './mutant-catalogue.js';
 export type { HiddenMistake, Mistake, Patch, Place } from './protocol/mistake.js';
@@ -21,7 +22,6 @@ export {
   type RunOptions,
   runMutants,
 } from './run-mutants.js';
-export type { TranscriptionName } from './transcriptions.js';
 export type { Catch, DamagedModel, Host, HostedModel, Judgement } from './try-model.js';
 export { witnesses } from './witnesses/index.js';
 export type { StateWitness, TestWitness, Witness } from './witnesses/mutant-witness.js';

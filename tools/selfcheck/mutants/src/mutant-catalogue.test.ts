@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { transcriptions } from '@synod/models/internal';
 import { parse } from 'acorn';
 import { describe, expect, it } from 'vitest';
 import { packageFolder } from './compiled-source.js';
 import { damagedText } from './damaged-tree.js';
 import { catalogue } from './mutant-catalogue.js';
-import { transcriptions } from './transcriptions.js';
 
 const mutants = await catalogue();
 

@@ -1,3 +1,4 @@
+import { transcribedPackages } from '@synod/models/internal';
 import type { AnyNode } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { definitions, moduleOf, type SourceFile, sourceFiles } from './compiled-source.js';
@@ -9,7 +10,6 @@ import type { Damage, Suggestion } from './damage/suggestion.js';
 import { type Reach, reaches } from './damage-reach.js';
 import type { Mutant } from './mutant.js';
 import { specialSuggestions } from './special-damage.js';
-import { transcribedPackages } from './transcriptions.js';
 
 /**
  * Every mutant there is: each kind of damage at each place of the transcriptions that it fits, and the special

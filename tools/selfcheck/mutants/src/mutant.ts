@@ -1,5 +1,5 @@
+import type { TranscriptionName } from '@synod/models/internal';
 import type { Reach } from './damage-reach.js';
-import type { TranscriptionName } from './transcriptions.js';
 
 /** A piece of a compiled file, and what is to stand there instead. Offsets are in characters. */
 export interface Change {

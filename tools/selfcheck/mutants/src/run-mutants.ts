@@ -1,13 +1,14 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { transcriptions } from '@synod/models/internal';
 import type { Specification } from '@synod/spec';
 import { SynodError } from '@synod/tla';
 import { type JobPool, jobPool } from '@synod/tla/node';
 import { moduleOf } from './compiled-source.js';
 import type { Mutant } from './mutant.js';
 import type { WorkerData } from './mutant-worker.js';
-import { transcriptions, triedModels } from './transcriptions.js';
+import { triedModels } from './tried-models.js';
 import type { Judgement, Task } from './try-model.js';
 import {
   type StateWitness,

@@ -11,13 +11,14 @@ import {
   stateValues,
   type TlcExport,
 } from '@synod/conformance/internal';
+import { transcriptionOf } from '@synod/models/internal';
 import { type Specification, shortestPaths, type TransitionSystem } from '@synod/spec';
 import { key, SynodError } from '@synod/tla';
 import type { Reach } from './damage-reach.js';
 import { loadSpecification, type Tree, withTree } from './damaged-tree.js';
 import type { Mutant } from './mutant.js';
 import { notEvaluated, rethrowUnlessFromMutant } from './mutant-errors.js';
-import { transcriptionOf, triedModels } from './transcriptions.js';
+import { triedModels } from './tried-models.js';
 import { witnessDifference } from './witnesses/evaluate-witness.js';
 import type { Difference, StateWitness, TestWitness } from './witnesses/mutant-witness.js';
 import type { UnitTests } from './witnesses/unit-tests.js';

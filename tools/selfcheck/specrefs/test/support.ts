@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { transcriptions } from '@synod/mutants/transcriptions';
+import { transcriptions } from '@synod/models/internal';
 import { type Comparison, compareText, type Exception } from '../src/index.js';
 
 export const root: string = resolve(import.meta.dirname, '../../../..');

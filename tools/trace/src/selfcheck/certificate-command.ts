@@ -7,15 +7,20 @@ import {
   type GraphCertificate,
   openEngine,
 } from '@synod/conformance/internal';
-import { isTranscribed } from '@synod/mutants/transcriptions';
+import {
+  folderOf,
+  isTranscribed,
+  type Model,
+  type ModelEntry,
+  openModel,
+  type Project,
+} from '@synod/models/internal';
 import { explore } from '@synod/spec';
 import { InputError, thousands } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
 import { sourcesOf } from '@synod/tlc';
-import { type Model, openModel } from '../bundled-model.js';
 import { chooseModels } from '../checker/open/named-specification.js';
 import { liveCertificate } from '../checker/open/tlc-export.js';
-import { folderOf, type ModelEntry, type Project } from '../open-project.js';
 import { type Progress, terminalProgress } from '../terminal/terminal.js';
 
 export interface CertificateOptions {

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { loadModules, parseModule } from '@synod/compiler';
 import { lastState, type Path, pathTo } from '@synod/conformance/internal';
 import { stateText } from '@synod/conformance/text';
+import type { Project } from '@synod/models/internal';
 import { Paxos } from '@synod/paxos';
 import { explore, instantiate, labelKey, shortestPaths, type TransitionSystem } from '@synod/spec';
 import { InputError, key, parseConfig, SynodError, stateReader } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
 import { findTlc, isViolation } from '@synod/tlc';
-import type { Project } from '../open-project.js';
 import { checkedByTlc, withScratch } from '../scratch.js';
 
 /**

@@ -1,9 +1,8 @@
+import { openModel, openProject } from '@synod/models/internal';
 import type { Host } from '@synod/mutants';
-import { openModel } from '../bundled-model.js';
 import { explainBundled } from '../checker/open/explain-bundled.js';
 import { chooseModels } from '../checker/open/named-specification.js';
 import { committedExport } from '../checker/open/tlc-export.js';
-import { openProject } from '../open-project.js';
 
 /** Where the mutants' workers get their models from. */
 export const host: Host = {

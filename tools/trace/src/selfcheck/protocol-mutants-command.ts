@@ -1,6 +1,6 @@
+import type { Project } from '@synod/models/internal';
 import type { Found, HiddenMistake, Mistake, ProtocolReport, ProtocolResult, Trial } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
-import type { Project } from '../open-project.js';
 import { framed, tell } from '../terminal/json-frame.js';
 import { type Colours, colours, terminalProgress } from '../terminal/terminal.js';
 import { plainList, plainTable } from '../terminal/text-table.js';

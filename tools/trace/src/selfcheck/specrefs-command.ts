@@ -1,8 +1,8 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { compareTexts, shown } from '../checker/open/compare-texts.js';
-import type { Project } from '../open-project.js';
 import { framed } from '../terminal/json-frame.js';
 
 export interface SpecrefsOptions {

@@ -1,6 +1,6 @@
+import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { readPercent } from '../checker/coverage/coverage-summary.js';
-import type { Project } from '../open-project.js';
 
 /** The options that stand before every command. */
 export interface Global {

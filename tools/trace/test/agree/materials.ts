@@ -1,11 +1,10 @@
 import type { TlcExport } from '@synod/conformance/internal';
+import { openModel, openProject } from '@synod/models/internal';
 import type { StateGraph, TransitionSystem } from '@synod/spec';
 import { parseValue, type TlaValue, toJson } from '@synod/tla';
 import { jobs } from '../../../../packages/checker/conformance/test/oracle/jobs.js';
 import { type Material, material } from '../../../../packages/checker/conformance/test/oracle/material.js';
-import { openModel } from '../../src/bundled-model.js';
 import { committedExport } from '../../src/checker/open/tlc-export.js';
-import { openProject } from '../../src/open-project.js';
 
 /** A specification with all that the engines need of it. */
 export interface Subject {

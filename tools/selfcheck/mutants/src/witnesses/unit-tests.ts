@@ -4,12 +4,12 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSy
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inspect, isDeepStrictEqual } from 'node:util';
+import { type TranscriptionName, transcribedPackages } from '@synod/models/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { packageFolder } from '../compiled-source.js';
 import { importCopy, type Tree, unapplied, withTree } from '../damaged-tree.js';
 import type { Mutant } from '../mutant.js';
 import { notEvaluated, rethrowUnlessFromMutant } from '../mutant-errors.js';
-import { type TranscriptionName, transcribedPackages } from '../transcriptions.js';
 import type { Difference } from './mutant-witness.js';
 import { takeTests } from './vitest-subset.js';
 

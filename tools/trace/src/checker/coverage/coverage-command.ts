@@ -11,8 +11,8 @@ import {
   type SearchOptions,
 } from '@synod/conformance/internal';
 import { headline, visible } from '@synod/conformance/text';
+import type { Project } from '@synod/models/internal';
 import { describe, InputError, jsonFault } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 import { framed } from '../../terminal/json-frame.js';
 import { quoted } from '../../terminal/quoted.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/terminal.js';

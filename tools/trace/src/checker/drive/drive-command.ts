@@ -7,7 +7,7 @@ import {
   randomBehaviour,
   type SpaceBehaviour,
 } from '@synod/conformance';
-import type { Project } from '../../open-project.js';
+import type { Project } from '@synod/models/internal';
 import { framed } from '../../terminal/json-frame.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/terminal.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';

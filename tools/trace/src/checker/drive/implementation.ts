@@ -1,9 +1,8 @@
 import { type Adapter, processAdapter } from '@synod/conformance';
+import { type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type LogModel, logAdapter, type PaxosModel, rolesAdapter } from '@synod/simulator';
 import type { Constants } from '@synod/spec';
 import { InputError, TlaSet, type TlaValue, toJson } from '@synod/tla';
-import { openModel } from '../../bundled-model.js';
-import { type ModelEntry, type Project } from '../../open-project.js';
 import { chooseModels } from '../open/named-specification.js';
 import type { DriveCommandOptions } from './drive-options.js';
 

@@ -12,8 +12,8 @@ import {
   simulateEngine,
   type TimeLimit,
 } from '@synod/compiler/explore';
+import type { Project } from '@synod/models/internal';
 import { type Config, InputError, thousands } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 import { terminalProgress } from '../../terminal/terminal.js';
 import { type Checked, type Explored, type ExploreOptions, exitCodeOf } from './explore-result.js';
 import { print } from './explore-summary.js';

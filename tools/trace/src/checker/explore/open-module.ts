@@ -1,8 +1,8 @@
 import { basename, dirname, join } from 'node:path';
 import { loadModules, type Modules } from '@synod/compiler/explore';
+import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { type Config, InputError, parseConfig, whyUnreadable } from '@synod/tla';
 import { findModules, readText } from '@synod/tla/node';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 
 /** The specification to explore: a module with everything that it needs, and its cfg file. */
 export interface Opened {

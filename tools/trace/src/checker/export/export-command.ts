@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { compareGraphs, compareOperators } from '@synod/conformance/internal';
+import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, thousands } from '@synod/tla';
 import { readManifest, verifyManifest } from '@synod/tla/node';
 import { findTlc, type Tlc } from '@synod/tlc';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 import { withScratch } from '../../scratch.js';
 import { chooseModels } from '../open/named-specification.js';
 import { readExport } from '../open/tlc-export.js';

@@ -1,12 +1,17 @@
 import { join } from 'node:path';
 import { openModule, signatures } from '@synod/conformance/internal';
-import { isTranscribed } from '@synod/mutants/transcriptions';
+import {
+  folderOf,
+  isTranscribed,
+  type Model,
+  type ModelEntry,
+  openModel,
+  type Project,
+} from '@synod/models/internal';
 import { labelKey, type TransitionSystem } from '@synod/spec';
 import { key, product } from '@synod/tla';
 import type { Manifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel } from '@synod/tlc';
-import { type Model, openModel } from '../../bundled-model.js';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 import { terminalProgress } from '../../terminal/terminal.js';
 
 /**

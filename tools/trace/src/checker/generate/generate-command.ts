@@ -6,8 +6,8 @@ import {
   type Model,
   traceTexts,
 } from '@synod/conformance';
+import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/terminal.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { openNamed, refuse, refuseCombinations as refuseOptions } from '../open/named-specification.js';

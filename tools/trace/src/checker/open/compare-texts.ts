@@ -1,9 +1,8 @@
 import { basename, dirname, isAbsolute, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { transcribedModules, transcriptionOf } from '@synod/mutants/transcriptions';
+import { type Project, transcribedModules, transcriptionOf } from '@synod/models/internal';
 import type { Comparison, Problem } from '@synod/specrefs';
 import { InputError } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 
 /**
  * Holds the text of a project's specifications and the packages that transcribe them against each other. Files are

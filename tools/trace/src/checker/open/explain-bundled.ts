@@ -10,10 +10,8 @@ import {
   type StateSpace,
 } from '@synod/conformance/internal';
 import type { ExplainedDivergence } from '@synod/conformance/text';
-import { transcriptionOf } from '@synod/mutants/transcriptions';
+import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { findModules } from '@synod/tla/node';
-import type { Model } from '../../bundled-model.js';
-import type { Project } from '../../open-project.js';
 
 /** Finds the conjuncts that decide each divergence of a model. */
 export async function explainBundled(

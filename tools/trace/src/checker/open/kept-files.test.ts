@@ -11,8 +11,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type ModelEntry, openProject, type Project } from '@synod/models/internal';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type ModelEntry, openProject, type Project } from '../../open-project.js';
 import { forgetOldest, type KnownSide, keep, placeOf, readKept } from './kept-files.js';
 
 let folder = '';

@@ -15,8 +15,8 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import type { Keep, Side } from '@synod/conformance/internal';
+import type { ModelEntry, Project } from '@synod/models/internal';
 import { cacheFolder } from '@synod/tlc';
-import type { ModelEntry, Project } from '../../open-project.js';
 
 /** A side that is a function of files and of this program. The TypeScript is not: it is run whenever it is asked. */
 export type KnownSide = Exclude<Side, 'actual'>;
@@ -75,7 +75,7 @@ function fileOf(name: string, inputs: Hash): string | undefined {
 }
 
 /** The packages whose code reads exports, compiles specifications and packs what is found. */
-const packages = ['tla', 'spec', 'conformance', 'compiler', 'trace'];
+const packages = ['tla', 'spec', 'conformance', 'compiler', 'models', 'trace'];
 
 let program: string | undefined;
 

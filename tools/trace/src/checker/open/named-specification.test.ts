@@ -5,7 +5,7 @@ import {
   reportTrace,
   type SpecificationSource,
 } from '@synod/conformance';
-import { transcriptionOf } from '@synod/mutants/transcriptions';
+import { transcriptionOf } from '@synod/models/internal';
 import { modelValue, set } from '@synod/tla';
 import { expect, it } from 'vitest';
 

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Keep, Model } from '@synod/conformance';
 import { nearest, refuseOtherConstants } from '@synod/conformance/judge';
+import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readManifest, verifySources } from '@synod/tla/node';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 import { keeper } from './kept-files.js';
 
 /** A specification, as options name it. */

@@ -8,10 +8,10 @@ import {
   type TlcExport,
   type TlcExportSource,
 } from '@synod/conformance/internal';
+import type { ModelEntry, Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
-import type { ModelEntry, Project } from '../../open-project.js';
 import { withScratch } from '../../scratch.js';
 import { planOf } from '../export/export-plan.js';
 import { verifyFreshness } from './named-specification.js';

@@ -1,5 +1,5 @@
 import { vocabularyText } from '@synod/conformance';
-import type { Project } from '../../open-project.js';
+import type { Project } from '@synod/models/internal';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { openNamed, refuseCombinations, type SpecificationOptions } from '../open/named-specification.js';
 

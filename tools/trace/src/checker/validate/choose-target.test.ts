@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { reportTrace } from '@synod/conformance';
+import { openProject } from '@synod/models/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openProject } from '../../open-project.js';
 import { chooser, type Target } from './choose-target.js';
 import { type Execution, readExecutions } from './executions.js';
 

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { headerConstants, type Judging, type Model, madeOnce, type Trace } from '@synod/conformance/internal';
+import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, key } from '@synod/tla';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 import { keeper } from '../open/kept-files.js';
 import { bundled, chooseModels, nothingNamed, openBundled, openNamed } from '../open/named-specification.js';
 import type { ValidateOptions } from './add-validate.js';
@@ -51,7 +51,7 @@ export function chooser(
     const name = options.model ?? trace.header.model;
     const byTypeScript = async (module: string, of?: ModelEntry): Promise<Target> => {
       const { typeScriptTarget } = await import('./typescript-target.js');
-      const { openModel } = await import('../../bundled-model.js');
+      const { openModel } = await import('@synod/models/internal');
       return typeScriptTarget(project, module, of && (await openModel(project, of)), options.ballots);
     };
     if (name === undefined) {
@@ -94,7 +94,10 @@ function named(target: Target, engine: Choice['engine']): Target {
 }
 
 /** Most traces are judged without the specifications in TypeScript, which are not loaded for them. */
-const transcriptions = () => import('@synod/mutants/transcriptions');
+async function transcriptions() {
+  const { isTranscribed, transcribedModules, transcriptionOf } = await import('@synod/models/internal');
+  return { isTranscribed, transcribedModules, transcriptionOf };
+}
 
 async function bundledModel(project: Project, entry: ModelEntry, trace: Trace): Promise<TlcModel> {
   const { constantNames } = (await transcriptions()).transcriptionOf(entry.module).specification;

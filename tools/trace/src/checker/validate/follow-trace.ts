@@ -12,8 +12,8 @@ import {
   withoutViolations,
 } from '@synod/conformance/internal';
 import { visible } from '@synod/conformance/text';
+import type { Project } from '@synod/models/internal';
 import { counted, InputError } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 import { colours, terminalProgress } from '../../terminal/terminal.js';
 import type { ValidateOptions } from './add-validate.js';
 import { chooser, type Target } from './choose-target.js';

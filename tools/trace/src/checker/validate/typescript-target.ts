@@ -9,11 +9,9 @@ import {
   type Trace,
   type Validation,
 } from '@synod/conformance/internal';
-import { transcriptionOf } from '@synod/mutants/transcriptions';
+import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
-import type { Model } from '../../bundled-model.js';
-import type { Project } from '../../open-project.js';
 import { guardsFor } from '../open/explain-bundled.js';
 
 /** The most ballots that are explored. That each has all below it is checked pair by pair. */

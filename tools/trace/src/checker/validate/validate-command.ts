@@ -1,9 +1,9 @@
 import type { TraceReport } from '@synod/conformance';
 import { headOf, type Judgement, refusal, reportTrace } from '@synod/conformance/internal';
 import { eventCount } from '@synod/conformance/judge';
+import type { Project } from '@synod/models/internal';
 import type { JudgedLog } from '@synod/page';
 import { InputError } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 import { optimiseLate } from '../../run-in-thread.js';
 import { colours, terminalProgress } from '../../terminal/terminal.js';
 import { cfgOf } from '../open/named-specification.js';

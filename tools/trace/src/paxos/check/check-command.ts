@@ -1,9 +1,9 @@
 import { availableParallelism } from 'node:os';
 import type { Side } from '@synod/conformance';
+import type { ModelEntry, Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { chooseModels } from '../../checker/open/named-specification.js';
-import type { ModelEntry, Project } from '../../open-project.js';
 import { optimiseLate } from '../../run-in-thread.js';
 import { framed } from '../../terminal/json-frame.js';
 import { junitXml } from '../../terminal/junit-xml.js';

@@ -19,12 +19,17 @@ import {
   type Verdict,
 } from '@synod/conformance/internal';
 import { differenceText, type ExplainedDivergence, type SideNames } from '@synod/conformance/text';
-import { isTranscribed, transcriptionOf } from '@synod/mutants/transcriptions';
+import {
+  folderOf,
+  isTranscribed,
+  type ModelEntry,
+  openModel,
+  type Project,
+  transcriptionOf,
+} from '@synod/models/internal';
 import { describe, InputError, SynodError } from '@synod/tla';
-import { openModel } from '../../bundled-model.js';
 import { type KnownSide, keep, placeOf, readKept } from '../../checker/open/kept-files.js';
 import { assertFigures, committedSource, liveExport } from '../../checker/open/tlc-export.js';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 import { divergenceJson } from '../../terminal/divergence-json.js';
 import { colours } from '../../terminal/terminal.js';
 

@@ -1,9 +1,9 @@
 import { stateValues } from '@synod/conformance/internal';
 import { checkLiveness, type Lasso, unroll } from '@synod/liveness';
+import type { Project } from '@synod/models/internal';
 import type { StateGraph } from '@synod/spec';
 import { counted, key, thousands } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
-import type { Project } from '../../open-project.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { framed } from '../../terminal/json-frame.js';
 import { type Colours, colours, terminalProgress } from '../../terminal/terminal.js';

@@ -8,7 +8,7 @@ import {
   multiPaxosClaim,
   paxosClaim,
 } from '@synod/liveness';
-import { transcriptionOf } from '@synod/mutants/transcriptions';
+import { constantsOf, inFile, type Project, readCfg, transcriptionOf } from '@synod/models/internal';
 import {
   type Constants,
   type Exploration,
@@ -19,8 +19,6 @@ import {
 } from '@synod/spec';
 import { type Config, InputError, isComplete, key, parseConfig, SynodError, TlaSet } from '@synod/tla';
 import { exitMeaning, type Tlc } from '@synod/tlc';
-import { constantsOf, inFile, readCfg } from '../../bundled-model.js';
-import type { Project } from '../../open-project.js';
 import { checkedByTlc, withScratch } from '../../scratch.js';
 
 /** A model whose `LiveSpec` is checked: `specs/<name>.tla` with its cfg file. */

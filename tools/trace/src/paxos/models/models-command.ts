@@ -1,9 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isTranscribed } from '@synod/mutants/transcriptions';
+import { constantTexts, isTranscribed, type Project } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
-import { constantTexts } from '../../bundled-model.js';
-import type { Project } from '../../open-project.js';
 import { tell } from '../../terminal/json-frame.js';
 import { colours } from '../../terminal/terminal.js';
 import { plainTable } from '../../terminal/text-table.js';

@@ -1,11 +1,10 @@
 import { numberStates, stateValues, type TlcExport } from '@synod/conformance/internal';
 import { stateText } from '@synod/conformance/text';
+import { openModel, type Project } from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { counted, InputError, key, parseState, parseValue, thousands } from '@synod/tla';
-import { openModel } from '../../bundled-model.js';
 import { chooseModels } from '../../checker/open/named-specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
-import { type Project } from '../../open-project.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { answered } from '../../terminal/json-frame.js';
 

@@ -1,4 +1,5 @@
 import { type CoverageReport, missedThresholds } from '@synod/conformance';
+import type { Project } from '@synod/models/internal';
 import {
   type LogProtocol,
   logScheduleText,
@@ -8,7 +9,6 @@ import {
   shrinkLog,
   simulateLog,
 } from '@synod/simulator';
-import type { Project } from '../../open-project.js';
 import { colours } from '../../terminal/terminal.js';
 import { readLogScheduleFile, readScheduleFile } from '../read-schedule-file.js';
 import { openJudge } from './judge-simulated.js';

@@ -1,5 +1,5 @@
+import { openProject, type Project } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
-import { openProject, type Project } from '../../open-project.js';
 import { savingsCommand } from './savings-command.js';
 import { readPlan, readSeeds, type SimulateOptions } from './simulate-options.js';
 

@@ -1,11 +1,10 @@
 import { didYouMean } from '@synod/conformance/internal';
+import { type ModelEntry, openModel, type Project } from '@synod/models/internal';
 import { type Cluster, clusterOf, type Learning, type Timing } from '@synod/roles';
 import { makeFolder } from '@synod/runtime';
 import { type FaultName, faultNames } from '@synod/simulator';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
-import { openModel } from '../../bundled-model.js';
 import { chooseModels } from '../../checker/open/named-specification.js';
-import { type ModelEntry, type Project } from '../../open-project.js';
 
 export interface SimulateOptions {
   readonly seeds: string;

@@ -1,4 +1,5 @@
 import { didYouMean } from '@synod/conformance/internal';
+import type { Project } from '@synod/models/internal';
 import {
   type LogStory,
   logScheduleText,
@@ -13,7 +14,6 @@ import {
   tellStory,
 } from '@synod/simulator';
 import { InputError } from '@synod/tla';
-import type { Project } from '../../open-project.js';
 import { type Colours, colours, fitted } from '../../terminal/terminal.js';
 import { plainList } from '../../terminal/text-table.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';

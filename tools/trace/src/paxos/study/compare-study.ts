@@ -1,4 +1,5 @@
 import { stateValues } from '@synod/conformance/internal';
+import type { ModelEntry } from '@synod/models/internal';
 import {
   answersIn,
   hasFailed,
@@ -10,7 +11,6 @@ import {
 } from '@synod/simulator';
 import type { Label, StateGraph } from '@synod/spec';
 import { key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
-import type { ModelEntry } from '../../open-project.js';
 import { type Failure, type JudgedAlgorithm, type Question, questions } from './judge-algorithm.js';
 
 /** An algorithm with the results that differ from the expected ones. */

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { didYouMean, stateValues } from '@synod/conformance/internal';
+import type { Project } from '@synod/models/internal';
 import { InputError, isComplete, SynodError, thousands } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { exitMeaning, findTlc, type Tlc } from '@synod/tlc';
-import type { Project } from '../../open-project.js';
 import { checkedByTlc, withScratch } from '../../scratch.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { framed } from '../../terminal/json-frame.js';

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { compileModel } from '@synod/compiler';
 import { operatorColumn, stateValues, stepGraphOf } from '@synod/conformance/internal';
 import { valenceOf } from '@synod/liveness';
+import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, set, TlaSet } from '@synod/tla';
-import { folderOf, type ModelEntry, type Project } from '../../open-project.js';
 import { type Algorithm, readAlgorithms } from '../study/study-algorithms.js';
 import {
   bitsOfDecisions,

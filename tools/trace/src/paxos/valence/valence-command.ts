@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { stateValues } from '@synod/conformance/internal';
 import { findLasso, type Lasso, weakFairness } from '@synod/liveness';
+import { folderOf, type Project } from '@synod/models/internal';
 import { key, thousands } from '@synod/tla';
 import { unknownModel } from '../../checker/explore/open-module.js';
-import { folderOf, type Project } from '../../open-project.js';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { answered } from '../../terminal/json-frame.js';
 import { type Colours, colours, fitted, terminalProgress } from '../../terminal/terminal.js';

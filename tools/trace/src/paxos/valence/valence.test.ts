@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
+import { openProject } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { openProject } from '../../open-project.js';
 import { firstSettled, repairedRun } from './critical-state.js';
 import { findValence, runWithTwo } from './find-valence.js';
 

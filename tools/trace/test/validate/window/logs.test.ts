@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { divergenceText } from '@synod/conformance/text';
+import { openProject } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
 import { separateLogs } from '../../../src/checker/validate/executions.js';
 import { type LogContext, validateLog } from '../../../src/checker/validate/window/validate-log.js';
-import { openProject } from '../../../src/open-project.js';
 import { terminalProgress } from '../../../src/terminal/terminal.js';
 import { root } from '../../synod.js';
 import { bench } from '../bench.js';

@@ -8,10 +8,10 @@ import {
   uncheckedInvariants,
   withInvariants,
 } from '@synod/conformance/internal';
+import type { Project } from '@synod/models/internal';
 import { type LogConstants, type LogEnd, type LogStart, seamProblem } from '@synod/multipaxos';
 import { counted, describe, InputError, TlaSet, type TlaValue } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
-import type { Project } from '../../../open-project.js';
 import type { Progress } from '../../../terminal/terminal.js';
 import type { ValidateOptions } from '../add-validate.js';
 import { configurationIn } from '../executions.js';

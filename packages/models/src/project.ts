@@ -4,26 +4,26 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InputError } from '@synod/tla';
 
-/** A line of `specs/models.json`: a bounded model, and what TLC must find for it. */
+/** An entry of `specs/models.json`: a bounded model and the counts that TLC must report for it. */
 export interface ModelEntry {
   readonly name: string;
-  /** The module that it is a model of. */
+  /** The module that the model instantiates. */
   readonly module: string;
-  /** The folder within `specs/` where both lie, with the cfg file: `study`. Nothing if they lie in `specs/` itself. */
+  /** The subdirectory of `specs/` that contains the modules and the cfg file, such as `study`. Omitted for `specs/` itself. */
   readonly folder?: string;
-  /** Distinct states, states generated, and levels of the search, as TLC counts them. */
+  /** Distinct states, generated states and search depth, as TLC counts them. */
   readonly distinct: number;
   readonly generated: number;
   readonly depth: number;
-  /** Whether its export lies in `traces/tlc`. */
+  /** Whether its TLC export is committed in `traces/tlc`. */
   readonly committed: boolean;
-  /** Whether it is too large for all but `synod explore`: there is neither an export nor a certificate of it. */
+  /** Whether only `synod explore` can handle the model: it is too large for an export or a certificate. */
   readonly explored: boolean;
-  /** Whether `synod check` takes it only when it is named: its module is no part of the Paxos that is written in TypeScript. */
+  /** Whether `synod check` skips the model unless it is named, because its module is not part of the transcribed Paxos. */
   readonly byName: boolean;
 }
 
-/** Where the specifications and their exports lie. */
+/** The locations of the specifications and their TLC exports. */
 export interface Project {
   readonly root: string;
   readonly specs: string;
@@ -31,19 +31,19 @@ export interface Project {
   readonly models: readonly ModelEntry[];
 }
 
-/** The folder of a model's files. */
+/** The directory that contains a model's files. */
 export function folderOf({ specs }: Project, { folder = '' }: Pick<ModelEntry, 'folder'>): string {
   return join(specs, folder);
 }
 
 /**
- * Opens a project: a folder with `specs/models.json`.
+ * Opens a project: a directory that contains `specs/models.json`.
  *
- * @param root this repository, unless given
- * @throws InputError if it is no such folder, or its list of models cannot be read
+ * @param root defaults to the directory that contains the bundled specifications
+ * @throws InputError if the model list is missing or invalid
  */
 export async function openProject(root: string | undefined): Promise<Project> {
-  const folder = root === undefined ? ownRepository() : resolve(root);
+  const folder = root === undefined ? bundledRoot() : resolve(root);
   const list = join(folder, 'specs', 'models.json');
   return {
     root: folder,
@@ -53,16 +53,16 @@ export async function openProject(root: string | undefined): Promise<Project> {
   };
 }
 
-function ownRepository(): string {
+function bundledRoot(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(folder, 'specs', 'models.json'))) {
-    const above = dirname(folder);
-    if (above === folder) {
+    const parent = dirname(folder);
+    if (parent === folder) {
       const message =
         'there are no specifications beside this program; name a folder with specs/models.json with --project';
       throw new InputError('no-project', message);
     }
-    folder = above;
+    folder = parent;
   }
   return folder;
 }
@@ -87,20 +87,23 @@ async function readModels(file: string): Promise<readonly ModelEntry[]> {
   return models.map((entry: unknown, index) => readEntry(entry, index, file));
 }
 
-type Check = readonly [isRight: (value: unknown) => boolean, what: string];
+type FieldCheck = readonly [isValid: (value: unknown) => boolean, expected: string];
 
-const name: Check = [(value) => typeof value === 'string' && /^\w+$/.test(value), 'a name'];
-const count: Check = [(value) => Number.isSafeInteger(value) && (value as number) > 0, 'a positive integer'];
-const flag: Check = [(value) => typeof value === 'boolean', 'true or false'];
-const inSpecs: Check = [
+const name: FieldCheck = [(value) => typeof value === 'string' && /^\w+$/.test(value), 'a name'];
+const count: FieldCheck = [
+  (value) => Number.isSafeInteger(value) && (value as number) > 0,
+  'a positive integer',
+];
+const flag: FieldCheck = [(value) => typeof value === 'boolean', 'true or false'];
+const subdirectory: FieldCheck = [
   (value) => value === undefined || (typeof value === 'string' && /^\w[\w-]*(\/\w[\w-]*)*$/.test(value)),
   'a folder within specs/, such as "study"',
 ];
 
-const fields: { readonly [Field in keyof ModelEntry]-?: Check } = {
+const fields: { readonly [Field in keyof ModelEntry]-?: FieldCheck } = {
   name,
   module: name,
-  folder: inSpecs,
+  folder: subdirectory,
   distinct: count,
   generated: count,
   depth: count,
@@ -111,11 +114,11 @@ const fields: { readonly [Field in keyof ModelEntry]-?: Check } = {
 
 function readEntry(entry: unknown, index: number, file: string): ModelEntry {
   if (!isObject(entry)) throw new InputError('bad-models', `models[${index}] must be an object`, { file });
-  const whole: Record<string, unknown> = { explored: false, byName: false, ...entry };
-  for (const [field, [isRight, what]] of Object.entries(fields))
-    if (!isRight(whole[field]))
-      throw new InputError('bad-models', `models[${index}].${field} must be ${what}`, { file });
-  return whole as unknown as ModelEntry;
+  const withDefaults: Record<string, unknown> = { explored: false, byName: false, ...entry };
+  for (const [field, [isValid, expected]] of Object.entries(fields))
+    if (!isValid(withDefaults[field]))
+      throw new InputError('bad-models', `models[${index}].${field} must be ${expected}`, { file });
+  return withDefaults as unknown as ModelEntry;
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

@@ -1,40 +1,36 @@
 import { join } from 'node:path';
-import {
-  type Transcription as Announced,
-  isTranscribed,
-  transcriptionOf,
-} from '@synod/mutants/transcriptions';
 import { type Constants, instantiate, type PickStates, startWhere, type TransitionSystem } from '@synod/spec';
 import { type Config, InputError, key, parseConfig } from '@synod/tla';
 import { readText } from '@synod/tla/node';
-import { folderOf, type ModelEntry, type Project } from './open-project.js';
+import { folderOf, type ModelEntry, type Project } from './project.js';
+import { isTranscribed, type Transcription, transcriptionOf } from './transcriptions.js';
 
-/** A specification in TypeScript, and the URL of the module that exports it under its name. */
-type Transcription = Pick<Announced, 'specification' | 'url'>;
+/** A transcribed specification, and the URL of the JavaScript module that exports it. */
+type TranscriptionSource = Pick<Transcription, 'specification' | 'url'>;
 
-/** A model with its constants: what the TypeScript side of a comparison runs. */
+/** A transcription instantiated with the constants of a model: the TypeScript side of a comparison. */
 export interface Model {
   readonly entry: ModelEntry;
   readonly constants: Constants;
-  readonly transcription: Transcription;
+  readonly transcription: TranscriptionSource;
   readonly system: TransitionSystem;
-  /** Whether it starts elsewhere than in the initial states of its module. */
+  /** Whether the cfg file replaces the module's `Init` with another predicate. */
   readonly startsAnywhere: boolean;
-  /** Whether it has steps at all. */
+  /** False for a model with `NEXT NoStep`. */
   readonly steps: boolean;
 }
 
 /**
- * Reads a model's cfg file and gives its constants to the specification in TypeScript.
+ * Reads a model's cfg file and instantiates the transcription with its constants.
  *
- * @param transcription the one of the model's module, unless given
- * @param pick finds the states where a model with `INIT Inv` starts
+ * @param transcription defaults to the transcription of the model's module
+ * @param pick selects the initial states of a model with `INIT Inv`
  * @throws InputError if the cfg cannot be read, or its constants do not fit the specification
  */
 export async function openModel(
   project: Project,
   entry: ModelEntry,
-  transcription: Transcription = transcriptionOf(entry.module),
+  transcription: TranscriptionSource = transcriptionOf(entry.module),
   pick?: PickStates,
 ): Promise<Model> {
   const { file, text } = await readCfg(project, entry);
@@ -42,11 +38,11 @@ export async function openModel(
     const config = parseConfig(text, file);
     const constants = constantsOf(config);
     const system = instantiate(transcription.specification, constants);
-    return { entry, constants, transcription, ...configured(system, config, pick) };
+    return { entry, constants, transcription, ...applyConfig(system, config, pick) };
   });
 }
 
-/** A problem with the constants is a problem in this file. */
+/** Runs `work`, and attributes any InputError that has no file to `file`. */
 export function inFile<T>(file: string, work: () => T): T {
   try {
     return work();
@@ -56,7 +52,7 @@ export function inFile<T>(file: string, work: () => T): T {
   }
 }
 
-/** A model's cfg file. @throws InputError if it cannot be read */
+/** Reads a model's cfg file. @throws InputError if it cannot be read */
 export async function readCfg(
   project: Project,
   entry: Pick<ModelEntry, 'name' | 'folder'>,
@@ -70,23 +66,23 @@ export async function readCfg(
   return { file, text };
 }
 
-/** The constants of a model as its cfg file gives them, in text; `Choice <- ChoiceB` where an operator stands for one. */
+/** A model's constants as TLA+ text. A substitution such as `Choice <- ChoiceB` yields the operator name. */
 export async function constantTexts(
   project: Project,
   entry: ModelEntry,
 ): Promise<{ readonly [name: string]: string }> {
-  if (isTranscribed(entry)) return texts((await openModel(project, entry)).constants);
+  if (isTranscribed(entry)) return formatConstants((await openModel(project, entry)).constants);
   const { file, text } = await readCfg(project, entry);
   const { constants, substitutions } = parseConfig(text, file);
   const replaced = substitutions.map(({ constant, operator }) => [constant, operator]);
-  return { ...texts(constants), ...Object.fromEntries(replaced) };
+  return { ...formatConstants(constants), ...Object.fromEntries(replaced) };
 }
 
-function texts(constants: Constants): { readonly [name: string]: string } {
+function formatConstants(constants: Constants): { readonly [name: string]: string } {
   return Object.fromEntries(Object.entries(constants).map(([name, value]) => [name, key(value)]));
 }
 
-/** The constants of a model. @throws InputError if an operator stands for one */
+/** The constants of a model. @throws InputError if the cfg file substitutes an operator for one */
 export function constantsOf({ constants, substitutions }: Config): Constants {
   const [first] = substitutions;
   if (first !== undefined) {
@@ -96,8 +92,8 @@ export function constantsOf({ constants, substitutions }: Config): Constants {
   return constants;
 }
 
-/** The system with the initial states, the steps and the invariants that the cfg names. */
-function configured(
+/** Applies INIT, NEXT and INVARIANT of the cfg file to a system. */
+function applyConfig(
   system: TransitionSystem,
   { init = 'Init', next = 'Next', invariants, places }: Config,
   pick: PickStates | undefined,
@@ -111,7 +107,7 @@ function configured(
   }
   const startsAnywhere = init !== 'Init';
   const started = startsAnywhere ? startWhere(system, init, next === 'Next', pick) : system;
-  // A cfg file cannot name a theorem: the model's module gives it the name with this ending.
+  // A cfg file cannot name a theorem: the model's module defines an alias with the suffix `Holds`.
   const names = invariants.map((name) => name.replace(/Holds$/, ''));
   const unknown = names.find((name) => !system.operators.some((operator) => operator.name === name));
   if (unknown !== undefined) {

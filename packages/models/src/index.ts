@@ -1,0 +1,13 @@
+// Used by the other packages of this repository. It changes without notice.
+
+export { constantsOf, constantTexts, inFile, type Model, openModel, readCfg } from './model.js';
+export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
+export {
+  isTranscribed,
+  type Transcription,
+  type TranscriptionName,
+  transcribedModules,
+  transcribedPackages,
+  transcriptionOf,
+  transcriptions,
+} from './transcriptions.js';

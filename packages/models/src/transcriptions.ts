@@ -1,0 +1,71 @@
+import { Consensus } from '@synod/consensus';
+import { Log, MultiPaxos, MultiPaxosLeader, ReplicatedLog } from '@synod/multipaxos';
+import { Paxos } from '@synod/paxos';
+import type { Specification } from '@synod/spec';
+import { InputError } from '@synod/tla';
+import { Voting } from '@synod/voting';
+
+/** The unscoped names of the packages that contain transcriptions. They are also the directory names. */
+export type TranscriptionName = 'consensus' | 'voting' | 'paxos' | 'multipaxos';
+
+/** A TLA+ module transcribed into TypeScript, and the package that exports it under the module name. */
+export interface Transcription {
+  readonly specification: Specification;
+  readonly package: TranscriptionName;
+  readonly url: string;
+}
+
+/**
+ * The registry of all transcriptions. A specification comes after the one that it refines. A package with several modules keeps
+ * each in `src/<module>`.
+ */
+export const transcriptions: readonly Transcription[] = [
+  entry(Consensus, 'consensus'),
+  entry(Voting, 'voting'),
+  entry(Paxos, 'paxos'),
+  entry(Log, 'multipaxos'),
+  entry(MultiPaxos, 'multipaxos'),
+  entry(MultiPaxosLeader, 'multipaxos'),
+  entry(ReplicatedLog, 'multipaxos'),
+];
+
+function entry(specification: Specification, name: TranscriptionName): Transcription {
+  return {
+    specification,
+    package: name,
+    // Resolved lazily, because resolution takes milliseconds and few commands need it.
+    get url() {
+      return import.meta.resolve(`@synod/${name}`);
+    },
+  };
+}
+
+/** The distinct packages, in registry order. */
+export const transcribedPackages: readonly TranscriptionName[] = [
+  ...new Set(transcriptions.map(({ package: name }) => name)),
+];
+
+/** The names of the transcribed modules. */
+export const transcribedModules: readonly string[] = transcriptions.map(
+  ({ specification }) => specification.name,
+);
+
+/** Whether a model's module has been transcribed. */
+export function isTranscribed({ module }: { readonly module: string }): boolean {
+  return transcribedModules.includes(module);
+}
+
+/**
+ * Looks up the transcription of a module.
+ *
+ * @throws InputError if there is none
+ */
+export function transcriptionOf(module: string): Transcription {
+  const found = transcriptions.find(({ specification }) => specification.name === module);
+  if (found !== undefined) return found;
+  const known = transcribedModules.join(', ');
+  throw new InputError(
+    'unknown-module',
+    `there is no TypeScript for the module ${module}; there is for ${known}`,
+  );
+}
