@@ -110,6 +110,9 @@ importers:
 
   packages/checker/tlc:
     dependencies:
+      '@synod/signals':
+        specifier: workspace:*
+        version: link:../../shared/signals
       '@synod/tla':
         specifier: workspace:*
         version: link:../tla
@@ -293,6 +296,8 @@ importers:
       '@synod/conformance':
         specifier: workspace:*
         version: link:../../checker/conformance
+
+  packages/shared/signals: {}
 
   packages/voting:
     dependencies:
@@ -653,6 +658,9 @@ importers:
       '@synod/services':
         specifier: workspace:*
         version: link:../../packages/cluster/services
+      '@synod/signals':
+        specifier: workspace:*
+        version: link:../../packages/shared/signals
       '@synod/simulator':
         specifier: workspace:*
         version: link:../../packages/cluster/simulator

@@ -1,5 +1,6 @@
 import { mkdir, mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { untilInterrupted } from '@synod/signals/internal';
 import { InputError, isComplete, outcomeReader, SynodError, type TlcOutcome } from '@synod/tla';
 import {
   exportFiles,
@@ -14,7 +15,6 @@ import type { Tlc } from './find-tlc.js';
 import { type SourceFile, sourcesOf } from './model-sources.js';
 import { pack, stateCounter, stepCounter } from './pack.js';
 import { exitMeaning, isViolation, javaOptions, mainClass, runTlcUntil } from './run-tlc.js';
-import { untilInterrupted } from './until-interrupted.js';
 
 export interface ExportOptions {
   readonly tlc: Tlc;

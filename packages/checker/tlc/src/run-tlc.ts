@@ -1,9 +1,9 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { untilInterrupted } from '@synod/signals/internal';
 import type { Tlc } from './find-tlc.js';
 import { type ProcessRequest, runProcess } from './run-process.js';
-import { untilInterrupted } from './until-interrupted.js';
 
 /** One run of TLC. */
 export interface RunTlcRequest {

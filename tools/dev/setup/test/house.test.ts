@@ -80,7 +80,8 @@ describe('the rooms', () => {
     ['services', ['log', 'runtime']],
     ['linearizable', ['options']],
     ['models', ['tla', 'spec', 'conformance', 'consensus', 'voting', 'paxos', 'multipaxos']],
-    ['tlc', ['tla', 'spec']],
+    ['signals', []],
+    ['tlc', ['tla', 'spec', 'signals']],
     ['specrefs', ['tla', 'compiler']],
   ])('%s depends on nothing but %j', (name, allowed) => {
     const folder = packages.find((candidate) => candidate.name === name)?.folder ?? '';
@@ -102,6 +103,8 @@ describe('the rooms', () => {
       '@synod/conformance/browser',
       '@synod/conformance/judge',
       '@synod/models/internal',
+      '@synod/signals/internal',
+      '@synod/tlc/internal',
       '@synod/conformance/text',
       '@synod/conformance/vitest',
       '@synod/conformance/fast-check',

@@ -9,7 +9,7 @@ import { explore, instantiate, labelKey, shortestPaths, type TransitionSystem } 
 import { InputError, key, parseConfig, SynodError, stateReader } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
 import { findTlc, isViolation } from '@synod/tlc';
-import { checkedByTlc, withScratch } from '../scratch.js';
+import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 
 /**
  * `synod disagreement`: Paxos with quorums that do not intersect, the assumption taken out. The explorer and TLC
@@ -106,7 +106,7 @@ export async function tlcsPath(
     });
     await writeFile(join(folder, 'Disagreement.tla'), module);
     await writeFile(join(folder, 'Disagreement.cfg'), cfg);
-    const { exitCode, trace, errors } = await checkedByTlc(tlc, 'Disagreement', { cwd: folder, signal });
+    const { exitCode, trace, errors } = await checkWithTlc(tlc, 'Disagreement', { cwd: folder, signal });
     if (!isViolation(exitCode)) {
       const said = errors[0] ?? 'no error';
       throw new InputError('no-violation', `TLC ends with ${exitCode} and no disagreement: ${said}`);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type FileHandle, open, realpath, rename, rm, stat } from 'node:fs/promises';
+import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { untilInterrupted } from '@synod/tlc';
 
 /** Pieces of text are put together to writes of this length. */
 const batch = 65_536;

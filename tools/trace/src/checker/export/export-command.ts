@@ -4,7 +4,7 @@ import { folderOf, type ModelEntry, type Project } from '@synod/models/internal'
 import { InputError, thousands } from '@synod/tla';
 import { readManifest, verifyManifest } from '@synod/tla/node';
 import { findTlc, type Tlc } from '@synod/tlc';
-import { withScratch } from '../../scratch.js';
+import { withScratch } from '@synod/tlc/internal';
 import { chooseModels } from '../open/named-specification.js';
 import { readExport } from '../open/tlc-export.js';
 import { exported, planOf } from './export-plan.js';

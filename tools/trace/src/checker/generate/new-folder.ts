@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { untilInterrupted } from '@synod/tlc';
 
 /** A file to be written, by its name in the folder. */
 export interface NewFile {

@@ -12,7 +12,7 @@ import type { ModelEntry, Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
-import { withScratch } from '../../scratch.js';
+import { withScratch } from '@synod/tlc/internal';
 import { planOf } from '../export/export-plan.js';
 import { verifyFreshness } from './named-specification.js';
 

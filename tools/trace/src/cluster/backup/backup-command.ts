@@ -1,5 +1,5 @@
+import { untilInterrupted } from '@synod/signals/internal';
 import { InputError, thousands } from '@synod/tla';
-import { untilInterrupted } from '@synod/tlc';
 import { tell } from '../../terminal/json-frame.js';
 import { type StoreOptions, withMembers } from '../client/with-store.js';
 

@@ -1,8 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import type { Changes, Keys, NestedAnswer, Stored } from '@synod/services';
+import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
-import { untilInterrupted } from '@synod/tlc';
 import { answered, framed, tell } from '../../terminal/json-frame.js';
 import { isServiceError } from '../../terminal/user-errors.js';
 import { dataOf, numberOf, plainly, readTransaction, shown, textOf } from './value-bytes.js';

@@ -3,8 +3,8 @@ import { constants } from 'node:os';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lock } from '@synod/services';
+import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { untilInterrupted } from '@synod/tlc';
 import { allProcesses, mark, type Process, processesOf } from './command-processes.js';
 import { type StoreOptions, withStore } from './with-store.js';
 

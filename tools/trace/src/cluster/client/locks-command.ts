@@ -1,5 +1,5 @@
 import type { LockPlace } from '@synod/services';
-import { untilInterrupted } from '@synod/tlc';
+import { untilInterrupted } from '@synod/signals/internal';
 import { answered, tell } from '../../terminal/json-frame.js';
 import { colours } from '../../terminal/terminal.js';
 import { plainTable } from '../../terminal/text-table.js';

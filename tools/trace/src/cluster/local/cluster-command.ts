@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { untilInterrupted } from '@synod/signals/internal';
 import { InputError } from '@synod/tla';
-import { untilInterrupted } from '@synod/tlc';
 import { withUserErrors } from '../../terminal/user-errors.js';
 import { defaultInstance } from '../node/add-node.js';
 import { askNodes } from '../node/ask-nodes.js';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { untilInterrupted } from '@synod/tlc';
+import { untilInterrupted } from '@synod/signals/internal';
 import { type Colours, colours } from '../../terminal/terminal.js';
 import { type StoreOptions, withMembers } from '../client/with-store.js';
 import { type Judged, judge } from './judge-status.js';

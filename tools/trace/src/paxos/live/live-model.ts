@@ -19,7 +19,7 @@ import {
 } from '@synod/spec';
 import { type Config, InputError, isComplete, key, parseConfig, SynodError, TlaSet } from '@synod/tla';
 import { exitMeaning, type Tlc } from '@synod/tlc';
-import { checkedByTlc, withScratch } from '../../scratch.js';
+import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 
 /** A model whose `LiveSpec` is checked: `specs/<name>.tla` with its cfg file. */
 interface LiveEntry {
@@ -187,7 +187,7 @@ export async function tlcVerdict(
   return withScratch(async (folder, signal) => {
     const cfg = join(folder, `${model.entry.name}.cfg`);
     await writeFile(cfg, dropping(model, dropped));
-    const outcome = await checkedByTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
+    const outcome = await checkWithTlc(tlc, model.entry.name, { cwd: project.specs, signal, cfg });
     const { exitCode } = outcome;
     const common = { exitCode, seconds: (performance.now() - start) / 1000 };
     if (isComplete(outcome, exitCode)) {

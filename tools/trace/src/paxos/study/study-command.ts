@@ -5,7 +5,7 @@ import type { Project } from '@synod/models/internal';
 import { InputError, isComplete, SynodError, thousands } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import { exitMeaning, findTlc, type Tlc } from '@synod/tlc';
-import { checkedByTlc, withScratch } from '../../scratch.js';
+import { checkWithTlc, withScratch } from '@synod/tlc/internal';
 import { stateJson } from '../../terminal/divergence-json.js';
 import { framed } from '../../terminal/json-frame.js';
 import { type Colours, colours, terminalProgress } from '../../terminal/terminal.js';
@@ -131,7 +131,7 @@ async function judgedByTlc(
     for (const [name, { lines }] of modules) await writeFile(join(folder, `${name}.tla`), lines.join('\n'));
     const cfg = cfgFor(await readText(algorithm.file.replace(/\.tla$/, '.cfg')), asked, specification);
     await writeFile(join(folder, `${root}.cfg`), cfg);
-    const outcome = await checkedByTlc(tlc, root, { cwd: folder, signal });
+    const outcome = await checkWithTlc(tlc, root, { cwd: folder, signal });
     const { exitCode, counts, trace } = outcome;
     const fails = exitCode === 12 || exitCode === 13;
     if (!fails && !isComplete(outcome, exitCode))

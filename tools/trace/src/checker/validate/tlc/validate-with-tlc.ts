@@ -31,7 +31,7 @@ import {
   tupleReader,
 } from '@synod/tla';
 import { exitMeaning, runTlc, type Tlc } from '@synod/tlc';
-import { withScratch } from '../../../scratch.js';
+import { withScratch } from '@synod/tlc/internal';
 import { invariantsByTlc } from './tlc-invariants.js';
 import { openModel, type TlcModel } from './tlc-model.js';
 

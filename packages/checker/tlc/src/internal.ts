@@ -1,0 +1,4 @@
+// Used by the other packages of this repository. It changes without notice.
+
+export { checkWithTlc } from './check-model.js';
+export { withScratch } from './scratch.js';

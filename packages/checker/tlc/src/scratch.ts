@@ -1,0 +1,19 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { untilInterrupted } from '@synod/signals/internal';
+
+/**
+ * Runs a task in a temporary directory and removes the directory afterwards. A termination signal aborts `signal`, and the
+ * process exits only after the cleanup.
+ */
+export function withScratch<T>(work: (folder: string, signal: AbortSignal) => Promise<T>): Promise<T> {
+  return untilInterrupted(async (signal) => {
+    const folder = await mkdtemp(join(tmpdir(), 'synod-'));
+    try {
+      return await work(folder, signal);
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
+  });
+}

@@ -1,0 +1,27 @@
+const terminationSignals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+
+/**
+ * Runs a task that must clean up before the process exits. SIGINT, SIGTERM and SIGHUP abort the task's signal. Once the
+ * task has settled, the signal is raised again, so the process still terminates with the usual status.
+ *
+ * @param outer the signal of an enclosing call, which then handles termination instead
+ */
+export async function untilInterrupted<T>(
+  work: (signal: AbortSignal) => Promise<T>,
+  outer?: AbortSignal,
+): Promise<T> {
+  if (outer !== undefined) return work(outer);
+  const controller = new AbortController();
+  let received: NodeJS.Signals | undefined;
+  const onSignal = (name: NodeJS.Signals): void => {
+    received ??= name;
+    controller.abort();
+  };
+  for (const name of terminationSignals) process.on(name, onSignal);
+  try {
+    return await work(controller.signal);
+  } finally {
+    for (const name of terminationSignals) process.off(name, onSignal);
+    if (received !== undefined) process.kill(process.pid, received);
+  }
+}
