@@ -77,6 +77,10 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+    devDependencies:
+      '@synod/tlc':
+        specifier: workspace:*
+        version: link:../tlc
 
   packages/checker/linearizable:
     dependencies:

@@ -1,11 +1,18 @@
 import { join } from 'node:path';
-import { graphSpace, modelSpace, openEngine, specSpace, type Trace } from '@synod/conformance/internal';
+import {
+  graphSpace,
+  modelSpace,
+  openEngine,
+  specSpace,
+  type Trace,
+  validateWithTlc,
+} from '@synod/conformance/internal';
 import type { TransitionSystem } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import { findTlc, type Tlc } from '@synod/tlc';
+import { tlcRunner } from '@synod/tlc/internal';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { bruteForce } from '../../../packages/checker/conformance/test/oracle/brute-force.js';
-import { validateWithTlc } from '../src/checker/validate/tlc/validate-with-tlc.js';
 import { type Said, saidByOracle, saidBySpace, saidByTlc, traceOf } from './agree/answers.js';
 import { type Case, cases, caseText } from './agree/cases.js';
 import { type Subject, subject } from './agree/materials.js';
@@ -101,7 +108,7 @@ describe.each([
     const some = quickOnes(judged, Math.ceil(few * share));
     const { folder, module } = held;
     const outcomes = await validateWithTlc({
-      tlc: tlc as Tlc,
+      tlc: tlcRunner(tlc as Tlc),
       folder,
       module,
       cfg: join(folder, `${module}.cfg`),

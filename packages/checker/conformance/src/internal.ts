@@ -113,16 +113,13 @@ export {
   type TlcExportSource,
 } from './read-export.js';
 export { withoutViolations } from './trace/check-invariants.js';
-export { exactTrace, wildcardWarning } from './trace/empty-objects.js';
 export { type EngineSpaceOptions, engineSpace } from './trace/engine-space.js';
 export { beyondModel, damagedBefore, nearBound } from './trace/explain/beyond-model.js';
 export { eventReport } from './trace/explain/explain-trace.js';
 export { guardsOf, located, shownConjuncts } from './trace/explain/mismatch.js';
 export { type GraphSpaceOptions, graphSpace } from './trace/graph-space.js';
 export {
-  possibleViolation,
   uncheckedInvariants,
-  violations,
   withInvariants,
 } from './trace/invariant-report.js';
 export { streamMappedLog } from './trace/mapping/read-mapped-log.js';
@@ -135,6 +132,8 @@ export { type LogPositions, logPositions } from './trace/read/log-positions.js';
 export { recogniseExecution } from './trace/read/read-execution.js';
 export { streamTrace, TraceLineReader, type TraceStream } from './trace/read/stream-trace.js';
 export { traceSchema } from './trace/read/trace-schema.js';
+export { explainWithTlc } from './trace/tlc/explain.js';
+export type { TlcModel } from './trace/tlc/model.js';
 export {
   cutOf,
   type Reached,
@@ -149,6 +148,12 @@ export {
   type TraceModule,
   traceModule,
 } from './trace/tlc/trace-module.js';
+export {
+  type TlcRunner,
+  type TlcTraceOutcome,
+  validateEachWithTlc,
+  validateWithTlc,
+} from './trace/tlc/validate.js';
 export { type EventLog, type Said } from './trace/trace.js';
 export { asksForOperators, eventCount } from './trace/trace-events.js';
 export { gapReason, gapText, isMidRun } from './trace/trace-gap.js';

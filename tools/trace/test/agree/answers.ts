@@ -6,6 +6,7 @@ import {
   readTrace,
   type SearchOptions,
   type StateSpace,
+  type TlcTraceOutcome,
   type Trace,
   validateTrace,
 } from '@synod/conformance/internal';
@@ -13,7 +14,6 @@ import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import type { Answer } from '../../../../packages/checker/conformance/test/oracle/brute-force.js';
 import { type TraceLines, textOf } from '../../../../packages/checker/conformance/test/oracle/lines.js';
-import type { TlcTraceOutcome } from '../../src/checker/validate/tlc/validate-with-tlc.js';
 
 /**
  * The part of a verdict in which all engines must agree. Events are counted from 0 in the order of the lines.

@@ -1,12 +1,18 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { headerConstants, type Judging, type Model, madeOnce, type Trace } from '@synod/conformance/internal';
+import {
+  headerConstants,
+  type Judging,
+  type Model,
+  madeOnce,
+  type TlcModel,
+  type Trace,
+} from '@synod/conformance/internal';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, key } from '@synod/tla';
 import { keeper } from '../open/kept-files.js';
 import { bundled, chooseModels, nothingNamed, openBundled, openNamed } from '../open/named-specification.js';
 import type { ValidateOptions } from './add-validate.js';
-import type { TlcModel } from './tlc/tlc-model.js';
 
 /** The model that an execution is held against. */
 export type Target = Model | Judging;

@@ -1,5 +1,6 @@
 import {
   divergenceOf,
+  explainWithTlc,
   gapReason,
   headOf,
   type Judgement,
@@ -8,18 +9,20 @@ import {
   refusal,
   type SearchOptions,
   strictReason,
+  type TlcModel,
+  type TlcRunner,
+  type TlcTraceOutcome,
   type TraceReport,
+  validateEachWithTlc,
   withInvariants,
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import { findTlc, type Tlc } from '@synod/tlc';
+import { findTlc } from '@synod/tlc';
+import { tlcRunner } from '@synod/tlc/internal';
 import type { Progress } from '../../terminal/terminal.js';
 import type { ValidateOptions } from './add-validate.js';
 import type { Target } from './choose-target.js';
 import { type Execution } from './executions.js';
-import { explainByTlc } from './tlc/explain-by-tlc.js';
-import type { TlcModel } from './tlc/tlc-model.js';
-import { type TlcTraceOutcome, validateEachWithTlc } from './tlc/validate-with-tlc.js';
 
 /** An execution that TLC is to judge. */
 export interface TlcCase {
@@ -42,7 +45,7 @@ export async function judgeWithTlc(
   context: JudgeContext,
 ): Promise<readonly TraceReport[]> {
   if (cases.length === 0) return [];
-  const tlc = await findTlc({ log: context.progress });
+  const tlc = tlcRunner(await findTlc({ log: context.progress }));
   const reports = new Map<TlcCase, TraceReport>();
   for (const group of byModel(cases)) {
     const started = performance.now();
@@ -72,7 +75,7 @@ function byModel(cases: readonly TlcCase[]): readonly (readonly TlcCase[])[] {
 /** Judges all in one run. What is wrong with the model, or with TLC, is so for each of them. */
 async function judgeGroup(
   cases: readonly TlcCase[],
-  tlc: Tlc,
+  tlc: TlcRunner,
   { options: { timeout, invariants = true }, progress }: JudgeContext,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
   const traces = cases.map(({ execution }) => execution.trace);
@@ -88,7 +91,7 @@ async function judgeGroup(
 async function reportOn(
   { execution, model, target }: TlcCase,
   outcome: TlcTraceOutcome | InputError,
-  tlc: Tlc,
+  tlc: TlcRunner,
   context: JudgeContext,
 ): Promise<Omit<TraceReport, 'seconds'>> {
   const { files, trace } = execution;
@@ -105,7 +108,7 @@ async function reportOn(
   if (gap !== undefined) return { ...told, verdict: 'could not tell', reason: gap };
   const judgement = target && attempt(target, execution, context);
   if (judgement === undefined) {
-    const divergence = await explainByTlc(trace, outcome, {
+    const divergence = await explainWithTlc(trace, outcome, {
       ...model,
       tlc,
       timeout: context.options.timeout,

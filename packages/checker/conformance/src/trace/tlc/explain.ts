@@ -1,23 +1,17 @@
-import {
-  type DivergenceReport,
-  type EventOrder,
-  type EventReport,
-  eventReport,
-  type MismatchReport,
-  nextEvents,
-  orderEvents,
-  type Trace,
-  type TraceEvent,
-} from '@synod/conformance/internal';
 import { key, type TlaValue } from '@synod/tla';
-import type { TlcModel } from './tlc-model.js';
-import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './validate-with-tlc.js';
+import { eventReport } from '../explain/explain-trace.js';
+import { type EventOrder, orderEvents } from '../order.js';
+import type { Trace, TraceEvent } from '../trace.js';
+import type { DivergenceReport, EventReport, MismatchReport } from '../trace-report.js';
+import { nextEvents } from '../validate-trace.js';
+import type { TlcModel } from './model.js';
+import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './validate.js';
 
-/** How many next events are looked into. */
-const mostEvents = 20;
+/** The maximum number of unmatched events to explain. */
+const maxEvents = 20;
 
-/** An event after a maximal cut, which nothing matches. */
-interface Next {
+/** An unmatched event that follows a maximal cut. */
+interface UnmatchedEvent {
   readonly cut: number;
   readonly event: TraceEvent;
   /** The trace up to the cut. */
@@ -25,10 +19,10 @@ interface Next {
 }
 
 /**
- * Why a trace diverges, as far as TLC alone can say: with each event that does not match it is asked again whether the
- * event would without what it observes, and without its parameters.
+ * Explains a divergence using only TLC. Each unmatched event is retried without its observations, and then also without its
+ * parameters, to find the part that fails to match.
  */
-export async function explainByTlc(
+export async function explainWithTlc(
   trace: Trace,
   { maximal, first, variables }: TlcTraceOutcome,
   request: TlcModel & Pick<TlcRequest, 'tlc' | 'timeout'>,
@@ -36,30 +30,33 @@ export async function explainByTlc(
   const order = orderEvents(trace);
   const reports = new Map(trace.events.map((event, i) => [event, eventReport(event, i, undefined)]));
   const report = (event: TraceEvent): EventReport => reports.get(event) as EventReport;
-  const next = maximal.flatMap(({ cut }, i) => nextAfter(order, cut, i)).slice(0, mostEvents);
-  const asked = next.filter(
+  const next = maximal.flatMap(({ cut }, i) => eventsAfter(order, cut, i)).slice(0, maxEvents);
+  const retried = next.filter(
     ({ cut, event }) => event.action !== undefined && maximal[cut]?.states.length !== 0,
   );
-  const variants = asked.flatMap((one) => [
-    { ...trace, log: undefined, events: [...one.before, unobserved(one.event)] },
+  const variants = retried.flatMap((one) => [
+    { ...trace, log: undefined, events: [...one.before, withoutObservations(one.event)] },
     {
       ...trace,
       log: undefined,
-      events: [...one.before, { ...unobserved(one.event), parameters: undefined }],
+      events: [...one.before, { ...withoutObservations(one.event), parameters: undefined }],
     },
   ]);
   const answers = variants.length === 0 ? [] : await validateWithTlc({ ...request, traces: variants });
   const mismatches = next.map((one): MismatchReport & { readonly cut: number } => {
-    const i = asked.indexOf(one);
+    const i = retried.indexOf(one);
     const event = report(one.event);
     const hasStates = maximal[one.cut]?.states.length !== 0;
-    const [bare, loose] = [answers[2 * i]?.conforms === true, answers[2 * i + 1]?.conforms === true];
+    const [matchesUnobserved, matchesUnparameterized] = [
+      answers[2 * i]?.conforms === true,
+      answers[2 * i + 1]?.conforms === true,
+    ];
     return {
       cut: one.cut,
       event,
       conjuncts: [],
       possible: [],
-      ...kindOf(event, hasStates, i < 0 || bare, loose),
+      ...classify(event, hasStates, i < 0 || matchesUnobserved, matchesUnparameterized),
     };
   });
   return {
@@ -79,7 +76,7 @@ export async function explainByTlc(
   };
 }
 
-function nextAfter(order: EventOrder, cut: readonly number[], index: number): readonly Next[] {
+function eventsAfter(order: EventOrder, cut: readonly number[], index: number): readonly UnmatchedEvent[] {
   const before = order.logs.flatMap((log, process) => log.slice(0, cut[process]));
   return nextEvents(order, cut).flatMap((next) => {
     const event = order.logs[next.process]?.[next.index];
@@ -87,23 +84,23 @@ function nextAfter(order: EventOrder, cut: readonly number[], index: number): re
   });
 }
 
-function unobserved(event: TraceEvent): TraceEvent {
+function withoutObservations(event: TraceEvent): TraceEvent {
   return { ...event, state: new Map(), derived: new Map() };
 }
 
-function kindOf(
+function classify(
   { text, action }: EventReport,
   hasStates: boolean,
-  isPossible: boolean,
-  hasOthers: boolean,
+  matchesWithoutObservations: boolean,
+  matchesOtherParameters: boolean,
 ): Pick<MismatchReport, 'kind' | 'message'> {
   if (!hasStates) return { kind: 'init', message: 'no initial state has the values that "init" gives' };
-  if (isPossible)
+  if (matchesWithoutObservations)
     return {
       kind: 'observation',
       message: `${text} is possible here, but does not lead to the logged state`,
     };
-  if (hasOthers)
+  if (matchesOtherParameters)
     return { kind: 'parameters', message: `${action} is possible here, but not with these parameters` };
   return { kind: 'action', message: `${action} is not possible here` };
 }

@@ -1,43 +1,44 @@
 import { loadModules, type Modules, stepFormulas } from '@synod/compiler';
-import { readConfig, type TraceModel } from '@synod/conformance/internal';
 import { findModules } from '@synod/tla/node';
+import { readConfig } from '../../model/input-bytes.js';
+import type { TraceModel } from './trace-module.js';
 
-/** A model that traces are to be held against: modules in a folder, and a cfg file. */
+/** The model that TLC validates traces against: a directory of modules and a cfg file. */
 export interface TlcModel {
-  /** The folder of the `.tla` files. */
+  /** The directory of the `.tla` files. */
   readonly folder: string;
-  /** The model's module: `MCPaxosTiny`. */
+  /** The root module, such as `MCPaxosTiny`. */
   readonly module: string;
   /** The path of its cfg file. */
   readonly cfg: string;
-  /** Folders and archives with modules that are not in the folder. */
+  /** Additional directories and archives to search for modules. */
   readonly library?: readonly string[] | undefined;
-  /** The name of the specification in messages (default: that of the module). */
+  /** The name of the specification in messages (default: the module name). */
   readonly spec?: string;
-  /** Values for constants, as TLA+ texts, that stand before those of the cfg. */
+  /** Constant values as TLA+ text. They override those of the cfg file. */
   readonly constants?: ReadonlyMap<string, string>;
 }
 
-/** A model that has been read. */
-export interface OpenModel {
+/** A parsed model. */
+interface ParsedModel {
   readonly model: TraceModel;
-  /** The texts of its modules, by the names of their files. */
+  /** The source text of its modules, by file name. */
   readonly files: ReadonlyMap<string, string>;
 }
 
 /**
  * Reads a model.
  *
- * @throws InputError for files that are missing or cannot be read, and for a specification that cannot be taken apart
+ * @throws InputError if a file cannot be read, or the specification cannot be split into actions
  */
-export async function openModel({
+export async function readTlcModel({
   folder,
   module,
   cfg,
   library,
   spec,
   constants,
-}: TlcModel): Promise<OpenModel> {
+}: TlcModel): Promise<ParsedModel> {
   const config = await readConfig(cfg);
   const files = new Map<string, string>();
   const find = findModules(folder, library);

@@ -1,12 +1,11 @@
-import type { Trace } from '@synod/conformance';
 import { type Json, parseValue } from '@synod/tla';
-import type { Tlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import { matches, type Pattern } from '../../../../packages/checker/conformance/src/trace/pattern.js';
-import { validateWithTlc } from '../../src/checker/validate/tlc/validate-with-tlc.js';
-import { modelOf, theTlc, traceOf } from './tlc.js';
+import { matches, type Pattern } from '../../src/trace/pattern.js';
+import { type TlcRunner, validateWithTlc } from '../../src/trace/tlc/validate.js';
+import type { Trace } from '../../src/trace/trace.js';
+import { installedTlc, modelOf, traceOf } from './tlc.js';
 
-const tlc = await theTlc();
+const tlc = await installedTlc();
 
 /** Values of all types, as TLA+ texts. */
 const values = [
@@ -197,10 +196,10 @@ Next == UNCHANGED <<n, x>>
 
 const cfg = 'CONSTANTS m1 = m1 m2 = m2 T_1 = T_1\nINIT Init\nNEXT Next\n';
 
-/** For each trace, whose first event has a pattern of x, the numbers of the values that TLC takes it for. */
+/** The first event of each trace observes x with a pattern. Returns the indices of the values that TLC matches with it. */
 async function found(traces: readonly Trace[]): Promise<readonly (readonly number[])[]> {
   const model = modelOf('Values', { 'Values.tla': spec, 'Values.cfg': cfg });
-  const outcomes = await validateWithTlc({ ...model, traces, tlc: tlc as Tlc });
+  const outcomes = await validateWithTlc({ ...model, traces, tlc: tlc as TlcRunner });
   return outcomes.map(({ maximal }) =>
     maximal
       .flatMap(({ cut, states }) => (cut[0] === 1 ? states.map(([n]) => Number(n)) : []))
@@ -215,8 +214,8 @@ function expected(pattern: Pattern): readonly number[] {
 // This event never matches. So the trace diverges after the pattern, if it gets that far.
 const never = { state: { n: -1 } };
 
-describe.skipIf(tlc === undefined)('TLC takes observations for the values', { timeout: 60_000 }, () => {
-  it('that they are for the other engines, whatever the types', async () => {
+describe.skipIf(tlc === undefined)('TLC matches an observation with the values', { timeout: 60_000 }, () => {
+  it('that the other engines match, for every type', async () => {
     const traces = await Promise.all(patterns.map((json) => traceOf({}, { state: { x: json } }, never)));
     const said = await found(traces);
     let count = 0;
@@ -228,7 +227,7 @@ describe.skipIf(tlc === undefined)('TLC takes observations for the values', { ti
     expect(count).toBeGreaterThan(130);
   });
 
-  it('that TLC would write so in an error trace', async () => {
+  it('that it prints that way in an error trace', async () => {
     const plain = await traceOf({}, { state: { x: 0 } }, never);
     const traces = resembling.map((json): Trace => {
       const [first, ...rest] = plain.events as [Trace['events'][number]];

@@ -1,24 +1,27 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readTrace, type Trace } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import { findTlc, type Tlc } from '@synod/tlc';
+import { findTlc } from '@synod/tlc';
+import { tlcRunner } from '@synod/tlc/internal';
 import { onTestFinished } from 'vitest';
-import type { TlcModel } from '../../src/checker/validate/tlc/tlc-model.js';
+import { readTrace } from '../../src/trace/read/bytes/trace-bytes.js';
+import type { TlcModel } from '../../src/trace/tlc/model.js';
+import type { TlcRunner } from '../../src/trace/tlc/validate.js';
+import type { Trace } from '../../src/trace/trace.js';
 
-/** TLC, if there is one at hand: nothing is fetched for tests. Says in a line that it is not, where tests are skipped. */
-export async function theTlc(): Promise<Tlc | undefined> {
+/** A runner for the installed TLC. Tests never download it; without it they are skipped with a warning. */
+export async function installedTlc(): Promise<TlcRunner | undefined> {
   try {
-    return await findTlc({ offline: true });
+    return tlcRunner(await findTlc({ offline: true }));
   } catch (error) {
     if (!(error instanceof InputError) || (error.code !== 'no-tlc' && error.code !== 'no-java')) throw error;
-    console.warn('TLC is not at hand (no Java, or no jar): traces are not validated with it.');
+    console.warn('TLC is unavailable (no Java or no jar): skipping trace validation with TLC.');
     return undefined;
   }
 }
 
-/** A model in a folder that goes when the test is over. */
+/** Writes a model to a temporary directory that is removed after the test. */
 export function modelOf(module: string, texts: { readonly [file: string]: string }): TlcModel {
   const folder = mkdtempSync(join(tmpdir(), 'synod-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -26,7 +29,7 @@ export function modelOf(module: string, texts: { readonly [file: string]: string
   return { folder, module, cfg: join(folder, `${module}.cfg`) };
 }
 
-/** A trace of these lines; the header is completed. */
+/** Builds a trace from events, with defaults for the header. */
 export function traceOf(header: object, ...events: readonly object[]): Promise<Trace> {
   const lines = [{ trace: 1, spec: 'Test', ...header }, ...events].map((line) => JSON.stringify(line));
   return readTrace({ chunks: [Buffer.from(`${lines.join('\n')}\n`)], file: 'trace.ndjson' });

@@ -3,25 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import {
-  cutOf,
-  exactTrace,
-  type InvariantReport,
-  maximalAmong,
-  type OrderedTrace,
-  orderEvents,
-  type Reached,
-  readReached,
-  type TlcOutcome,
-  type Trace,
-  type TraceEvent,
-  type TraceModel,
-  type TraceModule,
-  tlcOutcome,
-  traceModule,
-  uncheckedInvariants,
-  wildcardWarning,
-} from '@synod/conformance/internal';
-import {
   InputError,
   isComplete,
   outcomeReader,
@@ -30,30 +11,52 @@ import {
   type TlaValue,
   tupleReader,
 } from '@synod/tla';
-import { exitMeaning, runTlc, type Tlc } from '@synod/tlc';
-import { withScratch } from '@synod/tlc/internal';
-import { invariantsByTlc } from './tlc-invariants.js';
-import { openModel, type TlcModel } from './tlc-model.js';
+import { exactTrace, wildcardWarning } from '../empty-objects.js';
+import { uncheckedInvariants } from '../invariant-report.js';
+import { orderEvents } from '../order.js';
+import { maximalAmong } from '../partial-search.js';
+import type { Trace, TraceEvent } from '../trace.js';
+import type { InvariantReport } from '../trace-report.js';
+import { invariantReports } from './invariants.js';
+import { readTlcModel, type TlcModel } from './model.js';
+import { cutOf, type Reached, readReached, type TlcOutcome, tlcOutcome } from './reached-cuts.js';
+import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './trace-module.js';
 
-/** Traces to be held against a model by TLC. */
+/** Access to TLC. It is injected (see `tlcRunner` in the tlc package), so this package does not depend on Java tooling. */
+export interface TlcRunner {
+  /** Runs a task in a temporary directory. A termination signal aborts `signal`. */
+  withScratch<T>(work: (folder: string, signal: AbortSignal) => Promise<T>): Promise<T>;
+  /** Runs TLC to completion and returns its exit code. */
+  run(request: {
+    readonly java: readonly string[];
+    readonly arguments: readonly string[];
+    readonly cwd: string;
+    readonly onLine: (line: string) => void;
+    readonly signal: AbortSignal;
+  }): Promise<number>;
+  /** Describes an exit code of TLC. */
+  exitMeaning(exitCode: number): string;
+}
+
+/** Traces that TLC validates against a model. */
 export interface TlcRequest extends TlcModel {
   readonly traces: readonly Trace[];
-  readonly tlc: Pick<Tlc, 'jar' | 'java'>;
+  readonly tlc: TlcRunner;
   /** Whether to evaluate the invariants of the cfg file along the traces. */
   readonly invariants?: boolean | undefined;
-  /** Ends the work. */
+  /** Aborts the validation. */
   readonly signal?: AbortSignal | undefined;
-  /** How long all of it may take, in seconds. */
+  /** Time limit for all traces together, in seconds. */
   readonly timeout?: number | undefined;
-  /** Hears what is being done. */
+  /** Receives progress messages. */
   readonly onProgress?: ((text: string) => void) | undefined;
 }
 
 /**
- * Has TLC hold traces against a specification, many of them in a run.
+ * Validates traces against a specification with TLC, batching many traces into one run.
  *
- * @returns an outcome for each trace, in their order
- * @throws InputError for what is wrong with the model or with any of the traces; `limit` when the time is over;
+ * @returns one outcome per trace, in order
+ * @throws InputError if the model or any trace is invalid; `limit` on timeout;
  *   `tlc-failed` if TLC cannot evaluate the specification
  * @throws SynodError `interrupted`
  */
@@ -65,19 +68,19 @@ export async function validateWithTlc(request: TlcRequest): Promise<readonly Tlc
 }
 
 /**
- * The same where a trace that cannot be judged does not keep the others from being judged.
+ * Like {@link validateWithTlc}, but an invalid trace does not prevent the validation of the others.
  *
- * @returns for each trace, in their order, an outcome or what is wrong with it
- * @throws InputError for what is wrong with the model; `limit` when the time is over; `tlc-failed` if TLC fails, and it is
- *   not known at which trace
+ * @returns one outcome or error per trace, in order
+ * @throws InputError if the model is invalid; `limit` on timeout; `tlc-failed` if TLC fails and the failure cannot be
+ *   attributed to a trace
  * @throws SynodError `interrupted`
  */
 export async function validateEachWithTlc(
   request: TlcRequest,
 ): Promise<readonly (TlcTraceOutcome | InputError)[]> {
-  const { model, files } = await openModel(request);
-  const found = new Map<Trace, TlcTraceOutcome | InputError>();
-  // Whatever can be known to be wrong with a trace is, before TLC is started.
+  const { model, files } = await readTlcModel(request);
+  const results = new Map<Trace, TlcTraceOutcome | InputError>();
+  // Reject invalid traces before TLC starts, where possible.
   const ordered = request.traces.flatMap((trace) => {
     try {
       const one = { trace, order: orderEvents(trace) };
@@ -85,7 +88,7 @@ export async function validateEachWithTlc(
       return [one];
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      found.set(trace, error);
+      results.set(trace, error);
       return [];
     }
   });
@@ -95,9 +98,9 @@ export async function validateEachWithTlc(
     const variant = exactTrace(trace);
     if (variant !== undefined) exact.set(trace, { trace: variant, order: orderEvents(variant) });
   }
-  await withScratch(async (folder, interrupted) => {
+  await request.tlc.withScratch(async (folder, interrupted) => {
     for (const [name, text] of files) await writeFile(join(folder, name), text);
-    await withTime(request, interrupted, async (signal) => {
+    await withTimeout(request, interrupted, async (signal) => {
       const run: TlcRun = {
         tlc: request.tlc,
         folder,
@@ -105,15 +108,15 @@ export async function validateEachWithTlc(
         onProgress: request.onProgress ?? (() => {}),
         invariants: request.invariants === true ? model.config.invariants : [],
       };
-      for (const chunk of chunksOf([...ordered, ...exact.values()]))
-        await followAll(chunk, model, run, found);
+      for (const batch of toBatches([...ordered, ...exact.values()]))
+        await runBatchWithRetries(batch, model, run, results);
     });
   });
   return request.traces.map((trace) => {
-    const outcome = found.get(trace) as TlcTraceOutcome | InputError;
+    const outcome = results.get(trace) as TlcTraceOutcome | InputError;
     const variant = exact.get(trace)?.trace;
     if (variant === undefined || outcome instanceof InputError || !outcome.conforms) return outcome;
-    const restricted = found.get(variant) as TlcTraceOutcome | InputError;
+    const restricted = results.get(variant) as TlcTraceOutcome | InputError;
     if (restricted instanceof InputError) return restricted;
     if (restricted.conforms) return outcome;
     const hasStart = restricted.maximal.some(({ states }) => states.length > 0);
@@ -124,83 +127,83 @@ export async function validateEachWithTlc(
   });
 }
 
-/** Has TLC follow some traces; those that it fails at are left out, and it is run again. */
-async function followAll(
+/** Validates a batch. If TLC fails on a trace, records the error and reruns the batch without it. */
+async function runBatchWithRetries(
   traces: readonly OrderedTrace[],
   model: TraceModel,
   run: TlcRun,
-  found: Map<Trace, TlcTraceOutcome | InputError>,
+  results: Map<Trace, TlcTraceOutcome | InputError>,
 ): Promise<void> {
-  let left = traces;
-  for (let failures = 0; left.length > 0; failures++) {
+  let pending = traces;
+  for (let failures = 0; pending.length > 0; failures++) {
     try {
-      const outcomes = await follow(left, model, run);
-      left.forEach(({ trace }, i) => found.set(trace, outcomes[i] as TlcTraceOutcome));
+      const outcomes = await runBatch(pending, model, run);
+      pending.forEach(({ trace }, i) => results.set(trace, outcomes[i] as TlcTraceOutcome));
       return;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      const failing = left.find(({ trace }) => trace.header.place === error.place);
+      const failing = pending.find(({ trace }) => trace.header.place === error.place);
       if (error.code === 'tlc-failed' && run.invariants.length > 0) {
         // The error may come from an invariant, which must not affect the verdict on the steps.
-        const retried = failing === undefined || failures >= mostFailures ? left : [failing];
-        await followAll(retried, model, { ...run, invariants: [] }, found);
+        const retried = failing === undefined || failures >= maxFailures ? pending : [failing];
+        await runBatchWithRetries(retried, model, { ...run, invariants: [] }, results);
         for (const { trace } of retried) {
-          const outcome = found.get(trace) as TlcTraceOutcome | InputError;
+          const outcome = results.get(trace) as TlcTraceOutcome | InputError;
           const invariants = [
             uncheckedInvariants(run.invariants, error.message, { file: trace.events[0]?.place.file }),
           ];
-          if (!(outcome instanceof InputError)) found.set(trace, { ...outcome, invariants });
+          if (!(outcome instanceof InputError)) results.set(trace, { ...outcome, invariants });
         }
-        left = left.filter((one) => !retried.includes(one));
+        pending = pending.filter((one) => !retried.includes(one));
         continue;
       }
-      // A specification that fails again and again does so at every trace.
-      if (failing === undefined || failures >= mostFailures) throw error;
-      found.set(failing.trace, error);
-      left = left.filter((one) => one !== failing);
+      // Repeated failures indicate an error in the specification, which would recur for every trace.
+      if (failing === undefined || failures >= maxFailures) throw error;
+      results.set(failing.trace, error);
+      pending = pending.filter((one) => one !== failing);
     }
   }
 }
 
-const mostFailures = 5;
+const maxFailures = 5;
 
-/** How many events a run is given: TLC takes a second to start, and SANY longer than that for a module twice as large. */
-const eventsOfRun = 8000;
+/** TLC takes a second to start, but SANY needs longer than that to parse a module with twice as many events. */
+const maxEventsPerRun = 8000;
 
-function chunksOf(traces: readonly OrderedTrace[]): readonly (readonly OrderedTrace[])[] {
-  const chunks: OrderedTrace[][] = [];
+function toBatches(traces: readonly OrderedTrace[]): readonly (readonly OrderedTrace[])[] {
+  const batches: OrderedTrace[][] = [];
   let events = Number.POSITIVE_INFINITY;
   for (const trace of traces) {
     const size = trace.trace.events.length;
-    if (events + size > eventsOfRun) {
-      chunks.push([]);
+    if (events + size > maxEventsPerRun) {
+      batches.push([]);
       events = 0;
     }
-    chunks.at(-1)?.push(trace);
+    batches.at(-1)?.push(trace);
     events += size;
   }
-  return chunks;
+  return batches;
 }
 
-/** Does work that ends when the time is over, or when it is told to. */
-async function withTime(
+/** Runs a task with a signal that is aborted on timeout, on cancellation or on a termination signal. */
+async function withTimeout(
   { signal, timeout }: TlcRequest,
   interrupted: AbortSignal,
   work: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  const late = timeout === undefined ? undefined : AbortSignal.timeout(timeout * 1000);
-  const signals = [interrupted, signal, late].filter((one) => one !== undefined);
+  const deadline = timeout === undefined ? undefined : AbortSignal.timeout(timeout * 1000);
+  const signals = [interrupted, signal, deadline].filter((one) => one !== undefined);
   try {
     await work(AbortSignal.any(signals));
   } catch (error) {
-    if (late?.aborted !== true || interrupted.aborted || signal?.aborted === true) throw error;
+    if (deadline?.aborted !== true || interrupted.aborted || signal?.aborted === true) throw error;
     const message = 'time ran out before TLC had followed all traces: give a longer --timeout.';
     throw new InputError('limit', message);
   }
 }
 
-/** Has TLC follow some traces, in one run. @throws what {@link runModule} throws */
-async function follow(
+/** Validates a batch in a single TLC run. @throws the errors of {@link runModule} */
+async function runBatch(
   traces: readonly OrderedTrace[],
   model: TraceModel,
   run: TlcRun,
@@ -216,7 +219,7 @@ async function follow(
     const maximal = cuts.map((cut) => ({ cut, states: states.get(cut.join(', ')) ?? [] }));
     return { outcome: tlcOutcome(order, maximal), states };
   });
-  // Which states are wanted is known only now.
+  // States are parsed in a second pass, because only those at the maximal cuts are needed.
   if (outcomes.some(({ outcome }) => !outcome.conforms)) {
     const read = tupleReader();
     for await (const { trace, cut, state } of printed()) {
@@ -233,7 +236,7 @@ async function follow(
     ...outcome,
     variables,
     warnings: module.warnings[i] ?? [],
-    invariants: invariantsByTlc(traces[i] as OrderedTrace, run.invariants, [
+    invariants: invariantReports(traces[i] as OrderedTrace, run.invariants, [
       ...(violated[i]?.values() ?? []),
     ]),
   }));
@@ -241,38 +244,38 @@ async function follow(
 
 /** TLC's result for one trace. */
 export interface TlcTraceOutcome extends TlcOutcome {
-  /** The variables whose values the states are. */
+  /** The variable names, in the order of the values in each state. */
   readonly variables: readonly string[];
-  /** The parts that could not be compared, as sentences for a person. */
+  /** Messages about the parts that could not be compared. */
   readonly warnings: readonly string[];
   readonly invariants: readonly InvariantReport[];
 }
 
-/** How TLC is run. */
+/** The settings of a TLC run. */
 interface TlcRun {
-  readonly tlc: Pick<Tlc, 'jar' | 'java'>;
-  /** A folder that the modules of the model lie in; what TLC needs and writes is put there, too. */
+  readonly tlc: TlcRunner;
+  /** The working directory. It contains the model's modules, the generated module and TLC's output. */
   readonly folder: string;
   readonly signal: AbortSignal;
   readonly invariants: readonly string[];
-  /** Hears each of TLC's `Progress` lines. */
+  /** Receives each of TLC's `Progress` lines. */
   readonly onProgress: (text: string) => void;
 }
 
 /**
- * Most runs are short: Java's thorough compiler would take longer than it saves. And by itself Java compiles no method as
- * long as the one that evaluates expressions.
+ * Most runs are too short for the optimizing JIT compiler to pay off. By default, the JVM also refuses to compile methods as
+ * large as TLC's expression evaluator.
  */
-const java = ['-XX:TieredStopAtLevel=1', '-XX:-DontCompileHugeMethods'];
+const jvmOptions = ['-XX:TieredStopAtLevel=1', '-XX:-DontCompileHugeMethods'];
 
 const printedFile = 'printed.txt';
 
 /**
  * Runs TLC on a generated module.
  *
- * @param traces those that it follows
- * @returns what it has printed; it can be gone through more than once, until TLC is run again
- * @throws InputError `tlc-failed` with what TLC says if it came to no end, at the trace where it did not
+ * @param traces the traces that the module encodes
+ * @returns a function that iterates over the printed lines; it remains valid until the next run
+ * @throws InputError `tlc-failed` with TLC's error, located at the failing trace, if TLC did not complete
  * @throws SynodError `interrupted`
  */
 async function runModule(
@@ -286,19 +289,17 @@ async function runModule(
   const file = join(folder, printedFile);
   await writeFile(file, '');
   const reader = outcomeReader(onProgress);
-  const exitCode = await runTlc({
-    tlc,
-    java,
+  const exitCode = await tlc.run({
+    java: jvmOptions,
     arguments: ['-tool', '-fp', '0', '-workers', 'auto', '-userFile', printedFile, name],
     cwd: folder,
-    stdio: 'pipe',
     onLine: reader.line,
     signal,
   });
   if (signal.aborted) throw new SynodError('interrupted', 'TLC was interrupted');
   reader.end();
   const outcome = reader.outcome();
-  if (!isComplete(outcome, exitCode)) throw failure(outcome, exitCode, generated, traces);
+  if (!isComplete(outcome, exitCode)) throw failure(outcome, tlc.exitMeaning(exitCode), generated, traces);
   return async function* (tag = generated.tag) {
     const lines = createInterface({ input: createReadStream(file), crlfDelay: Number.POSITIVE_INFINITY });
     for await (const line of lines) {
@@ -310,13 +311,17 @@ async function runModule(
 
 function failure(
   { errors, trace: states }: ReturnType<ReturnType<typeof outcomeReader>['outcome']>,
-  exitCode: number,
+  exitMeaning: string,
   { trace }: TraceModule,
   traces: readonly OrderedTrace[],
 ): InputError {
   const number = new RegExp(`^/\\\\ ${trace} = (\\d+)$`, 'm').exec(states.at(-1) ?? '')?.[1];
   const place: Place = traces[Number(number) - 1]?.trace.header.place ?? {};
-  const said = errors.map((error) => error.replaceAll(/\s+/g, ' ')).join(' ');
-  const what = `TLC could not follow the trace${place.file === undefined ? 's' : ''} (${exitMeaning(exitCode)})`;
-  return new InputError('tlc-failed', said === '' ? what : `${what}: ${said.slice(0, 600)}`, place);
+  const details = errors.map((error) => error.replaceAll(/\s+/g, ' ')).join(' ');
+  const summary = `TLC could not follow the trace${place.file === undefined ? 's' : ''} (${exitMeaning})`;
+  return new InputError(
+    'tlc-failed',
+    details === '' ? summary : `${summary}: ${details.slice(0, 600)}`,
+    place,
+  );
 }

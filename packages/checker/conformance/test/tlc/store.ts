@@ -1,7 +1,7 @@
-import type { TlcModel } from '../../src/checker/validate/tlc/tlc-model.js';
+import type { TlcModel } from '../../src/trace/tlc/model.js';
 import { modelOf } from './tlc.js';
 
-/** It has names that the generated module would like to have. */
+/** Defines names that collide with those of the generated module. */
 const store = `---- MODULE Store ----
 EXTENDS Naturals, Sequences
 CONSTANTS Node, Any, Limit, Weight
@@ -47,7 +47,7 @@ ACTION_CONSTRAINT Calm
 INVARIANT Nothing
 CHECK_DEADLOCK TRUE`;
 
-/** A model with a guard beside an action, definitions in between, an instance, and a constraint. */
+/** A model with a guarded action, intermediate definitions, an instance and constraints. */
 export function storeModel(): TlcModel {
   return modelOf('MCStore', {
     'MCStore.tla': mc,

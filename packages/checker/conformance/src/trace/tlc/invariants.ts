@@ -1,20 +1,15 @@
-import {
-  cutOf,
-  type InvariantReport,
-  maximalAmong,
-  type OrderedTrace,
-  possibleViolation,
-  type Reached,
-  tlcOutcome,
-  violations,
-} from '@synod/conformance/internal';
+import { possibleViolation, violations } from '../invariant-report.js';
+import { maximalAmong } from '../partial-search.js';
+import type { InvariantReport } from '../trace-report.js';
+import { cutOf, type Reached, tlcOutcome } from './reached-cuts.js';
+import type { OrderedTrace } from './trace-module.js';
 
 /**
  * Derives the invariant problems of a conforming trace from TLC's output.
  *
  * @param printed for each cut that was reached, the sets of invariants that were violated on the way to it
  */
-export function invariantsByTlc(
+export function invariantReports(
   { trace, order }: OrderedTrace,
   names: readonly string[],
   printed: readonly Reached[],

@@ -1,11 +1,10 @@
 import { key } from '@synod/tla';
-import type { Tlc } from '@synod/tlc';
 import { describe, expect, it } from 'vitest';
-import { type TlcTraceOutcome, validateWithTlc } from '../../src/checker/validate/tlc/validate-with-tlc.js';
+import { type TlcRunner, type TlcTraceOutcome, validateWithTlc } from '../../src/trace/tlc/validate.js';
 import { storeModel } from './store.js';
-import { theTlc, traceOf } from './tlc.js';
+import { installedTlc, traceOf } from './tlc.js';
 
-const tlc = (await theTlc()) as Tlc;
+const tlc = (await installedTlc()) as TlcRunner;
 
 const write = (n: string, k: number): object => ({ action: 'Write', params: { n, k } });
 const opened = { init: { open: true } };
@@ -13,7 +12,7 @@ const opened = { init: { open: true } };
 /** The verdict on a trace: `conforms`, or the number of events that match. */
 const verdict = ({ conforms, matched }: TlcTraceOutcome): string => (conforms ? 'conforms' : `${matched}`);
 
-/** For each, what TLC says, the header and the events. */
+/** Each case has the expected verdict, the header and the events. */
 const cases: readonly (readonly [string, string, object, readonly object[]])[] = [
   ['parameters by name', 'conforms', opened, [write('a', 1), write('b', 3)]],
   ['parameters by position', 'conforms', opened, [{ action: 'Write', params: ['a', 1] }]],
@@ -136,11 +135,11 @@ const partial: typeof cases = [
   ],
 ];
 
-describe.skipIf((tlc as Tlc | undefined) === undefined)(
-  'TLC and a specification of somebody',
+describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
+  'validation of a user specification with TLC',
   { timeout: 60_000 },
   () => {
-    it('judges what it says, all in one run', async () => {
+    it('validates all cases in one run', async () => {
       const all = [...cases, ...partial];
       const traces = await Promise.all(all.map(([, , header, events]) => traceOf(header, ...events)));
       const outcomes = await validateWithTlc({ ...storeModel(), traces, tlc });
@@ -149,10 +148,10 @@ describe.skipIf((tlc as Tlc | undefined) === undefined)(
       );
     });
 
-    it('tells the maximal cuts, the states there and the first event', async () => {
+    it('reports the maximal cuts, their states and the first unmatched event', async () => {
       const forget = { action: 'Forget', params: ['b'] };
       const total = await traceOf({ hidden: ['Toggle'] }, write('a', 1), forget);
-      // q can come first, and p then cannot go on; or the other way round.
+      // q can come first, which disables p's event, or the other way round.
       const order = await traceOf(
         { ...opened, order: 'clock' },
         clock('q', 0, {}, { action: 'Toggle', state: { log: { a: [] } } }),
@@ -177,7 +176,7 @@ describe.skipIf((tlc as Tlc | undefined) === undefined)(
       expect(other?.first).toBe(order.events[1]);
     });
 
-    it('takes constants that stand before those of the cfg', async () => {
+    it('lets constants override those of the cfg file', async () => {
       const events = [write('c', 1), write('c', 1), write('c', 1)];
       const traces = [await traceOf(opened, ...events, { action: 'Toggle', derived: { weight: 'c' } })];
       const constants = new Map([
