@@ -25,7 +25,7 @@ const here = resolve(import.meta.dirname, '../../..');
 const list = join(import.meta.dirname, 'promises/names.json');
 
 /** The folder of files that commit 661145b wrote: a sample of each format. */
-export const written: string = join(import.meta.dirname, 'promises/661145b');
+export const written: string = join(import.meta.dirname, 'compatibility/releases/661145b');
 
 /** Makes the folder of a node of it again; a ledger has bytes that are not text, and is kept as base64. */
 export function writtenFolder(): string {

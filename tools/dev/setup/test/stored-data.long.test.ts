@@ -7,7 +7,7 @@ import { replicate, restoreBackup, type StoreMember, store } from '@synod/servic
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { synod } from '../../../trace/test/synod.js';
 
-const sample = (path: string): string => join(import.meta.dirname, '../promises', path);
+const sample = (path: string): string => join(import.meta.dirname, '../compatibility', path);
 const slow = { timeout: 60_000 };
 
 function temporaryFolder(): string {
@@ -24,7 +24,7 @@ describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (vers
       expect(run).toMatchObject({ status: 0, stderr: '' });
       return JSON.parse(run.stdout) as CoverageReport;
     };
-    const merged = await coverage('--merge', sample(`${version}/${name}.coverage.json`));
+    const merged = await coverage('--merge', sample(`releases/${version}/${name}.coverage.json`));
     const counted = await coverage(sample(`specs/${name}.ndjson`));
     expect(merged.steps.taken).toBeGreaterThan(3);
     expect(merged.sets).toEqual(counted.sets);
@@ -37,7 +37,7 @@ describe.each(['0773d21a', '4f5dd073'])('a coverage report written by %s', (vers
       spec,
       text.replace('Init == owner = {} /\\ waiting = {}', 'Init == owner = {} /\\ waiting = Client'),
     );
-    const merge = ['--merge', sample(`${version}/Lock.coverage.json`)];
+    const merge = ['--merge', sample(`releases/${version}/Lock.coverage.json`)];
     const run = await synod(['coverage', '--spec', spec, '--cfg', sample('specs/Lock.cfg'), ...merge]);
     expect(run).toMatchObject({ status: 2, stderr: expect.stringContaining('another graph') });
   });
@@ -51,7 +51,10 @@ describe.each(['0773d21a', '4f5dd073'])('a store written by %s', (version) => {
 
   function unpack(): string {
     const folder = temporaryFolder();
-    const files = JSON.parse(readFileSync(sample(`${version}/store.json`), 'utf8')) as Record<string, string>;
+    const files = JSON.parse(readFileSync(sample(`releases/${version}/store.json`), 'utf8')) as Record<
+      string,
+      string
+    >;
     for (const [name, content] of Object.entries(files)) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), Buffer.from(content, 'base64'));

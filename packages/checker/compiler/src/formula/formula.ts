@@ -39,6 +39,8 @@ export interface Definition {
   readonly recursive?: boolean;
   /** @deprecated Only the definitions written in a specification have it: 0 constant, 1 state, 2 action. Inspect `body` instead. */
   readonly level?: 0 | 1 | 2;
+  /** @deprecated Always absent. A formula that is substituted for a variable of an instance has `replaces`. */
+  readonly standsForVariable?: boolean;
 }
 
 /** `x, y \in S` or `<<x, y>> \in S`. */

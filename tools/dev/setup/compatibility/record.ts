@@ -1,0 +1,38 @@
+// Records a release from a built clone of it; see docs/compatibility.md.
+//
+//   npx tsx tools/dev/setup/compatibility/record.ts COMMIT [FOLDER]
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { thisClone } from './clone.js';
+import { readCommands } from './commands.js';
+import { readApi } from './read-api.js';
+import { releasesFolder } from './releases.js';
+
+/** The files of a record: how to produce each, and how many levels of it get a line per entry. */
+const files: Readonly<Record<string, readonly [read: (root: string) => unknown, levels: number]>> = {
+  'api.json': [readApi, 2],
+  'commands.json': [readCommands, 1],
+};
+
+function format(value: unknown, levels: number, indent = ''): string {
+  if (levels === 0) return JSON.stringify(value);
+  const lines = Object.entries(value as object).map(([key, inner]) => {
+    // The exports of the API are grouped once more, by entry point.
+    const innerLevels = indent === '' && key === 'exports' ? levels : levels - 1;
+    return `${indent} ${JSON.stringify(key)}: ${format(inner, innerLevels, `${indent} `)}`;
+  });
+  return `{\n${lines.join(',\n')}\n${indent}}`;
+}
+
+const [commit, root = thisClone] = process.argv.slice(2);
+if (commit === undefined || !/^[\da-f]{7,40}$/.test(commit))
+  throw new Error('usage: record.ts COMMIT [FOLDER]');
+const folder = join(releasesFolder, commit);
+mkdirSync(folder, { recursive: true });
+for (const [name, [read, levels]] of Object.entries(files)) {
+  const file = join(folder, name);
+  // A record is never overwritten, because that would hide a breaking change.
+  const isNew = !existsSync(file);
+  if (isNew) writeFileSync(file, `${format(await read(resolve(root)), levels)}\n`);
+  console.log(`${isNew ? 'wrote' : 'kept'} ${file}`);
+}

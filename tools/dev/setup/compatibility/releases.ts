@@ -1,0 +1,27 @@
+// The records of releases: releases/COMMIT/ holds what that release offered, and samples of the data that it wrote.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** Names in groups, such as the options of each command. */
+export type Names = Readonly<Record<string, readonly string[]>>;
+
+export const releasesFolder: string = join(import.meta.dirname, 'releases');
+
+/** Returns each release that has this JSON file, with its content. Throws if there is none, so that no check passes vacuously. */
+export function recorded<Content>(file: string): readonly (readonly [release: string, content: Content])[] {
+  const releases = readdirSync(releasesFolder).filter((name) => existsSync(join(releasesFolder, name, file)));
+  if (releases.length === 0) throw new Error(`no release in ${releasesFolder} has ${file}`);
+  return releases.map((name) => [name, JSON.parse(readFileSync(join(releasesFolder, name, file), 'utf8'))]);
+}
+
+/** Returns the recorded names that no longer exist, each with its group. */
+export function missingNames(before: Names, after: Names): readonly string[] {
+  const groups = Object.entries(before);
+  if (groups.length === 0 || groups.some(([, names]) => names.length === 0))
+    throw new Error('the record is empty, or has an empty group');
+  return groups.flatMap(([group, names]) =>
+    names.filter((name) => !after[group]?.includes(name)).map((name) => `${group}: ${name}`),
+  );
+}
+
+export const sortedSet = (names: Iterable<string>): readonly string[] => [...new Set(names)].toSorted();

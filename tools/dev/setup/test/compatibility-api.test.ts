@@ -1,0 +1,58 @@
+import { describe, expect, it } from 'vitest';
+import type { Api, Shape } from '../compatibility/api.js';
+import { thisClone } from '../compatibility/clone.js';
+import { breakingChanges } from '../compatibility/compare-api.js';
+import { readApi } from '../compatibility/read-api.js';
+import { recorded } from '../compatibility/releases.js';
+
+it.each(recorded<Api>('api.json'))(
+  'the API of %s keeps its exports and the members of their types',
+  (_, api) => {
+    expect(breakingChanges(api, readApi(thisClone))).toEqual([]);
+  },
+);
+
+describe('breakingChanges', () => {
+  /** An API with the function `run(input): output`. */
+  const api = (input: Shape, output: Shape, types: Api['types'] = {}): Api => ({
+    exports: { lib: { run: { calls: [{ parameters: [input], required: 1, returns: output }] } } },
+    types,
+  });
+  const object = (members: Record<string, Shape>): Shape => ({ members });
+  const options = object({ 'limit?': 'number', mode: ["'fast'", "'safe'"] });
+  const [done, failed] = [object({ type: "'done'", count: 'number' }), object({ type: "'failed'" })];
+  const before = api('#Options', [done, failed], { Options: options });
+
+  it('allows renamed helper types, reordered unions and additions', () => {
+    const wider = object({ 'limit?': 'number', mode: 'string', 'seed?': 'number' });
+    const detailed = object({ type: "'failed'", count: 'number' });
+    expect(breakingChanges(before, api('#Settings', [detailed, done], { Settings: wider }))).toEqual([]);
+  });
+
+  it.each([
+    ['(argument 1).limit was removed', object({ 'max?': 'number', mode: 'string' })],
+    ['(argument 1).limit is now a required input', object({ limit: 'number', mode: 'string' })],
+    ['(argument 1).limit no longer includes number', object({ 'limit?': 'string', mode: 'string' })],
+    ["(argument 1).mode no longer includes 'safe'", object({ 'limit?': 'number', mode: "'fast'" })],
+    [
+      '(argument 1).seed is a new required input',
+      object({ 'limit?': 'number', mode: 'string', seed: 'number' }),
+    ],
+  ])('reports that run%s', (problem, input) => {
+    expect(breakingChanges(before, api(input, [done, failed]))).toEqual([`lib: run${problem}`]);
+  });
+
+  it.each([
+    ['().count was removed', [object({ type: "'done'" }), object({ type: "'failed'", count: 'number' })]],
+    ['().count may now be absent', [object({ type: "'done'", 'count?': 'number' }), failed]],
+    ["().type no longer includes 'failed'", [done, object({ type: "'error'" })]],
+  ])('reports that run%s', (problem, output) => {
+    expect(breakingChanges(before, api(options, output))).toEqual([`lib: run${problem}`]);
+  });
+
+  it('reports a removed export, and rejects an empty record', () => {
+    const empty: Api = { exports: {}, types: {} };
+    expect(breakingChanges(before, empty)).toEqual(['lib: run is no longer exported']);
+    expect(() => breakingChanges(empty, before)).toThrow('no exports');
+  });
+});
