@@ -23,18 +23,16 @@ export async function readCommands(root: string): Promise<Names> {
 
 function optionsOf({ options }: Command): readonly string[] {
   const hasMandatory = options.some(({ mandatory }) => mandatory);
-  const accepted = options.flatMap(
-    ({ long, short, required, optional, variadic, mandatory, argChoices = [] }) =>
-      [long, short]
-        .filter((flag) => flag !== undefined)
-        .flatMap((flag) => [
-          ...(required ? [] : [flag]),
-          ...(required || optional ? [`${flag} VALUE`] : []),
-          ...(variadic ? [`${flag} VALUE...`] : []),
-          ...argChoices.map((choice) => `${flag} ${choice}`),
-          ...(hasMandatory && !mandatory ? [`without ${flag}`] : []),
-        ]),
-  );
+  const accepted = options.flatMap(({ long, short, required, optional, variadic, mandatory, argChoices }) => {
+    const flags = [long, short].filter((flag) => flag !== undefined);
+    return flags.flatMap((flag) => [
+      ...(required ? [] : [flag]),
+      ...(required || optional ? [`${flag} VALUE`] : []),
+      ...(variadic ? [`${flag} VALUE...`] : []),
+      ...(argChoices ?? []).map((choice) => `${flag} ${choice}`),
+      ...(hasMandatory && !mandatory ? [`without ${flag}`] : []),
+    ]);
+  });
   return hasMandatory ? accepted : [...accepted, 'without options'];
 }
 

@@ -123,7 +123,10 @@ function features(api: Api, shape: Shape, depth: number): ReadonlySet<string> {
   const found = alternatives(api, shape).flatMap((type) => {
     if (typeof type === 'string') return [`:${type}`];
     if (depth === 0) return [];
-    const parts = Object.entries({ ...type.members, ...type.of, ...(type.calls && { '()': [] }) });
+    const parts = [
+      ...Object.entries({ ...type.members, ...(type.calls && { '()': [] }) }),
+      ...Object.entries(type.of ?? []),
+    ];
     return parts.flatMap(([key, part]) =>
       ['', ...features(api, part, depth - 1)].map((feature) => `.${nameOf(key)}${feature}`),
     );

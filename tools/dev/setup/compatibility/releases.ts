@@ -5,10 +5,12 @@ import { join } from 'node:path';
 /** Names in groups, such as the options of each command. */
 export type Names = Readonly<Record<string, readonly string[]>>;
 
+type Recorded<Content> = readonly [release: string, content: Content];
+
 export const releasesFolder: string = join(import.meta.dirname, 'releases');
 
 /** Returns each release that has this JSON file, with its content. Throws if there is none, so that no check passes vacuously. */
-export function recorded<Content>(file: string): readonly (readonly [release: string, content: Content])[] {
+export function recorded<Content>(file: string): readonly Recorded<Content>[] {
   const releases = readdirSync(releasesFolder).filter((name) => existsSync(join(releasesFolder, name, file)));
   if (releases.length === 0) throw new Error(`no release in ${releasesFolder} has ${file}`);
   return releases.map((name) => [name, JSON.parse(readFileSync(join(releasesFolder, name, file), 'utf8'))]);
