@@ -246,6 +246,9 @@ importers:
 
   packages/models:
     dependencies:
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../checker/conformance
       '@synod/consensus':
         specifier: workspace:*
         version: link:../consensus

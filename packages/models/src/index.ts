@@ -1,5 +1,7 @@
 // Used by the other packages of this repository. It changes without notice.
 
+export { configurationNumber } from './log-runs/configuration.js';
+export { validateLog, validateLogs } from './log-runs/validate.js';
 export { constantsOf, constantTexts, inFile, type Model, openModel, readCfg } from './model.js';
 export { folderOf, type ModelEntry, openProject, type Project } from './project.js';
 export {

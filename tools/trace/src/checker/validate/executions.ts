@@ -7,6 +7,7 @@ import type {
   TraceStream,
 } from '@synod/conformance/internal';
 import { graphBytes, joinTraces, readExecution, standardInput } from '@synod/conformance/judge';
+import { configurationNumber } from '@synod/models/internal';
 import { InputError, whyUnreadable } from '@synod/tla';
 import { readText } from '@synod/tla/node';
 import type { ValidateOptions } from './add-validate.js';
@@ -170,7 +171,7 @@ export async function separateLogs(
   const logs = new Map<string, number | undefined>();
   for (const file of files) {
     const header = await logHeader(file);
-    if (engine === 'window' || header !== undefined) logs.set(file, header && configurationIn(header));
+    if (engine === 'window' || header !== undefined) logs.set(file, header && configurationNumber(header));
   }
   if (together !== true) {
     return {
@@ -212,13 +213,6 @@ async function logHeader(file: string): Promise<TraceHeader | undefined> {
   const { header } = reader;
   const isLog = header?.spec === 'ReplicatedLog' && header.model === undefined && header.order !== 'interval';
   return isLog ? header : undefined;
-}
-
-/** The number of the configuration that a trace is of; undefined if its first line has none. */
-export function configurationIn({ meta }: Pick<TraceHeader, 'meta'>): number | undefined {
-  if (typeof meta !== 'object' || meta === null || Array.isArray(meta)) return undefined;
-  const { configuration } = meta as { readonly configuration?: unknown };
-  return Number.isSafeInteger(configuration) ? (configuration as number) : undefined;
 }
 
 async function beginning(file: string): Promise<string> {

@@ -41,15 +41,13 @@ export async function validateCommand(
   const search = searchOptions(options);
   try {
     const separated = await separateLogs(files, options, perhaps);
-    const runs =
-      separated.runs.length === 0
-        ? []
-        : await (await import('./window/validate-log.js')).validateLogs(
-            openProject,
-            separated.runs,
-            options,
-            { expired: search.expired, progress },
-          );
+    const runs: TraceReport[] = [];
+    if (separated.runs.length > 0) {
+      const { validateLogs } = await import('@synod/models/internal');
+      runs.push(
+        ...(await validateLogs(openProject, separated.runs, options, { expired: search.expired, progress })),
+      );
+    }
     const readings =
       separated.files.length === 0 ? [] : await readExecutions(separated.files, { ...options, perhaps });
     const { executions, others } = withoutOthers(readings);

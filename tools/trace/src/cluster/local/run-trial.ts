@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { TraceReport } from '@synod/conformance';
 import { readTrace, reportTrace } from '@synod/conformance/internal';
 import { headline } from '@synod/conformance/text';
-import { openProject } from '@synod/models/internal';
+import { openProject, validateLog } from '@synod/models/internal';
 import {
   type JudgedTrace,
   type TrialHost,
@@ -15,7 +15,6 @@ import {
   tryValues,
 } from '@synod/trials';
 import { typeScriptTarget } from '../../checker/validate/typescript-target.js';
-import { validateLog } from '../../checker/validate/window/validate-log.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/terminal.js';
 import { plainTable } from '../../terminal/text-table.js';
 import { changeMembers, joined } from '../member/change.js';

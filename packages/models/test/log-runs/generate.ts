@@ -3,9 +3,9 @@ import type { LogEvent } from '@synod/multipaxos';
 export interface RunOptions {
   readonly slots: number;
   readonly seed?: number;
-  /** Another member leads after so many slots. */
+  /** The number of slots between leader changes. */
   readonly leadership?: number;
-  /** Each member takes a snapshot after so many slots. */
+  /** The number of slots between snapshots. */
   readonly snapshots?: number;
 }
 
@@ -33,7 +33,7 @@ export interface RunEvent {
   readonly event: LogEvent;
 }
 
-/** The line of a trace that an event stands in. */
+/** Formats an event as a trace line. */
 export function lineOf({ process, seq, clock, event }: RunEvent): string {
   return JSON.stringify({ process, seq, clock, ...event });
 }
@@ -41,7 +41,7 @@ export function lineOf({ process, seq, clock, event }: RunEvent): string {
 interface Node {
   readonly name: string;
   readonly clock: Record<string, number>;
-  /** Messages that have not arrived: each is something to do, with the clock of the sender. */
+  /** Messages in flight: the sender's clock and the handler to run on delivery. */
   readonly inbox: { readonly clock: Record<string, number>; readonly act: () => void }[];
   seq: number;
   done: number;
@@ -49,7 +49,7 @@ interface Node {
 }
 
 /**
- * A run of three members without faults, whose messages take their time.
+ * A fault-free run of three members with random message delays.
  */
 export function* generatedRun({
   slots,
@@ -58,7 +58,7 @@ export function* generatedRun({
   snapshots = 1000,
 }: RunOptions): Generator<RunEvent> {
   let random = seed;
-  const chance = (below: number): number => {
+  const pick = (below: number): number => {
     random = (Math.imul(random, 1_103_515_245) + 12_345) >>> 0;
     return Math.floor((random / 2 ** 32) * below);
   };
@@ -125,7 +125,7 @@ export function* generatedRun({
       });
     }
     for (let busy = nodes.filter(({ inbox }) => inbox.length > 0); busy.length > 0; ) {
-      const node = busy[chance(busy.length)] as Node;
+      const node = busy[pick(busy.length)] as Node;
       const message = node.inbox.shift();
       for (const [process, count] of Object.entries(message?.clock ?? {}))
         node.clock[process] = Math.max(count, node.clock[process] ?? 0);

@@ -1,21 +1,21 @@
 import type { DivergenceReport, EventReport, MismatchReport } from '@synod/conformance';
 import { formals, type Problem } from '@synod/multipaxos';
-import type { JudgedLog } from './judge-log.js';
-import type { LoggedEvent } from './read-log.js';
+import type { MatchResult } from './match.js';
+import type { LoggedEvent } from './read.js';
 
-/** The text of ReplicatedLog.tla, and the name of its file for people. */
+/** The text of ReplicatedLog.tla, and its file name for display. */
 export interface ModuleText {
   readonly file: string;
   readonly text: string;
 }
 
 /**
- * Tells why a run diverges, as reports of other engines do. States are not among it: nobody has a whole one.
+ * Reports a divergence in the format of the other engines, but without states, because the window never holds a complete one.
  *
- * @param before how many events stand in the files before that of an event
+ * @param before the number of events in the files that precede the given file
  */
 export function divergenceReport(
-  { matched, refused, lanes }: JudgedLog,
+  { matched, refused, lanes }: MatchResult,
   module: ModuleText,
   before: (file: string) => number,
 ): DivergenceReport {
@@ -50,15 +50,15 @@ export function divergenceReport(
   };
 }
 
-/** An invariant is told of as a guard would be. */
+/** A violated invariant is reported like a false guard. */
 function guardsOf(problem: Problem): readonly { readonly guard: string; readonly because: string }[] {
   if (problem.type === 'refused') return problem.guards;
   return problem.type === 'violated' ? [{ guard: problem.invariant, because: problem.because }] : [];
 }
 
 /**
- * The line of the module where a guard of an action stands, or where an invariant is defined. What no action has is a part
- * of `Next`.
+ * The line of the module that contains an action's guard or defines an invariant. A guard that belongs to no action is part of
+ * `Next`.
  */
 export function lineOf(text: string, action: string, guard: string): number {
   const lines = text.split('\n');

@@ -1,20 +1,20 @@
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { divergenceText } from '@synod/conformance/text';
-import { openProject } from '@synod/models/internal';
-import { describe, expect, it } from 'vitest';
-import { separateLogs } from '../../../src/checker/validate/executions.js';
-import { type LogContext, validateLog } from '../../../src/checker/validate/window/validate-log.js';
-import { terminalProgress } from '../../../src/terminal/terminal.js';
-import { root } from '../../synod.js';
-import { bench } from '../bench.js';
-import { generatedRun, header, lineOf } from './run.js';
+import { afterAll, describe, expect, it } from 'vitest';
+import { type LogContext, validateLog } from '../../src/log-runs/validate.js';
+import { openProject } from '../../src/project.js';
+import { generatedRun, header, lineOf } from './generate.js';
+import { root } from './root.js';
 
-const { folder, write } = bench();
+const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-log-runs-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 type Change = (lines: string[], process: string) => readonly string[] | string | Uint8Array | undefined;
 
-/** Writes the run, changed, and has it judged. */
-async function judged(
+/** Writes a run with changes applied, and validates it. */
+async function validateChanged(
   change: Change,
   options: { readonly strict?: boolean } = {},
   limits: Partial<LogContext> = {},
@@ -24,9 +24,13 @@ async function judged(
     const events = [...generatedRun({ slots: 12, leadership: 6, snapshots: 5 })];
     const own = events.filter((event) => event.process === process).map(lineOf);
     const content = change([JSON.stringify(header), ...own], process);
-    if (content !== undefined) written.push(join(folder, write(`${process}.ndjson`, content)));
+    if (content === undefined) continue;
+    const file = join(folder, `${process}.ndjson`);
+    const isRaw = typeof content === 'string' || content instanceof Uint8Array;
+    writeFileSync(file, isRaw ? content : `${content.join('\n')}\n`);
+    written.push(file);
   }
-  const context = { expired: () => false, progress: terminalProgress(), ...limits };
+  const context = { expired: () => false, progress: () => {}, ...limits };
   return validateLog(() => openProject(root), written, options, context);
 }
 
@@ -35,16 +39,16 @@ function of(whose: string, change: (lines: string[]) => ReturnType<Change>): Cha
   return (lines, process) => (process === whose ? change(lines) : lines);
 }
 
-/** A text without the folder of the test. */
+/** Removes the temporary directory from a text. */
 function plain(text: string | undefined): string | undefined {
   return text?.replaceAll(`${folder}/`, '');
 }
 
 describe('a run of the replicated log', () => {
-  it('conforms, however its files are written', async () => {
-    const clean = await judged((lines) => lines);
+  it('conforms in every encoding and layout', async () => {
+    const clean = await validateChanged((lines) => lines);
     expect([clean.verdict, clean.events, clean.matched]).toEqual(['conforms', 98, 98]);
-    const odd = await judged((lines, process) => {
+    const odd = await validateChanged((lines, process) => {
       if (process === 'a1') return `\ufeff${lines.join('\r\n\r\n')}\r\n`;
       if (process === 'a2') return Buffer.from(`\ufeff${lines.join('\n')}\n`, 'utf16le');
       return JSON.stringify(
@@ -68,7 +72,7 @@ describe('a run of the replicated log', () => {
       'a1.ndjson:8: clock: this event knows of event 1 of a3, and there is none of them: a file was cut, or is missing (--together takes all files of a run).',
     ],
     [
-      'a line that is cut',
+      'a truncated line',
       of('a1', (lines) => lines.with(4, '{"process":"a1","se')),
       'a1.ndjson:5: this line is not JSON, or it was cut: a trace has one JSON object a line.',
     ],
@@ -81,12 +85,12 @@ describe('a run of the replicated log', () => {
       'a3.ndjson:1: meta.configuration: it is 2 here and 1 in a1.ndjson: each configuration of members is a run of its own.',
     ],
     [
-      'a stranger',
+      'an unknown member',
       of('a3', (lines) => lines.map((line) => line.replace('"a":"a3"', '"a":"a4"'))),
       'a3.ndjson:2: params.a: this is none of the members that constants.Acceptor names: the acceptors are a1, a2, a3.',
     ],
     [
-      'a part of the state',
+      'a state observation',
       of('a1', (lines) =>
         lines.with(3, (lines[3] ?? '').replace('"params"', '"state":{"maxBal":{"a1":0}},"params"')),
       ),
@@ -98,7 +102,7 @@ describe('a run of the replicated log', () => {
       'a1.ndjson:20: action: ReplicatedLog has no action Snapshop (did you mean Snapshot?); it has Phase1a, Phase1b, Phase2a, Phase2b, Execute, Snapshot, Install.',
     ],
     [
-      'a parameter that is missing',
+      'a missing parameter',
       of('a1', (lines) => lines.map((line) => line.replace('"a":"a1",', ''))),
       'a1.ndjson:3: params: Phase1b has the parameters a, b: a and v are names, and b and s are whole numbers. If some are not known, another engine can judge it, such as --engine spec with the module and a cfg file.',
     ],
@@ -118,32 +122,32 @@ describe('a run of the replicated log', () => {
       'a1.ndjson:1: constants.Quorum: the header must have the sets of members that can choose.',
     ],
     [
-      'steps of a member that another one logs',
+      "a member's steps logged by another process",
       of('a2', (lines) => lines.map((line) => line.replace('"a":"a2"', '"a":"a1"'))),
       "a1.ndjson:3: params.a: a2 logs steps of a1 too, and the clocks don't say which came first: the steps of a member are logged by its own process.",
     ],
-  ])('cannot be judged with %s', async (_, change, expected) => {
-    const { verdict, reason } = await judged(change);
+  ])('is inconclusive with %s', async (_, change, expected) => {
+    const { verdict, reason } = await validateChanged(change);
     expect([verdict, plain(reason)]).toEqual(['could not tell', expected]);
   });
 
-  it('may end in a line that was cut, which is said', async () => {
+  it('may end in a truncated line, which is reported', async () => {
     const cut = of('a3', (lines) => lines.join('\n').slice(0, -20));
-    const { verdict, matched, events, leftOut } = await judged(cut);
+    const { verdict, matched, events, leftOut } = await validateChanged(cut);
     expect([verdict, events - matched, leftOut?.[0]?.reason]).toEqual([
       'conforms',
       0,
       'cut while it was written',
     ]);
-    const strict = await judged(cut, { strict: true });
+    const strict = await validateChanged(cut, { strict: true });
     expect([strict.verdict, plain(strict.reason)]).toEqual([
       'could not tell',
       'a3.ndjson: line 29 was left out (cut while it was written), and --strict allows nothing to be left out',
     ]);
   });
 
-  it('diverges at the first event that is not possible, and says which guard is false', async () => {
-    const report = await judged(
+  it('diverges at the first event that is disabled, and reports the false guard', async () => {
+    const report = await validateChanged(
       of('a2', (lines) =>
         lines.map((line) => line.replace('"b":0,"s":4,"v":"0.4"', '"b":0,"s":4,"v":"0.3"')),
       ),
@@ -156,48 +160,26 @@ describe('a run of the replicated log', () => {
     ]);
   });
 
-  it('cannot be judged where it goes back to a slot that was dropped', async () => {
-    const { verdict, reason } = await judged((lines) => lines, {}, { limits: { spare: 0, most: 1 } });
+  it('is inconclusive if it returns to a slot outside the window', async () => {
+    const { verdict, reason } = await validateChanged(
+      (lines) => lines,
+      {},
+      { limits: { spare: 0, most: 1 } },
+    );
     expect([verdict, plain(reason)]).toEqual([
       'could not tell',
       "a1.ndjson:8: the run matches up to here, and of this event it can't be told: it is about slot 1, and only the slots from 2 on are still known.",
     ]);
   });
 
-  it('need not be read to its end if it diverges long before', async () => {
+  it('is not read to the end if it diverges early', async () => {
     const wrong = of('a2', (lines) => lines.map((line) => line.replace('"b":0,"s":4', '"b":0,"s":5')));
-    const { verdict, warnings } = await judged(wrong, {}, { mostWaiting: 10 });
+    const { verdict, warnings } = await validateChanged(wrong, {}, { maxPending: 10 });
     expect([verdict, warnings.map(plain)]).toEqual([
       'diverges',
       ['a1.ndjson', 'a2.ndjson', 'a3.ndjson'].map(
         (file) => `${file}: the end was not read, because the run diverges long before it.`,
       ),
     ]);
-  });
-
-  it('needs no model: its files say what they are', async () => {
-    const log = write('log.ndjson', [JSON.stringify(header)]);
-    const paxos = write('paxos.ndjson', ['{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}']);
-    const notes = write('notes.txt', 'ReplicatedLog');
-    const [one, other, text] = [log, paxos, notes].map((name) => join(folder, name)) as [
-      string,
-      string,
-      string,
-    ];
-    const perhaps = new Set([text]);
-    const options = { color: false };
-    expect(await separateLogs([one, other], options, perhaps)).toEqual({
-      runs: [[one]],
-      files: [other],
-      others: [],
-    });
-    const together = await separateLogs([one, text], { ...options, together: true }, perhaps);
-    expect([together.runs, together.files, together.others.map(({ file }) => file)]).toEqual([
-      [[one]],
-      [],
-      [text],
-    ]);
-    const named = await separateLogs([one], { ...options, spec: 'Log.tla' }, perhaps);
-    expect(named.runs).toEqual([]);
   });
 });

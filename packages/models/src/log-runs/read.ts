@@ -14,76 +14,76 @@ import {
 import { formals, type LogEvent } from '@synod/multipaxos';
 import { InputError, type Json } from '@synod/tla';
 
-/** An event of the log's trace. */
+/** An event of a replicated-log trace. */
 export interface LoggedEvent {
   readonly event: LogEvent;
   readonly process: string;
   readonly seq: number;
   readonly clock: Clock;
-  /** The sum of the clock. It is larger than that of every event that comes before this one. */
+  /** The sum of the clock's entries. It exceeds the weight of every event that happens before this one. */
   readonly weight: number;
   readonly file: string;
   readonly line: number;
-  /** Its place among the events of its file, from 0. */
+  /** The zero-based position among the events of its file. */
   readonly index: number;
 }
 
 export type Clock = Readonly<Record<string, number>>;
 
-/** A trace that is read piece by piece. */
+/** A trace that is read incrementally. */
 export interface LogFile {
   readonly file: string;
   readonly header: TraceHeader;
   readonly warnings: readonly string[];
   readonly leftOut: readonly LeftOut[];
-  /** The next events; nothing after the last one. */
+  /** The next events, or undefined at the end of the file. */
   next(): Promise<readonly LoggedEvent[] | undefined>;
   /** How many events were read. */
   readonly count: number;
   /** The `meta` of these events, where they have one. */
-  readonly remarks: readonly unknown[];
+  readonly metadata: readonly unknown[];
   /** The first line read that is marked with `midRun`. */
   readonly gap: TraceHeader['gap'];
 }
 
 /**
- * Opens a trace of the log. It reads what every other reader of traces reads, several times as fast where the lines are
- * such as nodes write them.
+ * Opens a replicated-log trace. It accepts the same input as the general trace reader, but has a fast path for lines in the form
+ * that members write.
  *
  * @param part whether it is one of several files of one run
- * @throws InputError for the header, and later for lines that are wrong
+ * @throws InputError if the header is invalid; `next` throws for invalid lines
  */
 export async function openLog(name: string, part: boolean): Promise<LogFile> {
   const file = name === '-' ? standardInput : name;
   const { kind, chunks } = await recogniseExecution(graphBytes(name), file);
   if (kind !== 'trace') {
-    const message = `this is not a trace in the format of synod, and --engine window reads no other: ${elsewhere}.`;
+    const message = `this is not a trace in the format of synod, and --engine window reads no other: ${otherEngineHint}.`;
     throw new InputError('window', message, { file });
   }
   const reader = new TraceLineReader({ file, part });
   const lines = splitLines(file);
   let count = 0;
-  let isOver = false;
-  const remarks: unknown[] = [];
+  let isDone = false;
+  const metadata: unknown[] = [];
   let gap: TraceHeader['gap'];
   const onMeta = (meta: unknown, { place }: Line): void => {
-    remarks.push(meta);
+    metadata.push(meta);
     if (isMidRun(meta)) gap ??= place;
   };
-  const strict = (events: readonly TraceEvent[]): readonly LoggedEvent[] => {
+  const convertAll = (events: readonly TraceEvent[]): readonly LoggedEvent[] => {
     gap ??= events.find(({ midRun }) => midRun)?.place;
-    return events.map((event) => checked(event, count++, reader.header?.order === 'total'));
+    return events.map((event) => convertEvent(event, count++, reader.header?.order === 'total'));
   };
   const read = function* (found: Iterable<Line>): Generator<LoggedEvent> {
     for (const line of found) {
       const { header: before } = reader;
       const isPlain = reader.header?.order === 'clock' && !reader.inside;
-      const plain = isPlain ? plainEvent(line, count, onMeta) : undefined;
+      const plain = isPlain ? parsePlainEvent(line, count, onMeta) : undefined;
       if (plain === undefined) {
         const events = reader.line(line);
         const { header: now } = reader;
-        if (before === undefined && now !== undefined) admit(now);
-        yield* strict(events);
+        if (before === undefined && now !== undefined) assertSupported(now);
+        yield* convertAll(events);
       } else {
         count += 1;
         reader.counted(plain.process, plain.seq, line.place);
@@ -92,11 +92,11 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
     }
   };
   const next = async (): Promise<readonly LoggedEvent[] | undefined> => {
-    if (isOver) return undefined;
+    if (isDone) return undefined;
     const chunk = await chunks.next();
     if (chunk.done !== true) return [...read(lines.push(chunk.value))];
-    isOver = true;
-    return [...read(lines.end()), ...strict(reader.finish())];
+    isDone = true;
+    return [...read(lines.end()), ...convertAll(reader.finish())];
   };
   const first: LoggedEvent[] = [];
   while (reader.header === undefined) first.push(...((await next()) ?? []));
@@ -106,7 +106,7 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
     header,
     warnings,
     leftOut,
-    remarks,
+    metadata,
     next: async () => (first.length > 0 ? first.splice(0) : next()),
     get gap() {
       return header.gap ?? gap;
@@ -117,8 +117,8 @@ export async function openLog(name: string, part: boolean): Promise<LogFile> {
   };
 }
 
-/** Refuses what the window doesn't judge. */
-function admit({ spec, hidden, init, order, place }: TraceHeader): void {
+/** Rejects headers that the window engine does not support. */
+function assertSupported({ spec, hidden, init, order, place }: TraceHeader): void {
   if (spec !== 'ReplicatedLog') {
     const message = `spec: it is ${spec}, and --engine window judges ReplicatedLog only: leave --engine out.`;
     throw new InputError('options', message, place);
@@ -136,8 +136,8 @@ function admit({ spec, hidden, init, order, place }: TraceHeader): void {
 
 const fields = new Set(['process', 'seq', 'clock', 'action', 'params', 'meta']);
 
-/** An event with everything that the window needs, and nothing else; undefined if the line is to be read strictly. */
-function plainEvent(
+/** The fast path: parses an event that has exactly the expected fields. Undefined if the line needs the general reader. */
+function parsePlainEvent(
   source: Line,
   index: number,
   onMeta: (meta: unknown, line: Line) => void,
@@ -154,7 +154,7 @@ function plainEvent(
   const { process, seq, clock, action, params } = json;
   if (typeof process !== 'string' || process === '' || !isCount(seq)) return undefined;
   const weight = weightOf(clock, process);
-  if (weight === undefined || action === undefined || !hasAll(action, params)) return undefined;
+  if (weight === undefined || action === undefined || !hasValidParams(action, params)) return undefined;
   const { file = '', line = 0 } = place;
   if (json.meta !== undefined) onMeta(json.meta, source);
   return {
@@ -169,7 +169,7 @@ function plainEvent(
   };
 }
 
-/** The sum of a clock that has an entry of its process; undefined if it is none. */
+/** The sum of a clock's entries. Undefined if the clock is invalid or lacks an entry for `process`. */
 function weightOf(clock: unknown, process: string): number | undefined {
   if (typeof clock !== 'object' || clock === null || Array.isArray(clock)) return undefined;
   let weight = 0;
@@ -182,7 +182,7 @@ function weightOf(clock: unknown, process: string): number | undefined {
 }
 
 /** Whether an action has exactly its parameters, and each is of the right kind. */
-function hasAll(action: string, params: unknown): boolean {
+function hasValidParams(action: string, params: unknown): boolean {
   if (!Object.hasOwn(formals, action) || typeof params !== 'object' || params === null) return false;
   const names = formals[action as LogEvent['action']];
   let count = 0;
@@ -201,15 +201,15 @@ function isCount(value: unknown): value is number {
 }
 
 /**
- * The same of an event that was read strictly.
+ * Converts an event from the general reader.
  *
- * @throws InputError if it lacks something that the window needs, or says something that the window doesn't compare
+ * @throws InputError if it lacks a field that the window needs, or has one that the window does not check
  */
-function checked(event: TraceEvent, index: number, isTotal: boolean): LoggedEvent {
+function convertEvent(event: TraceEvent, index: number, isTotal: boolean): LoggedEvent {
   const { action, parameters, state, derived, place } = event;
   if (action === undefined || state.size > 0 || derived.size > 0) {
     const what = action === undefined ? 'this event has no action' : 'this event tells a part of the state';
-    throw new InputError('window', `${what}: ${elsewhere}.`, place);
+    throw new InputError('window', `${what}: ${otherEngineHint}.`, place);
   }
   const names = Object.hasOwn(formals, action) ? formals[action as LogEvent['action']] : undefined;
   if (names === undefined) {
@@ -222,8 +222,8 @@ function checked(event: TraceEvent, index: number, isTotal: boolean): LoggedEven
       ? parameters.values.map(({ json }, at) => [names[at] ?? String(at), json])
       : Array.from(parameters?.values ?? [], ([name, { json }]) => [name, json]);
   const params = Object.fromEntries(given);
-  if (!hasAll(action, params)) {
-    const message = `params: ${action} has the parameters ${names.join(', ')}: a and v are names, and b and s are whole numbers. If some are not known, ${elsewhere}.`;
+  if (!hasValidParams(action, params)) {
+    const message = `params: ${action} has the parameters ${names.join(', ')}: a and v are names, and b and s are whole numbers. If some are not known, ${otherEngineHint}.`;
     throw new InputError('parameters', message, place);
   }
   // A total order is the log of one process.
@@ -242,4 +242,4 @@ function checked(event: TraceEvent, index: number, isTotal: boolean): LoggedEven
   };
 }
 
-const elsewhere = 'another engine can judge it, such as --engine spec with the module and a cfg file';
+const otherEngineHint = 'another engine can judge it, such as --engine spec with the module and a cfg file';

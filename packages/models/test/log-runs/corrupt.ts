@@ -1,9 +1,9 @@
 import type { LogEvent } from '@synod/multipaxos';
-import type { LoggedEvent } from '../../../src/checker/validate/window/read-log.js';
-import { generatedRun, type RunOptions } from './run.js';
+import type { LoggedEvent } from '../../src/log-runs/read.js';
+import { generatedRun, type RunOptions } from './generate.js';
 
-/** Numbers below a limit, the same for the same seed. */
-export function chanceFrom(seed: number): (below: number) => number {
+/** A seeded generator of integers below a limit. */
+export function seededRandom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
     state = (state + 0x6d2b79f5) | 0;
@@ -23,30 +23,30 @@ export function runOf(options: RunOptions): readonly LoggedEvent[] {
   });
 }
 
-/** Changes what one event of a run says, in one of six ways. */
-export function damaged(
+/** Corrupts one event of a run in one of six ways. */
+export function corrupted(
   run: readonly LoggedEvent[],
-  chance: (below: number) => number,
+  pick: (below: number) => number,
 ): readonly LoggedEvent[] {
-  const at = chance(run.length);
-  const other = chance(run.length);
+  const at = pick(run.length);
+  const other = pick(run.length);
   const { event } = run[at] as LoggedEvent;
-  const also = (run[other] as LoggedEvent).event;
+  const otherEvent = (run[other] as LoggedEvent).event;
   const params = event.params as Readonly<Record<string, string | number>>;
   const changed = (field: string, value: string | number): LogEvent =>
-    (field in params ? { ...event, params: { ...params, [field]: value } } : also) as LogEvent;
-  const says = [
+    (field in params ? { ...event, params: { ...params, [field]: value } } : otherEvent) as LogEvent;
+  const replacement = [
     changed('v', 'noop'),
     changed('s', Number(params['s']) + 1),
     changed('b', Number(params['b']) + 1),
     changed('a', 'a1'),
-    // The event is lost, for this one changes nothing.
+    // Drops the event, by replacing it with one that changes nothing.
     { action: 'Phase1a', params: { b: 0 } } as const,
-    also,
-  ][chance(6)] as LogEvent;
-  const isSwap = says === also && chance(2) === 0;
+    otherEvent,
+  ][pick(6)] as LogEvent;
+  const isSwap = replacement === otherEvent && pick(2) === 0;
   return run.map((one, index) => {
-    if (index === at) return { ...one, event: says };
+    if (index === at) return { ...one, event: replacement };
     return isSwap && index === other ? { ...one, event } : one;
   });
 }

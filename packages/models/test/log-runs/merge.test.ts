@@ -1,15 +1,15 @@
 import { newWindow } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { Merge } from '../../../src/checker/validate/window/merge-logs.js';
-import type { LoggedEvent } from '../../../src/checker/validate/window/read-log.js';
-import { chanceFrom, damaged, runOf } from './damage.js';
+import { Merge } from '../../src/log-runs/merge.js';
+import type { LoggedEvent } from '../../src/log-runs/read.js';
+import { corrupted, runOf, seededRandom } from './corrupt.js';
 import { textOf } from './events.js';
-import { header } from './run.js';
+import { header } from './generate.js';
 
 const { Acceptor: acceptors, Quorum: quorums } = header.constants;
 
-/** The events that are taken, and those that could be next but are refused. */
+/** Summarizes the events taken and the disabled candidates for the next event. */
 function verdict(run: readonly LoggedEvent[]): string {
   const window = newWindow({ acceptors, quorums }, { spare: 2 });
   const merge = new Merge(
@@ -29,18 +29,18 @@ function verdict(run: readonly LoggedEvent[]): string {
 }
 
 describe('a run of several processes', () => {
-  it('has one verdict, in whatever order its clocks allow the events are taken', () => {
+  it('has the same verdict in every order that its clocks allow', () => {
     const differ: string[] = [];
     let refused = 0;
     for (let seed = 0; seed < 80; seed += 1) {
-      const chance = chanceFrom(seed);
+      const pick = seededRandom(seed);
       const right = runOf({ slots: 8, seed: seed + 1, leadership: 5, snapshots: 3 });
-      const run = seed % 5 === 0 ? right : damaged(right, chance);
+      const run = seed % 5 === 0 ? right : corrupted(right, pick);
       const expected = verdict(run);
       if (!expected.endsWith(': ')) refused += 1;
       for (let order = 0; order < 2; order += 1) {
-        // The lightest one that is possible is taken first: by chance, here.
-        const found = verdict(run.map((event) => ({ ...event, weight: chance(1000) })));
+        // The lightest enabled event is taken first, so random weights give a random order.
+        const found = verdict(run.map((event) => ({ ...event, weight: pick(1000) })));
         if (found !== expected) differ.push(`seed ${seed}: ${found}, not ${expected}`);
       }
     }

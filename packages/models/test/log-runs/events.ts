@@ -10,13 +10,8 @@ export interface Sets {
   readonly commands: readonly string[];
 }
 
-/** Every event that could be logged, possible or not. */
-export function everyEvent({
-  constants: { acceptors },
-  ballots,
-  slots,
-  commands,
-}: Sets): readonly LogEvent[] {
+/** Every event that could be logged, enabled or not. */
+export function allEvents({ constants: { acceptors }, ballots, slots, commands }: Sets): readonly LogEvent[] {
   const named = slots.flatMap((s) => commands.map((v) => ({ s, v })));
   return [
     ...ballots.map((b): LogEvent => ({ action: 'Phase1a', params: { b } })),

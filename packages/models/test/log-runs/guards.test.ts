@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lineOf } from '../../../src/checker/validate/window/window-report.js';
-import { root } from '../../synod.js';
-import { compared, graphOf } from './beside.js';
+import { lineOf } from '../../src/log-runs/report.js';
+import { compareWithGraph, graphOf } from './compare.js';
 import type { Sets } from './events.js';
+import { root } from './root.js';
 
-/** One member through two ballots, and two members of which the first one chooses alone. */
+/** One member with two ballots, and two members of which the first is a quorum by itself. */
 const models: readonly Sets[] = [
   {
     constants: { acceptors: ['a1'], quorums: [['a1']] },
@@ -22,14 +22,14 @@ const models: readonly Sets[] = [
   },
 ];
 
-it('the window of slots allows what ReplicatedLog allows, and names its guards', () => {
+it('the slot window allows the same events as ReplicatedLog and reports its guards', () => {
   const found = models.flatMap((sets) => {
     const graph = graphOf(sets);
-    return [compared(sets, graph, 10), compared(sets, graph, 0)];
+    return [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
   });
   expect(found.map(({ states }) => states)).toEqual([325, 325, 532, 532]);
   expect(found.flatMap(({ wrong }) => wrong).slice(0, 3)).toEqual([]);
-  // Without spare slots, nobody knows what a leader may name again for a slot that everybody has forgotten.
+  // Without spare slots, the window cannot check a new proposal for a slot that all members have compacted.
   expect(found.map(({ unjudged }) => unjudged)).toEqual([0, 66, 0, 0]);
   const text = readFileSync(join(root, 'specs/ReplicatedLog.tla'), 'utf8');
   const alone = [...new Set(found.flatMap((one) => [...one.alone]))].toSorted();
@@ -38,7 +38,7 @@ it('the window of slots allows what ReplicatedLog allows, and names its guards',
     const line = lineOf(text, action, words);
     return text.split('\n')[line - 1]?.includes(words) ? guard : `${guard} is not in line ${line}`;
   });
-  // Each of them alone turns some event away.
+  // Each of these guards is the only reason for disabling some event.
   expect(places).toEqual([
     'Execute: s = Len(done[a]) + 1',
     'Execute: v \\in Chosen(s)',

@@ -2,23 +2,23 @@ import type { LogEvent } from '@synod/multipaxos';
 import { ReplicatedLog } from '@synod/multipaxos';
 import { explore, instantiate, type StateGraph } from '@synod/spec';
 import { modelValue, set } from '@synod/tla';
-import { refusal } from '../../../../../packages/multipaxos/src/window/guards.js';
-import { initial } from '../../../../../packages/multipaxos/src/window/state.js';
-import { apply, violation } from '../../../../../packages/multipaxos/src/window/window.js';
-import { eventOf, everyEvent, type Sets, textOf } from './events.js';
+import { refusal } from '../../../multipaxos/src/window/guards.js';
+import { initial } from '../../../multipaxos/src/window/state.js';
+import { apply, violation } from '../../../multipaxos/src/window/window.js';
+import { allEvents, eventOf, type Sets, textOf } from './events.js';
 
-/** The result of asking the window and ReplicatedLog for every event in every state. */
-export interface Compared {
+/** The result of trying every event in every state on both the window and ReplicatedLog. */
+export interface Comparison {
   readonly states: number;
-  /** Events that one of them allows. */
+  /** Events that only one of them allows. */
   readonly wrong: readonly string[];
-  /** How many the window could not judge. */
+  /** The number of events that the window could not decide. */
   readonly unjudged: number;
-  /** Guards that have turned away an event without any other: `Phase1b: b > maxBal[a]`. */
+  /** Guards that were the only reason for disabling some event: `Phase1b: b > maxBal[a]`. */
   readonly alone: ReadonlySet<string>;
 }
 
-/** All states and steps of the specification in TypeScript, which is held to TLC's by `synod check`. */
+/** The state graph of the transcription, which `synod check` compares with TLC's. */
 export function graphOf({ constants, ballots, slots, commands }: Sets): StateGraph {
   const names = (of: readonly string[]) => set(of.map((name) => modelValue(name)));
   const system = instantiate(ReplicatedLog, {
@@ -34,36 +34,36 @@ export function graphOf({ constants, ballots, slots, commands }: Sets): StateGra
 }
 
 /**
- * Asks for every event in every state that a model has.
+ * Tries every event in every state of a model.
  *
- * @param spare how many slots the window keeps that everybody has forgotten
+ * @param spare the number of slots that the window keeps after all members have compacted them
  */
-export function compared(sets: Sets, graph: StateGraph, spare: number): Compared {
-  const events = everyEvent(sets);
+export function compareWithGraph(sets: Sets, graph: StateGraph, spare: number): Comparison {
+  const events = allEvents(sets);
   const numbers = new Map(events.map((event, at) => [textOf(event), at]));
   const labels = graph.labels.map((label) => numbers.get(textOf(eventOf(label))) ?? -1);
   const [wrong, alone]: [string[], Set<string>] = [[], new Set()];
   let unjudged = 0;
-  /** For each state that was met, a shortest behaviour that leads there. */
-  const ways = new Map<number, readonly LogEvent[]>(graph.initial.map((state) => [state, []]));
-  for (const [number, way] of ways) {
+  /** A shortest path to each visited state. */
+  const paths = new Map<number, readonly LogEvent[]>(graph.initial.map((state) => [state, []]));
+  for (const [number, path] of paths) {
     const state = initial(sets.constants, { spare, most: 100 });
-    for (const event of way) apply(state, event);
+    for (const event of path) apply(state, event);
     const allowed = new Set<number>();
     for (let at = graph.offsets[number] ?? 0; at < (graph.offsets[number + 1] ?? 0); at += 1) {
       const event = labels[graph.stepLabels[at] as number] as number;
       const target = graph.targets[at] as number;
       allowed.add(event);
-      if (!ways.has(target)) ways.set(target, [...way, events[event] as LogEvent]);
+      if (!paths.has(target)) paths.set(target, [...path, events[event] as LogEvent]);
     }
     for (const [at, event] of events.entries()) {
       const problem = refusal(state, event) ?? violation(state, event);
       if (problem?.type === 'unjudged') unjudged += 1;
       else if ((problem === undefined) !== allowed.has(at))
-        wrong.push(`${way.map(textOf).join(' ')} | ${textOf(event)}: ${JSON.stringify(problem)}`);
+        wrong.push(`${path.map(textOf).join(' ')} | ${textOf(event)}: ${JSON.stringify(problem)}`);
       if (problem?.type === 'refused' && problem.guards.length === 1)
         alone.add(`${event.action}: ${problem.guards[0]?.guard}`);
     }
   }
-  return { states: ways.size, wrong, unjudged, alone };
+  return { states: paths.size, wrong, unjudged, alone };
 }

@@ -1,14 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryLogDisk, memoryNetwork, openLog } from '@synod/log';
-import { openProject } from '@synod/models/internal';
+import { openProject, validateLogs } from '@synod/models/internal';
 import { beforeAll, expect, it } from 'vitest';
-import { separateLogs } from '../../../src/checker/validate/executions.js';
-import { traceFiles } from '../../../src/checker/validate/trace-files.js';
-import { validateLogs } from '../../../src/checker/validate/window/validate-log.js';
-import { terminalProgress } from '../../../src/terminal/terminal.js';
-import { root } from '../../synod.js';
-import { bench } from '../bench.js';
+import { separateLogs } from '../../src/checker/validate/executions.js';
+import { traceFiles } from '../../src/checker/validate/trace-files.js';
+import { terminalProgress } from '../../src/terminal/terminal.js';
+import { root } from '../synod.js';
+import { bench } from './bench.js';
 
 const { folder } = bench();
 const traces = join(folder, 'traces');

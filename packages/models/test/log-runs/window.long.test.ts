@@ -9,22 +9,22 @@ import {
 import { newWindow } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { refusal } from '../../../../../packages/multipaxos/src/window/guards.js';
-import { initial } from '../../../../../packages/multipaxos/src/window/state.js';
-import { apply } from '../../../../../packages/multipaxos/src/window/window.js';
-import { Merge } from '../../../src/checker/validate/window/merge-logs.js';
-import type { LoggedEvent } from '../../../src/checker/validate/window/read-log.js';
-import { root } from '../../synod.js';
-import { compared, graphOf } from './beside.js';
-import { chanceFrom, damaged, runOf } from './damage.js';
-import { eventOf, everyEvent, textOf } from './events.js';
-import { generatedRun, header, lineOf } from './run.js';
+import { refusal } from '../../../multipaxos/src/window/guards.js';
+import { initial } from '../../../multipaxos/src/window/state.js';
+import { apply } from '../../../multipaxos/src/window/window.js';
+import { Merge } from '../../src/log-runs/merge.js';
+import type { LoggedEvent } from '../../src/log-runs/read.js';
+import { compareWithGraph, graphOf } from './compare.js';
+import { corrupted, runOf, seededRandom } from './corrupt.js';
+import { allEvents, eventOf, textOf } from './events.js';
+import { generatedRun, header, lineOf } from './generate.js';
+import { root } from './root.js';
 
 const { Acceptor: acceptors, Quorum: quorums } = header.constants;
 const constants = { acceptors, quorums };
 const anyStep = { action: undefined, parameters: [] };
 
-/** How many events match; nothing for steps of an acceptor that have no order. */
+/** The number of matching events; undefined if an acceptor has concurrent steps. */
 function matchedIn(run: readonly LoggedEvent[]): number | undefined {
   const window = newWindow(constants);
   const merge = new Merge(
@@ -41,25 +41,25 @@ function matchedIn(run: readonly LoggedEvent[]): number | undefined {
   }
 }
 
-describe('the window of slots, beside the compiled module with three acceptors', () => {
+describe('the slot window, compared with the compiled module with three acceptors', () => {
   let space: StateSpace;
 
   beforeAll(async () => {
     const opened = await openEngine({
       spec: join(root, 'specs/ReplicatedLog.tla'),
-      config: join(root, 'tools/trace/fixtures/ReplicatedLogThree.cfg'),
+      config: join(root, 'packages/models/test/log-runs/ReplicatedLogThree.cfg'),
     });
     space = specSpace(opened);
   });
 
-  it('allows the same events, wherever a random behaviour leads', () => {
-    const events = everyEvent({
+  it('allows the same events along random behaviours', () => {
+    const events = allEvents({
       constants,
       ballots: [0, 1, 2],
       slots: [1, 2, 3],
       commands: ['0.1', '0.2', '1.3', 'noop'],
     });
-    const chance = chanceFrom(7);
+    const pick = seededRandom(7);
     const wrong: string[] = [];
     for (let run = 0; run < 40; run += 1) {
       const state = initial(constants, { spare: run % 2 === 0 ? 0 : 3, most: 100 });
@@ -75,9 +75,9 @@ describe('the window of slots, beside the compiled module with three acceptors',
         }
         const moves = [...steps.values()].filter(({ to }) => to !== at);
         const actions = [...new Set(moves.map(({ label }) => label.action))];
-        const action = actions[chance(actions.length)];
+        const action = actions[pick(actions.length)];
         const fitting = moves.filter(({ label }) => label.action === action);
-        const next = fitting[chance(fitting.length)];
+        const next = fitting[pick(fitting.length)];
         if (next === undefined) break;
         apply(state, eventOf(next.label));
         at = next.to;
@@ -86,12 +86,12 @@ describe('the window of slots, beside the compiled module with three acceptors',
     expect(wrong.slice(0, 3)).toEqual([]);
   });
 
-  it('judges damaged runs with vector clocks as the search in all orders does', async () => {
+  it('agrees with the search over all orders on corrupted runs', async () => {
     const wrong: string[] = [];
     let diverging = 0;
     for (let seed = 0; seed < 60; seed += 1) {
       const right = runOf({ slots: 3, seed: seed + 1, leadership: 2, snapshots: 2 });
-      const run = seed % 4 === 0 ? right : damaged(right, chanceFrom(seed));
+      const run = seed % 4 === 0 ? right : corrupted(right, seededRandom(seed));
       const text = [JSON.stringify({ ...header, constants: undefined }), ...run.map(lineOf), ''].join('\n');
       const { outcome } = validateTrace(await readTrace({ chunks: [text], file: 'run' }), space);
       const found = matchedIn(run);
@@ -108,13 +108,13 @@ it('allows the same events in all states of MCReplicatedLog', () => {
   const two = { acceptors: ['a1', 'a2'], quorums: [['a1', 'a2']] };
   const sets = { constants: two, ballots: [0, 1], slots: [1, 2], commands: ['v1', 'noop'] };
   const graph = graphOf(sets);
-  const [whole, least] = [compared(sets, graph, 10), compared(sets, graph, 0)];
+  const [whole, least] = [compareWithGraph(sets, graph, 10), compareWithGraph(sets, graph, 0)];
   expect([whole.states, whole.wrong.slice(0, 3), whole.unjudged]).toEqual([6099, [], 0]);
-  // A leader of an old ballot names something again for a slot that nobody has any more.
+  // The leader of an old ballot proposes again for a slot that all members have compacted.
   expect([least.states, least.wrong.slice(0, 3), least.unjudged]).toEqual([6099, [], 250]);
 });
 
-it('judges a run of 100,000 slots with a window of a few thousand', async () => {
+it('validates a run of 100,000 slots with a window of a few thousand', async () => {
   const window = newWindow(constants, { spare: 100 });
   let largest = 0;
   let count = 0;

@@ -1,23 +1,23 @@
 import { type LogConstants, newWindow, type WindowLimits } from '@synod/multipaxos';
 import { InputError, thousands } from '@synod/tla';
-import { type LaneStop, Merge, type Refused } from './merge-logs.js';
-import type { LogFile, LoggedEvent } from './read-log.js';
+import { type DisabledEvent, type LaneExcerpt, Merge } from './merge.js';
+import type { LogFile, LoggedEvent } from './read.js';
 
-/** The result of judging a run. */
-export interface JudgedLog {
+/** The result of matching a run against the specification. */
+export interface MatchResult {
   readonly events: number;
   readonly matched: number;
-  /** If it doesn't conform: the events that could be next, and why they are not possible. */
-  readonly refused: readonly Refused[];
-  readonly lanes: readonly LaneStop[];
-  /** The files that were not read to their end, because the run diverges long before. */
+  /** If the run diverges: the candidates for the next event, and why each is disabled. */
+  readonly refused: readonly DisabledEvent[];
+  readonly lanes: readonly LaneExcerpt[];
+  /** The files that were not read completely, because the run diverged long before their end. */
   readonly unread: readonly string[];
 }
 
-export interface JudgeOptions {
+export interface MatchOptions {
   readonly limits?: Partial<WindowLimits>;
-  /** So many events may wait for others. */
-  readonly mostWaiting?: number;
+  /** The maximum number of buffered events. */
+  readonly maxPending?: number;
   readonly onProgress?: (events: number) => void;
 }
 
@@ -29,23 +29,23 @@ interface Source {
 }
 
 /**
- * Judges a run of the log, which is in one or several files. They are read side by side, so that no more of them is in
- * memory than a few thousand events.
+ * Matches a run, recorded in one or more files, against the specification. The files are read in step, so only a few thousand
+ * events are in memory at a time.
  *
- * @throws InputError for what is wrong in the files
+ * @throws InputError if a file is invalid
  */
-export async function judgeLog(
+export async function matchLog(
   logs: readonly LogFile[],
   constants: LogConstants,
-  { limits, mostWaiting = 1_000_000, onProgress }: JudgeOptions = {},
-): Promise<JudgedLog> {
+  { limits, maxPending = 1_000_000, onProgress }: MatchOptions = {},
+): Promise<MatchResult> {
   const window = newWindow(constants, limits);
   let open = logs.map((log): Source => ({ log, weight: 0, processes: new Set() }));
-  // Until all files have begun, nobody knows which processes there are.
+  // The set of processes is unknown until every file has yielded an event.
   const isOpen = (process: string): boolean =>
     open.some(({ weight, processes }) => weight === 0 || processes.has(process));
   const merge = new Merge((event) => window.take(event), isOpen);
-  const isFull = (): boolean => merge.waiting > mostWaiting && open.every(({ weight }) => weight > 0);
+  const isFull = (): boolean => merge.waiting > maxPending && open.every(({ weight }) => weight > 0);
   while (open.length > 0 && !isFull()) {
     const source = open.reduce((one, other) => (other.weight < one.weight ? other : one));
     const events = await source.log.next();
@@ -57,7 +57,7 @@ export async function judgeLog(
   if (open.length === 0) merge.finish();
   const [awaited] = merge.awaited();
   if (open.length > 0 && awaited !== undefined) {
-    const message = `more than ${thousands(mostWaiting)} events wait for the next one of ${awaited}: give each process a file of its own.`;
+    const message = `more than ${thousands(maxPending)} events wait for the next one of ${awaited}: give each process a file of its own.`;
     throw new InputError('limit', message, { file: logs[0]?.file });
   }
   const refused = merge.waiting === 0 ? [] : merge.refused();

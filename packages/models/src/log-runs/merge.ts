@@ -1,79 +1,79 @@
 import { logPositions, madeOnce } from '@synod/conformance/internal';
 import type { LogEvent, Problem } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
-import type { LoggedEvent } from './read-log.js';
+import type { LoggedEvent } from './read.js';
 
-/** The log of a process, as far as it was read. */
+/** The events of one process that have been read so far. */
 interface Lane {
   readonly process: string;
-  /** Its events in their order: those from `at` on are still to be taken, and some before were. */
+  /** Events in order. Those from `at` on are pending; some earlier ones are kept for the report. */
   events: LoggedEvent[];
   at: number;
-  /** Events that others come before, by `seq`: their lines stand in another order. */
+  /** Events that were read before their predecessors, by `seq`. */
   readonly early: Map<number, LoggedEvent>;
-  /** The `seq` that comes behind `events`. */
+  /** The `seq` that follows the last of `events`. */
   next: number;
-  /** The own entry in the clock of the last event that was taken. */
+  /** The process's own clock entry in the last event taken. */
   own: number;
 }
 
-/** An event that could be the next one, and why it is not. */
-export interface Refused {
+/** A candidate for the next event, and the reason why it is disabled. */
+export interface DisabledEvent {
   readonly event: LoggedEvent;
   readonly problem: Problem;
 }
 
-/** The events of a process on both sides of the place where a run stops. */
-export interface LaneStop {
+/** The events of a process around the point of divergence. */
+export interface LaneExcerpt {
   readonly process: string;
-  /** So many events were taken, and so many of them are left out of `near`. */
+  /** The number of events taken, and how many of them are omitted from `near`. */
   readonly taken: number;
   readonly earlier: number;
   readonly near: readonly LoggedEvent[];
-  /** So many events behind those were read. */
+  /** The number of events read after `near`. */
   readonly later: number;
 }
 
-/** So many events are told of on either side of that place. */
-const shown = 20;
+/** The number of events reported on each side of the divergence. */
+const contextEvents = 20;
 
 /**
- * Brings the events of several processes into an order that their clocks allow, and has each judged.
+ * Merges the events of several processes into an order that their vector clocks allow, and checks each event.
  *
- * One order is enough, because a guard of ReplicatedLog.tla is of one of two kinds. Some guards look only at the state of the
- * acceptor `a` that takes the step: `b > maxBal[a]`, `s > base[a]`, `s = Len(done[a]) + 1`. The process of `a` logs
- * every step that changes this state, and its events have one order: runs where that is not so are refused. The other guards ask whether something is in
- * `msgs`, which only grows: once true, they stay true. `Allows(b, Q, s, v)` is of this kind, because an acceptor
- * answers a ballot only once. One guard forbids a message, `~ Named(b, s)`: a ballot has one leader, and if two
- * processes name something in it for one slot, every order refuses one of them.
+ * Checking one order suffices, because the guards of ReplicatedLog.tla are of two kinds. The first kind reads only the state of
+ * the acceptor `a` that takes the step: `b > maxBal[a]`, `s > base[a]`, `s = Len(done[a]) + 1`. The process of `a` logs every
+ * step that changes this state, and these events are totally ordered; runs that break this rule are rejected. The second kind
+ * tests membership in `msgs`, which only grows, so such a guard stays true once it holds. `Allows(b, Q, s, v)` is of this kind,
+ * because an acceptor answers each ballot only once. The one negative guard is `~ Named(b, s)`. A ballot has a single leader, and
+ * if two processes propose for the same slot in it, every order rejects one of them.
  *
- * So an event that is possible stays possible, and to take it harms no other. An event that is refused waits while others
- * are taken. If some are left in the end, no order takes all of them.
+ * An enabled event therefore stays enabled, and taking it disables no other. A disabled event waits while others are taken. If
+ * events remain at the end, no order can take them all.
  */
 export class Merge {
-  readonly #judge: (event: LogEvent) => Problem | undefined;
+  readonly #apply: (event: LogEvent) => Problem | undefined;
   readonly #isOpen: (process: string) => boolean;
   readonly #positions = logPositions('clock');
   readonly #lanes = new Map<string, Lane>();
-  /** For each acceptor, who logged its last step, and that event's own entry in the clock. */
+  /** For each acceptor, the process that logged its last step, and that process's clock entry at the time. */
   readonly #loggers = new Map<string, { process: string; own: number }>();
-  /** The numbers of events that were taken, and that wait. */
+  /** The numbers of taken and pending events. */
   taken = 0;
   waiting = 0;
 
   /**
-   * @param judge takes an event, or says why it isn't possible now and changes nothing
-   * @param isOpen whether more events of a process may come
+   * @param apply applies an event, or returns why it is disabled and changes nothing
+   * @param isOpen whether a process may have more events
    */
-  constructor(judge: (event: LogEvent) => Problem | undefined, isOpen: (process: string) => boolean) {
-    this.#judge = judge;
+  constructor(apply: (event: LogEvent) => Problem | undefined, isOpen: (process: string) => boolean) {
+    this.#apply = apply;
     this.#isOpen = isOpen;
   }
 
   /**
    * Adds an event that was read.
    *
-   * @throws InputError for a `seq` that is there twice, and for a clock that doesn't rise
+   * @throws InputError if a `seq` is duplicated or a clock does not increase
    */
   add(event: LoggedEvent): void {
     const { process, seq, clock } = event;
@@ -93,16 +93,16 @@ export class Merge {
   }
 
   /**
-   * Takes what can be taken, in the order of weights, which keeps the window of slots small.
+   * Takes all enabled events in order of weight, which keeps the slot window small.
    *
-   * @param weight events with a larger one wait: others that come before them may not have been read yet
-   * @throws InputError for an event that knows of others which are in no file
+   * @param weight heavier events wait, because their predecessors may not have been read yet
+   * @throws InputError if an event's clock refers to events that are in no file
    */
   take(weight: number): void {
     while (this.#takeLightest(weight) || this.#takeAny(weight)) this.taken += 1;
   }
 
-  /** Most often the lightest event is possible. */
+  /** Fast path: the lightest event is usually enabled. */
   #takeLightest(weight: number): boolean {
     let [lightest, least]: [Lane | undefined, number] = [undefined, weight];
     for (const lane of this.#lanes.values()) {
@@ -128,7 +128,7 @@ export class Merge {
     const event = lane.events[lane.at] as LoggedEvent;
     if (this.#awaited(event) !== undefined) return false;
     const logger = this.#loggerOf(event);
-    if (this.#judge(event.event) !== undefined) return false;
+    if (this.#apply(event.event) !== undefined) return false;
     lane.at += 1;
     lane.own = event.clock[lane.process] ?? 0;
     if (logger !== undefined) {
@@ -137,13 +137,13 @@ export class Merge {
     }
     this.waiting -= 1;
     if (lane.at > 4096) {
-      lane.events = lane.events.slice(lane.at - shown);
-      lane.at = shown;
+      lane.events = lane.events.slice(lane.at - contextEvents);
+      lane.at = contextEvents;
     }
     return true;
   }
 
-  /** Refuses steps of one acceptor that have no order. */
+  /** Rejects concurrent steps of the same acceptor. */
   #loggerOf({
     event: { params },
     process,
@@ -158,7 +158,7 @@ export class Merge {
     throw new InputError('window', message, { file, line });
   }
 
-  /** The process that an event waits for, because it knows of an event of it that was not taken. */
+  /** The process that an event waits for, because its clock covers a pending event of that process. */
   #awaited({ process, clock, file, line }: LoggedEvent): string | undefined {
     for (const other in clock) {
       const known = clock[other] as number;
@@ -168,22 +168,22 @@ export class Merge {
       if (head !== undefined && (head.clock[other] ?? 0) > known) continue;
       if (head !== undefined || this.#isOpen(other)) return other;
       if ((lane?.early.size ?? 0) > 0) this.finish();
-      const has = lane === undefined ? 'there is none of them' : `the last one here is ${lane.own}`;
-      const message = `clock: this event knows of event ${known} of ${other}, and ${has}: a file was cut, or is missing (--together takes all files of a run).`;
+      const detail = lane === undefined ? 'there is none of them' : `the last one here is ${lane.own}`;
+      const message = `clock: this event knows of event ${known} of ${other}, and ${detail}: a file was cut, or is missing (--together takes all files of a run).`;
       throw new InputError('missing-events', message, { file, line });
     }
     return undefined;
   }
 
   /**
-   * The events that could be next and are refused, by the names of their processes.
+   * The disabled candidates for the next event, sorted by process name.
    *
-   * @throws InputError for a `seq` that is missing, and for events that wait for each other
+   * @throws InputError if a `seq` is missing or events depend on each other
    */
-  refused(): readonly Refused[] {
+  refused(): readonly DisabledEvent[] {
     const heads = this.#sorted().flatMap((lane) => lane.events[lane.at] ?? []);
-    const next = heads.flatMap((event): readonly Refused[] => {
-      const problem = this.#awaited(event) === undefined ? this.#judge(event.event) : undefined;
+    const next = heads.flatMap((event): readonly DisabledEvent[] => {
+      const problem = this.#awaited(event) === undefined ? this.#apply(event.event) : undefined;
       return problem === undefined ? [] : [{ event, problem }];
     });
     const [first] = heads;
@@ -193,25 +193,25 @@ export class Merge {
   }
 
   /**
-   * Says that all events were added.
+   * Signals that all events have been added.
    *
-   * @throws InputError for a `seq` that is missing
+   * @throws InputError if a `seq` is missing
    */
   finish(): void {
     this.#positions.finish();
   }
 
-  /** The processes of which an event may come that would change what is refused. */
+  /** The processes whose unread events could still change the result. */
   awaited(): readonly string[] {
     return this.#sorted().flatMap(({ process, events, at }) =>
       events[at] === undefined && this.#isOpen(process) ? [process] : [],
     );
   }
 
-  /** The logs of all processes near the place that was reached, by their names. */
-  lanes(): readonly LaneStop[] {
+  /** The events of each process around the current position, sorted by process name. */
+  lanes(): readonly LaneExcerpt[] {
     return this.#sorted().map(({ process, events, at, next, early }) => {
-      const [from, to] = [Math.max(0, at - shown), Math.min(events.length, at + shown)];
+      const [from, to] = [Math.max(0, at - contextEvents), Math.min(events.length, at + contextEvents)];
       const taken = next - (events.length - at);
       return {
         process,

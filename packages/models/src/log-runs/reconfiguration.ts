@@ -1,0 +1,90 @@
+import type { TraceReport } from '@synod/conformance/internal';
+import { type LogConstants, type LogEnd, type LogStart, seamProblem } from '@synod/multipaxos';
+import { configurationNumber } from './configuration.js';
+import type { LogFile } from './read.js';
+
+/** The start and end of a membership configuration, according to its members' traces. */
+export interface ConfigurationBoundaries {
+  readonly files: readonly string[];
+  readonly starts: readonly LogStart[];
+  readonly ends: readonly LogEnd[];
+}
+
+/** Extracts the boundaries from traces that have been read completely. Undefined if a trace has no configuration number. */
+export function boundariesOf(
+  logs: readonly LogFile[],
+  { acceptors: members }: LogConstants,
+): ConfigurationBoundaries | undefined {
+  const starts: LogStart[] = [];
+  for (const { header } of logs) {
+    const number = configurationNumber(header);
+    if (number === undefined) return undefined;
+    const before = fieldOf(header.meta, 'before');
+    starts.push({ number, members, ...(typeof before === 'number' && { before }) });
+  }
+  const ends = logs.flatMap(({ metadata }) => metadata).flatMap((meta) => endIn(meta) ?? []);
+  return { files: logs.map(({ file }) => file), starts, ends };
+}
+
+/**
+ * Checks each transition from one configuration to the next against Members.tla, and returns one report per transition.
+ *
+ * @param configurations configurations whose runs all conform
+ */
+export function reconfigurationReports(
+  configurations: readonly ConfigurationBoundaries[],
+): readonly TraceReport[] {
+  const sorted = configurations.toSorted((one, other) => numberOf(one) - numberOf(other));
+  return sorted
+    .slice(1)
+    .map((later, at) => checkReconfiguration(sorted[at] as ConfigurationBoundaries, later));
+}
+
+function checkReconfiguration(earlier: ConfigurationBoundaries, later: ConfigurationBoundaries): TraceReport {
+  const started = performance.now();
+  const [from, to] = [numberOf(earlier), numberOf(later)];
+  const events = earlier.ends.length + later.starts.length;
+  const report = {
+    files: [...earlier.files, ...later.files],
+    spec: 'Members',
+    against: 'Members',
+    engine: 'window',
+    order: 'clock',
+    events,
+    warnings: [],
+    seconds: (performance.now() - started) / 1000,
+  } as const;
+  const missing =
+    to !== from + 1
+      ? `the traces of configuration ${from + 1} are missing`
+      : earlier.ends.length === 0
+        ? `no trace of configuration ${from} has the stop that ends it: a file was cut, or its members crashed there`
+        : undefined;
+  if (missing !== undefined) {
+    const reason = `whether configuration ${to} began with the state of configuration ${from} can't be told: ${missing}.`;
+    return { ...report, verdict: 'could not tell', reason, matched: 0 };
+  }
+  const problem = seamProblem(earlier.ends, later.starts);
+  if (problem === undefined) return { ...report, verdict: 'conforms', matched: events };
+  const reason = `configuration ${to} doesn't go on where configuration ${from} has ended (${problem.property} in Members.tla): ${problem.because}`;
+  return { ...report, verdict: 'diverges', reason, matched: 0 };
+}
+
+function numberOf({ starts }: ConfigurationBoundaries): number {
+  return starts[0]?.number ?? 0;
+}
+
+/** The stop command that an event's `meta` records, if any. */
+function endIn(meta: unknown): LogEnd | undefined {
+  const ends = fieldOf(meta, 'ends');
+  const [index, next] = [fieldOf(ends, 'index'), fieldOf(ends, 'next')];
+  const [number, members] = [fieldOf(next, 'number'), fieldOf(next, 'members')];
+  if (typeof index !== 'number' || typeof number !== 'number') return undefined;
+  if (typeof members !== 'object' || members === null) return undefined;
+  return { index, number, members: Object.keys(members) };
+}
+
+function fieldOf(value: unknown, name: string): unknown {
+  const has = typeof value === 'object' && value !== null && Object.hasOwn(value, name);
+  return has ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
+}

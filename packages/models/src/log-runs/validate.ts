@@ -1,0 +1,204 @@
+import { join, relative } from 'node:path';
+import type { TraceHeader, TraceReport } from '@synod/conformance';
+import {
+  gapText,
+  headerConstants,
+  joinTraces,
+  strictReason,
+  uncheckedInvariants,
+  withInvariants,
+} from '@synod/conformance/internal';
+import type { LogConstants } from '@synod/multipaxos';
+import { counted, describe, InputError, TlaSet, type TlaValue } from '@synod/tla';
+import { readModuleText } from '@synod/tla/node';
+import type { Project } from '../project.js';
+import { type MatchOptions, type MatchResult, matchLog } from './match.js';
+import { type LogFile, openLog } from './read.js';
+import { boundariesOf, type ConfigurationBoundaries, reconfigurationReports } from './reconfiguration.js';
+import { divergenceReport } from './report.js';
+
+/** The options of `synod validate` that apply to the replicated log. */
+export interface LogOptions {
+  /** Whether all runs are configurations of one log. */
+  readonly together?: boolean;
+  readonly strict?: boolean;
+  readonly invariants?: boolean;
+  readonly shrink?: boolean;
+  readonly suggestHidden?: boolean;
+}
+
+/** Limits and callbacks. */
+export interface LogContext extends Pick<MatchOptions, 'limits' | 'maxPending'> {
+  readonly expired: () => boolean;
+  readonly progress: (message: string) => void;
+  /** Receives the configuration boundaries of a conforming run. */
+  readonly onConfiguration?: (boundaries: ConfigurationBoundaries) => void;
+}
+
+const constantNames = ['Command', 'Noop', 'Acceptor', 'Quorum', 'Ballot', 'Slot', 'None'];
+
+/**
+ * Validates one run of the replicated log, recorded in a single file or in one file per process, with a sliding window of
+ * slots. Invalid input yields an inconclusive report that gives the reason.
+ */
+export async function validateLog(
+  openProject: () => Promise<Project>,
+  files: readonly string[],
+  options: LogOptions,
+  { expired, progress, onConfiguration, ...limits }: LogContext,
+): Promise<TraceReport> {
+  const started = performance.now();
+  let report: Omit<TraceReport, 'seconds'> = {
+    files,
+    spec: 'ReplicatedLog',
+    against: 'ReplicatedLog',
+    engine: 'window',
+    verdict: 'could not tell',
+    order: 'clock',
+    events: 0,
+    matched: 0,
+    warnings: [],
+  };
+  try {
+    const logs: LogFile[] = [];
+    for (const file of files) logs.push(await openLog(file, files.length > 1));
+    const { header } = commonHeader(logs);
+    report = { ...report, order: header.order };
+    const onProgress = (events: number): void => {
+      progress(`${files.join(', ')}: ${events} events match`);
+      if (!expired()) return;
+      const message = `time ran out when ${counted(events, 'event')} had been matched: give a longer --timeout.`;
+      throw new InputError('limit', message, { file: files[0] });
+    };
+    const constants = constantsOf(header);
+    const result = await matchLog(logs, constants, { ...limits, onProgress });
+    const leftOut = logs.flatMap((log) => log.leftOut);
+    const warnings = [...logs.flatMap((log) => log.warnings), ...skippedWork(result, options)];
+    report = {
+      ...report,
+      events: result.events,
+      matched: result.matched,
+      warnings,
+      ...(leftOut.length === 0 ? {} : { leftOut }),
+    };
+    report = { ...report, ...(await verdictOf(result, logs, openProject)) };
+    const boundaries = report.verdict === 'conforms' ? boundariesOf(logs, constants) : undefined;
+    if (boundaries !== undefined) onConfiguration?.(boundaries);
+    const reason = strictReason({ leftOut }, { warnings, conforms: report.verdict === 'conforms' }, options);
+    if (reason !== undefined) report = { ...report, verdict: 'could not tell', reason };
+    if (options.invariants === true) {
+      const why = 'the engine window has no cfg file. Omit --invariants, or name the module with --spec';
+      report = withInvariants(report, [uncheckedInvariants([], why, { file: files[0] })], true);
+    }
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    report = { ...report, verdict: 'could not tell', reason: describe(error) };
+  }
+  return { ...report, seconds: (performance.now() - started) / 1000 };
+}
+
+/**
+ * Validates several runs. If they are configurations of one log and all conform, the result also has a report for each
+ * reconfiguration.
+ */
+export async function validateLogs(
+  openProject: () => Promise<Project>,
+  runs: readonly (readonly string[])[],
+  options: LogOptions,
+  context: LogContext,
+): Promise<readonly TraceReport[]> {
+  const configurations: ConfigurationBoundaries[] = [];
+  const onConfiguration = (one: ConfigurationBoundaries): void => void configurations.push(one);
+  const reports: TraceReport[] = [];
+  for (const files of runs)
+    reports.push(await validateLog(openProject, files, options, { ...context, onConfiguration }));
+  const allConform = options.together === true && configurations.length === runs.length;
+  return allConform ? [...reports, ...reconfigurationReports(configurations)] : reports;
+}
+
+/** The common header of the files, which must also agree on the configuration number. */
+function commonHeader(logs: readonly LogFile[]): { readonly header: TraceHeader } {
+  const [first, ...others] = logs as readonly [LogFile, ...LogFile[]];
+  const { header } = others.length === 0 ? first : joinTraces(logs.map((log) => ({ ...log, events: [] })));
+  for (const other of others) {
+    const [here, there] = [configurationText(other.header), configurationText(first.header)];
+    if (here === there) continue;
+    const message = `meta.configuration: it is ${here} here and ${there} in ${first.file}: each configuration of members is a run of its own.`;
+    throw new InputError('together', message, other.header.place);
+  }
+  return { header };
+}
+
+function configurationText({ meta }: TraceHeader): string {
+  const given = typeof meta === 'object' && meta !== null && 'configuration' in meta;
+  return given ? JSON.stringify(meta['configuration']) : 'not given';
+}
+
+function constantsOf(header: TraceHeader): LogConstants {
+  const { Acceptor, Quorum, Noop } = headerConstants({ header }, constantNames);
+  const fail = (name: string, what: string): never => {
+    throw new InputError('no-constants', `constants.${name}: the header must have ${what}.`, header.place);
+  };
+  const namesIn = (value: TlaValue | undefined): readonly string[] | undefined => {
+    const names = value instanceof TlaSet ? value.elements.map(nameOf) : [undefined];
+    return names.every((name) => name !== undefined) ? names : undefined;
+  };
+  const acceptors = namesIn(Acceptor) ?? fail('Acceptor', 'the names of all members');
+  const quorums = Quorum instanceof TlaSet ? Quorum.elements.map(namesIn) : [undefined];
+  if (!quorums.every((quorum) => quorum !== undefined))
+    return fail('Quorum', 'the sets of members that can choose');
+  const noop = nameOf(Noop);
+  return { acceptors, quorums, ...(noop === undefined ? {} : { noop }) };
+}
+
+function nameOf(value: TlaValue | undefined): string | undefined {
+  return typeof value === 'symbol' ? value.description : undefined;
+}
+
+async function verdictOf(
+  result: MatchResult,
+  logs: readonly LogFile[],
+  openProject: () => Promise<Project>,
+): Promise<Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>> {
+  if (result.refused.length === 0) return { verdict: 'conforms' };
+  for (const { event, problem } of result.refused) {
+    const { file, line } = event;
+    const isUnknownMember =
+      problem.type === 'refused' && problem.guards.some(({ guard }) => guard === 'a \\in Acceptor');
+    if (problem.type !== 'unjudged' && !isUnknownMember) continue;
+    const because = problem.type === 'unjudged' ? problem.because : problem.guards[0]?.because;
+    const message = isUnknownMember
+      ? `params.a: this is none of the members that constants.Acceptor names: ${because}.`
+      : `the run matches up to here, and of this event it can't be told: ${because}.`;
+    return { verdict: 'could not tell', reason: describe(new InputError('window', message, { file, line })) };
+  }
+  const gap = logs.find((log) => log.gap !== undefined)?.gap;
+  if (gap !== undefined) return { verdict: 'could not tell', reason: gapText(gap) };
+  const { specs } = await openProject();
+  const path = join(specs, 'ReplicatedLog.tla');
+  const module = { file: relative(process.cwd(), path), text: (await readModuleText(path)) ?? '' };
+  const before = new Map<string, number>();
+  let count = 0;
+  for (const { file, count: events } of logs) {
+    before.set(file, count);
+    count += events;
+  }
+  return {
+    verdict: 'diverges',
+    divergence: divergenceReport(result, module, (file) => before.get(file) ?? 0),
+  };
+}
+
+/** Warnings about work that was skipped. */
+function skippedWork(
+  { unread, refused }: MatchResult,
+  { shrink, suggestHidden }: LogOptions,
+): readonly string[] {
+  const asked = shrink === true || suggestHidden === true;
+  return [
+    ...unread.map((file) => `${file}: the end was not read, because the run diverges long before it.`),
+    ...(asked && refused.length > 0
+      ? ['--shrink and --suggest-hidden are for other engines than window: nothing was looked for.']
+      : []),
+  ];
+}
