@@ -1,10 +1,10 @@
 import { mapping, set, type TlaSet, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { Components } from './state-graph.js';
+import { ValueTable } from './value-table.js';
 
-describe('the distinct values of a variable', () => {
-  it('are numbered in the order in which they are first seen, however they are represented', () => {
-    const components = new Components();
+describe('ValueTable', () => {
+  it('numbers values in insertion order, regardless of their representation', () => {
+    const table = new ValueTable();
     const f = mapping([
       [1, 'a'],
       [2, 'b'],
@@ -20,31 +20,31 @@ describe('the distinct values of a variable', () => {
       { x: 1 },
       1,
     ];
-    expect(values.map((value) => components.add(value))).toEqual([0, 1, 2, 3, 4, 0, 1, 2, 3]);
-    expect(values.map((value) => components.find(value))).toEqual([0, 1, 2, 3, 4, 0, 1, 2, 3]);
-    expect(components.values).toHaveLength(5);
-    expect([components.find(set([1])), components.find(2)]).toEqual([-1, -1]);
+    expect(values.map((value) => table.add(value))).toEqual([0, 1, 2, 3, 4, 0, 1, 2, 3]);
+    expect(values.map((value) => table.find(value))).toEqual([0, 1, 2, 3, 4, 0, 1, 2, 3]);
+    expect(table.values).toHaveLength(5);
+    expect([table.find(set([1])), table.find(2)]).toEqual([-1, -1]);
   });
 
-  it('are told apart where sets have one hash', () => {
+  it('distinguishes sets whose hashes collide', () => {
     const byHash = new Map<number, TlaSet<number>>();
-    let twins: readonly TlaSet<number>[] = [];
-    for (let i = 0; twins.length === 0; i++) {
-      const one = set([i]);
-      const other = byHash.get(one.hash);
-      if (other !== undefined) twins = [other, one];
-      byHash.set(one.hash, one);
+    let colliding: readonly TlaSet<number>[] = [];
+    for (let i = 0; colliding.length === 0; i++) {
+      const candidate = set([i]);
+      const other = byHash.get(candidate.hash);
+      if (other !== undefined) colliding = [other, candidate];
+      byHash.set(candidate.hash, candidate);
     }
-    const components = new Components();
-    expect(twins.map((value) => components.add(value))).toEqual([0, 1]);
-    expect(twins.map((value) => components.find(value))).toEqual([0, 1]);
+    const table = new ValueTable();
+    expect(colliding.map((value) => table.add(value))).toEqual([0, 1]);
+    expect(colliding.map((value) => table.find(value))).toEqual([0, 1]);
   });
 
-  it('are found after what only speeds up adding has been let go of', () => {
-    const components = new Components();
+  it('still finds values after finish() has released the identity cache', () => {
+    const table = new ValueTable();
     const value = set([1]);
-    components.add(value);
-    components.finish();
-    expect([components.add(value), components.add(set([1])), components.find(value)]).toEqual([0, 0, 0]);
+    table.add(value);
+    table.finish();
+    expect([table.add(value), table.add(set([1])), table.find(value)]).toEqual([0, 0, 0]);
   });
 });

@@ -7,11 +7,11 @@ import type { TransitionSystem } from './system.js';
 
 const lift = instantiate(Lift, floors(3));
 
-describe('exploring', () => {
-  it('finds every state and step, and nothing else', () => {
+describe('explore', () => {
+  it('finds exactly the reachable states and transitions', () => {
     const { graph, states, expanded } = explore(lift);
-    // Each of 3 floors with the door open or closed; the door works everywhere, and from each floor with the
-    // door closed two others are reached.
+    // 6 states: 3 floors, with the door open or closed. Door is always enabled, and with the door closed the lift can
+    // go to 2 other floors.
     expect([graph.size, graph.targets.length, graph.generated, expanded]).toEqual([6, 6 + 3 * 2, 13, 6]);
     expect(states).toHaveLength(6);
     expect(states.map((state) => graph.find(lift.decode(state)))).toEqual([0, 1, 2, 3, 4, 5]);
@@ -19,14 +19,14 @@ describe('exploring', () => {
     expect(graph.variables).toEqual(['floor', 'open']);
   });
 
-  it('numbers states breadth first', () => {
+  it('numbers states in breadth-first order', () => {
     const { graph } = explore(lift);
     const { distances } = shortestPaths(graph);
     expect([...distances]).toEqual([...distances].toSorted((left, right) => left - right));
     expect(graph.initial).toEqual([0]);
   });
 
-  it('counts an initial state as often as there are ways to it, and keeps it once', () => {
+  it('counts a duplicate initial state as generated, but stores it once', () => {
     const twice: TransitionSystem<{ readonly floor: number; readonly open: boolean }> = {
       ...lift,
       init: () => [...lift.init(), ...lift.init()],
@@ -35,8 +35,8 @@ describe('exploring', () => {
     expect([graph.initial.length, graph.generated]).toEqual([1, 14]);
   });
 
-  it('ends when there are more states than the limit, and says how far it got', () => {
-    const endless: TransitionSystem<{ readonly n: number }> = {
+  it('stops when the state limit is exceeded, and reports how many states it expanded', () => {
+    const unbounded: TransitionSystem<{ readonly n: number }> = {
       ...lift,
       variables: ['n'],
       init: () => [{ n: 0 }],
@@ -48,19 +48,19 @@ describe('exploring', () => {
       perform: () => [],
       typeCorrect: undefined,
     };
-    const { graph, expanded } = explore(endless, { limit: 10 });
+    const { graph, expanded } = explore(unbounded, { limit: 10 });
     expect([graph.size, expanded]).toEqual([11, 10]);
     expect(graph.targets.length).toBe(10);
     expect(explore(lift, { limit: 6 }).expanded).toBe(6);
   });
 
-  it('says how many states it has found', () => {
+  it('reports progress', () => {
     const seen: number[] = [];
     explore(lift, { onProgress: (states) => seen.push(states) });
     expect(seen).toEqual([1]);
   });
 
-  it('has a depth: the levels of the search', () => {
+  it('computes the depth as the number of BFS levels', () => {
     expect(depth(shortestPaths(explore(lift).graph))).toBe(4);
   });
 });

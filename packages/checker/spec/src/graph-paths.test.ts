@@ -2,8 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { depth, shortestPaths } from './graph-paths.js';
 import { GraphBuilder, type StateGraph } from './state-graph.js';
 
-/** A graph of states 0, 1, 2, … with one variable and these steps. */
-function graphOf(states: number, initial: readonly number[], edges: readonly [number, number][]): StateGraph {
+/** Builds a graph with states 0, 1, 2, … and the given edges. */
+function buildGraph(
+  states: number,
+  initial: readonly number[],
+  edges: readonly [number, number][],
+): StateGraph {
   const builder = new GraphBuilder('M', ['x']);
   for (let state = 0; state < states; state++) builder.state([state]);
   for (const state of initial) builder.initial(state);
@@ -11,14 +15,14 @@ function graphOf(states: number, initial: readonly number[], edges: readonly [nu
   return builder.build();
 }
 
-/** The states that a path goes through. */
-function way(graph: StateGraph, state: number): readonly number[] {
+/** The states along the shortest path to `state`. */
+function pathTo(graph: StateGraph, state: number): readonly number[] {
   const paths = shortestPaths(graph);
   return [paths.start(state), ...paths.to(state).map((step) => graph.targets.at(step) ?? -1)];
 }
 
 describe('shortest paths', () => {
-  const diamond = graphOf(
+  const diamond = buildGraph(
     6,
     [0, 4],
     [
@@ -32,27 +36,27 @@ describe('shortest paths', () => {
     ],
   );
 
-  it('are as long as they must be, and lead there', () => {
+  it('have minimal length and end in the requested state', () => {
     expect([...shortestPaths(diamond).distances]).toEqual([0, 1, 1, 2, 0, 1]);
-    expect(way(diamond, 3)).toEqual([0, 1, 3]);
-    expect(way(diamond, 5)).toEqual([4, 5]);
-    expect(way(diamond, 4)).toEqual([4]);
+    expect(pathTo(diamond, 3)).toEqual([0, 1, 3]);
+    expect(pathTo(diamond, 5)).toEqual([4, 5]);
+    expect(pathTo(diamond, 4)).toEqual([4]);
   });
 
   it('list states by distance', () => {
     expect([...shortestPaths(diamond).order]).toEqual([0, 4, 1, 2, 5, 3]);
   });
 
-  it('leave out what cannot be reached', () => {
-    const paths = shortestPaths(graphOf(3, [0], [[2, 1]]));
+  it('omit unreachable states', () => {
+    const paths = shortestPaths(buildGraph(3, [0], [[2, 1]]));
     expect([...paths.distances]).toEqual([0, -1, -1]);
     expect([...paths.order]).toEqual([0]);
     expect(paths.to(1)).toEqual([]);
   });
 
-  it('have a depth, which is 0 without states and 1 with initial ones only', () => {
+  it('have depth 0 for an empty graph and depth 1 if all states are initial', () => {
     expect(depth(shortestPaths(diamond))).toBe(3);
-    expect(depth(shortestPaths(graphOf(2, [0, 1], [])))).toBe(1);
-    expect(depth(shortestPaths(graphOf(0, [], [])))).toBe(0);
+    expect(depth(shortestPaths(buildGraph(2, [0, 1], [])))).toBe(1);
+    expect(depth(shortestPaths(buildGraph(0, [], [])))).toBe(0);
   });
 });

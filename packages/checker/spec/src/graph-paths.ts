@@ -2,21 +2,21 @@ import type { StateGraph } from './state-graph.js';
 
 /** A shortest-path tree over a state graph. */
 export interface Paths {
-  /** The distance of each state from the initial ones, in steps; -1 if it cannot be reached. */
+  /** Each state's distance from the nearest initial state, or -1 if it is unreachable. */
   readonly distances: Int32Array;
-  /** The states in order of their distance. */
+  /** The reachable states, in order of distance. */
   readonly order: Int32Array;
-  /** The initial state that a shortest path to a state starts from. */
+  /** The initial state of the shortest path to `state`. */
   start(state: number): number;
-  /** The indices of the steps of a shortest path to a state, from an initial one. */
+  /** The indices of the transitions on the shortest path to `state`. */
   to(state: number): readonly number[];
 }
 
-/** The shortest paths from the initial states to all others. */
+/** Computes the shortest paths from the initial states by breadth-first search. */
 export function shortestPaths(graph: StateGraph): Paths {
   const distances = new Int32Array(graph.size).fill(-1);
   const parents = new Int32Array(graph.size).fill(-1);
-  const arrivals = new Int32Array(graph.size).fill(-1);
+  const parentSteps = new Int32Array(graph.size).fill(-1);
   const order = new Int32Array(graph.size);
   let end = 0;
   for (const state of graph.initial) {
@@ -30,7 +30,7 @@ export function shortestPaths(graph: StateGraph): Paths {
       if (distances[to] !== -1) continue;
       distances[to] = (distances[from] as number) + 1;
       parents[to] = from;
-      arrivals[to] = step;
+      parentSteps[to] = step;
       order[end++] = to;
     }
   }
@@ -45,13 +45,13 @@ export function shortestPaths(graph: StateGraph): Paths {
     to(state) {
       const steps: number[] = [];
       for (let s = state; (parents[s] as number) >= 0; s = parents[s] as number)
-        steps.push(arrivals[s] as number);
+        steps.push(parentSteps[s] as number);
       return steps.toReversed();
     },
   };
 }
 
-/** The number of levels of a breadth-first search, the initial states being the first: TLC's depth. */
+/** The depth as TLC reports it: the number of BFS levels, counting the initial states as level 1. */
 export function depth(paths: Paths): number {
   const last = paths.order.at(-1);
   return last === undefined ? 0 : (paths.distances[last] as number) + 1;

@@ -6,12 +6,12 @@ import { instantiate } from './instantiate.js';
 const lift = instantiate(Lift, floors(3));
 const closed = { floor: 1, open: false };
 
-describe('a specification with its constants', () => {
-  it('has the names of the specification', () => {
+describe('instantiate', () => {
+  it('exposes the name, variables and invariants of the specification', () => {
     expect([lift.name, lift.variables, lift.invariants]).toEqual(['Lift', ['floor', 'open'], ['Open']]);
   });
 
-  it('gives formals the elements of their constants', () => {
+  it('takes the domain of each formal parameter from its constant', () => {
     expect(lift.actions).toEqual([
       { name: 'Go', formals: [{ name: 'f', constant: 'Floor', domain: [0, 1, 2] }] },
       { name: 'Door', formals: [] },
@@ -23,7 +23,7 @@ describe('a specification with its constants', () => {
     ]);
   });
 
-  it('runs Init, Next, operators and single actions with the constants', () => {
+  it('binds the constants in Init, Next, operators and individual actions', () => {
     expect([...lift.init()]).toEqual([{ floor: 0, open: true }]);
     expect(Array.from(lift.next(closed), ({ action, parameters }) => [action, parameters])).toEqual([
       ['Go', [0]],
@@ -40,35 +40,37 @@ describe('a specification with its constants', () => {
     expect(lift.decode({ open: true, floor: 2 })).toEqual([2, true]);
   });
 
-  it('lists its type-correct states, if the specification does', () => {
+  it('enumerates type-correct states if the specification can', () => {
     expect([...(lift.typeCorrect?.() ?? [])]).toHaveLength(6);
     expect(lift.refinements[0]?.above.typeCorrect).toBeUndefined();
   });
 
-  it('is refined with the constants and the mapping of its specification', () => {
-    const place = lift.refinements.at(0);
-    expect(place?.name).toBe('P');
-    expect(place?.map(closed)).toEqual({ at: 1 });
-    expect([...(place?.above.init() ?? [])]).toEqual([{ at: 0 }, { at: 1 }, { at: 2 }]);
-    expect(place?.above.actions.at(0)?.formals.at(0)?.domain).toEqual([0, 1, 2]);
+  it('binds the constants and the mapping of a refinement', () => {
+    const refinement = lift.refinements.at(0);
+    expect(refinement?.name).toBe('P');
+    expect(refinement?.map(closed)).toEqual({ at: 1 });
+    expect([...(refinement?.above.init() ?? [])]).toEqual([{ at: 0 }, { at: 1 }, { at: 2 }]);
+    expect(refinement?.above.actions.at(0)?.formals.at(0)?.domain).toEqual([0, 1, 2]);
   });
 
-  it('keeps two models of one specification apart', () => {
+  it('keeps two models of one specification independent', () => {
     const small = instantiate(Lift, floors(2));
     expect([...small.perform(closed, 'Go', [2])]).toEqual([]);
     expect([...lift.perform(closed, 'Go', [2])]).toHaveLength(1);
   });
 
-  it('refuses an action it has not', () => {
+  it('rejects an unknown action', () => {
     expect(() => lift.perform(closed, 'Fly', [])).toThrow(
       expect.objectContaining({ code: 'unknown-action', message: 'Lift has no action Fly' }),
     );
   });
 
-  it('refuses a formal whose domain is not a constant set', () => {
-    const odd = { ...Lift, actions: { Go: { formals: { f: 'Flor' }, next: () => [] } } };
-    expect(() => instantiate(odd, floors(2))).toThrow(InputError);
-    expect(() => instantiate(odd, { ...floors(2), Flor: 3 })).toThrow('Lift has no constant set Flor for f');
-    expect(() => instantiate(odd, { ...floors(2), Flor: set([3]) })).not.toThrow();
+  it('rejects a formal parameter whose domain is not a constant set', () => {
+    const misspelled = { ...Lift, actions: { Go: { formals: { f: 'Flor' }, next: () => [] } } };
+    expect(() => instantiate(misspelled, floors(2))).toThrow(InputError);
+    expect(() => instantiate(misspelled, { ...floors(2), Flor: 3 })).toThrow(
+      'Lift has no constant set Flor for f',
+    );
+    expect(() => instantiate(misspelled, { ...floors(2), Flor: set([3]) })).not.toThrow();
   });
 });

@@ -1,6 +1,6 @@
 import { InputError, product, TlaSet, type TlaValue } from '@synod/tla';
+import { type Constants } from './constants.js';
 import {
-  type Constants,
   type Formals,
   labelKey,
   type OperatorDefinition,
@@ -11,9 +11,9 @@ import {
 import type { Formal, Operator, Refinement, TransitionSystem } from './system.js';
 
 /**
- * A specification with its constants: the transition system of one bounded model.
+ * Binds the constants of a specification, and returns the transition system of that bounded model.
  *
- * @throws InputError if the constants do not fit the specification
+ * @throws InputError if the constants are invalid for the specification
  */
 export function instantiate<K, S>(
   specification: Specification<K, S, Vocabulary>,
@@ -35,17 +35,22 @@ function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K
       formals: withDomains(specification, constants, formals),
     })),
     operators: Object.entries(operators).flatMap(([operator, definition]) =>
-      operatorsOf(operator, definition, constants, withDomains(specification, constants, definition.formals)),
+      bindOperator(
+        operator,
+        definition,
+        constants,
+        withDomains(specification, constants, definition.formals),
+      ),
     ),
     refinements: specification.refinements.flatMap((refinement) =>
-      refinementsOf(refinement, constants, withDomains(specification, constants, refinement.formals ?? {})),
+      bindRefinement(refinement, constants, withDomains(specification, constants, refinement.formals ?? {})),
     ),
     init: () => specification.Init(constants),
     next: (state) => specification.Next(constants, state),
     typeCorrect: specification.typeCorrect && (() => specification.typeCorrect?.(constants) ?? []),
     decode: (state) => variables.map((variable) => (state as Record<string, TlaValue>)[variable] as TlaValue),
     encode(values) {
-      // Field by field: Object.fromEntries takes five times as long, and this is done for every state.
+      // A plain loop, because this runs for every state and Object.fromEntries is five times slower.
       const state: Record<string, TlaValue> = {};
       for (let i = 0; i < variables.length; i++) state[variables[i] as string] = values[i] as TlaValue;
       return state as S;
@@ -58,37 +63,39 @@ function bind<K, S>(specification: Specification<K, S, Vocabulary>, constants: K
   };
 }
 
-function operatorsOf<K, S>(
+function bindOperator<K, S>(
   name: string,
   definition: OperatorDefinition<K, S>,
   constants: K,
   formals: readonly Formal[],
 ): readonly Operator<S>[] {
   if (definition.each !== true) {
-    return [{ name, formals, value: (state, given) => definition.value(constants, state, ...given) }];
+    return [
+      { name, formals, value: (state, parameters) => definition.value(constants, state, ...parameters) },
+    ];
   }
-  return choices(formals).map((parameters) => ({
+  return parameterCombinations(formals).map((parameters) => ({
     name: labelKey(name, parameters),
     formals: [],
     value: (state) => definition.value(constants, state, ...parameters),
   }));
 }
 
-/** One without formals; with them, one for each choice of parameters. */
-function refinementsOf<K, S>(
+/** Returns one refinement for each combination of parameters (a single one if there are no formals). */
+function bindRefinement<K, S>(
   refinement: RefinementDefinition<K, S>,
   constants: K,
   formals: readonly Formal[],
 ): readonly Refinement<S>[] {
   const above = bind(refinement.above, refinement.constants(constants));
-  return choices(formals).map((parameters) => ({
+  return parameterCombinations(formals).map((parameters) => ({
     name: labelKey(refinement.name, parameters),
     above,
     map: (state) => refinement.mapping(constants, state, ...parameters),
   }));
 }
 
-function choices(formals: readonly Formal[]): readonly (readonly TlaValue[])[] {
+function parameterCombinations(formals: readonly Formal[]): readonly (readonly TlaValue[])[] {
   return [...product(formals.map(({ domain }) => domain))];
 }
 

@@ -1,12 +1,12 @@
 import { InputError, modelValue, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { assume, integer, readConstants, scalar, setOf } from './specification-types.js';
+import { assume, integer, readConstants, scalar, setOf } from './constants.js';
 
 const shapes = { Value: setOf(scalar), Quorum: setOf(setOf(scalar)), Max: integer };
 const good = { Value: set([modelValue('v1')]), Quorum: set([set([1, 2])]), Max: 3 };
 
-/** The code and the message of the error that something throws. */
-function refusal(work: () => unknown): string {
+/** Returns the code and message of the InputError that `work` throws, or "accepted". */
+function rejection(work: () => unknown): string {
   try {
     work();
   } catch (error) {
@@ -16,8 +16,8 @@ function refusal(work: () => unknown): string {
   return 'accepted';
 }
 
-describe('reading constants', () => {
-  it('gives back what fits', () => {
+describe('readConstants', () => {
+  it('returns valid constants unchanged', () => {
     expect(readConstants('M', shapes, good)).toBe(good);
   });
 
@@ -32,25 +32,25 @@ describe('reading constants', () => {
       { ...good, Value: set([set([])]) },
     ],
     ['bad-constant: the constant Max of M must be an integer, not "3"', { ...good, Max: '3' }],
-  ])('refuses: %s', (message, assignment) => {
-    expect(refusal(() => readConstants('M', shapes, assignment))).toBe(message);
+  ])('rejects: %s', (message, assignment) => {
+    expect(rejection(() => readConstants('M', shapes, assignment))).toBe(message);
   });
 });
 
-describe('a shape', () => {
+describe('shapes', () => {
   it.each([
     ['a scalar', scalar, [modelValue('a'), 'a', 1], [set([1]), true, [1]]],
     ['an integer', integer, [-1, 0, 7], ['7', 10n ** 20n, 0.5, modelValue('a')]],
     ['a set', setOf(integer), [set([]), set([1, 2])], [1, [1], set(['1']), set([1, 'x'])]],
-  ] as const)('%s fits what it says', (_, shape, fitting, others) => {
-    expect(fitting.map((value) => shape.fits(value))).toEqual(fitting.map(() => true));
+  ] as const)('the shape of %s accepts only matching values', (_, shape, matching, others) => {
+    expect(matching.map((value) => shape.fits(value))).toEqual(matching.map(() => true));
     expect(others.map((value) => shape.fits(value as TlaValue))).toEqual(others.map(() => false));
   });
 });
 
-it('an assumption that does not hold is refused with the advice', () => {
-  expect(refusal(() => assume('M', 'Some', true, 'do this'))).toBe('accepted');
-  expect(refusal(() => assume('M', 'Some', false, 'do this'))).toBe(
+it('assume throws with the advice if the assumption is false', () => {
+  expect(rejection(() => assume('M', 'Some', true, 'do this'))).toBe('accepted');
+  expect(rejection(() => assume('M', 'Some', false, 'do this'))).toBe(
     'assumption: the constants contradict Some of M: do this',
   );
 });

@@ -1,17 +1,15 @@
-import { InputError, type Json, key, TlaSet, type TlaValue } from '@synod/tla';
+import { type Json, key, type TlaValue } from '@synod/tla';
+import type { Constants } from './constants.js';
 
-/** The constants of a bounded model, by name, as its cfg file assigns them. */
-export type Constants = { readonly [name: string]: TlaValue };
-
-/** Formal parameters in their order: each name, and the constant whose elements it ranges over. */
+/** Formal parameters, in order. Maps each name to the constant set that it ranges over. */
 export type Formals = { readonly [formal: string]: string };
 
-/** An action: the states that may come next, each as often as the transcription finds it. */
+/** An action. `next` yields the successor states, possibly with duplicates. */
 export interface ActionDefinition<K = unknown, S = unknown> {
   readonly formals: Formals;
   /**
-   * The definition in the module, if it has another name: TLC names a step of `Propose == guard /\\ Phase2a(b, s, v)` by the action
-   * behind the guard.
+   * The name of the TLA+ definition, if it differs from the action's. For `Propose == guard /\ Phase2a(b, s, v)`, TLC
+   * labels the step with the action after the guard.
    */
   readonly definition?: string;
   next(constants: K, state: S, ...parameters: TlaValue[]): Iterable<S>;
@@ -22,81 +20,82 @@ export interface OperatorDefinition<K = unknown, S = unknown> {
   readonly formals: Formals;
   value(constants: K, state: S, ...parameters: TlaValue[]): TlaValue;
   /**
-   * With formals, an operator stands as the set of the parameters for which it is TRUE. One that has other values is
-   * looked at for each choice of parameters by itself, as `Chosen(1)` and `Chosen(2)`: that is said here.
+   * By default, an operator with formals is represented as the set of parameter tuples for which it is TRUE. Set this
+   * for a non-Boolean operator, to evaluate it separately for each tuple: `Chosen(1)`, `Chosen(2)`.
    */
   readonly each?: boolean;
 }
 
-/** One step: the action that it is of, that action's parameters, and the state it leads to. */
+/** A step: an action, its parameters and the successor state. */
 export interface Step<S> {
   readonly action: string;
   readonly parameters: readonly TlaValue[];
   readonly state: S;
 }
 
-/** The label of a step: its action and that action's parameters. */
+/** The label of a transition: an action and its parameters. */
 export interface Label {
   readonly action: string;
   readonly parameters: readonly TlaValue[];
-  /** `Phase2a(0, v1)`, in canonical form: the same label has the same key in every graph. */
+  /** The canonical form, such as `Phase2a(0, v1)`. Equal labels have the same key in every graph. */
   readonly key: string;
 }
 
-/** `Phase2a(0, v1)`; an action without parameters is its name alone. */
+/** Formats a label as `Phase2a(0, v1)`, or as the bare action name if there are no parameters. */
 export function labelKey(action: string, parameters: readonly TlaValue[]): string {
   return parameters.length === 0 ? action : `${action}(${parameters.map(key).join(', ')})`;
 }
 
-/** `name == INSTANCE module`: a specification that this one implements, and how its states are seen there. */
+/** `name == INSTANCE module`: an abstract specification that this one refines, with the refinement mapping. */
 export interface RefinementDefinition<K = unknown, S = unknown> {
-  /** The name that the instance has in the `.tla` file: `V` in `V == INSTANCE Voting`. */
+  /** The instance's name in the `.tla` file: `V` in `V == INSTANCE Voting`. */
   readonly name: string;
-  /** Those of `V(s) == INSTANCE Voting`: it is implemented once for each choice of parameters, as `V(1)` and `V(2)`. */
+  /** The formals of a parameterized instance, `V(s) == INSTANCE Voting`. Each of `V(1)`, `V(2)`, … must be refined. */
   readonly formals?: Formals;
   readonly above: Specification;
-  /** The constants of the specification above, from those here. */
+  /** Derives the constants of the abstract specification (`above`) from those of this one. */
   constants(constants: K): unknown;
   /** The refinement mapping. */
   mapping(constants: K, state: S, ...parameters: TlaValue[]): unknown;
 }
 
 /**
- * A TLA+ specification, transcribed. Its constants are an argument everywhere, so that two models of it can be
- * looked at side by side.
+ * A TLA+ specification transcribed to TypeScript. Every function takes the constants as an argument, so several models
+ * of one specification can be used at the same time.
  *
- * @typeParam K the constants, as the transcription uses them
- * @typeParam S the state: an object with one field a variable
- * @typeParam V its actions and variables, for whoever names them in TypeScript
+ * @typeParam K the constants
+ * @typeParam S the state: an object with one field per variable
+ * @typeParam V the names of the actions and variables, for type-checked references to them
  */
 export interface Specification<K = unknown, S = unknown, V extends Vocabulary = AnyVocabulary> {
   readonly name: string;
   /** The names of the constants, as the module declares them. */
   readonly constantNames: readonly string[];
   readonly variables: readonly string[];
-  /** The name that the module gives to Next, if it is another: `LeaderNext`. */
+  /** The name of the module's next-state action if it is not `Next`, such as `LeaderNext`. */
   readonly nextName?: string;
   /**
-   * The constants of a model, checked.
-   * @throws InputError if one is missing, of the wrong kind, or an ASSUME does not hold
+   * Validates the constants of a model.
+   *
+   * @throws InputError if a constant is missing or has the wrong shape, or if an ASSUME is false
    */
   constants(assignment: Constants): K;
   Init(constants: K): Iterable<S>;
   Next(constants: K, state: S): Iterable<Step<S>>;
-  /** Every state that satisfies TypeOK, reachable or not, where there are few enough to list. */
+  /** Enumerates all states that satisfy TypeOK, reachable or not. Omitted if there are too many. */
   typeCorrect?(constants: K): Iterable<S>;
   readonly actions: { readonly [name: string]: ActionDefinition<K, S> };
   readonly operators: { readonly [name: string]: OperatorDefinition<K, S> };
   /** Operators without formals that must be TRUE in every reachable state. */
   readonly invariants: readonly string[];
   readonly refinements: readonly RefinementDefinition<K, S>[];
-  /** Never there: a place for the type. */
+  /** A phantom field that carries the type `V`. It is never set. */
   readonly vocabulary?: V;
 }
 
 /**
- * The words of a specification, as a type: its actions with their parameters, and its variables. Values are as traces
- * have them: model values and strings are strings. `synod types` writes one; a specification in TypeScript has one.
+ * The signature of a specification as a type: its actions with their parameters, and its variables. Values have the
+ * types they have in traces, so model values are strings. `synod types` generates this type for a TLA+ module.
  *
  *     interface TwoPhase {
  *       readonly actions: { readonly AskAll: {}; readonly CountYes: { readonly p: 'p1' | 'p2' } };
@@ -108,13 +107,13 @@ export interface Vocabulary {
   readonly variables: string;
 }
 
-/** The words of a specification that nothing is known of. */
+/** The signature of an unknown specification: it allows any action and variable. */
 export interface AnyVocabulary {
   readonly actions: { readonly [action: string]: { readonly [parameter: string]: Json } };
   readonly variables: string;
 }
 
-/** The states that an action yields, as steps of it: what a transcribed Next is put together from. */
+/** Labels the states that an action yields. A transcribed `Next` calls this for each disjunct. */
 export function* steps<S>(
   action: string,
   parameters: readonly TlaValue[],
@@ -124,112 +123,19 @@ export function* steps<S>(
 }
 
 /**
- * A specification of which only the states and steps count, for one that refines it: its operators are compared in models
- * of its own.
+ * Strips the operators, invariants and refinements from a specification, for use as the target of a refinement. They
+ * are checked in that specification's own models.
  */
 export function onlySteps<K, S>(specification: Specification<K, S>): Specification<K, S> {
   return { ...specification, operators: {}, invariants: [], refinements: [] };
 }
 
 /**
- * `UNCHANGED <<…>>`: the named variables, as they are. Spread last into the next state, it lets the compiler
- * refuse a variable that is forgotten or assigned twice.
+ * `UNCHANGED <<…>>`: copies the named variables. Spread it last into the next state, so that TypeScript reports any
+ * variable that is missing or assigned twice.
  */
 export function UNCHANGED<S, V extends keyof S>(state: S, ...variables: readonly V[]): Pick<S, V> {
-  const same: Partial<Pick<S, V>> = {};
-  for (const variable of variables) same[variable] = state[variable];
-  return same as Pick<S, V>;
-}
-
-/** The method by which a state, or a part of one, tells whether an operator is TRUE for it. */
-export const answer: unique symbol = Symbol('answer');
-
-/** An operator that is TRUE or FALSE. */
-export type Truth = (k: unknown, of: unknown, ...formals: readonly unknown[]) => boolean;
-
-/** A state, or a part of one, that looks up whether operators are TRUE for it. */
-export interface Answering {
-  [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean;
-}
-
-/**
- * Declares that an operator depends only on its arguments. The first two are the constants and the state, or
- * a part of the state. When it is applied to many states, it is evaluated once for all states that it cannot
- * tell apart, and so are operators that use it: `Inv == TypeOK /\ VotesSafe` depends only on whether TypeOK
- * and VotesSafe are TRUE.
- */
-export function operator<K, S, A extends [unknown?, unknown?, unknown?]>(
-  value: (k: K, s: S, ...formals: A) => boolean,
-): (k: K, s: S, ...formals: A) => boolean {
-  const truth = value as Truth;
-  // Making an array of formals for each call would take longer than many operators.
-  const asked = (k: unknown, s: unknown, x?: unknown, y?: unknown, z?: unknown): boolean => {
-    const ask = (s as Partial<Answering>)[answer];
-    return ask === undefined ? truth(k, s, x, y, z) : ask.call(s as Answering, truth, k, [x, y, z]);
-  };
-  return asked;
-}
-
-/** A set, and what its elements are said to be: the shape that a constant must have. */
-export interface Shape {
-  /** For the error message: "a set of acceptors". */
-  readonly what: string;
-  readonly fits: (value: TlaValue) => boolean;
-}
-
-/** A value that JavaScript compares with `===`: a model value, a string or an integer. */
-export const scalar: Shape = {
-  what: 'a model value, a string or an integer',
-  fits: (value) => ['symbol', 'string', 'number'].includes(typeof value),
-};
-
-export const integer: Shape = { what: 'an integer', fits: (value) => Number.isSafeInteger(value) };
-
-/** A set whose elements all have a shape. */
-export function setOf(element: Shape): Shape {
-  return {
-    what: `a set, each element of it ${element.what}`,
-    fits: (value) => value instanceof TlaSet && value.elements.every(element.fits),
-  };
-}
-
-/**
- * Takes the constants of a module from what a cfg file assigns.
- *
- * @throws InputError if one is missing, has the wrong shape, or is not a constant of the module
- */
-export function readConstants(
-  module: string,
-  shapes: { readonly [name: string]: Shape },
-  assignment: Constants,
-): Constants {
-  for (const name of Object.keys(assignment)) {
-    if (shapes[name] === undefined) {
-      const known = Object.keys(shapes).join(', ');
-      const message = `${name} is not a constant of ${module}; its constants are ${known}`;
-      throw new InputError('unknown-constant', message);
-    }
-  }
-  for (const [name, shape] of Object.entries(shapes)) {
-    const value = assignment[name];
-    if (value === undefined) {
-      throw new InputError('missing-constant', `${module} needs a value for its constant ${name}`);
-    }
-    if (!shape.fits(value)) {
-      const message = `the constant ${name} of ${module} must be ${shape.what}, not ${key(value)}`;
-      throw new InputError('bad-constant', message);
-    }
-  }
-  return assignment;
-}
-
-/**
- * An ASSUME of a module.
- *
- * @param advice says what is wrong with the constants, and what to do
- * @throws InputError if it does not hold
- */
-export function assume(module: string, assumption: string, holds: boolean, advice: string): void {
-  if (holds) return;
-  throw new InputError('assumption', `the constants contradict ${assumption} of ${module}: ${advice}`);
+  const unchanged: Partial<Pick<S, V>> = {};
+  for (const variable of variables) unchanged[variable] = state[variable];
+  return unchanged as Pick<S, V>;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { labelKey } from './specification-types.js';
 import { GraphBuilder, type StateGraph } from './state-graph.js';
 
-/** The steps of a graph, each as from, label and to. */
+/** Formats each transition as "from label to". */
 function stepsOf(graph: StateGraph): readonly string[] {
   const found: string[] = [];
   for (let from = 0; from < graph.size; from++) {
@@ -14,7 +14,7 @@ function stepsOf(graph: StateGraph): readonly string[] {
   return found;
 }
 
-describe('the key of a label', () => {
+describe('labelKey', () => {
   it.each([
     ['Stop', [], 'Stop'],
     ['Phase2a', [0, modelValue('v1')], 'Phase2a(0, v1)'],
@@ -24,8 +24,8 @@ describe('the key of a label', () => {
   });
 });
 
-describe('a state graph that is put together', () => {
-  it('gives equal states one number, whatever they are made of', () => {
+describe('GraphBuilder', () => {
+  it('gives equal states the same number, regardless of representation', () => {
     const builder = new GraphBuilder('M', ['x', 'y']);
     expect(builder.state([set([1, 2]), 0])).toBe(0);
     expect(builder.state([set([2, 1, 2]), 0])).toBe(0);
@@ -37,7 +37,7 @@ describe('a state graph that is put together', () => {
     expect(graph.find([set([1]), 0])).toBe(1);
   });
 
-  it('finds no state with a value it has not, and none with values it has in other states', () => {
+  it('finds neither an unknown value nor an unknown combination of known values', () => {
     const builder = new GraphBuilder('M', ['x', 'y']);
     builder.state([1, 'a']);
     builder.state([2, 'b']);
@@ -47,7 +47,7 @@ describe('a state graph that is put together', () => {
     expect(graph.find([2, 'b'])).toBe(1);
   });
 
-  it('finds states by the numbers of their values, which are found by the value or its key', () => {
+  it('finds a state by its value ids, and a value id by value or by key', () => {
     const builder = new GraphBuilder('M', ['x', 'y']);
     builder.state([set([1]), 'a']);
     builder.state([set([2]), '"']);
@@ -57,11 +57,11 @@ describe('a state graph that is put together', () => {
     expect(builder.component(0, set([3]))).toBe(-1);
     expect(builder.componentOfKey(1, '"\\""')).toBe(quote);
     expect(builder.componentOfKey(1, 'a')).toBe(-1);
-    // Sets are found by their hash.
+    // Sets are indexed by hash, not by key.
     expect(builder.componentOfKey(0, '{2}')).toBe(-1);
   });
 
-  it('keeps each initial state once, however many there are', () => {
+  it('deduplicates a large number of initial states', () => {
     const builder = new GraphBuilder('M', ['x']);
     const states = Array.from({ length: 5000 }, (_, i) => builder.state([i]));
     const initial = states.filter((state) => state % 3 === 0).toReversed();
@@ -71,7 +71,7 @@ describe('a state graph that is put together', () => {
     expect(graph.generated).toBe(2 * initial.length);
   });
 
-  it('sorts steps by where they come from, however they were added', () => {
+  it('sorts transitions by source state, regardless of insertion order', () => {
     const builder = new GraphBuilder('M', ['x']);
     const [zero, one, two] = [builder.state([0]), builder.state([1]), builder.state([2])];
     const [up, down] = [builder.label('Up', []), builder.label('Down', [])];
@@ -83,7 +83,7 @@ describe('a state graph that is put together', () => {
     expect(stepsOf(builder.build())).toEqual(['0 Up 1', '0 Up 2', '1 Up 2', '1 Down 0', '2 Down 1']);
   });
 
-  it('keeps a step once and counts every way to take it; another label or target is another step', () => {
+  it('deduplicates transitions by source, label and target, and counts duplicates as generated', () => {
     const builder = new GraphBuilder('M', ['x']);
     const [zero, one] = [builder.state([0]), builder.state([1])];
     builder.initial(zero);
@@ -97,13 +97,13 @@ describe('a state graph that is put together', () => {
     expect(graph.generated).toBe(2 + 4);
   });
 
-  it('gives one number to labels with equal parameters', () => {
+  it('gives labels with equal parameters the same number', () => {
     const builder = new GraphBuilder('M', ['x']);
     expect(builder.label('A', [set([1, 2])])).toBe(builder.label('A', [set([2, 1])]));
     expect(builder.label('A', [])).not.toBe(builder.label('B', []));
   });
 
-  it('may have no states at all', () => {
+  it('builds an empty graph', () => {
     const graph = new GraphBuilder('M', ['x']).build();
     expect([graph.size, graph.generated, graph.find([0])]).toEqual([0, 0, -1]);
     expect([...graph.offsets]).toEqual([0]);

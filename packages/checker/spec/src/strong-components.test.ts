@@ -13,22 +13,24 @@ const graphs = fc.integer({ min: 1, max: 8 }).chain((size) => {
   });
 });
 
-it('puts two states into one component exactly if each leads to the other, each time it is used', () => {
+it('two states share a component iff each is reachable from the other, also when the finder is reused', () => {
   fc.assert(
     fc.property(graphs, ({ size, steps, first, second }) => {
       const builder = new GraphBuilder('Small', ['x']);
       for (let state = 0; state < size; state++) builder.state([state]);
       for (const [from, label, to] of steps) builder.step(from, builder.label(label, []), to);
       const split = splitter(builder.build(), () => true);
-      for (const chosen of [first, second]) {
-        const { states, ends } = split(Int32Array.from(chosen), (state) => chosen.includes(state));
-        expect([...states].toSorted()).toEqual(chosen.toSorted());
+      for (const subset of [first, second]) {
+        const { states, ends } = split(Int32Array.from(subset), (state) => subset.includes(state));
+        expect([...states].toSorted()).toEqual(subset.toSorted());
         const componentOf = (state: number): number => ends.findIndex((end) => states.indexOf(state) < end);
-        const leads = closure(steps.filter(([from, , to]) => chosen.includes(from) && chosen.includes(to)));
-        for (const a of chosen) {
-          for (const b of chosen) {
-            const joined = a === b || (leads.has(`${a} ${b}`) && leads.has(`${b} ${a}`));
-            expect(componentOf(a) === componentOf(b)).toBe(joined);
+        const reachable = closure(
+          steps.filter(([from, , to]) => subset.includes(from) && subset.includes(to)),
+        );
+        for (const a of subset) {
+          for (const b of subset) {
+            const mutuallyReachable = a === b || (reachable.has(`${a} ${b}`) && reachable.has(`${b} ${a}`));
+            expect(componentOf(a) === componentOf(b)).toBe(mutuallyReachable);
           }
         }
       }
@@ -36,15 +38,15 @@ it('puts two states into one component exactly if each leads to the other, each 
   );
 });
 
-/** All pairs of states, the first of which leads to the second in one step or more. */
+/** The transitive closure of the edges, as "from to" strings. */
 function closure(steps: readonly (readonly [number, string, number])[]): ReadonlySet<string> {
-  const leads = new Set(steps.map(([from, , to]) => `${from} ${to}`));
-  for (let size = -1; size !== leads.size; ) {
-    size = leads.size;
-    for (const pair of leads) {
+  const reachable = new Set(steps.map(([from, , to]) => `${from} ${to}`));
+  for (let size = -1; size !== reachable.size; ) {
+    size = reachable.size;
+    for (const pair of reachable) {
       const [from, via] = pair.split(' ');
-      for (const [start, , to] of steps) if (`${start}` === via) leads.add(`${from} ${to}`);
+      for (const [start, , to] of steps) if (`${start}` === via) reachable.add(`${from} ${to}`);
     }
   }
-  return leads;
+  return reachable;
 }

@@ -6,24 +6,24 @@ import { startWhere } from './system.js';
 
 const lift = instantiate(Lift, floors(3));
 
-describe('a system started elsewhere', () => {
-  it('starts in each type-correct state for which the operator is TRUE', () => {
+describe('startWhere', () => {
+  it('starts in every type-correct state that satisfies the operator', () => {
     const { graph } = explore(startWhere(lift, 'Open', true));
     expect([graph.initial.length, graph.size]).toEqual([3, 6]);
   });
 
-  it('may have no steps', () => {
+  it('can disable all transitions', () => {
     const { graph } = explore(startWhere(lift, 'Open', false));
     expect([graph.initial.length, graph.size, graph.targets.length]).toEqual([3, 3, 0]);
   });
 
-  it.each(['Opens', 'Reaches'])('refuses to start where %s holds', (operator) => {
+  it.each(['Opens', 'Reaches'])('rejects %s, which is not an operator without parameters', (operator) => {
     expect(() => startWhere(lift, operator, true)).toThrow(
       `Lift cannot be started where ${operator} holds; its initial states are Init`,
     );
   });
 
-  it('refuses where type-correct states cannot be listed', () => {
+  it('rejects a system that cannot enumerate its type-correct states', () => {
     expect(() => startWhere({ ...lift, typeCorrect: undefined }, 'Open', true)).toThrow(
       expect.objectContaining({ code: 'unknown-init' }),
     );

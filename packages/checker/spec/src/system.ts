@@ -1,10 +1,10 @@
 import { InputError, type TlaValue } from '@synod/tla';
 import type { Step } from './specification-types.js';
 
-/** An action of a model: its name, and its formals with the values they range over. */
+/** An action of a model, with the domains of its formal parameters. */
 export interface Action {
   readonly name: string;
-  /** The definition in the module, if it has another name. */
+  /** The name of the TLA+ definition, if it differs from the action's. */
   readonly definition?: string;
   readonly formals: readonly Formal[];
 }
@@ -16,14 +16,14 @@ export interface Formal {
   readonly domain: readonly TlaValue[];
 }
 
-/** An operator of a model, `V!SafeAt` if it is an operator of the specification above; `Chosen(1)` with its parameters. */
+/** An operator of a model. Its name may include an instance (`V!SafeAt`) or parameters (`Chosen(1)`). */
 export interface Operator<S = unknown> {
   readonly name: string;
   readonly formals: readonly Formal[];
   value(state: S, parameters: readonly TlaValue[]): TlaValue;
 }
 
-/** A specification above, as a system of its own, and where each state is found in it. */
+/** A refinement: the abstract system (`above`) and the refinement mapping into it. */
 export interface Refinement<S = unknown> {
   readonly name: string;
   readonly above: TransitionSystem;
@@ -31,13 +31,13 @@ export interface Refinement<S = unknown> {
 }
 
 /**
- * A specification as every engine sees it, whether it is transcribed, exported or compiled. States are
- * opaque: {@link TransitionSystem.decode} gives the values of the variables.
+ * The common interface to a model, whether it is transcribed, exported from TLC or compiled. States are opaque: {@link
+ * TransitionSystem.decode} returns the values of the variables.
  */
 export interface TransitionSystem<S = unknown> {
   readonly name: string;
   readonly variables: readonly string[];
-  /** The name that the module gives to Next, if it is another. */
+  /** The name of the module's next-state action if it is not `Next`. */
   readonly nextName?: string | undefined;
   readonly actions: readonly Action[];
   readonly operators: readonly Operator<S>[];
@@ -45,41 +45,41 @@ export interface TransitionSystem<S = unknown> {
   readonly refinements: readonly Refinement<S>[];
   init(): Iterable<S>;
   next(state: S): Iterable<Step<S>>;
-  /** Every state that satisfies TypeOK, reachable or not, where there are few enough to list. */
+  /** Enumerates all states that satisfy TypeOK, reachable or not. Undefined if there are too many. */
   readonly typeCorrect: (() => Iterable<S>) | undefined;
-  /** The values of the variables, in their order. */
+  /** The values of a state, in the order of `variables`. */
   decode(state: S): readonly TlaValue[];
-  /** The state with these values of the variables: with it, exploring keeps one object of those that are equal. */
+  /** The inverse of `decode`. If it is present, `explore` uses it to share equal values between states. */
   readonly encode?: ((values: readonly TlaValue[]) => S) | undefined;
-  /** The steps of one action alone, whatever Next says of it. */
+  /** The successors under a single action, whether or not `Next` allows it. */
   perform(state: S, action: string, parameters: readonly TlaValue[]): Iterable<S>;
 }
 
-/** Those states of a system for which a condition is TRUE, in their order. */
+/** Filters the states of a system by a predicate, preserving their order. */
 export type PickStates = <S>(
   system: TransitionSystem<S>,
   states: Iterable<S>,
   condition: (state: S) => boolean,
 ) => Iterable<S>;
 
-const oneByOne: PickStates = function* (_, states, condition) {
+const filterStates: PickStates = function* (_, states, condition) {
   for (const state of states) if (condition(state)) yield state;
 };
 
 /**
- * The same system started in every type-correct state for which an operator is TRUE, reachable or not: what a
- * model with `INIT TypeOK` or `INIT Inv` is.
+ * Replaces the initial states of a system with all type-correct states that satisfy an operator, reachable or not. This
+ * corresponds to `INIT TypeOK` or `INIT Inv` in a cfg file.
  *
- * @param operator an operator without arguments
- * @param steps whether there are any: without them, each state is looked at by itself
- * @param pick finds the states for which it is TRUE; asking them one by one, unless given
- * @throws InputError if the system cannot list its type-correct states, or has no such operator
+ * @param operator the name of an operator without parameters
+ * @param steps false disables all transitions, so that each state is checked in isolation
+ * @param pick filters the states; the default evaluates the operator on each of them
+ * @throws InputError if the system cannot enumerate its type-correct states, or has no such operator
  */
 export function startWhere<S>(
   system: TransitionSystem<S>,
   operator: string,
   steps: boolean,
-  pick: PickStates = oneByOne,
+  pick: PickStates = filterStates,
 ): TransitionSystem<S> {
   const { typeCorrect, operators, name } = system;
   const condition = operators.find(

@@ -2,15 +2,15 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { IntList, TupleTable } from './tuple-table.js';
 
-describe('a table of tuples', () => {
-  it('numbers tuples in the order in which they are first seen', () => {
+describe('TupleTable', () => {
+  it('numbers tuples in insertion order', () => {
     const table = new TupleTable(2);
     expect([table.add([7, 0]), table.add([0, 7]), table.add([7, 0])]).toEqual([0, 1, 0]);
     expect(table.size).toBe(2);
     expect([table.at(1, 0), table.at(1, 1)]).toEqual([0, 7]);
   });
 
-  it('finds what was added and nothing else, and finding adds nothing', () => {
+  it('finds only tuples that were added, and find does not insert', () => {
     const table = new TupleTable(3);
     table.add([1, 2, 3]);
     expect(table.find([1, 2, 3])).toBe(0);
@@ -19,13 +19,13 @@ describe('a table of tuples', () => {
     expect(table.size).toBe(1);
   });
 
-  it('holds the one tuple of width 0', () => {
+  it('supports tuples of width 0', () => {
     const table = new TupleTable(0);
     expect(table.find([])).toBe(-1);
     expect([table.add([]), table.add([]), table.size]).toEqual([0, 0, 1]);
   });
 
-  it('grows past its first arrays without forgetting anything', () => {
+  it('keeps all tuples when it grows', () => {
     const table = new TupleTable(2);
     const tuples = Array.from({ length: 10_000 }, (_, i) => [i % 100, Math.floor(i / 100)]);
     const numbers = tuples.map((_, i) => i);
@@ -39,7 +39,7 @@ const tuples = fc.array(fc.tuple(fc.integer({ min: -2, max: 4 }), fc.integer(), 
   maxLength: 300,
 });
 
-it('agrees with a Map of strings', () => {
+it('TupleTable agrees with a Map of strings', () => {
   fc.assert(
     fc.property(tuples, (added) => {
       const table = new TupleTable(3);
@@ -54,7 +54,7 @@ it('agrees with a Map of strings', () => {
   );
 });
 
-it('keeps what is pushed, in order, however much it is', () => {
+it('IntList keeps its elements in order when it grows', () => {
   const list = new IntList();
   expect(list.length).toBe(0);
   for (let i = 0; i < 5000; i++) list.push(i * 3 - 1);

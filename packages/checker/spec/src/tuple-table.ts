@@ -1,6 +1,6 @@
 /**
- * Numbers tuples of small integers in the order in which they are first seen. Open addressing over typed
- * arrays: a `Map` of strings would take twenty times as long.
+ * Interns fixed-width tuples of 32-bit integers, and numbers them in insertion order. It uses open addressing over
+ * typed arrays, which is twenty times faster than a `Map` of strings.
  */
 export class TupleTable {
   readonly width: number;
@@ -18,12 +18,12 @@ export class TupleTable {
     return this.#size;
   }
 
-  /** The element at `column` of the tuple with this number. */
+  /** The element at `column` of tuple number `row`. */
   at(row: number, column: number): number {
     return this.#tuples[row * this.width + column] as number;
   }
 
-  /** The number of this tuple, which is given one if it has none: then `size` grows by one. */
+  /** Adds the tuple if it is new, and returns its number. */
   add(tuple: ArrayLike<number>): number {
     const slot = this.#slot(tuple);
     const known = this.#slots[slot] as number;
@@ -46,12 +46,12 @@ export class TupleTable {
     let slot = this.#hash(tuple, 0) & mask;
     for (;;) {
       const row = this.#slots[slot] as number;
-      if (row < 0 || this.#same(row, tuple)) return slot;
+      if (row < 0 || this.#rowEquals(row, tuple)) return slot;
       slot = (slot + 1) & mask;
     }
   }
 
-  #same(row: number, tuple: ArrayLike<number>): boolean {
+  #rowEquals(row: number, tuple: ArrayLike<number>): boolean {
     const start = row * this.width;
     for (let i = 0; i < this.width; i++) if (this.#tuples[start + i] !== tuple[i]) return false;
     return true;
@@ -77,7 +77,7 @@ export class TupleTable {
   }
 }
 
-/** A list of 32-bit integers that grows; its memory is what its numbers need, and not an object for each. */
+/** A growable list of 32-bit integers, backed by a typed array. */
 export class IntList {
   #numbers: Int32Array = new Int32Array(1024);
   #length = 0;
@@ -95,27 +95,16 @@ export class IntList {
     return this.#numbers[index] as number;
   }
 
-  /** The numbers, in an array of their own. */
+  /** Copies the elements to a new array. */
   toArray(): Int32Array {
     return this.#numbers.slice(0, this.#length);
   }
 }
 
-/** An array with at least so many places that begins with these numbers: the same one, if it has them. */
-export function withRoom(numbers: Int32Array, places: number): Int32Array {
-  if (places <= numbers.length) return numbers;
-  const larger = new Int32Array(Math.max(places, numbers.length * 2));
+/** Ensures a capacity: returns the array itself if it is long enough, and otherwise a larger copy. */
+export function withRoom(numbers: Int32Array, capacity: number): Int32Array {
+  if (capacity <= numbers.length) return numbers;
+  const larger = new Int32Array(Math.max(capacity, numbers.length * 2));
   larger.set(numbers);
   return larger;
-}
-
-/** Numbers from 0 up to 1 (excluded), the same for the same seed: mulberry32 by Tommy Ettinger (2017), which has a state of 32 bits. */
-export function randomNumbers(seed: number): () => number {
-  let state = seed | 0;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    const once = Math.imul(state ^ (state >>> 15), state | 1);
-    const twice = once ^ (once + Math.imul(once ^ (once >>> 7), once | 61));
-    return ((twice ^ (twice >>> 14)) >>> 0) / 2 ** 32;
-  };
 }

@@ -1,7 +1,7 @@
 import type { Specification } from '@synod/spec';
 import { set, type TlaSet } from '@synod/tla';
 
-/** A lift with a door, and the specification it refines: something that is somewhere. */
+/** A test specification: a lift with a door. It refines `Place`, which has only a position. */
 export type Constants = { readonly Floor: TlaSet<number>; readonly Button: TlaSet };
 export type State = { readonly floor: number; readonly open: boolean };
 
@@ -38,7 +38,7 @@ function* Door(s: State): Iterable<State> {
   yield { ...s, open: !s.open };
 }
 
-/** Goes between floors with its door closed. */
+/** The lift moves between floors only while its door is closed. */
 export const Lift: Specification<Constants, State> = {
   name: 'Lift',
   constantNames: ['Floor', 'Button'],

@@ -27,7 +27,7 @@ const Light: Specification<Constants, State> = {
   refinements: [],
 };
 
-/** How many states and steps the light has, with these colours. */
+/** Counts the states and transitions of the model with these colours. */
 export function count(colours: readonly string[]): readonly [states: number, steps: number] {
   const { graph } = explore(instantiate(Light, { Colour: set(colours) }));
   return [graph.size, graph.targets.length];

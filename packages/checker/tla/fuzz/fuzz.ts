@@ -1,9 +1,9 @@
 /**
- * Tries every reader on inputs that are almost right. Each must end in a value or an InputError, soon.
+ * A mutation fuzzer for the parsers. Each input must promptly produce a value or an InputError.
  *
  *   npx tsx packages/checker/tla/fuzz/fuzz.ts --runs 1000000 [--seed 1] [--only RUN]
  *
- * Exit code 0: all did. 1: one did not; its seed and run are printed, and the input is saved. 2: wrong use.
+ * Exit codes: 0 no failure; 1 a failure (its seed and run are printed, and the input is saved); 2 usage error.
  */
 import { fork } from 'node:child_process';
 import {
@@ -22,21 +22,21 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { fuzz, inputs, type Outcome } from './run.js';
 
-/** An input that takes longer than this is a find: the slowest legitimate ones take a few hundredths of it. */
-const patience = 20_000;
+/** An input that takes longer counts as a hang. The slowest legitimate inputs take a few percent of this. */
+const hangTimeoutMs = 20_000;
 
-const finds = fileURLToPath(new URL('finds/', import.meta.url));
+const failuresDir = fileURLToPath(new URL('finds/', import.meta.url));
 
 interface Job {
   readonly seed: number;
   readonly from: number;
   readonly to: number;
-  /** The file that says which run is under way. */
+  /** The file in which the child process records the current run number. */
   readonly progress: string;
 }
 
-/** In the process that is watched. */
-async function work({ seed, from, to, progress }: Job): Promise<void> {
+/** Runs in the child process. */
+async function runJob({ seed, from, to, progress }: Job): Promise<void> {
   const file = openSync(progress, 'r+');
   const cell = new Uint32Array(1);
   const outcome = await fuzz(seed, from, to, (run) => {
@@ -44,13 +44,13 @@ async function work({ seed, from, to, progress }: Job): Promise<void> {
     writeSync(file, cell, 0, 4, 0);
   });
   closeSync(file);
-  const { find } = outcome;
-  const error = find?.error instanceof Error ? find.error.stack : String(find?.error);
-  process.send?.({ ...outcome, find: find && { ...find, input: undefined, error } });
+  const { failure } = outcome;
+  const error = failure?.error instanceof Error ? failure.error.stack : String(failure?.error);
+  process.send?.({ ...outcome, failure: failure && { ...failure, input: undefined, error } });
 }
 
-/** Runs a job in a process of its own. Gives the run at which it hung, or what came out. */
-function watch(job: Job): Promise<Outcome | { readonly hung: number }> {
+/** Runs a job in a child process under a watchdog. Returns its outcome, or the run at which it hung. */
+function runWithWatchdog(job: Job): Promise<Outcome | { readonly hung: number }> {
   return new Promise((resolve, reject) => {
     const child = fork(fileURLToPath(import.meta.url), ['--job', JSON.stringify(job)], {
       execArgv: process.execArgv,
@@ -63,7 +63,7 @@ function watch(job: Job): Promise<Outcome | { readonly hung: number }> {
         last = run;
         since = Date.now();
         if (process.stderr.isTTY) process.stderr.write(`\r${run} of ${job.to}`);
-      } else if (Date.now() - since > patience) {
+      } else if (Date.now() - since > hangTimeoutMs) {
         finish();
         child.kill('SIGKILL');
         resolve({ hung: run });
@@ -82,43 +82,43 @@ function watch(job: Job): Promise<Outcome | { readonly hung: number }> {
     child.on('exit', () => {
       if (ended) return;
       finish();
-      // A crash of the whole process, such as memory that has run out, is a find at the run under way.
+      // A crash of the process, such as running out of memory, is a failure of the current run.
       resolve({ hung: readFileSync(job.progress).readUInt32LE(0) });
     });
   });
 }
 
 function save(seed: number, run: number): string {
-  mkdirSync(finds, { recursive: true });
+  mkdirSync(failuresDir, { recursive: true });
   const { target, input } = inputs(seed)(run);
-  const file = join(finds, `${target.name}-${seed}-${run}`);
+  const file = join(failuresDir, `${target.name}-${seed}-${run}`);
   writeFileSync(file, input);
   return file;
 }
 
 async function main(runs: number, seed: number, only: number | undefined): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-fuzz-'));
-  const progress = join(folder, 'progress');
+  const dir = mkdtempSync(join(tmpdir(), 'synod-fuzz-'));
+  const progress = join(dir, 'progress');
   writeFileSync(progress, new Uint8Array(4));
   const [from, to] = only === undefined ? [0, runs] : [only, only + 1];
   const start = Date.now();
-  const outcome = await watch({ seed, from, to, progress });
+  const outcome = await runWithWatchdog({ seed, from, to, progress });
   const seconds = (Date.now() - start) / 1000;
-  rmSync(folder, { recursive: true });
+  rmSync(dir, { recursive: true });
   if ('hung' in outcome) {
     console.log(
       `seed ${seed}, run ${outcome.hung}: hung, or ended the process; saved as ${save(seed, outcome.hung)}`,
     );
     return 1;
   }
-  const { find, read, refused, slowest } = outcome;
+  const { failure, accepted, rejected, slowest } = outcome;
   console.log(
-    `${outcome.runs} inputs in ${seconds.toFixed(1)} s (${Math.round(outcome.runs / seconds)}/s), seed ${seed}: ${read} read, ${refused} refused, ` +
+    `${outcome.runs} inputs in ${seconds.toFixed(1)} s (${Math.round(outcome.runs / seconds)}/s), seed ${seed}: ${accepted} read, ${rejected} refused, ` +
       `slowest ${Math.round(slowest.milliseconds)} ms (run ${slowest.run})`,
   );
-  if (find === undefined) return 0;
+  if (failure === undefined) return 0;
   console.log(
-    `seed ${seed}, run ${find.run} (${find.target}): saved as ${save(seed, find.run)}\n${String(find.error)}`,
+    `seed ${seed}, run ${failure.run} (${failure.target}): saved as ${save(seed, failure.run)}\n${String(failure.error)}`,
   );
   return 1;
 }
@@ -137,7 +137,7 @@ const [runs, seed, only] = [
   values.only === undefined ? undefined : Number(values.only),
 ];
 if (values.job !== undefined) {
-  await work(JSON.parse(values.job) as Job);
+  await runJob(JSON.parse(values.job) as Job);
   process.disconnect();
 } else if (![runs, seed, only ?? 0].every((number) => Number.isSafeInteger(number) && number >= 0)) {
   console.error('--runs, --seed and --only take a number.');

@@ -4,7 +4,7 @@ type Bytes = Uint8Array;
 
 const encode = (text: string): Bytes => new TextEncoder().encode(text);
 
-/** The texts that have a meaning for the readers. */
+/** The fuzzing dictionary: tokens that are significant to the parsers. */
 const tokens: readonly string[] = [
   '{',
   '}',
@@ -86,47 +86,49 @@ const tokens: readonly string[] = [
   '"counterexample"',
 ];
 
-/** How many of them, from the first, say nothing by themselves: repeated sets would cost most of the time. */
-const plain = 20;
+/**
+ * Only this many leading tokens, all punctuation, are repeated. Repeated set expressions would dominate the run time.
+ */
+const punctuationCount = 20;
 
-/** A change of an input. `other` is another input, to take pieces from. */
+/** Mutates an input. `other` is a second input to splice from. */
 type Mutation = (input: Bytes, random: Random, other: Bytes) => Bytes;
 
 const mutations: readonly Mutation[] = [
-  // a byte changed
+  // replace a byte
   (input, random) => {
     const copy = input.slice();
     if (copy.length > 0) copy[random.below(copy.length)] = random.below(256);
     return copy;
   },
-  // a bit changed
+  // flip a bit
   (input, random) => {
     const copy = input.slice();
-    const at = random.below(copy.length);
-    copy[at] = (copy[at] ?? 0) ^ (1 << random.below(8));
+    const offset = random.below(copy.length);
+    copy[offset] = (copy[offset] ?? 0) ^ (1 << random.below(8));
     return copy;
   },
-  // cut behind
+  // truncate
   (input, random) => input.slice(0, random.below(input.length + 1)),
-  // cut in front
+  // drop a prefix
   (input, random) => input.slice(random.below(input.length + 1)),
-  // a piece taken out
+  // delete a range
   (input, random) => {
     const { start, end } = range(input, random, 64);
     return splice(input, start, end);
   },
-  // a piece doubled, possibly many times
+  // duplicate a range, possibly many times
   (input, random) => {
     const { start, end } = range(input, random, 64);
-    const piece = input.slice(start, end);
+    const slice = input.slice(start, end);
     return splice(
       input,
       end,
       end,
-      ...Array.from({ length: 1 + random.below(random.pick([1, 2, 50])) }, () => piece),
+      ...Array.from({ length: 1 + random.below(random.pick([1, 2, 50])) }, () => slice),
     );
   },
-  // a piece of another input put in, or in place of one
+  // splice in a range of the other input
   (input, random, other) => {
     const from = range(other, random, 400);
     const to = range(input, random, 100);
@@ -137,7 +139,7 @@ const mutations: readonly Mutation[] = [
       other.slice(from.start, from.end),
     );
   },
-  // two pieces exchanged
+  // swap two ranges
   (input, random) => {
     const [a, b] = [range(input, random, 30), range(input, random, 30)];
     if (a.end > b.start) return input;
@@ -150,27 +152,27 @@ const mutations: readonly Mutation[] = [
       input.slice(a.start, a.end),
     );
   },
-  // a token put in
+  // insert a token
   (input, random) => {
-    const at = random.below(input.length + 1);
-    return splice(input, at, at, encode(random.pick(tokens)));
+    const offset = random.below(input.length + 1);
+    return splice(input, offset, offset, encode(random.pick(tokens)));
   },
-  // a token in place of something
+  // replace a range with a token
   (input, random) => {
     const { start, end } = range(input, random, 8);
     return splice(input, start, end, encode(random.pick(tokens)));
   },
-  // a token very often
+  // insert a token many times
   (input, random) => {
-    const at = random.below(input.length + 1);
+    const offset = random.below(input.length + 1);
     return splice(
       input,
-      at,
-      at,
-      encode(random.pick(tokens.slice(0, plain)).repeat(random.pick([10, 100, 1000, 4000]))),
+      offset,
+      offset,
+      encode(random.pick(tokens.slice(0, punctuationCount)).repeat(random.pick([10, 100, 1000, 4000]))),
     );
   },
-  // nested deep, closed again
+  // wrap a range in deeply nested brackets
   (input, random) => {
     const { start, end } = range(input, random, 40);
     const [open, close] = random.pick([
@@ -194,31 +196,31 @@ const mutations: readonly Mutation[] = [
   },
 ];
 
-/** The largest input that is tried: larger ones make it slow, and show nothing that these do not. */
-const largest = 40_000;
+/** Larger inputs are slow and find no additional bugs. */
+const maxInputBytes = 40_000;
 
-/** An input changed in one to four ways, mostly in one. */
+/** Applies one to four mutations, usually one. */
 export function mutate(input: Uint8Array, other: Uint8Array, random: Random): Uint8Array {
   let result = input;
   for (let left = 1 + random.below(random.pick([1, 1, 4])); left > 0; left--) {
-    result = random.pick(mutations)(result, random, other).slice(0, largest);
+    result = random.pick(mutations)(result, random, other).slice(0, maxInputBytes);
   }
   return result;
 }
 
-function range(bytes: Bytes, random: Random, longest: number): { start: number; end: number } {
+function range(bytes: Bytes, random: Random, maxLength: number): { start: number; end: number } {
   const start = random.below(bytes.length + 1);
-  return { start, end: Math.min(bytes.length, start + random.below(longest)) };
+  return { start, end: Math.min(bytes.length, start + random.below(maxLength)) };
 }
 
-/** The bytes with those from `start` to `end` replaced. */
-function splice(bytes: Bytes, start: number, end: number, ...pieces: readonly Bytes[]): Bytes {
-  const parts = [bytes.subarray(0, start), ...pieces, bytes.subarray(end)];
+/** Replaces the bytes from `start` to `end`. */
+function splice(bytes: Bytes, start: number, end: number, ...replacements: readonly Bytes[]): Bytes {
+  const parts = [bytes.subarray(0, start), ...replacements, bytes.subarray(end)];
   const result = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
+  let offset = 0;
   for (const part of parts) {
-    result.set(part, at);
-    at += part.length;
+    result.set(part, offset);
+    offset += part.length;
   }
   return result;
 }

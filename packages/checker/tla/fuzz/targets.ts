@@ -20,18 +20,18 @@ import {
 } from '../src/index.js';
 import { parseJson } from '../src/json-scanner.js';
 
-/** One reader: what it is tried on, and the trial. */
+/** A fuzz target: a parser and its seed corpus. */
 export interface Target {
   readonly name: string;
-  /** Names of the specimens it starts from, by their endings, and texts beside them. */
-  readonly specimens: RegExp;
+  /** Selects the seed files in `fixtures/` by name. `texts` holds additional seeds. */
+  readonly fixturePattern: RegExp;
   readonly texts: readonly string[];
-  /** Reads an input. Throws InputError for bad input; anything else is a find, broken promises included. */
-  read(pieces: readonly (Uint8Array | string)[], text: string): Promise<void> | void;
+  /** Parses an input. Any exception other than an InputError is a failure, including a violated round-trip property. */
+  read(chunks: readonly (Uint8Array | string)[], text: string): Promise<void> | void;
 }
 
-/** Checks the rules for every value that was read, unless it is too large to be read again. */
-function promise(value: TlaValue): void {
+/** Checks that a parsed value round-trips through its key and converts to JSON. Skips large values. */
+function checkRoundTrip(value: TlaValue): void {
   const canonical = key(value);
   if (canonical.length > 5000) return;
   if (key(parseValue(canonical)) !== canonical) throw new Error(`reads back as another value: ${canonical}`);
@@ -47,17 +47,17 @@ const values = [
   '123456789012345678901',
 ];
 
-/** Every reader of the package that takes text. */
+/** Every parser of the package that takes text. */
 export const targets: readonly Target[] = [
   {
     name: 'value',
-    specimens: /^$/u,
+    fixturePattern: /^$/u,
     texts: values,
-    read: (_, text) => promise(parseValue(text, { file: 'x', line: 3 })),
+    read: (_, text) => checkRoundTrip(parseValue(text, { file: 'x', line: 3 })),
   },
   {
     name: 'state',
-    specimens: /^$/u,
+    fixturePattern: /^$/u,
     texts: [
       `/\\ x = ${values[0]}\n/\\ y = ${values[1]}`,
       `x = ${values[2]}`,
@@ -78,12 +78,12 @@ export const targets: readonly Target[] = [
   },
   {
     name: 'dot',
-    specimens: /\.dot$/u,
+    fixturePattern: /\.dot$/u,
     texts: [],
-    async read(pieces) {
+    async read(chunks) {
       const read = stateReader();
       await readDot(
-        pieces,
+        chunks,
         {
           node: (_, text, __, { place }) => void read(text, place),
           edge: (_from, _to, label = 'A') => void parseActionLabel(label),
@@ -94,22 +94,22 @@ export const targets: readonly Target[] = [
   },
   {
     name: 'dump',
-    specimens: /\.dump$/u,
+    fixturePattern: /\.dump$/u,
     texts: [],
-    async read(pieces) {
+    async read(chunks) {
       const read = stateReader();
-      await readDump(pieces, { state: (text, _, place) => void read(text, place) });
+      await readDump(chunks, { state: (text, _, place) => void read(text, place) });
     },
   },
   {
     name: 'printed',
-    specimens: /\.out$/u,
+    fixturePattern: /\.out$/u,
     texts: values.map((value) => `<<${value}, 1>>\n`),
-    async read(pieces) {
+    async read(chunks) {
       const read = tupleReader();
       const lines: [text: string, value: TlaValue][] = [];
       let text = '';
-      await readPrinted(pieces, {
+      await readPrinted(chunks, {
         text: (line) => void (text = line),
         value: (value) => void lines.push([text, value]),
       });
@@ -123,23 +123,23 @@ export const targets: readonly Target[] = [
   },
   {
     name: 'transitions',
-    specimens: /\.out$/u,
+    fixturePattern: /\.out$/u,
     texts: [],
-    async read(pieces) {
-      await readTransitions(pieces, { state: () => undefined, step: () => undefined });
+    async read(chunks) {
+      await readTransitions(chunks, { state: () => undefined, step: () => undefined });
     },
   },
   {
     name: 'config',
-    specimens: /\.cfg$/u,
+    fixturePattern: /\.cfg$/u,
     texts: [
       'CONSTANTS A = {a, "b"} B <- [M] C (* x (* y *) *)\nINVARIANTS I J \\* k\nCHECK_DEADLOCK FALSE SYMMETRY S',
     ],
-    read: (_, text) => Object.values(parseConfig(text, 'x.cfg').constants).forEach(promise),
+    read: (_, text) => Object.values(parseConfig(text, 'x.cfg').constants).forEach(checkRoundTrip),
   },
   {
     name: 'error-trace',
-    specimens: /\.json$/u,
+    fixturePattern: /\.json$/u,
     texts: [],
     read(_, text) {
       for (const { values: state } of parseErrorTrace(text).states) {
@@ -149,11 +149,11 @@ export const targets: readonly Target[] = [
   },
   {
     name: 'json',
-    specimens: /\.json$/u,
+    fixturePattern: /\.json$/u,
     texts: values.map((value) => JSON.stringify(toJson(parseValue(value)))),
     read(_, text) {
       const value = fromJson(parseJson(text));
-      promise(value);
+      checkRoundTrip(value);
       if (!equal(fromJson(toJson(value)), value)) throw new Error('JSON comes back as another value');
     },
   },

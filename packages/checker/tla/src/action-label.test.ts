@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { failure, fixture } from '../test/fixture.js';
-import { InputError, describe as inWords, key, parseActionLabel, readDot } from './index.js';
+import { InputError, describe as formatError, key, parseActionLabel, readDot } from './index.js';
 
-describe('labels of steps', () => {
+describe('parseActionLabel', () => {
   test.each([
     ['Phase1a', 'Phase1a', undefined],
     ['Phase2a(0,v1)', 'Phase2a', ['0', 'v1']],
@@ -14,7 +14,7 @@ describe('labels of steps', () => {
     expect([action.name, action.parameters?.map(key)]).toEqual([name, parameters]);
   });
 
-  test('all those of a specimen', async () => {
+  test('parses every label of a fixture', async () => {
     const names = new Set<string>();
     await readDot([fixture('Lab-tlchead.dot')], {
       node: () => undefined,
@@ -43,8 +43,8 @@ describe('labels of steps', () => {
     ['A(1', '1:4: Expected "," or ")", found the end.'],
     ['A(1)x', '1:5: Expected the end of the label, found x.'],
     ['A 1', '1:2: Expected "(", found a blank.'],
-  ])('%j is refused', async (label, message) => {
+  ])('rejects %j', async (label, message) => {
     const error = await failure(() => parseActionLabel(label));
-    expect(inWords(error as InputError)).toBe(message);
+    expect(formatError(error as InputError)).toBe(message);
   });
 });

@@ -1,36 +1,36 @@
-import { skipBlanks, take, unexpected, word } from './cursor.js';
+import { consume, readWord, skipWhitespace, unexpected } from './cursor.js';
 import type { Place } from './error.js';
 import { readValue, valueCursor } from './parse-value.js';
 import type { TlaValue } from './tla-value.js';
 
-/** An action as the label of a step names it. */
+/** The action that labels a transition. */
 export interface ActionLabel {
   readonly name: string;
-  /** The arguments, if TLC printed them: 1.7.x never does, later versions do for an action that has some. */
+  /** The arguments, if TLC printed them. TLC 1.7.x never does; later versions do if the action has any. */
   readonly parameters: readonly TlaValue[] | undefined;
 }
 
 /**
- * Reads the label of a step, `Phase1a` or `Phase2a(0,v1)`.
+ * Parses a transition label such as `Phase1a` or `Phase2a(0,v1)`.
  *
- * @param place where the label stands, for messages
- * @throws InputError if it is neither a name nor a name with values in parentheses
+ * @param place the label's source location, for error messages
+ * @throws InputError if the label is not a name, optionally followed by values in parentheses
  */
 export function parseActionLabel(label: string, place: Place = {}): ActionLabel {
   const cursor = valueCursor(label, place);
-  let name = word(cursor);
+  let name = readWord(cursor);
   // An action of an instance: `I!Next`.
-  while (name !== '' && take(cursor, '!')) name += `!${word(cursor)}`;
+  while (name !== '' && consume(cursor, '!')) name += `!${readWord(cursor)}`;
   if (name === '' || name.endsWith('!')) throw unexpected(cursor, 'the name of an action');
-  if (cursor.at === label.length) return { name, parameters: undefined };
+  if (cursor.offset === label.length) return { name, parameters: undefined };
   const parameters: TlaValue[] = [];
-  if (!take(cursor, '(')) throw unexpected(cursor, '"("');
+  if (!consume(cursor, '(')) throw unexpected(cursor, '"("');
   for (;;) {
     parameters.push(readValue(cursor));
-    skipBlanks(cursor);
-    if (take(cursor, ')')) break;
-    if (!take(cursor, ',')) throw unexpected(cursor, '"," or ")"');
+    skipWhitespace(cursor);
+    if (consume(cursor, ')')) break;
+    if (!consume(cursor, ',')) throw unexpected(cursor, '"," or ")"');
   }
-  if (cursor.at < label.length) throw unexpected(cursor, 'the end of the label');
+  if (cursor.offset < label.length) throw unexpected(cursor, 'the end of the label');
   return { name, parameters };
 }

@@ -1,30 +1,28 @@
 import { strictDecoder, utf8 } from './decode-text.js';
 import { InputError } from './error.js';
 
-/**
- * The input of every reader: the bytes of a file (UTF-8, not compressed) or its text, in pieces of any size.
- */
+/** The input of the streaming readers: a file's uncompressed UTF-8 bytes or its text, in chunks of any size. */
 export type Chunks = Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
 
-/** Options of every reader. */
+/** Options common to the streaming readers. */
 export interface ReadOptions {
-  /** The file's name, for messages. */
+  /** The file name, for error messages. */
   readonly file?: string | undefined;
 }
 
-/** No line that TLC writes comes near this; a file without newlines is refused before it fills the memory. */
-const longestLine = 128 * 1024 * 1024;
+/** Far longer than any line that TLC writes. It rejects a file without newlines before it exhausts memory. */
+const maxLineBytes = 128 * 1024 * 1024;
 
 const newline = 10;
 
 /**
- * The bytes of a file in blocks that end behind a newline; only the last one may not. A byte order mark at the beginning
- * is left out. A block is good until the next is asked for.
+ * Regroups chunks into blocks that end with a newline (except possibly the last), and strips a byte-order mark. A block
+ * is valid only until the next one is requested.
  *
- * @throws InputError for a line that is too long
+ * @throws InputError if a line is too long
  */
 export async function* byteBlocks(chunks: Chunks, file: string | undefined): AsyncGenerator<Uint8Array> {
-  // All blocks are parts of one array that is always of one class: what reads them is compiled for that.
+  // Every block is a view of one plain Uint8Array, which keeps the consumers monomorphic.
   let buffer = new Uint8Array(64 * 1024);
   let length = 0;
   let first = true;
@@ -37,26 +35,26 @@ export async function* byteBlocks(chunks: Chunks, file: string | undefined): Asy
     }
     buffer.set(bytes, length);
     const end = length + bytes.length;
-    // The bytes from before have no newline.
-    const found = bytes.lastIndexOf(newline);
-    const cut = found < 0 ? 0 : length + found + 1;
-    length = end - cut;
-    if (length > longestLine) throw new InputError('long-line', 'A line is longer than 128 MB.', { file });
-    if (cut === 0) continue;
-    yield buffer.subarray(first ? markLength(buffer, cut) : 0, cut);
+    // Search only the new chunk: the buffered bytes contain no newline.
+    const newlineIndex = bytes.lastIndexOf(newline);
+    const blockEnd = newlineIndex < 0 ? 0 : length + newlineIndex + 1;
+    length = end - blockEnd;
+    if (length > maxLineBytes) throw new InputError('long-line', 'A line is longer than 128 MB.', { file });
+    if (blockEnd === 0) continue;
+    yield buffer.subarray(first ? bomLength(buffer, blockEnd) : 0, blockEnd);
     first = false;
-    buffer.copyWithin(0, cut, end);
+    buffer.copyWithin(0, blockEnd, end);
   }
-  if (length > 0) yield buffer.subarray(first ? markLength(buffer, length) : 0, length);
+  if (length > 0) yield buffer.subarray(first ? bomLength(buffer, length) : 0, length);
 }
 
-function markLength(buffer: Uint8Array, length: number): number {
+function bomLength(buffer: Uint8Array, length: number): number {
   return length >= 3 && buffer[0] === 0xef && buffer[1] === 0xbb && buffer[2] === 0xbf ? 3 : 0;
 }
 
 /**
- * Calls `visit` for each line of a file. The line is the part of `block` from `start` to `end`, so that what
- * looks at a few characters of it need not copy it; `line` counts from 1.
+ * Calls `visit` for each line of a file. The line is passed as a range of `block`, so that the callback can inspect it
+ * without copying. Lines are numbered from 1.
  *
  * @returns the number of lines
  * @throws InputError if the file is empty or not UTF-8
@@ -72,9 +70,9 @@ export async function eachLine(
     const block = decode(bytes);
     if (block === undefined) throw notUtf8(file);
     for (let start = 0; start < block.length; ) {
-      const found = block.indexOf('\n', start);
-      const next = found < 0 ? block.length : found;
-      // TLC on Windows ends lines with a carriage return too, and some editors leave blanks.
+      const newlineIndex = block.indexOf('\n', start);
+      const next = newlineIndex < 0 ? block.length : newlineIndex;
+      // Trim the carriage return that TLC writes on Windows, and trailing whitespace left by editors.
       let end = next;
       while (end > start && isBlank(block.charCodeAt(end - 1))) end -= 1;
       line += 1;
@@ -94,7 +92,7 @@ export function emptyFile(file: string | undefined): InputError {
   return new InputError('empty', 'The file is empty: TLC wrote nothing, or was stopped.', { file });
 }
 
-/** The error for bytes that are not text. */
+/** The error for input that is not valid UTF-8. */
 export function notUtf8(file: string | undefined): InputError {
   const message = 'This is not UTF-8 text: run TLC with LC_ALL=C.UTF-8, and gunzip what is compressed.';
   return new InputError('encoding', message, { file });

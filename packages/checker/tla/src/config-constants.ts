@@ -1,9 +1,16 @@
-import { foreignCharacter, InputError, type Place } from './error.js';
+import {
+  ConfigCursor,
+  type ConfigToken,
+  describeToken,
+  stringContent,
+  unexpectedToken,
+} from './config-tokenizer.js';
+import { InputError, type Place } from './error.js';
 import { set } from './make-values.js';
-import { deepest } from './parse-value.js';
+import { maxValueDepth } from './parse-value.js';
 import { key, modelValue, TlaSet, type TlaValue } from './tla-value.js';
 
-/** `Constant <- Operator`, or `Constant <- [Module] Operator`: a definition that stands in for another. */
+/** `Constant <- Operator` or `Constant <- [Module] Operator`: overrides a definition. */
 export interface Substitution {
   readonly constant: string;
   readonly operator: string;
@@ -11,7 +18,7 @@ export interface Substitution {
   readonly place: Place;
 }
 
-/** One entry of a CONSTANT section. `Name <- TRUE` is a replacement that has a value. */
+/** One entry of a CONSTANT section. `Name <- TRUE` is a substitution that has a value. */
 type ConstantEntry =
   | Substitution
   | (Pick<Substitution, 'constant' | 'place'> & {
@@ -25,11 +32,14 @@ export interface ConstantsDraft {
   /** The entry in effect for each name, or for each name and module. */
   readonly entries: Map<string, ConstantEntry>;
   readonly warnings: string[];
-  /** Where each name first stands. */
+  /** The location of the first occurrence of each name. */
   readonly places: Map<string, Place>;
 }
 
-/** Reads `Name = value`, `Name <- Operator` or `Name <- [Module] Operator`; an operator or `I!Name` may stand for the name. */
+/**
+ * Reads `Name = value`, `Name <- Operator` or `Name <- [Module] Operator`. The name may also be an operator symbol or
+ * `I!Name`.
+ */
 export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void {
   const first = cursor.next();
   const { type, place } = first;
@@ -38,39 +48,39 @@ export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void 
   while (cursor.skip('!')) name += `!${cursor.next().text}`;
   if (!draft.places.has(name)) draft.places.set(name, place);
   const sign = cursor.peek();
-  const isReplaced = cursor.skip('<-');
-  if (!isReplaced && sign.type === 'symbol' && sign.text === '(') {
+  const isSubstitution = cursor.skip('<-');
+  if (!isSubstitution && sign.type === 'symbol' && sign.text === '(') {
     const message = `assigning to ${name}(...) is not supported: define an operator in the module and write ${name} <- Operator.`;
     throw new InputError('cfg', message, sign.place);
   }
-  if (!isReplaced && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" behind ${name}`);
-  // `Name = [Module]value` gives a name of that module a model value, which a constant of the root has too.
-  const isOfModule = cursor.skip('[');
-  if (isReplaced || isOfModule) readSubstitution(cursor, name, place, isOfModule, draft);
+  if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" behind ${name}`);
+  // `Name = [Module]value` gives a name in that module a model value that a constant of the root module also has.
+  const hasModule = cursor.skip('[');
+  if (isSubstitution || hasModule) readSubstitution(cursor, name, place, hasModule, draft);
   else
     addEntry(
-      { constant: name, module: undefined, value: readWholeValue(cursor, name), sign: '=', place },
+      { constant: name, module: undefined, value: readCompleteValue(cursor, name), sign: '=', place },
       draft,
     );
 }
 
-/** @param isOfModule whether the name of a module comes next, as in `[Module] Operator` */
+/** @param hasModule whether a module name follows, as in `[Module] Operator` */
 function readSubstitution(
   cursor: ConfigCursor,
   constant: string,
   place: Place,
-  isOfModule: boolean,
+  hasModule: boolean,
   draft: ConstantsDraft,
 ): void {
-  const module = isOfModule ? cursor.next().text : undefined;
-  if (isOfModule && !cursor.skip(']')) throw unexpectedToken(cursor.peek(), '"[Module]"');
-  const by = cursor.next();
-  const { type, text: operator } = by;
+  const module = hasModule ? cursor.next().text : undefined;
+  if (hasModule && !cursor.skip(']')) throw unexpectedToken(cursor.peek(), '"[Module]"');
+  const token = cursor.next();
+  const { type, text: operator } = token;
   const isName = type === 'word' || (type === 'symbol' && !/^[[\](){},=!]$|^<[-<]$|^>>$/.test(operator));
-  if (!isName) throw unexpectedToken(by, 'the name of an operator');
-  const truth = module === undefined ? booleans.get(operator) : undefined;
-  if (truth === undefined) addEntry({ constant, operator, module, place }, draft);
-  else addEntry({ constant, module: undefined, value: truth, sign: '<-', place }, draft);
+  if (!isName) throw unexpectedToken(token, 'the name of an operator');
+  const booleanValue = module === undefined ? booleans.get(operator) : undefined;
+  if (booleanValue === undefined) addEntry({ constant, operator, module, place }, draft);
+  else addEntry({ constant, module: undefined, value: booleanValue, sign: '<-', place }, draft);
 }
 
 /**
@@ -83,7 +93,7 @@ function addEntry(entry: ConstantEntry, { entries, warnings }: ConstantsDraft): 
   const [used, ignored] = isAssignment(entry) && !isAssignment(earlier) ? [earlier, entry] : [entry, earlier];
   entries.set(id, used);
   if (entryText(used) === entryText(ignored)) return;
-  const [first, second] = [used, ignored].map((one) => `\`${entryText(one)}\` on line ${one.place.line}`);
+  const [first, second] = [used, ignored].map((item) => `\`${entryText(item)}\` on line ${item.place.line}`);
   warnings.push(`the cfg file gives ${entry.constant} twice: as in TLC, ${first} overrides ${second}`);
 }
 
@@ -96,13 +106,13 @@ function entryText(entry: ConstantEntry): string {
   return `${entry.constant} <- ${entry.module === undefined ? '' : `[${entry.module}] `}${entry.operator}`;
 }
 
-/** A value, behind which nothing may stand that belongs to it: TLC reads `1` of `1..3`, and stumbles over the rest. */
-function readWholeValue(cursor: ConfigCursor, name: string): TlaValue {
+/** Reads a value and rejects a continuation of it. Given `1..3`, TLC reads `1` and fails on the rest. */
+function readCompleteValue(cursor: ConfigCursor, name: string): TlaValue {
   const value = readValue(cursor, name);
-  const [after, then] = [cursor.peek(), cursor.peek(1)];
-  // A symbol may be the next name, as in `+ <- Plus`.
-  if (after.type === 'symbol' && !(then.type === 'symbol' && /^(?:=|<-)$/.test(then.text)))
-    throw noValue(after, name);
+  const [after, afterNext] = [cursor.peek(), cursor.peek(1)];
+  // A symbol may be the next entry's name, as in `+ <- Plus`.
+  if (after.type === 'symbol' && !(afterNext.type === 'symbol' && /^(?:=|<-)$/.test(afterNext.text)))
+    throw invalidValue(after, name);
   return value;
 }
 
@@ -121,9 +131,9 @@ function readValue(cursor: ConfigCursor, name: string, depth = 0): TlaValue {
     if (number === (number | 0)) return number;
     throw new InputError('cfg', `${name}: ${text} is beyond 32 bits, which TLC's integers have`, place);
   }
-  if (type !== 'symbol' || text !== '{') throw noValue(token, name);
-  if (depth > deepest)
-    throw new InputError('too-deep', `The value is nested deeper than ${deepest} levels.`, place);
+  if (type !== 'symbol' || text !== '{') throw invalidValue(token, name);
+  if (depth > maxValueDepth)
+    throw new InputError('too-deep', `The value is nested deeper than ${maxValueDepth} levels.`, place);
   const elements: TlaValue[] = [];
   if (cursor.skip('}')) return set(elements);
   do elements.push(readValue(cursor, name, depth + 1));
@@ -132,144 +142,25 @@ function readValue(cursor: ConfigCursor, name: string, depth = 0): TlaValue {
   return set(elements);
 }
 
-function noValue(token: ConfigToken, name: string): InputError {
-  const has = 'a cfg file has numbers from 0 on, strings, TRUE, FALSE, names, and sets of these';
-  const way = `For any other value, define an operator in the module and write ${name} <- Operator`;
-  return new InputError('cfg', `${inWords(token)} cannot stand here: ${has}. ${way}.`, token.place);
+function invalidValue(token: ConfigToken, name: string): InputError {
+  const allowed = 'a cfg file has numbers from 0 on, strings, TRUE, FALSE, names, and sets of these';
+  const advice = `For any other value, define an operator in the module and write ${name} <- Operator`;
+  return new InputError(
+    'cfg',
+    `${describeToken(token)} cannot stand here: ${allowed}. ${advice}.`,
+    token.place,
+  );
 }
 
 /**
- * The text of a value in a cfg file; undefined if none can say it. Strings are raw there: what stands between the quotes is the
- * string, its backslashes too.
+ * Formats a value for a cfg file, or returns undefined if the cfg syntax cannot express it. Strings in cfg files are
+ * raw: backslashes between the quotes are part of the string.
  */
 export function configValue(value: TlaValue): string | undefined {
-  if (typeof value === 'string') return stringOfConfig.test(value) ? `"${value}"` : undefined;
+  if (typeof value === 'string') return stringContent.test(value) ? `"${value}"` : undefined;
   if (typeof value === 'boolean' || typeof value === 'symbol') return key(value);
   if (typeof value === 'number') return value >= 0 && value === (value | 0) ? String(value) : undefined;
   if (!(value instanceof TlaSet)) return undefined;
   const elements = value.elements.map(configValue);
   return elements.includes(undefined) ? undefined : `{${elements.join(', ')}}`;
-}
-
-/** A word, string or symbol of a cfg file. */
-export interface ConfigToken {
-  readonly type: 'word' | 'number' | 'string' | 'symbol' | 'end';
-  /** As it stands in the file; of a string, what is between its quotes. */
-  readonly text: string;
-  readonly place: Place;
-}
-
-/** The characters that may stand between the quotes of a string. */
-const stringOfConfig: RegExp = /^(?:[^"\\\r\n]|\\[ntrf\\"])*$/;
-
-const alternatives = [
-  // Some editors put in blanks that TLC does not know: it stops reading there, without a word.
-  /(?<blank>[\s\u0085\u200b\u2060\ufeff]+|\\\*[^\r\n]*)/,
-  /(?<opening>\(\*)/,
-  /"(?<string>(?:[^"\\\r\n]|\\[ntrf\\"])*)"/,
-  /(?<quote>")/,
-  /(?<number>\d+)(?!\w)/,
-  /(?<word>\w+|[ℕℤℝ])/,
-  // Symbols that a cfg file may replace, as in `+ <- Plus` and `\o <- Append`. Some have several characters.
-  /(?<symbol>\\[A-Za-z]+|-\+->|::=|\.\.\.?|<=>|=<|=>|==|<=|>=|<-|<<|>>|\/[\\=]|\\\/|:[=>]|<:|~>|\|[-=]|[-=]\||->|-\.|@@)/,
-  /(?<double>\+\+|--|\*\*|\/\/|\^\^|%%|&&|\|\||##|\$\$|\?\?|!!|[ -~])/,
-];
-
-const pattern = new RegExp(alternatives.map(({ source }) => source).join('|'), 'uy');
-
-/**
- * The tokens of a cfg file, and at last its end.
- *
- * @throws InputError `cfg` at a comment or string that is not closed, and at a character that no cfg file has
- */
-function configTokens(text: string, file: string | undefined): readonly ConfigToken[] {
-  const tokens: ConfigToken[] = [];
-  const placeOf = places(text, file);
-  let at = 0;
-  while (at < text.length) {
-    pattern.lastIndex = at;
-    const groups = pattern.exec(text)?.groups;
-    const place = placeOf(at);
-    if (groups === undefined) {
-      throw new InputError(
-        'cfg',
-        foreignCharacter(String.fromCodePoint(text.codePointAt(at) as number)),
-        place,
-      );
-    }
-    if (groups['quote'] !== undefined) {
-      const message =
-        'A string is not closed in its line, or has a backslash before something else than n, t, r, f, " and \\.';
-      throw new InputError('cfg', message, place);
-    }
-    const end = groups['opening'] === undefined ? pattern.lastIndex : endOfComment(text, at);
-    if (end === undefined) throw new InputError('cfg', 'A comment is not closed: "*)" is missing.', place);
-    at = end;
-    const { word, number, string, symbol = groups['double'] } = groups;
-    if (word !== undefined) tokens.push({ type: 'word', text: word, place });
-    else if (number !== undefined) tokens.push({ type: 'number', text: number, place });
-    else if (string !== undefined) tokens.push({ type: 'string', text: string, place });
-    else if (symbol !== undefined) tokens.push({ type: 'symbol', text: symbol, place });
-  }
-  return [...tokens, { type: 'end', text: '', place: placeOf(text.length) }];
-}
-
-/** The end of a comment in parentheses, which may hold others; undefined if it is not closed. */
-export function endOfComment(text: string, start: number): number | undefined {
-  let depth = 0;
-  for (const { 0: mark, index } of text.slice(start).matchAll(/\(\*|\*\)/g)) {
-    depth += mark === '(*' ? 1 : -1;
-    if (depth === 0) return start + index + mark.length;
-  }
-  return undefined;
-}
-
-function places(text: string, file: string | undefined): (at: number) => Place {
-  const lineEnd = /\r\n?|\n/g;
-  let [line, start, next] = [1, 0, lineEnd.exec(text)];
-  return (at) => {
-    for (; next !== null && next.index < at; next = lineEnd.exec(text)) {
-      line += 1;
-      start = lineEnd.lastIndex;
-    }
-    return { file, line, column: at - start + 1 };
-  };
-}
-
-/** Goes through the tokens of a cfg file. The last one, its end, is never passed. */
-export class ConfigCursor {
-  readonly tokens: readonly ConfigToken[];
-  #at = 0;
-
-  constructor(text: string, file: string | undefined) {
-    this.tokens = configTokens(text, file);
-  }
-
-  /** The token that follows, or one behind it. */
-  peek(ahead = 0): ConfigToken {
-    return this.tokens[Math.min(this.#at + ahead, this.tokens.length - 1)] as ConfigToken;
-  }
-
-  next(): ConfigToken {
-    const token = this.peek();
-    if (token.type !== 'end') this.#at += 1;
-    return token;
-  }
-
-  /** Passes over a symbol, if it is the one that follows. */
-  skip(symbol: string): boolean {
-    const { type, text } = this.peek();
-    const isNext = type === 'symbol' && text === symbol;
-    if (isNext) this.#at += 1;
-    return isNext;
-  }
-}
-
-function inWords({ type, text }: ConfigToken): string {
-  if (type === 'end') return 'the end';
-  return type === 'string' ? `"${text}"` : text;
-}
-
-export function unexpectedToken(token: ConfigToken, expected: string): InputError {
-  return new InputError('syntax', `Expected ${expected}, found ${inWords(token)}.`, token.place);
 }

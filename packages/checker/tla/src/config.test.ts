@@ -5,7 +5,7 @@ import {
   configValue,
   exactExport,
   InputError,
-  describe as inWords,
+  describe as formatError,
   key,
   parseConfig,
   set,
@@ -19,8 +19,8 @@ function check(name: string): Promise<unknown> {
   return failure(() => exactExport(parseConfig(fixture(`${name}.cfg`), name)));
 }
 
-describe('cfg files', () => {
-  test('a model with all there is', () => {
+describe('parseConfig', () => {
+  test('parses every kind of section', () => {
     const config = parseConfig(
       `(* A model (* of two *)
           acceptors *)
@@ -82,7 +82,7 @@ describe('cfg files', () => {
     expect(config.places.get('Acceptor')).toEqual({ file: 'MC.cfg', line: 4, column: 10 });
   });
 
-  test('INIT and NEXT; deadlock is checked unless the file says otherwise', () => {
+  test('parses INIT and NEXT, and checks for deadlock by default', () => {
     expect(parseConfig('INIT Init NEXT Next')).toMatchObject({
       init: 'Init',
       next: 'Next',
@@ -91,7 +91,7 @@ describe('cfg files', () => {
     expect(parseConfig('').constants).toEqual({});
   });
 
-  test('of Windows, marked as UTF-8', () => {
+  test('accepts CRLF line endings and a byte-order mark', () => {
     const text = '\ufeffCONSTANT X = 2147483647\r\nSPECIFICATION Spec\r\n';
     expect(parseConfig(text)).toMatchObject({ constants: { X: 2147483647 }, specification: 'Spec' });
   });
@@ -106,12 +106,12 @@ describe('cfg files', () => {
     ]);
   });
 
-  test('SYMMETRY and VIEW are refused for exports', async () => {
+  test('exactExport rejects SYMMETRY and VIEW', async () => {
     expect(await check('ConL')).toBeUndefined();
-    expect(inWords((await check('ConS')) as InputError)).toBe(
+    expect(formatError((await check('ConS')) as InputError)).toBe(
       'ConS:6:10: With SYMMETRY Sym, a graph leads to states that stand for others: export without it.',
     );
-    expect(inWords((await check('ConV')) as InputError)).toMatch(/^ConV:6:6: With VIEW Vw, /u);
+    expect(formatError((await check('ConV')) as InputError)).toMatch(/^ConV:6:6: With VIEW Vw, /u);
   });
 
   // The expected values are those that TLC 2.18 shows with PrintT.
@@ -126,14 +126,14 @@ describe('cfg files', () => {
     ['(* a (* b *) *) X \\* c\r = (* d *) 1', '1'],
     ['X <- FALSE', 'FALSE'],
     ['X = 1 CONSTANTS CONSTANT X = 1', '1'],
-    // TLC reads nothing behind these blanks, and says nothing.
+    // TLC silently ignores everything after these spaces.
     ['\u00a0X\u00a0=\u202f1\f', '1'],
-  ])('%j is a value', (text, value) => {
+  ])('parses the value in %j', (text, value) => {
     expect(constants(parseConfig(`CONSTANT ${text}\nINIT Init`))).toEqual({ X: value });
     expect(parseConfig(`CONSTANT ${text}\nINIT Init`).init).toBe('Init');
   });
 
-  test('operators, and names of instances, are replaced like others', () => {
+  test('substitutes operator symbols and names in instances', () => {
     const config = parseConfig(
       'CONSTANT + <- Plus \\o <- [M] ++ I ! N = 3 I!J!K<-Two Two <- Three Two <- Three None = [M] NoValue',
     );
@@ -152,7 +152,7 @@ describe('cfg files', () => {
     ]);
   });
 
-  test('a definition may be called like a keyword; later versions of TLC have several postconditions', () => {
+  test('accepts definitions named like keywords, and several postconditions', () => {
     const config = parseConfig('INIT INIT NEXT NEXT POSTCONDITIONS A B');
     expect(config).toMatchObject({
       init: 'INIT',
@@ -162,7 +162,7 @@ describe('cfg files', () => {
     });
   });
 
-  test('a value is written as it is read, if a cfg file can say it', () => {
+  test('configValue round-trips the values that a cfg file can express', () => {
     for (const text of ['"a\\"b\\\\n"', '{TRUE, a, {3}}']) {
       expect(configValue(parseConfig(`CONSTANT X = ${text}`).constants['X'] as TlaValue)).toBe(text);
     }
@@ -178,18 +178,20 @@ describe('cfg files', () => {
     ['X <- TRUE', 'X = FALSE', 'first'],
     ['X <- A', 'X <- TRUE', 'second'],
     ['X <- [M] A', 'X <- [M] B', 'second'],
-  ])('of %s and %s, the %s takes effect, with a warning', (first, second, winner) => {
+  ])('given %s and %s, the %s takes effect, with a warning', (first, second, winner) => {
     const { constants, substitutions, warnings } = parseConfig(`CONSTANT ${first}\n${second}`);
     const used = winner === 'first' ? first : second;
     const alone = parseConfig(`CONSTANT ${used}`);
     expect(constants).toEqual(alone.constants);
-    expect(substitutions.map((one) => one.operator)).toEqual(alone.substitutions.map((one) => one.operator));
+    expect(substitutions.map((entry) => entry.operator)).toEqual(
+      alone.substitutions.map((entry) => entry.operator),
+    );
     expect(warnings).toEqual([
       expect.stringContaining(`\`${used}\` on line ${winner === 'first' ? 1 : 2} overrides`),
     ]);
   });
 
-  test('a repeated entry is not a warning', () => {
+  test('does not warn about an identical repeated entry', () => {
     expect(parseConfig('CONSTANT X = {1, 2} Y <- A X = {2, 1} Y <- A').warnings).toBeUndefined();
   });
 
@@ -228,10 +230,10 @@ describe('cfg files', () => {
     ['CONSTANT X = \u201coff\u201d', '1:14: here stands a curly quotation mark, \u201c (U+201C): write "'],
     ['INIT \u001b[31m', '1:6: here stands U+001B, which may be in strings and comments only'],
     [`CONSTANT X = ${'{'.repeat(502)}`, '1:515: The value is nested deeper than 500 levels.'],
-  ])('%j is refused', async (text, message) => {
+  ])('rejects %j', async (text, message) => {
     const error = await failure(() => parseConfig(text, 'x.cfg'));
     expect(error).toBeInstanceOf(InputError);
-    expect(inWords(error as InputError)).toBe(`x.cfg:${message}`);
+    expect(formatError(error as InputError)).toBe(`x.cfg:${message}`);
   });
 });
 
@@ -240,7 +242,7 @@ describe('a cfg section in a module file', () => {
   const section = (name: string, init: string): string =>
     `---- CONFIG ${name} ----\nINIT ${init}\n====\nNotes.\n`;
 
-  test('is found by the name of the file, and keeps its line numbers', () => {
+  test('is selected by the file name, and keeps its line numbers', () => {
     const { init, places } = parseConfig(module + section('Other', 'A') + section('M', 'B'), 'specs/M.tla');
     expect(init).toBe('B');
     expect(places.get('B')).toMatchObject({ file: 'specs/M.tla', line: 9 });

@@ -1,15 +1,9 @@
-import {
-  ConfigCursor,
-  type ConfigToken,
-  type ConstantsDraft,
-  readConstant,
-  type Substitution,
-  unexpectedToken,
-} from './config-constants.js';
+import { type ConstantsDraft, readConstant, type Substitution } from './config-constants.js';
+import { ConfigCursor, type ConfigToken, unexpectedToken } from './config-tokenizer.js';
 import { InputError, type Place } from './error.js';
 import type { TlaValue } from './tla-value.js';
 
-/** A model, as a cfg file of TLC describes it. Names are not looked up: that needs the module. */
+/** A parsed TLC cfg file. Names are not resolved, because that requires the module. */
 export interface Config {
   /** The constants that are assigned values, by name. */
   readonly constants: { readonly [name: string]: TlaValue };
@@ -24,28 +18,28 @@ export interface Config {
   readonly symmetry: string | undefined;
   readonly view: string | undefined;
   readonly alias: string | undefined;
-  /** TLC evaluates it now and then while it works, to print something. */
+  /** `_PERIODIC`: an operator that TLC evaluates periodically during the search, typically to print something. */
   readonly periodic?: string | undefined;
   readonly postcondition: string | undefined;
-  /** All of them: later versions of TLC take several. */
+  /** All postconditions. Later versions of TLC accept several. */
   readonly postconditions?: readonly string[];
-  /** Whether a state without a step is an error; it is unless the file says otherwise. */
+  /** Whether a state without successors is an error. Defaults to true. */
   readonly checkDeadlock: boolean;
-  /** Where each constant is assigned, and each name stands, for messages. */
+  /** The source location of each constant and name, for error messages. */
   readonly places: ReadonlyMap<string, Place>;
-  /** The file, for messages, if it was named. */
+  /** The file name, if one was given. */
   readonly file?: string | undefined;
-  /** The names and strings of the file in the order of its text, by which TLC orders model values and strings. */
+  /** The identifiers and strings in order of first occurrence, which is how TLC orders model values and strings. */
   readonly texts?: readonly string[];
   /** Likely mistakes that TLC accepts, such as two different values for one constant. */
   readonly warnings?: readonly string[];
 }
 
 /**
- * Refuses a model whose graph does not say what the specification allows: with SYMMETRY and with VIEW, TLC
- * takes states for one another, and steps lead to whichever of them it met first.
+ * Asserts that the model's state graph can be exported exactly. With SYMMETRY or VIEW, TLC merges states, and
+ * transitions lead to whichever representative it found first.
  *
- * @throws InputError if the cfg has either
+ * @throws InputError if the cfg has SYMMETRY or VIEW
  */
 export function exactExport({ symmetry, view, places }: Config): void {
   const [keyword, name] = symmetry === undefined ? ['VIEW', view] : ['SYMMETRY', symmetry];
@@ -81,7 +75,7 @@ const sections: ReadonlyMap<string, Section> = new Map(
   ),
 );
 
-/** Of later versions of TLC. Nothing here does what they ask for. */
+/** Keywords of later TLC versions that are not implemented. */
 const unsupported = new Set(['_POSSIBLE', '_RL_REWARD']);
 
 const isKeyword = ({ type, text }: ConfigToken): boolean =>
@@ -93,12 +87,12 @@ interface Draft extends ConstantsDraft {
 }
 
 /**
- * Reads a cfg file as TLC does. Where TLC stops reading without a word (at a character that it does not know, in a comment
- * that is not closed), the file is refused.
+ * Parses a cfg file as TLC does, but rejects input at which TLC silently stops reading, such as an unknown character or
+ * an unterminated comment.
  *
- * @param file the file's name, for messages. Of a `.tla` file, only the `---- CONFIG Name ----` section is read.
- * @throws InputError at the line that is not understood, gives a constant a value that a cfg file cannot say, or
- *   says twice what may be said once
+ * @param file the file name, for error messages. In a `.tla` file, only the `---- CONFIG Name ----` section is read.
+ * @throws InputError for a syntax error, a value that the cfg syntax cannot express, or a repeated keyword that may
+ * occur only once
  */
 export function parseConfig(text: string, file?: string): Config {
   const cursor = new ConfigCursor(file?.endsWith('.tla') ? embeddedConfig(text, file) : text, file);
@@ -112,16 +106,16 @@ export function parseConfig(text: string, file?: string): Config {
   while (cursor.peek().type !== 'end') readSection(cursor, draft);
   const { lists, names, warnings, places } = draft;
   const entries = [...draft.entries.values()];
-  const other = names.get('init') ?? names.get('next');
-  if (names.has('specification') && other !== undefined) {
+  const initOrNext = names.get('init') ?? names.get('next');
+  if (names.has('specification') && initOrNext !== undefined) {
     const message = 'SPECIFICATION stands beside INIT or NEXT: the model is either the one or the other.';
-    throw new InputError('cfg', message, places.get(other));
+    throw new InputError('cfg', message, places.get(initOrNext));
   }
   return {
     constants: Object.fromEntries(
-      entries.flatMap((one) => ('value' in one ? [[one.constant, one.value]] : [])),
+      entries.flatMap((entry) => ('value' in entry ? [[entry.constant, entry.value]] : [])),
     ),
-    substitutions: entries.filter((one) => 'operator' in one),
+    substitutions: entries.filter((entry) => 'operator' in entry),
     specification: names.get('specification'),
     init: names.get('init'),
     next: names.get('next'),
@@ -134,7 +128,7 @@ export function parseConfig(text: string, file?: string): Config {
     checkDeadlock: names.get('checkDeadlock') !== 'FALSE',
     places,
     file,
-    texts: textsOf(cursor.tokens),
+    texts: distinctWords(cursor.tokens),
     ...(warnings.length > 0 && { warnings }),
   };
 }
@@ -143,7 +137,7 @@ export function parseConfig(text: string, file?: string): Config {
 function embeddedConfig(text: string, file: string): string {
   const name = file.replace(/^.*[\\/]|\.tla$/g, '');
   const header = [...text.matchAll(/^-{4,}[ \t]*CONFIG[ \t]+(\w+)[ \t]*-{4,}/gm)].find(
-    (one) => one[1] === name,
+    (match) => match[1] === name,
   );
   if (header === undefined) {
     throw new InputError('cfg', `the file has no "---- CONFIG ${name} ----" section.`, { file });
@@ -153,7 +147,7 @@ function embeddedConfig(text: string, file: string): string {
   return text.slice(0, start).replace(/[^\r\n]/g, '') + section;
 }
 
-function textsOf(tokens: readonly ConfigToken[]): readonly string[] {
+function distinctWords(tokens: readonly ConfigToken[]): readonly string[] {
   const texts = tokens.filter(({ type }) => type === 'word' || type === 'string');
   return [...new Set(texts.map(({ text }) => text))];
 }
@@ -166,19 +160,19 @@ function readSection(cursor: ConfigCursor, draft: Draft): void {
   const section = keyword.type === 'word' ? sections.get(keyword.text) : undefined;
   if (section === undefined) throw unexpectedToken(keyword, 'a keyword of a cfg file');
   if (section === 'constants') {
-    while (isWithin(cursor)) readConstant(cursor, draft);
+    while (sectionContinues(cursor)) readConstant(cursor, draft);
   } else if (isList(section, draft)) {
-    while (isWithin(cursor)) draft.lists[section].push(readName(cursor, draft));
+    while (sectionContinues(cursor)) draft.lists[section].push(readName(cursor, draft));
   } else {
     if (draft.names.has(section)) {
       const message = `${keyword.text} is given twice; TLC takes one.`;
       throw new InputError('cfg', message, keyword.place);
     }
-    draft.names.set(section, readOnly(cursor, keyword, section, draft));
+    draft.names.set(section, readSingleName(cursor, keyword, section, draft));
   }
 }
 
-function isWithin(cursor: ConfigCursor): boolean {
+function sectionContinues(cursor: ConfigCursor): boolean {
   const token = cursor.peek();
   return token.type !== 'end' && !isKeyword(token);
 }
@@ -187,16 +181,16 @@ function isList(section: Section, { lists }: Draft): section is ListField {
   return Object.hasOwn(lists, section);
 }
 
-/** The one name behind a keyword. It may look like a keyword, `INIT INIT`, where another keyword follows. */
-function readOnly(
+/** Reads the single name after a keyword. The name may itself be a keyword (`INIT INIT`) if another keyword follows. */
+function readSingleName(
   cursor: ConfigCursor,
   { text: keyword }: ConfigToken,
   section: NameField | 'checkDeadlock',
   draft: Draft,
 ): string {
   const token = cursor.peek();
-  const then = cursor.peek(1);
-  const isMissing = isKeyword(token) && !isKeyword(then) && then.type !== 'end';
+  const afterNext = cursor.peek(1);
+  const isMissing = isKeyword(token) && !isKeyword(afterNext) && afterNext.type !== 'end';
   if (token.type === 'end' || isMissing) throw unexpectedToken(token, `a name behind ${keyword}`);
   const name = readName(cursor, draft);
   if (section === 'checkDeadlock' && name !== 'TRUE' && name !== 'FALSE')

@@ -1,6 +1,6 @@
 import { InputError, type Place } from './error.js';
 
-// Of what Node and browsers have, but the libraries that this package is compiled against do not say.
+// Node and browsers provide these classes, but the `lib` that this package compiles against does not declare them.
 declare class TextDecoder {
   constructor(label: string, options: { readonly fatal: boolean; readonly ignoreBOM?: boolean });
   decode(bytes?: Uint8Array, options?: { readonly stream: boolean }): string;
@@ -9,26 +9,26 @@ declare class TextEncoder {
   encode(text: string): Uint8Array;
 }
 
-/** The bytes of a text in UTF-8. */
+/** Encodes a string as UTF-8. */
 export function utf8(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-/** How the characters of a text are written as bytes, and how many bytes at its start only say so. */
+/** A text encoding, and the length of the byte-order mark in bytes. */
 export interface TextEncoding {
   readonly name: 'utf-8' | 'utf-16le' | 'utf-16be' | 'utf-32';
-  readonly mark: number;
+  readonly bomLength: number;
 }
 
 /**
- * The encoding of a text, by its first bytes: four of them, or all that there are. Windows PowerShell writes UTF-16 where
- * `>` sends a command's output to a file. Without a mark, UTF-16 shows by the zero beside its first character: no text
- * that is read here begins with anything but ASCII and has a zero there.
+ * Detects the encoding from the first four bytes. Windows PowerShell writes UTF-16 when output is redirected with `>`.
+ * UTF-16 without a byte-order mark is recognized by a zero byte in its first character, because every supported input
+ * starts with ASCII.
  */
-export function encodingOf(start: Uint8Array): TextEncoding {
+export function detectEncoding(start: Uint8Array): TextEncoding {
   const first = Array.from(start.subarray(0, 4), (byte) => byte.toString(16).padStart(2, '0')).join('');
-  const [, name, mark] = encodings.find(([bytes]) => bytes.test(first)) ?? [/^/, 'utf-8', 0];
-  return { name, mark };
+  const [, name, bomLength] = encodings.find(([bytes]) => bytes.test(first)) ?? [/^/, 'utf-8', 0];
+  return { name, bomLength };
 }
 
 const encodings: readonly (readonly [first: RegExp, name: TextEncoding['name'], mark: number])[] = [
@@ -42,61 +42,61 @@ const encodings: readonly (readonly [first: RegExp, name: TextEncoding['name'], 
 ];
 
 /**
- * The text that a file's bytes are, without its byte-order mark: UTF-8, or UTF-16 as Windows writes it.
+ * Decodes a file as UTF-8 or UTF-16, and strips the byte-order mark.
  *
- * @param place the file, for the message
- * @throws InputError `encoding`, with the line of the first byte that is not text
+ * @param place the file, for error messages
+ * @throws InputError `encoding`, with the line of the first invalid byte
  */
 export function decodeText(bytes: Uint8Array, place: Place = {}): string {
-  const { name, mark } = encodingOf(bytes);
-  const content = bytes.subarray(mark);
+  const { name, bomLength } = detectEncoding(bytes);
+  const content = bytes.subarray(bomLength);
   if (name === 'utf-8') {
     const text = strictDecoder()(content);
     if (text === undefined) throw notUtf8Text(content, place);
     return text;
   }
-  const decode = wideDecoder(name, place);
+  const decode = utf16Decoder(name, place);
   return decode(content) + decode();
 }
 
 /**
- * Decodes a text that is not UTF-8 piece by piece. At the end it is called without one.
+ * Creates a streaming UTF-16 decoder. Call it without an argument to flush it.
  *
- * @throws InputError `encoding` for what is not read, and from the decoder for a character that is cut
+ * @throws InputError `encoding` for UTF-32; the decoder throws it for a truncated character
  */
-export function wideDecoder(name: TextEncoding['name'], place: Place): (bytes?: Uint8Array) => string {
-  if (name === 'utf-32') throw unreadable('This is UTF-32 text: save the file as UTF-8.', place);
+export function utf16Decoder(name: TextEncoding['name'], place: Place): (bytes?: Uint8Array) => string {
+  if (name === 'utf-32') throw encodingError('This is UTF-32 text: save the file as UTF-8.', place);
   const decoder = new TextDecoder(name, { fatal: true, ignoreBOM: true });
   return (bytes) => {
     try {
       return decoder.decode(bytes, { stream: bytes !== undefined });
     } catch {
       const message = 'This is UTF-16 text, and a character in it is cut: save the file again, as UTF-8.';
-      throw unreadable(message, place);
+      throw encodingError(message, place);
     }
   };
 }
 
-/** The error for bytes that are not UTF-8, which names the line and the byte where they stop being it. */
+/** Creates the error for invalid UTF-8, with the line and value of the first invalid byte. */
 function notUtf8Text(bytes: Uint8Array, place: Place): InputError {
-  // What stands for a byte that belongs to no character is written otherwise.
-  const written = new TextEncoder().encode(
+  // Invalid bytes decode to U+FFFD, so the re-encoded text first differs at the invalid sequence.
+  const reencoded = new TextEncoder().encode(
     new TextDecoder('utf-8', { fatal: false, ignoreBOM: true }).decode(bytes),
   );
-  let at = bytes.findIndex((byte, index) => byte !== written[index]);
-  while (((written[at] as number) & 0xc0) === 0x80) at -= 1;
+  let offset = bytes.findIndex((byte, index) => byte !== reencoded[index]);
+  while (((reencoded[offset] as number) & 0xc0) === 0x80) offset -= 1;
   const line = bytes
-    .subarray(0, at)
+    .subarray(0, offset)
     .reduce((count, byte) => (byte === 10 ? count + 1 : count), place.line ?? 1);
-  if (isCut(bytes))
-    return unreadable('The file ends in the middle of a character: it is cut.', { ...place, line });
-  const byte = (bytes[at] as number).toString(16).toUpperCase().padStart(2, '0');
+  if (isTruncated(bytes))
+    return encodingError('The file ends in the middle of a character: it is cut.', { ...place, line });
+  const byte = (bytes[offset] as number).toString(16).toUpperCase().padStart(2, '0');
   const message = `This is not UTF-8: line ${line} has the byte ${byte}, as a file in another code page has (Windows-1252, say). Save the file as UTF-8.`;
-  return unreadable(message, { ...place, line });
+  return encodingError(message, { ...place, line });
 }
 
-/** Whether nothing is wrong with a text but that its last character is not whole. */
-function isCut(bytes: Uint8Array): boolean {
+/** Whether the bytes are valid UTF-8, apart from an incomplete last character. */
+function isTruncated(bytes: Uint8Array): boolean {
   try {
     new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: true });
     return true;
@@ -105,11 +105,11 @@ function isCut(bytes: Uint8Array): boolean {
   }
 }
 
-function unreadable(message: string, place: Place): InputError {
+function encodingError(message: string, place: Place): InputError {
   return new InputError('encoding', message, place);
 }
 
-/** Decodes UTF-8 strictly: undefined for what is none. */
+/** Creates a UTF-8 decoder that returns undefined for invalid input. */
 export function strictDecoder(): (bytes: Uint8Array) => string | undefined {
   const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   return (bytes) => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { failure, fixture, pieces } from '../test/fixture.js';
+import { failure, fixture, fixtureChunks } from '../test/fixture.js';
 import {
   type Chunks,
   InputError,
-  describe as inWords,
+  describe as formatError,
   key,
   parseValue,
   readDump,
@@ -28,22 +28,23 @@ async function states(chunks: Chunks): Promise<string[]> {
   return result;
 }
 
-describe('plain dumps', () => {
+describe('readDump', () => {
   test.each([
     ['Val', 77],
     ['Lz', 14],
-  ])('%s is the same, whichever TLC wrote it', async (name, count) => {
+  ])('%s is the same for both TLC versions', async (name, count) => {
     const old = await states([fixture(`${name}-tlc174.dump`)]);
     expect(old).toHaveLength(count);
     expect(await states([fixture(`${name}-tlchead.dump`)])).toEqual(old);
-    for (const size of [1, 3, 100]) expect(await states(pieces(`${name}-tlc174.dump`, size))).toEqual(old);
+    for (const size of [1, 3, 100])
+      expect(await states(fixtureChunks(`${name}-tlc174.dump`, size))).toEqual(old);
   });
 
-  test('characters of several bytes', async () => {
-    expect((await states(pieces('ValU.dump', 1)))[9]).toBe('"unié中😀" & 9');
+  test('decodes multi-byte characters across chunk boundaries', async () => {
+    expect((await states(fixtureChunks('ValU.dump', 1)))[9]).toBe('"unié中😀" & 9');
   });
 
-  test('unevaluated sets are expanded', async () => {
+  test('expands unevaluated sets', async () => {
     const sizes: unknown[] = [];
     const read = stateReader();
     await readDump([fixture('Lz-tlc174.dump')], {
@@ -60,7 +61,7 @@ describe('plain dumps', () => {
     expect(sizes[13]).toBe(15);
   });
 
-  test('the last value of Val, which TLC wraps', async () => {
+  test('reads a value that TLC wrapped over several lines', async () => {
     const value =
       '[longfield |-> 1, anotherLongFieldName |-> {"aaaaaaaaaaaaaaaaaaaa", "bbbbbbbbbbbbbbbbbbbb", "cccccccccccccccccccccc"}, ' +
       'f |-> (1 :> "cccccccccccccccccccccccccc" @@ 5 :> "cccccccccccccccccccccccccc" @@ 7 :> "cccccccccccccccccccccccccc"), ' +
@@ -68,7 +69,7 @@ describe('plain dumps', () => {
     expect((await states([fixture('Val-tlc174.dump')])).at(-1)).toBe(`${key(parseValue(value))} & 76`);
   });
 
-  test('an editor may have left blanks, or taken the blank line at the end', async () => {
+  test('tolerates trailing whitespace and a missing final blank line', async () => {
     const found: string[] = [];
     await readDump(['\ufeffState 1: \r\nx = 1\t\r\n \r\nState 2:\nx = 2\n'], {
       state: (text) => found.push(text),
@@ -85,8 +86,8 @@ describe('plain dumps', () => {
       '5: The dump ends within state 2: TLC was stopped, or the file was cut.',
     ],
     ['State 1:\nx = 1', '2: The dump ends within state 1: TLC was stopped, or the file was cut.'],
-  ])('%j is refused', async (text, message) => {
+  ])('rejects %j', async (text, message) => {
     const error = await failure(() => readDump([text], { state: () => undefined }));
-    expect(inWords(error as InputError)).toBe(message);
+    expect(formatError(error as InputError)).toBe(message);
   });
 });

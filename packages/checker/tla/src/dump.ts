@@ -1,19 +1,20 @@
 import { type Chunks, eachLine, type ReadOptions } from './chunks.js';
 import { InputError, type Place } from './error.js';
 
-/** Receives a plain dump. */
+/** Callbacks of {@link readDump}. */
 export interface DumpHandler {
-  /** A state, as `stateReader` and `parseState` take it; its number counts from 1. */
+  /** Called for each state, numbered from 1. Pass `text` to `stateReader` or `parseState`. */
   state(text: string, number: number, place: Place): void;
 }
 
 const heading = /^State (\d+):$/;
 
 /**
- * Reads the file that TLC writes with `-dump FILE`: the distinct states, the initial ones first, no steps.
+ * Reads the file that TLC writes with `-dump FILE`. It lists the distinct states, initial states first, and has no
+ * transitions.
  *
  * @returns the number of states
- * @throws InputError if the file is empty, is not a dump, lacks a state, or ends within one
+ * @throws InputError if the file is empty, is not a dump, skips a state, or is truncated within a state
  */
 export async function readDump(
   chunks: Chunks,
@@ -23,15 +24,15 @@ export async function readDump(
   const { file } = options;
   let count = 0;
   let lines: string[] | undefined;
-  let begin = 0;
-  /** The line that has no end, as it has where a file was cut; 0 for none. */
-  let cut = 0;
+  let firstLine = 0;
+  /** The number of the line without a trailing newline, which indicates truncation; 0 if there is none. */
+  let unterminatedLine = 0;
   const fail = (message: string, line: number): never => {
     throw new InputError('dump', message, { file, line });
   };
   const last = await eachLine(chunks, file, (block, start, end, line) => {
     const text = block.slice(start, end);
-    if (block.indexOf('\n', end) < 0) cut = line;
+    if (block.indexOf('\n', end) < 0) unterminatedLine = line;
     if (lines === undefined) {
       if (text === '') return;
       const number = Number(heading.exec(text)?.[1]);
@@ -40,15 +41,15 @@ export async function readDump(
       if (number !== count)
         fail(`State ${number} stands where state ${count} must: something is missing.`, line);
       lines = [];
-      begin = line + 1;
+      firstLine = line + 1;
     } else if (text === '') {
-      handler.state(lines.join('\n'), count, { file, line: begin });
+      handler.state(lines.join('\n'), count, { file, line: firstLine });
       lines = undefined;
     } else lines.push(text);
   });
-  // Some editors take away the blank line at the end.
-  if (lines !== undefined && lines.length > 0 && cut === 0) {
-    handler.state(lines.join('\n'), count, { file, line: begin });
+  // Some editors remove the final blank line.
+  if (lines !== undefined && lines.length > 0 && unterminatedLine === 0) {
+    handler.state(lines.join('\n'), count, { file, line: firstLine });
   } else if (lines !== undefined)
     fail(`The dump ends within state ${count}: TLC was stopped, or the file was cut.`, last);
   return count;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { failure, fixture } from '../test/fixture.js';
 import {
   InputError,
-  describe as inWords,
+  describe as formatError,
   type Json,
   mapping,
   modelValue,
@@ -12,8 +12,8 @@ import {
   set,
 } from './index.js';
 
-describe('error traces', () => {
-  test('a lasso, with arguments', () => {
+describe('parseErrorTrace', () => {
+  test('reads a lasso with action arguments', () => {
     const trace = parseErrorTrace(fixture('BadL.json'));
     expect(trace.variables).toEqual(['x', 'o']);
     expect(trace.states.map((state) => state.values['x'])).toEqual([0, 0, 1, 0]);
@@ -32,19 +32,19 @@ describe('error traces', () => {
     expect(trace.loop).toBe(3);
   });
 
-  test('one that ends', () => {
+  test('reads a finite trace', () => {
     const trace = parseErrorTrace(fixture('BadP.json'));
     expect(trace).toMatchObject({ variables: ['x', 'o'], loop: undefined });
     expect(trace.states).toHaveLength(2);
   });
 
-  test('one whose states are as ALIAS makes them', () => {
+  test('reads states printed through an ALIAS', () => {
     const trace = parseErrorTrace(fixture('BadA.json'));
     expect(trace.variables).toEqual(['x', 'odd']);
     expect(trace.states[1]?.values).toEqual({ x: 1, odd: true });
   });
 
-  test.each(['BadA', 'BadL', 'BadP'])('%s in the shape of earlier versions', (name) => {
+  test.each(['BadA', 'BadL', 'BadP'])('reads %s in the format of earlier TLC versions', (name) => {
     const json = JSON.parse(fixture(`${name}.json`)) as { counterexample: object; vars: unknown };
     const trace = parseErrorTrace(fixture(`${name}.json`));
     expect(parseErrorTrace(JSON.stringify({ ...json.counterexample, vars: json.vars }))).toEqual(trace);
@@ -62,7 +62,7 @@ describe('error traces', () => {
     expect(await failure(() => parseErrorTrace(text, 'x'))).toMatchObject({ message, place: { file: 'x' } });
   });
 
-  test('a violation in the initial state', () => {
+  test('reads a violation in the initial state', () => {
     expect(parseErrorTrace('{"action":[],"state":[[1,{"x":0}]]}')).toMatchObject({
       variables: ['x'],
       steps: [],
@@ -89,14 +89,14 @@ describe('error traces', () => {
       'x: Expected a string (at $.action[0][1].name).',
     ],
     ['{"state":[[1,{}]],"action":[],"vars":["y"]}', 'x: State 1 lacks y (at $).'],
-  ])('%j is refused', async (text, message) => {
+  ])('rejects %j', async (text, message) => {
     const error = await failure(() => parseErrorTrace(text, 'x'));
     expect(error).toBeInstanceOf(InputError);
-    expect(inWords(error as InputError).startsWith(message), inWords(error as InputError)).toBe(true);
+    expect(formatError(error as InputError).startsWith(message), formatError(error as InputError)).toBe(true);
   });
 });
 
-describe('which values a trace may mean', () => {
+describe('resembles', () => {
   const table: readonly (readonly [value: string, json: Json, same: boolean])[] = [
     ['1', 1, true],
     ['1', 2, false],
@@ -129,7 +129,7 @@ describe('which values a trace may mean', () => {
     expect(resembles(parseValue(value), json)).toBe(same);
   });
 
-  test('whatever a value is made of here', () => {
+  test('does not depend on the representation of the value', () => {
     expect(resembles(mapping([[1, set([modelValue('a')])]]), [['a']])).toBe(true);
     expect(resembles(9007199254740993n, 9007199254740992)).toBe(true);
   });

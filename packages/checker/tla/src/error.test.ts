@@ -4,7 +4,7 @@ import { describe, expect, it, test } from 'vitest';
 import { whyUnreadable } from './error.js';
 import { isOutOfMemory } from './index.js';
 
-/** The error that is thrown. */
+/** Returns the error that `act` throws. */
 function thrownBy(act: () => unknown): unknown {
   try {
     return act();
@@ -13,24 +13,24 @@ function thrownBy(act: () => unknown): unknown {
   }
 }
 
-describe('memory has run out where', () => {
+describe('isOutOfMemory', () => {
   it.each<readonly [string, () => unknown]>([
     ['a string would be too long', () => 'ab'.repeat(2 ** 29)],
     ['an array would be too long', () => (Array.from<number>({ length: 1 }).length = 2 ** 33)],
-    ['there is no room for an array', () => new Float64Array(2 ** 40)],
-    ['a buffer cannot be one string', () => Buffer.alloc(2 ** 29 + 2 ** 20).toString('latin1')],
+    ['an array cannot be allocated', () => new Float64Array(2 ** 40)],
+    ['a buffer is too large for a string', () => Buffer.alloc(2 ** 29 + 2 ** 20).toString('latin1')],
   ])('%s', (_, act) => {
     expect(isOutOfMemory(thrownBy(act))).toBe(true);
   });
 
-  it('a recursion is no such thing, nor is a wrong number', () => {
+  it('is false for a stack overflow and for other range errors', () => {
     const deep = (): number => deep() + 1;
     expect(isOutOfMemory(thrownBy(deep))).toBe(false);
     expect(isOutOfMemory(thrownBy(() => ' '.repeat(-1)))).toBe(false);
   });
 });
 
-function whyNot(path: string): string {
+function readFailure(path: string): string {
   try {
     readFileSync(path);
   } catch (cause) {
@@ -45,10 +45,10 @@ test.each([
   ['index.ts/none.tla', 'there is no such file'],
   ['index.ts', 'it can be read'],
 ])('%s: %s', (name, why) => {
-  expect(whyNot(join(import.meta.dirname, name))).toBe(why);
+  expect(readFailure(join(import.meta.dirname, name))).toBe(why);
 });
 
-test('what is not known is told as it was thrown', () => {
+test('whyUnreadable passes unknown errors through', () => {
   expect(whyUnreadable(new Error('the disk is on fire'))).toBe('the disk is on fire');
   expect(whyUnreadable('a text')).toBe('a text');
 });

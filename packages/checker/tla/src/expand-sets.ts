@@ -2,15 +2,18 @@ import { InputError } from './error.js';
 import { set } from './make-values.js';
 import { key, TlaFunction, type TlaRecord, TlaSet, type TlaValue } from './tla-value.js';
 
-/** How much a text may expand to: TLC prints large sets unevaluated, and `SUBSET SUBSET 1..9` is a short text. */
+/**
+ * Limits the expansion of one value. TLC prints large sets unevaluated, and a short text such as `SUBSET SUBSET 1..9`
+ * is huge when expanded.
+ */
 export interface Budget {
-  /** Elements that may yet be made. */
+  /** The number of elements that may still be created. */
   elements: number;
-  /** Characters that their canonical forms may yet take. */
+  /** The number of characters that their keys may still use. */
   characters: number;
 }
 
-/** The error for a set that is too large; the place is added by the reader. */
+/** Charges a set to the budget, or throws if it is too large. The parser adds the source location. */
 function spend(budget: Budget, name: string, elements: number, charactersEach: number): void {
   if (elements > budget.elements || elements * (charactersEach + 8) > budget.characters) {
     const size = elements < Number.MAX_SAFE_INTEGER ? String(elements) : 'too many';
@@ -28,27 +31,27 @@ export function expandRange(low: number | bigint, high: number | bigint, budget:
   const elements =
     typeof low === 'number' && typeof high === 'number'
       ? Array.from({ length: size }, (_, index) => low + index)
-      : Array.from({ length: size }, (_, index) => BigInt(low) + BigInt(index)).map(integer);
+      : Array.from({ length: size }, (_, index) => BigInt(low) + BigInt(index)).map(normalizeInteger);
   return new TlaSet(elements, elements.map(String));
 }
 
-/** An integer as this package represents it: a bigint only where a number would not be exact. */
-export function integer(value: bigint): number | bigint {
+/** Normalizes an integer: it stays a bigint only if it is not a safe integer. */
+export function normalizeInteger(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;
 }
 
-/** `SUBSET of` */
-export function expandSubsets(of: TlaSet, budget: Budget): TlaSet {
-  spend(budget, `SUBSET of ${of.size} elements`, 2 ** of.size, of.key.length / 2);
+/** `SUBSET base` */
+export function expandSubsets(base: TlaSet, budget: Budget): TlaSet {
+  spend(budget, `SUBSET of ${base.size} elements`, 2 ** base.size, base.key.length / 2);
   const subsets: TlaSet[] = [];
-  for (let mask = 0; mask < 2 ** of.size; mask++) {
+  for (let mask = 0; mask < 2 ** base.size; mask++) {
     const elements: TlaValue[] = [];
     const keys: string[] = [];
-    for (let i = 0; i < of.size; i++) {
+    for (let i = 0; i < base.size; i++) {
       if (((mask >>> i) & 1) === 0) continue;
-      elements.push(of.elements[i] as TlaValue);
-      keys.push(of.keys[i] as string);
+      elements.push(base.elements[i] as TlaValue);
+      keys.push(base.keys[i] as string);
     }
     subsets.push(new TlaSet(elements, keys));
   }
@@ -56,8 +59,8 @@ export function expandSubsets(of: TlaSet, budget: Budget): TlaSet {
 }
 
 /** `first \X second \X …` */
-export function expandProduct(of: readonly TlaSet[], budget: Budget): TlaSet {
-  return set(combinations(of, budget, 'The product', 0));
+export function expandProduct(factors: readonly TlaSet[], budget: Budget): TlaSet {
+  return set(combinations(factors, budget, 'The product', 0));
 }
 
 /** `[domain -> range]` */
@@ -69,12 +72,12 @@ export function expandFunctions(domain: TlaSet, range: TlaSet, budget: Budget): 
 
 /** `[name : set, …]` */
 export function expandRecords(fields: readonly (readonly [string, TlaSet])[], budget: Budget): TlaSet {
-  const ofNames = key(fields.map(([name]) => name)).length;
+  const namesLength = key(fields.map(([name]) => name)).length;
   const all = combinations(
     fields.map(([, values]) => values),
     budget,
     'The set of records',
-    ofNames,
+    namesLength,
   );
   return set(
     all.map(
@@ -83,16 +86,24 @@ export function expandRecords(fields: readonly (readonly [string, TlaSet])[], bu
   );
 }
 
-/** Every way to take one element of each set. `overhead`: characters beside those of the elements. */
-function combinations(of: readonly TlaSet[], budget: Budget, name: string, overhead: number): TlaValue[][] {
-  const size = of.reduce((product, { size: each }) => product * each, 1);
-  const average = of.reduce((sum, each) => sum + each.key.length / Math.max(1, each.size) + 4, overhead);
+/** The Cartesian product. `overhead` estimates the characters that each result needs in addition to its elements. */
+function combinations(
+  factors: readonly TlaSet[],
+  budget: Budget,
+  name: string,
+  overhead: number,
+): TlaValue[][] {
+  const size = factors.reduce((product, { size: factor }) => product * factor, 1);
+  const average = factors.reduce(
+    (sum, factor) => sum + factor.key.length / Math.max(1, factor.size) + 4,
+    overhead,
+  );
   spend(budget, name, size, average);
   return Array.from({ length: size }, (_, index) => {
     let rest = index;
-    return of.map((each) => {
-      const element = each.elements[rest % each.size] as TlaValue;
-      rest = Math.floor(rest / each.size);
+    return factors.map((factor) => {
+      const element = factor.elements[rest % factor.size] as TlaValue;
+      rest = Math.floor(rest / factor.size);
       return element;
     });
   });

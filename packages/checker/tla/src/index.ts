@@ -1,34 +1,33 @@
 export { type ActionLabel, parseActionLabel } from './action-label.js';
 export { ByteMemo, type ByteSpan, ByteTable, hashBytes } from './bytes/byte-table.js';
 export { PrintedColumn, type Understand } from './bytes/printed-column.js';
+export { foreignCharacter, quote } from './characters.js';
 export type { Chunks, ReadOptions } from './chunks.js';
 export { type Config, exactExport, parseConfig } from './config.js';
-export { configValue, endOfComment, type Substitution } from './config-constants.js';
+export { configValue, type Substitution } from './config-constants.js';
+export { endOfComment } from './config-tokenizer.js';
 export { decodeText } from './decode-text.js';
-export type {
-  DotCounts,
-  DotHandler,
-  DotNode,
-  DotOptions,
-  DotSummary,
-} from './dot/dot-checks.js';
 export type { DotEdgeKind } from './dot/dot-statement.js';
 export { type DotValuesHandler, type DotValuesOptions, readDot, readDotValues } from './dot/read-dot.js';
+export type { DotCounts, DotHandler, DotNode, DotOptions, DotSummary } from './dot/types.js';
 export { type DumpHandler, readDump } from './dump.js';
 export {
-  counted,
   describe,
   EvaluationError,
-  foreignCharacter,
   InputError,
   isOutOfMemory,
   type Place,
-  quote,
   SynodError,
-  thousands,
   whyUnreadable,
 } from './error.js';
-export { type ErrorTrace, parseErrorTrace, type TraceState, type TraceStep } from './error-trace.js';
+export {
+  type ErrorTrace,
+  parseErrorTrace,
+  resembles,
+  type TraceState,
+  type TraceStep,
+} from './error-trace.js';
+export { counted, thousands } from './format.js';
 export { type JsonFault, JsonScanner, jsonFault, parseJson, type Scanned } from './json-scanner.js';
 export { type FromJsonOptions, fromJson, type Json, toJson } from './json-values.js';
 export {
@@ -41,7 +40,6 @@ export {
 } from './make-values.js';
 export { parseValue } from './parse-value.js';
 export { type PrintedHandler, readPrinted, readPrintedBytes } from './printed.js';
-export { resembles } from './resembles.js';
 export { parseState, type StateComponent, type StateReader, stateReader } from './state-reader.js';
 export {
   compareByKey,

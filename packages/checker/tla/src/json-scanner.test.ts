@@ -11,9 +11,9 @@ const parses = (text: string): boolean => {
   }
 };
 
-describe('a scanned text', () => {
-  it('is JSON if JSON.parse says so, whole, cut and damaged', () => {
-    const damage = fc.constantFrom(
+describe('JsonScanner', () => {
+  it('agrees with JSON.parse on valid, truncated and corrupted input', () => {
+    const insertion = fc.constantFrom(
       '',
       '"',
       '\\',
@@ -31,21 +31,25 @@ describe('a scanned text', () => {
       '\u0001',
     );
     fc.assert(
-      fc.property(fc.json(), fc.nat(), damage, fc.nat(2), (json, at, put, out) => {
+      fc.property(fc.json(), fc.nat(), insertion, fc.nat(2), (json, at, inserted, deleted) => {
         const cut = at % (json.length + 1);
-        for (const text of [json, json.slice(0, cut), json.slice(0, cut) + put + json.slice(cut + out)])
+        for (const text of [
+          json,
+          json.slice(0, cut),
+          json.slice(0, cut) + inserted + json.slice(cut + deleted),
+        ])
           expect(jsonFault(text) === undefined, text).toBe(parses(text));
       }),
     );
   });
 
-  it('that was cut is known as such wherever it was cut', () => {
-    const whole = '{"a":[1.5e+3,true,null,"x\\u00e4\\n"],"b":{}}';
-    for (let length = 0; length < whole.length; length++)
-      expect(jsonFault(whole.slice(0, length)), whole.slice(0, length)).toMatchObject({ cut: true });
+  it('recognizes truncation at every offset', () => {
+    const complete = '{"a":[1.5e+3,true,null,"x\\u00e4\\n"],"b":{}}';
+    for (let length = 0; length < complete.length; length++)
+      expect(jsonFault(complete.slice(0, length)), complete.slice(0, length)).toMatchObject({ cut: true });
   });
 
-  it('may stand in several lines, and ends where it ends', () => {
+  it('scans a value across lines, and reports where it ends', () => {
     const scanner = new JsonScanner();
     const lines = ['  {', '"a": [', '  1,', '  {}', ']', '} , 5'];
     expect(lines.map((line) => scanner.scan(line, 0).type)).toEqual([
@@ -59,14 +63,14 @@ describe('a scanned text', () => {
     expect(new JsonScanner().scan('x {"a":"}"}{', 2)).toEqual({ type: 'end', at: 11 });
   });
 
-  it('may be long, and deep', () => {
+  it('handles long strings and deep nesting', () => {
     const long = `"${'x\\n'.repeat(1_000_000)}"`;
     expect(jsonFault(`{"a":${long}}`)).toBeUndefined();
     expect(jsonFault(`${'['.repeat(100_000)}${']'.repeat(100_000)}`)).toBeUndefined();
   });
 });
 
-describe('what is not JSON is called by its name', () => {
+describe('jsonFault explains common syntax errors', () => {
   it.each([
     ['{"took":NaN}', 8, 'NaN, which Python writes,'],
     ['{"took":-Infinity}', 8, '-Infinity, which Python writes,'],

@@ -3,10 +3,10 @@ import { InputError, type Place } from './error.js';
 import type { Json } from './json-values.js';
 
 /**
- * JSON.parse. A byte-order mark before the text is passed over.
+ * JSON.parse with better errors. Skips a byte-order mark.
  *
- * @throws InputError where the text stops being JSON, with the cause if it is one that people meet: a comment, a comma too
- *   many, Python's NaN
+ * @throws InputError with the location of the syntax error, and its cause if it is a common one, such as a comment, a
+ * trailing comma or Python's NaN
  */
 export function parseJson(text: string, place: Place = {}): Json {
   const content = text.startsWith('\ufeff') ? text.slice(1) : text;
@@ -22,38 +22,38 @@ export function parseJson(text: string, place: Place = {}): Json {
   }
 }
 
-/** Where a text of JSON ends, as far as a piece of it tells. */
+/** The result of scanning one line of a JSON text. */
 export type Scanned =
   /** The value ends before this index. */
   | { readonly type: 'end'; readonly at: number }
-  /** It may go on in the next line. */
+  /** The value may continue on the next line. */
   | { readonly type: 'more' }
-  /** The piece ends inside a text, a word or a number, which go on in no other line. */
+  /** The input is truncated inside a string, keyword or number, none of which can span lines. */
   | { readonly type: 'cut'; readonly at: number }
-  /** Here it is not JSON. */
+  /** There is a syntax error at this index. */
   | { readonly type: 'wrong'; readonly at: number };
 
 type Expected = 'value' | 'element' | 'first element' | 'name' | 'first name' | 'colon' | 'rest';
 
-const blank = /[ \t\r\n]*/y;
+const whitespace = /[ \t\r\n]*/y;
 const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
-const word = /(?:true|false|null)(?!\w)/y;
-/** The beginnings of numbers and words that were cut. */
-const begun = /(?:-?(?:0|[1-9]\d*)?(?:\.\d*)?(?:[eE][+-]?)?|[a-zA-Z]{1,8})$/y;
+const keyword = /(?:true|false|null)(?!\w)/y;
+/** Matches a prefix of a number or keyword at the end of the input. */
+const truncatedToken = /(?:-?(?:0|[1-9]\d*)?(?:\.\d*)?(?:[eE][+-]?)?|[a-zA-Z]{1,8})$/y;
 // oxlint-disable-next-line no-control-regex
 const plain = /[^"\\\u0000-\u001f]*/y;
 const escape = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 
-/** Follows one value of JSON through the lines that it stands in, and notices where it is none. Keeps no text. */
+/** Validates one JSON value incrementally, line by line, without retaining the text. */
 export class JsonScanner {
-  /** Whether each bracket that is open is that of an object. */
+  /** The stack of open brackets: true for an object, false for an array. */
   readonly #objects: boolean[] = [];
   #expected: Expected = 'value';
 
-  /** Scans a piece from `start`; the next piece goes on where this one has ended. */
+  /** Scans `text` from `start`. The next call continues where this one stopped. */
   scan(text: string, start: number): Scanned {
     for (let at = start; ; ) {
-      at = match(blank, text, at);
+      at = match(whitespace, text, at);
       if (at >= text.length) return { type: 'more' };
       const next = this.#token(text, at);
       if (typeof next !== 'number') return next;
@@ -62,7 +62,7 @@ export class JsonScanner {
     }
   }
 
-  /** Takes what stands at `at`; returns its end. */
+  /** Consumes the token at index `at`, and returns its end. */
   #token(text: string, at: number): number | Scanned {
     const c = text[at] as string;
     const expected = this.#expected;
@@ -94,9 +94,9 @@ export class JsonScanner {
     }
     this.#expected = 'rest';
     if (c === '"') return stringEnd(text, at);
-    const end = Math.max(match(number, text, at), match(word, text, at));
+    const end = Math.max(match(number, text, at), match(keyword, text, at));
     if (end > at) return end;
-    return { type: match(begun, text, at) > at ? 'cut' : 'wrong', at };
+    return { type: match(truncatedToken, text, at) > at ? 'cut' : 'wrong', at };
   }
 }
 
@@ -111,34 +111,34 @@ function stringEnd(text: string, quote: number): number | Scanned {
   }
 }
 
-/** The end of what an expression finds at `at`; `at` if it finds nothing there. */
+/** The end of the match of a sticky regular expression at index `at`, or `at` if it does not match. */
 function match(expression: RegExp, text: string, at: number): number {
   expression.lastIndex = at;
   return expression.test(text) ? expression.lastIndex : at;
 }
 
-/** The place where a text stops being JSON, and why. */
+/** A JSON syntax error. */
 export interface JsonFault {
-  /** Where it stops being JSON. */
+  /** The index of the error. */
   readonly at: number;
-  /** Whether it is the beginning of JSON, and no more. */
+  /** Whether the text is truncated, that is, a proper prefix of valid JSON. */
   readonly cut: boolean;
-  /** The cause in a sentence without its full stop, where it is one that people meet. */
+  /** An explanation without a final full stop, if the error is a common one. */
   readonly cause: string | undefined;
 }
 
-/** Says why a text is not JSON. Undefined if it is. */
+/** Finds the first syntax error in a JSON text. Returns undefined if the text is valid. */
 export function jsonFault(text: string, start = 0): JsonFault | undefined {
   const scanned = new JsonScanner().scan(text, start);
   if (scanned.type === 'more') return { at: text.length, cut: true, cause: undefined };
-  if (scanned.type === 'cut') return { at: scanned.at, cut: true, cause: oddity(text, scanned.at) };
-  if (scanned.type === 'wrong') return { at: scanned.at, cut: false, cause: oddity(text, scanned.at) };
-  const at = match(blank, text, scanned.at);
-  return at >= text.length ? undefined : { at, cut: false, cause: oddity(text, at) };
+  if (scanned.type === 'cut') return { at: scanned.at, cut: true, cause: explainError(text, scanned.at) };
+  if (scanned.type === 'wrong') return { at: scanned.at, cut: false, cause: explainError(text, scanned.at) };
+  const at = match(whitespace, text, scanned.at);
+  return at >= text.length ? undefined : { at, cut: false, cause: explainError(text, at) };
 }
 
-/** Mistakes that people and programs make in JSON, by what stands where it stops being JSON. */
-const oddities: readonly (readonly [RegExp, (found: string) => string])[] = [
+/** Common mistakes in JSON, each recognized by the text at the position of the error. */
+const commonMistakes: readonly (readonly [RegExp, (found: string) => string])[] = [
   [
     /-?(?:NaN|Infinity)\b/y,
     (found) => `${found}, which Python writes, is not a number of JSON; write null or a text in its place`,
@@ -151,11 +151,11 @@ const oddities: readonly (readonly [RegExp, (found: string) => string])[] = [
     // oxlint-disable-next-line no-control-regex
     /[\u0000-\u001f]/y,
     (found) =>
-      `a text has the character ${code(found)} in it, which JSON writes as \\u${code(found).slice(2)}`,
+      `a text has the character ${codePoint(found)} in it, which JSON writes as \\u${codePoint(found).slice(2)}`,
   ],
   [
     /[\u00a0\u2000-\u200b\u2028\u2029\u202f\u3000\ufeff]/y,
-    (found) => `the blank here is ${code(found)}, and JSON knows plain ones only`,
+    (found) => `the blank here is ${codePoint(found)}, and JSON knows plain ones only`,
   ],
   [
     /[A-Za-z_$]\w*\s*:/y,
@@ -163,16 +163,16 @@ const oddities: readonly (readonly [RegExp, (found: string) => string])[] = [
   ],
 ];
 
-function oddity(text: string, at: number): string | undefined {
+function explainError(text: string, at: number): string | undefined {
   if (/[}\]]/.test(text[at] ?? '') && /,\s*$/.test(text.slice(Math.max(0, at - 200), at)))
     return `a comma stands before ${text[at]}, with nothing behind it: take it out`;
-  for (const [expression, say] of oddities) {
+  for (const [expression, explain] of commonMistakes) {
     const end = match(expression, text, at);
-    if (end > at) return say(text.slice(at, end));
+    if (end > at) return explain(text.slice(at, end));
   }
   return undefined;
 }
 
-function code(character: string): string {
+function codePoint(character: string): string {
   return `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
 }

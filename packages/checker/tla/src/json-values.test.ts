@@ -16,29 +16,30 @@ import {
   toJson,
 } from './index.js';
 
-/** The same value with a string in place of each model value: what JSON cannot tell apart. */
-function blurred(v: TlaValue): TlaValue {
+/** Replaces each model value with a string, because JSON cannot distinguish the two. */
+function eraseModelValues(v: TlaValue): TlaValue {
   if (typeof v === 'symbol') return nameOf(v);
-  if (v instanceof TlaSet) return set(v.elements.map(blurred));
+  if (v instanceof TlaSet) return set(v.elements.map(eraseModelValues));
   if (v instanceof TlaFunction)
-    return mapping(v.domain.map((x, i) => [blurred(x), blurred(v.values[i] ?? 0)]));
-  if (isTuple(v)) return v.map(blurred);
-  if (typeof v === 'object') return Object.fromEntries(Object.entries(v).map(([k, x]) => [k, blurred(x)]));
+    return mapping(v.domain.map((x, i) => [eraseModelValues(x), eraseModelValues(v.values[i] ?? 0)]));
+  if (isTuple(v)) return v.map(eraseModelValues);
+  if (typeof v === 'object')
+    return Object.fromEntries(Object.entries(v).map(([k, x]) => [k, eraseModelValues(x)]));
   return v;
 }
 
-/** Whether a function somewhere in it has arguments that JSON makes one. */
+/** Whether the value contains a function with two arguments that are equal in JSON. */
 function collides(v: TlaValue): boolean {
   if (v instanceof TlaSet) return v.elements.some(collides);
   if (v instanceof TlaFunction) {
-    const domain = new Set(v.domain.map((x) => key(blurred(x))));
+    const domain = new Set(v.domain.map((x) => key(eraseModelValues(x))));
     return domain.size < v.domain.length || [...v.domain, ...v.values].some(collides);
   }
   if (isTuple(v)) return v.some(collides);
   return typeof v === 'object' && Object.values(v).some(collides);
 }
 
-describe('values as JSON', () => {
+describe('toJson and fromJson', () => {
   const table: readonly (readonly [v: TlaValue, json: unknown])[] = [
     [true, true],
     ['text', 'text'],
@@ -84,26 +85,26 @@ describe('values as JSON', () => {
   ];
   test.each(table)('%#', (v, json) => {
     expect(toJson(v)).toEqual(json);
-    expect(key(fromJson(json))).toBe(key(blurred(v)));
+    expect(key(fromJson(json))).toBe(key(eraseModelValues(v)));
   });
 
-  test('every value comes back, but for model values', () => {
+  test('every value round-trips, except that model values become strings', () => {
     fc.assert(
       fc.property(value, (v) => {
         fc.pre(!collides(v));
-        // Not through JSON.parse: under Node 24 it has once given a field named " back as one named \\.
+        // Avoid JSON.parse: under Node 24 it once returned a field named " under the name \\.
         const json: unknown = structuredClone(toJson(v));
-        expect(key(fromJson(json))).toBe(key(blurred(v)));
+        expect(key(fromJson(json))).toBe(key(eraseModelValues(v)));
       }),
     );
   });
 
-  test('model values come back if they are named', () => {
+  test('model values round-trip if they are listed', () => {
     const v = mapping<TlaValue, TlaValue>([[modelValue('a1'), set([modelValue('v1'), 'v2'])]]);
     expect(key(fromJson(toJson(v), { modelValues: new Set(['a1', 'v1']) }))).toBe(key(v));
   });
 
-  test('other ways to write the same', () => {
+  test('accepts alternative encodings', () => {
     expect(key(fromJson({ '#tup': [1, 2] }))).toBe('<<1, 2>>');
     expect(key(fromJson({ '#set': [2, 1, 2] }))).toBe('{1, 2}');
     expect(fromJson({ '#bigint': '5' })).toBe(5);
@@ -126,7 +127,7 @@ describe('values as JSON', () => {
     expect(await failure(() => fromJson(JSON.parse(json)))).toMatchObject({ name: 'InputError', message });
   });
 
-  test('deep nesting is refused', async () => {
+  test('rejects deep nesting', async () => {
     const deep: unknown = JSON.parse('['.repeat(5000) + ']'.repeat(5000));
     expect(await failure(() => fromJson(deep))).toMatchObject({ name: 'InputError' });
   });

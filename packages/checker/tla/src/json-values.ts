@@ -1,15 +1,15 @@
 import { InputError, type Place } from './error.js';
-import { integer } from './expand-sets.js';
+import { normalizeInteger } from './expand-sets.js';
 import { mapping, set } from './make-values.js';
-import { deepest } from './parse-value.js';
+import { maxValueDepth } from './parse-value.js';
 import { isTuple, modelValue, nameOf, TlaFunction, TlaSet, type TlaValue } from './tla-value.js';
 
 /** The values that JSON.parse returns. */
 export type Json = string | number | boolean | null | readonly Json[] | { readonly [name: string]: Json };
 
 /**
- * A value in the JSON of Apalache's Informal Trace Format, as the execution traces have it. Strings and model
- * values both become strings, so {@link fromJson} cannot tell them apart unless it is told the model values.
+ * Encodes a value as JSON in Apalache's Informal Trace Format (ITF), which traces use. Model values become strings, so
+ * {@link fromJson} needs their names to restore them.
  */
 export function toJson(value: TlaValue): Json {
   if (typeof value === 'symbol') return nameOf(value);
@@ -32,27 +32,26 @@ function functionToJson(domain: readonly TlaValue[], values: readonly TlaValue[]
   return { '#map': domain.map((argument, i) => [toJson(argument), toJson(values[i] as TlaValue)]) };
 }
 
-/** The name under which a function's argument stands in a JSON object; nothing if it cannot. */
+/** The JSON property name for a function argument, or undefined if the argument cannot be one. */
 function fieldName(argument: TlaValue): string | undefined {
   const name =
     typeof argument === 'string' ? argument : typeof argument === 'symbol' ? nameOf(argument) : undefined;
   return name?.startsWith('#') === true ? undefined : name;
 }
 
-/** How JSON is read. */
+/** Options of {@link fromJson}. */
 export interface FromJsonOptions {
-  /** Names that are model values wherever they stand; all other strings are strings. */
+  /** Strings to decode as model values, wherever they occur. */
   readonly modelValues?: ReadonlySet<string> | undefined;
-  /** Where the JSON stands, for messages. */
+  /** The source location of the JSON, for error messages. */
   readonly place?: Place | undefined;
 }
 
 /**
- * The value that a JSON text of the Informal Trace Format stands for, after JSON.parse: `{"#set": […]}`,
- * `{"#tup": […]}` or `[…]`, `{"#map": [[argument, value], …]}`, `{"#bigint": "…"}`; any other object is a
- * record.
+ * Decodes parsed JSON in the Informal Trace Format: `{"#set": […]}`, `{"#tup": […]}` or `[…]`,
+ * `{"#map": [[argument, value], …]}` and `{"#bigint": "…"}`. Any other object is a record.
  *
- * @throws InputError for what is not in that format, naming the path to it, such as `$.votes[0]`
+ * @throws InputError if the JSON is not in that format; the message includes the path, such as `$.votes[0]`
  */
 export function fromJson(json: unknown, options: FromJsonOptions = {}): TlaValue {
   return read(json, '$', 1, options);
@@ -62,11 +61,11 @@ function read(json: unknown, path: string, depth: number, options: FromJsonOptio
   const fail = (message: string): never => {
     throw new InputError('json-value', `${message} (at ${path})`, options.place);
   };
-  if (depth > deepest) return fail(`The value is nested deeper than ${deepest} levels`);
+  if (depth > maxValueDepth) return fail(`The value is nested deeper than ${maxValueDepth} levels`);
   if (typeof json === 'boolean') return json;
   if (typeof json === 'string') return options.modelValues?.has(json) === true ? modelValue(json) : json;
   if (typeof json === 'number') {
-    // Minus zero, which JSON can write, is zero.
+    // Adding 0 turns -0 into 0.
     if (Number.isSafeInteger(json)) return json + 0;
     return fail(`${json} is not an exact integer: write {"#bigint": "…"}`);
   }
@@ -102,7 +101,8 @@ function readObject(json: object, path: string, depth: number, options: FromJson
   if (fields.length > 1) return fail(`An object with ${tag} must have nothing else`);
   const content = first[1];
   if (tag === '#bigint') {
-    if (typeof content === 'string' && /^-?\d{1,10000}$/.test(content)) return integer(BigInt(content));
+    if (typeof content === 'string' && /^-?\d{1,10000}$/.test(content))
+      return normalizeInteger(BigInt(content));
     return fail('#bigint must be a string of digits');
   }
   if (!Array.isArray(content)) return fail(`${tag} must have an array`);

@@ -7,8 +7,8 @@ function sorted(values: TlaValue[]): string[] {
   return values.toSorted((a, b) => compareByKey(a, key(a), b, key(b))).map(key);
 }
 
-describe('canonical forms', () => {
-  test('a tuple is a function on 1..n, and a record one on strings', () => {
+describe('key', () => {
+  test('a tuple is a function on 1..n, and a record is a function on strings', () => {
     expect(
       equal(
         ['a', 'b'],
@@ -32,7 +32,7 @@ describe('canonical forms', () => {
     expect(equal([], set([]))).toBe(false);
   });
 
-  test('what looks alike but differs', () => {
+  test('distinguishes values that look alike', () => {
     const different: TlaValue[] = [
       modelValue('a'),
       'a',
@@ -63,7 +63,7 @@ describe('canonical forms', () => {
     expect(key({ key: '{}' })).toBe('[key |-> "{}"]');
   });
 
-  test('a long name that is none does not take for ever', () => {
+  test('a long field name that is not an identifier does not cause regex backtracking', () => {
     expect(key({ [`${'a'.repeat(200_000)} `]: 1 })).toMatch(/^\("a+ " :> 1\)$/u);
   });
 
@@ -77,7 +77,7 @@ describe('canonical forms', () => {
     );
   });
 
-  test('the order of what goes in does not show', () => {
+  test('does not depend on insertion order', () => {
     fc.assert(
       fc.property(fc.array(value, { maxLength: 6 }), fc.infiniteStream(fc.nat(5)), (values, order) => {
         const shuffled = values
@@ -91,7 +91,7 @@ describe('canonical forms', () => {
     );
   });
 
-  test('numbers are ordered by size, before all else', () => {
+  test('numbers sort numerically, before all other values', () => {
     expect(sorted([10, 9, -1, 2n ** 64n, 'a', true])).toEqual([
       '-1',
       '9',
@@ -102,7 +102,7 @@ describe('canonical forms', () => {
     ]);
   });
 
-  test('what was written by hand is what is read', () => {
+  test('a parsed record equals the corresponding object literal', () => {
     const written = { type: '1b', acc: modelValue('a1'), bal: 0, mbal: -1, mval: modelValue('None') };
     expect(parseValue('[type |-> "1b", bal |-> 0, acc |-> a1, mbal |-> -1, mval |-> None]')).toEqual(written);
   });

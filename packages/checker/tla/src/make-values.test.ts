@@ -9,9 +9,9 @@ const entry = (value: number): RankedEntry => ({
   rank: Number.NaN,
 });
 
-it('ranks values in the order of a set, also where many come between the same two', () => {
+it('ranks follow set order, even when many values are inserted into the same gap', () => {
   const order: RankedEntry[] = [];
-  // Each halves the room that is left below the greatest.
+  // Each insertion halves the gap below the greatest value.
   const values = [1000, ...Array.from({ length: 200 }, (_, i) => i), -1];
   const entries = values.map((value) => ranked(entry(value), order));
   const ranks = order.map(({ rank }) => rank);

@@ -1,6 +1,6 @@
 import { compareByKey, key, TlaFunction, type TlaRecord, TlaSet, type TlaValue } from './tla-value.js';
 
-/** A value, and its canonical form beside it so that it is made only once. */
+/** A value paired with its key, so that the key is computed only once. */
 export interface ValueEntry<T extends TlaValue = TlaValue> {
   readonly value: T;
   readonly key: string;
@@ -15,7 +15,7 @@ export function set<T extends TlaValue>(values: Iterable<T>): TlaSet<T> {
   return setOf(Array.from(values, entryOf));
 }
 
-/** The set of these values. The array is used up. */
+/** Builds a set from entries. May reorder the array. */
 export function setOf<T extends TlaValue>(entries: ValueEntry<T>[]): TlaSet<T> {
   let distinct: readonly ValueEntry<T>[] = entries;
   if (!ascending(entries)) {
@@ -28,7 +28,7 @@ export function setOf<T extends TlaValue>(entries: ValueEntry<T>[]): TlaSet<T> {
   );
 }
 
-/** Whether entries are in the order of a set, each there once. */
+/** Whether the entries are strictly ascending. */
 function ascending(entries: readonly ValueEntry[]): boolean {
   for (let i = 1; i < entries.length; i++) {
     if (compare(entries[i - 1] as ValueEntry, entries[i] as ValueEntry) >= 0) return false;
@@ -40,23 +40,23 @@ function compare(left: ValueEntry, right: ValueEntry): number {
   return compareByKey(left.value, left.key, right.value, right.key);
 }
 
-/** An entry that knows what it adds to the hash of a set, and where it stands among others, if that is a number. */
+/** An entry with the hash of its key and its rank in set order. The rank is NaN for an unranked entry. */
 export interface RankedEntry extends ValueEntry {
   readonly hash: number;
   rank: number;
 }
 
-/** Where more are ranked, giving each its place takes longer than comparing a few. */
-const mostRanked = 10_000;
+/** Beyond this many entries, maintaining ranks costs more than comparing keys. */
+const maxRankedEntries = 10_000;
 
 /**
- * Gives an entry a rank among others, so that sets of them are sorted by comparing numbers.
+ * Assigns a rank to an entry, so that sets can be sorted by comparing numbers instead of keys.
  *
- * @param order all that have a rank, in the order of a set
- * @returns the entry, or the one of the same value that was there before
+ * @param order all ranked entries, sorted
+ * @returns the entry, or an existing entry with the same value
  */
 export function ranked(entry: RankedEntry, order: RankedEntry[]): RankedEntry {
-  if (order.length >= mostRanked) return entry;
+  if (order.length >= maxRankedEntries) return entry;
   let [low, high] = [0, order.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
@@ -69,24 +69,25 @@ export function ranked(entry: RankedEntry, order: RankedEntry[]): RankedEntry {
   const after = next?.rank ?? before + 2;
   order.splice(low, 0, entry);
   entry.rank = (before + after) / 2;
-  // There is no number left between its neighbours.
-  if (entry.rank === before || entry.rank === after) for (const [i, one] of order.entries()) one.rank = i + 1;
+  // No floating-point number is left between the neighbours, so renumber.
+  if (entry.rank === before || entry.rank === after)
+    for (const [i, item] of order.entries()) item.rank = i + 1;
   return entry;
 }
 
-/** The set of these values. The array is used up. */
+/** Builds a set from ranked entries. May reorder the array. */
 export function rankedSetOf(entries: RankedEntry[]): TlaSet {
-  // Most sets are printed in another order than that of keys, and are small.
+  // Insertion sort: most sets are small, and TLC prints them in an order other than key order.
   for (let i = 1; i < entries.length; i++) {
     const entry = entries[i] as RankedEntry;
-    let at = i;
-    for (; at > 0; at--) {
-      const before = entries[at - 1] as RankedEntry;
+    let position = i;
+    for (; position > 0; position--) {
+      const before = entries[position - 1] as RankedEntry;
       const order = compareRanks(before, entry);
       if (order === 0 || i > 50) return setOf(entries);
       if (order < 0) break;
-      entries[at] = before;
-      entries[at - 1] = entry;
+      entries[position] = before;
+      entries[position - 1] = entry;
     }
   }
   const values: TlaValue[] = [];
@@ -105,7 +106,7 @@ function compareRanks(left: RankedEntry, right: RankedEntry): number {
   return Number.isNaN(order) ? compare(left, right) : order;
 }
 
-/** The function with these pairs of argument and value. Of two pairs with one argument the first counts, as in `f @@ g`. */
+/** Builds a function from argument-value pairs. If an argument repeats, the first pair wins, as in `f @@ g`. */
 export function mapping<K extends TlaValue, V extends TlaValue>(
   pairs: Iterable<readonly [K, V]>,
 ): TlaFunction<K, V> {
@@ -121,7 +122,7 @@ export function mapping<K extends TlaValue, V extends TlaValue>(
   );
 }
 
-/** The function from these arguments to these values. Of two values for one argument the first counts. */
+/** Builds a function from parallel arrays. If an argument repeats, the first value wins. */
 export function functionOf(domain: readonly ValueEntry[], values: readonly TlaValue[]): TlaFunction {
   if (ascending(domain))
     return new TlaFunction(
@@ -131,25 +132,25 @@ export function functionOf(domain: readonly ValueEntry[], values: readonly TlaVa
   return mapping(domain.map((argument, index) => [argument.value, values[index] as TlaValue]));
 }
 
-/** The record with these fields; nothing if one is there twice. */
+/** Builds a record. Returns undefined if a field name repeats. */
 export function recordOf(names: readonly string[], values: readonly TlaValue[]): TlaRecord | undefined {
   const record: Record<string, TlaValue> = {};
   for (let i = 0; i < names.length; i++) {
     const name = names[i] as string;
     if (Object.hasOwn(record, name)) return undefined;
-    // Assigning this one would set the object's prototype.
-    if (name === '__proto__') return uncommonRecord(names, values);
+    // Assigning this field would set the object's prototype.
+    if (name === '__proto__') return recordWithProtoField(names, values);
     record[name] = values[i] as TlaValue;
   }
   return record;
 }
 
-function uncommonRecord(names: readonly string[], values: readonly TlaValue[]): TlaRecord | undefined {
+function recordWithProtoField(names: readonly string[], values: readonly TlaValue[]): TlaRecord | undefined {
   if (new Set(names).size < names.length) return undefined;
   return Object.fromEntries(names.map((name, index) => [name, values[index] as TlaValue]));
 }
 
-/** The tuples of `first \X second \X …`, in order; one empty tuple if there is no domain. */
+/** Enumerates the tuples of `first \X second \X …` in order. Yields one empty tuple if there are no domains. */
 export function* product<T>(domains: readonly Iterable<T>[]): Iterable<readonly T[]> {
   const [first, ...rest] = domains;
   if (first === undefined) {

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { text, value } from '../test/arbitrary.js';
 import { failure } from '../test/fixture.js';
-import { InputError, describe as inWords, key, modelValue, nameOf, parseValue, set } from './index.js';
+import { InputError, describe as formatError, key, modelValue, nameOf, parseValue, set } from './index.js';
 
-describe('values, as TLC prints them', () => {
+describe('parseValue', () => {
   const table: readonly (readonly [printed: string, canonical: string])[] = [
     ['0', '0'],
     ['-5', '-5'],
@@ -74,7 +74,7 @@ describe('values, as TLC prints them', () => {
     expect(parseValue('{1}')).toEqual(set([1]));
   });
 
-  test('every value reads back from its canonical form', () => {
+  test('every value round-trips through its key', () => {
     fc.assert(
       fc.property(value, (v) => {
         expect(key(parseValue(key(v)))).toBe(key(v));
@@ -82,7 +82,7 @@ describe('values, as TLC prints them', () => {
     );
   });
 
-  test('every string reads back', () => {
+  test('every string round-trips', () => {
     fc.assert(
       fc.property(text, (string) => {
         expect(parseValue(key(string))).toBe(string);
@@ -91,7 +91,7 @@ describe('values, as TLC prints them', () => {
   });
 });
 
-describe('texts that are not values', () => {
+describe('parseValue on invalid input', () => {
   const table: readonly (readonly [text: string, message: string])[] = [
     ['', '1:1: Expected a value, found the end.'],
     ['{1, 2', '1:6: Expected "," or "}", found the end.'],
@@ -122,10 +122,10 @@ describe('texts that are not values', () => {
   test.each(table)('%j', async (bad, message) => {
     const error = await failure(() => parseValue(bad));
     expect(error).toBeInstanceOf(InputError);
-    expect(inWords(error as InputError)).toBe(message);
+    expect(formatError(error as InputError)).toBe(message);
   });
 
-  test('the place is counted from where the text begins', async () => {
+  test('reports locations relative to the start location', async () => {
     const error = await failure(() => parseValue('{1,\n 2', { file: 'x.dot', line: 7, column: 11 }));
     expect(error).toMatchObject({ place: { file: 'x.dot', line: 8, column: 3 } });
     const first = await failure(() => parseValue('{1 2', { file: 'x.dot', line: 7, column: 11 }));
@@ -133,14 +133,14 @@ describe('texts that are not values', () => {
   });
 
   test.each(['{', '<<', '(', '[a |-> ', '[', 'SUBSET ', '{<<[a |-> ('])(
-    'deep nesting of %s is refused',
+    'rejects deep nesting of %s',
     async (open) => {
       const error = await failure(() => parseValue(open.repeat(1_000_000)));
       expect(error).toMatchObject({ name: 'InputError', code: 'too-deep' });
     },
   );
 
-  test('what was read before does not change what is refused', async () => {
+  test('enforces the limits for cached values too', async () => {
     const part = '{'.repeat(110) + '}'.repeat(110);
     const ranges = `<<${'{<<1..100>>}, '.repeat(3000)}0>>`;
     for (let round = 0; round < 2; round++) {
@@ -153,7 +153,7 @@ describe('texts that are not values', () => {
     }
   });
 
-  test('500 levels can be read', () => {
+  test('accepts 500 levels of nesting', () => {
     const deep = '{'.repeat(500) + '}'.repeat(500);
     expect(key(parseValue(deep))).toBe(deep);
   });
@@ -168,7 +168,7 @@ describe('texts that are not values', () => {
     '(1..3000 \\X 1..3000)',
     '[a: 1..3000, b: 1..3000]',
     `[1..16 -> {"${'x'.repeat(5000)}", "${'y'.repeat(5000)}"}]`,
-  ])('%s is refused', async (large) => {
+  ])('rejects %s as too large', async (large) => {
     expect(await failure(() => parseValue(large))).toMatchObject({ name: 'InputError', code: 'too-large' });
   });
 });

@@ -1,16 +1,11 @@
 import {
   type Cursor,
-  findPart,
-  isBracket,
-  keepPart,
-  measure,
+  consume,
   placeAt,
   readInteger,
   readName,
   readString,
-  type Span,
-  skipBlanks,
-  take,
+  skipWhitespace,
   unexpected,
 } from './cursor.js';
 import { InputError, type Place } from './error.js';
@@ -24,54 +19,54 @@ import {
 } from './expand-sets.js';
 import { entryOf, functionOf, recordOf, set, setOf, type ValueEntry } from './make-values.js';
 import { type TlaRecord, TlaSet, type TlaValue } from './tla-value.js';
+import { cacheValue, findCached, isBracket, type Span, scanBrackets } from './value-cache.js';
 
-/** How deep a value may be nested. No state is; a text of a million brackets would overflow the stack. */
-export const deepest = 500;
+/** The nesting limit of a value. No real state comes close, and unbounded nesting would overflow the stack. */
+export const maxValueDepth = 500;
 
-/** How deep parts of a value are looked up among those read before. */
-const deepestKept = 100;
+/** The cache is not used below this depth. */
+const maxCachedDepth = 100;
 
-/** A text from which values are read. */
+/** A cursor with the state of the value parser. */
 export interface ValueCursor extends Cursor {
   depth: number;
   readonly budget: Budget;
-  /** For {@link measure}. */
+  /** Scratch space for {@link scanBrackets}. */
   readonly span: Span;
 }
 
 export function valueCursor(text: string, place: Place = {}): ValueCursor {
   const budget = { elements: 2 ** 18, characters: 16_000_000 };
-  return { text, at: 0, place, depth: 0, budget, span: { end: 0, hash: 0 } };
+  return { text, offset: 0, place, depth: 0, budget, span: { end: 0, hash: 0 } };
 }
 
 /**
- * Reads one value as TLC prints it, over several lines if need be. Identifiers are model values; sets that
- * TLC leaves unevaluated (`SUBSET S`, `[S -> T]`, `S \X T`, `[f: S]`) become ordinary sets.
+ * Parses one value as TLC prints it, possibly over several lines. Identifiers become model values, and sets that TLC
+ * leaves unevaluated (`SUBSET S`, `[S -> T]`, `S \X T`, `[f: S]`) are expanded.
  *
- * @param place where the text begins, for messages
- * @throws InputError at the line and column that cannot be read; if nested deeper than 500; if such a set is
- *   too large
+ * @param place the source location of the text, for error messages
+ * @throws InputError for a syntax error, nesting deeper than 500 levels, or a set that is too large to expand
  */
 export function parseValue(text: string, place: Place = {}): TlaValue {
-  return wholeValue(valueCursor(text, place));
+  return readCompleteValue(valueCursor(text, place));
 }
 
-/** Reads a value that must be all of the text. */
-export function wholeValue(cursor: ValueCursor): TlaValue {
+/** Reads a value that must extend to the end of the text. */
+export function readCompleteValue(cursor: ValueCursor): TlaValue {
   const value = readValue(cursor);
-  if (!Number.isNaN(skipBlanks(cursor))) throw unexpected(cursor, 'the end of the value');
+  if (!Number.isNaN(skipWhitespace(cursor))) throw unexpected(cursor, 'the end of the value');
   return value;
 }
 
-/** Reads the value that follows, and stops behind it. */
+/** Reads the next value, and leaves the cursor after it. */
 export function readValue(cursor: ValueCursor): TlaValue {
-  const c = skipBlanks(cursor);
+  const c = skipWhitespace(cursor);
   if (c === 34) return readString(cursor);
   if (c === 45 || (c >= 48 && c <= 57)) return readNumber(cursor);
   cursor.depth += 1;
-  if (cursor.depth > deepest) {
-    const message = `The value is nested deeper than ${deepest} levels.`;
-    throw new InputError('too-deep', message, placeAt(cursor.text, cursor.at, cursor.place));
+  if (cursor.depth > maxValueDepth) {
+    const message = `The value is nested deeper than ${maxValueDepth} levels.`;
+    throw new InputError('too-deep', message, placeAt(cursor.text, cursor.offset, cursor.place));
   }
   const value = readCompound(cursor, c);
   cursor.depth -= 1;
@@ -79,26 +74,26 @@ export function readValue(cursor: ValueCursor): TlaValue {
 }
 
 function readCompound(cursor: ValueCursor, c: number): TlaValue {
-  const start = cursor.at;
+  const start = cursor.offset;
   switch (c) {
     case 123: // {
-      cursor.at += 1;
+      cursor.offset += 1;
       return readBraces(cursor);
     case 60: // <
-      if (!take(cursor, '<<')) throw unexpected(cursor, 'a value');
+      if (!consume(cursor, '<<')) throw unexpected(cursor, 'a value');
       return readTuple(cursor);
     case 91: // [
-      cursor.at += 1;
-      return readSquare(cursor, start);
+      cursor.offset += 1;
+      return readBracketed(cursor, start);
     case 40: // (
-      cursor.at += 1;
-      return readRound(cursor, start);
+      cursor.offset += 1;
+      return readParenthesized(cursor, start);
     default:
-      return readWord(cursor, start);
+      return readKeywordOrModelValue(cursor, start);
   }
 }
 
-function readWord(cursor: ValueCursor, start: number): TlaValue {
+function readKeywordOrModelValue(cursor: ValueCursor, start: number): TlaValue {
   const name = readName(cursor);
   if (name === undefined) throw unexpected(cursor, 'a value');
   switch (name.text) {
@@ -109,8 +104,8 @@ function readWord(cursor: ValueCursor, start: number): TlaValue {
     case 'BOOLEAN':
       return set([false, true]);
     case 'SUBSET': {
-      const of = readSet(cursor);
-      return bounded(cursor, start, () => expandSubsets(of, cursor.budget));
+      const base = readSet(cursor);
+      return expandAt(cursor, start, () => expandSubsets(base, cursor.budget));
     }
     default:
       return name.modelValue;
@@ -118,42 +113,42 @@ function readWord(cursor: ValueCursor, start: number): TlaValue {
 }
 
 function readNumber(cursor: ValueCursor): TlaValue {
-  const start = cursor.at;
+  const start = cursor.offset;
   const low = readInteger(cursor);
-  if (low === undefined || !take(cursor, '..')) return low ?? readWord(cursor, start);
+  if (low === undefined || !consume(cursor, '..')) return low ?? readKeywordOrModelValue(cursor, start);
   const high = readInteger(cursor);
   if (high === undefined) throw unexpected(cursor, 'an integer');
-  return bounded(cursor, start, () => expandRange(low, high, cursor.budget));
+  return expandAt(cursor, start, () => expandRange(low, high, cursor.budget));
 }
 
 /** Reads the value after `[`: a record, a set of records or a set of functions. */
-function readSquare(cursor: ValueCursor, start: number): TlaValue {
-  skipBlanks(cursor);
-  const first = cursor.at;
+function readBracketed(cursor: ValueCursor, start: number): TlaValue {
+  skipWhitespace(cursor);
+  const first = cursor.offset;
   const name = readName(cursor);
   if (name !== undefined) {
-    const c = skipBlanks(cursor);
-    if (c === 124 && take(cursor, '|->')) return readRecord(cursor, name.text);
-    if (takeOne(cursor, c, 58)) {
+    const c = skipWhitespace(cursor);
+    if (c === 124 && consume(cursor, '|->')) return readRecord(cursor, name.text);
+    if (consumeChar(cursor, c, 58)) {
       const fields = readFieldSets(cursor, name.text);
-      return bounded(cursor, start, () => expandRecords(fields, cursor.budget));
+      return expandAt(cursor, start, () => expandRecords(fields, cursor.budget));
     }
-    cursor.at = first;
+    cursor.offset = first;
   }
   const domain = readSet(cursor);
   expect(cursor, '->');
   const range = readSet(cursor);
   expect(cursor, ']');
-  return bounded(cursor, start, () => expandFunctions(domain, range, cursor.budget));
+  return expandAt(cursor, start, () => expandFunctions(domain, range, cursor.budget));
 }
 
-/** `value, name |-> value, … ]` behind the first field's arrow. */
+/** Reads `value, name |-> value, … ]`, which follows the first field's arrow. */
 function readRecord(cursor: ValueCursor, first: string): TlaRecord {
   const names: string[] = [first];
   const values: TlaValue[] = [];
   for (;;) {
     values.push(readValue(cursor));
-    if (takeOne(cursor, skipBlanks(cursor), 93)) break;
+    if (consumeChar(cursor, skipWhitespace(cursor), 93)) break;
     names.push(nextField(cursor));
     expect(cursor, '|->');
   }
@@ -162,133 +157,134 @@ function readRecord(cursor: ValueCursor, first: string): TlaRecord {
   return record;
 }
 
-/** `set, name: set, … ]` behind the first field's colon. */
+/** Reads `set, name: set, … ]`, which follows the first field's colon. */
 function readFieldSets(cursor: ValueCursor, first: string): [string, TlaSet][] {
   const fields: [string, TlaSet][] = [];
   let name = first;
   for (;;) {
     fields.push([name, readSet(cursor)]);
-    if (takeOne(cursor, skipBlanks(cursor), 93)) return fields;
+    if (consumeChar(cursor, skipWhitespace(cursor), 93)) return fields;
     name = nextField(cursor);
     expect(cursor, ':');
   }
 }
 
 function nextField(cursor: ValueCursor): string {
-  if (!takeOne(cursor, skipBlanks(cursor), 44)) throw unexpected(cursor, '","');
-  skipBlanks(cursor);
+  if (!consumeChar(cursor, skipWhitespace(cursor), 44)) throw unexpected(cursor, '","');
+  skipWhitespace(cursor);
   const name = readName(cursor);
   if (name === undefined) throw unexpected(cursor, 'a field');
   return name.text;
 }
 
 /** Reads the value after `(`: a function, a product of sets, or a value in parentheses. */
-function readRound(cursor: ValueCursor, start: number): TlaValue {
+function readParenthesized(cursor: ValueCursor, start: number): TlaValue {
   const first = readValue(cursor);
-  if (takeOne(cursor, skipBlanks(cursor), 41)) return first;
-  if (take(cursor, ':>')) return readPairs(cursor, first);
+  if (consumeChar(cursor, skipWhitespace(cursor), 41)) return first;
+  if (consume(cursor, ':>')) return readPairs(cursor, first);
   const factors = [asSet(cursor, start + 1, first)];
   do {
     expect(cursor, '\\X');
     factors.push(readSet(cursor));
-    skipBlanks(cursor);
-  } while (!take(cursor, ')'));
-  return bounded(cursor, start, () => expandProduct(factors, cursor.budget));
+    skipWhitespace(cursor);
+  } while (!consume(cursor, ')'));
+  return expandAt(cursor, start, () => expandProduct(factors, cursor.budget));
 }
 
-/** `value @@ argument :> value … )` behind the first argument's arrow. */
+/** Reads `value @@ argument :> value … )`, which follows the first argument's `:>`. */
 function readPairs(cursor: ValueCursor, first: TlaValue): TlaValue {
   const domain: ValueEntry[] = [];
   const values: TlaValue[] = [];
   let argument = first;
   for (;;) {
     domain.push(entryOf(argument));
-    values.push(readPart(cursor));
-    if (takeOne(cursor, skipBlanks(cursor), 41)) return functionOf(domain, values);
+    values.push(readCached(cursor));
+    if (consumeChar(cursor, skipWhitespace(cursor), 41)) return functionOf(domain, values);
     expect(cursor, '@@');
     argument = readValue(cursor);
     expect(cursor, ':>');
   }
 }
 
-/** Whether the character here, which is `c`, is the one wanted. If so, it is passed over. */
-function takeOne(cursor: ValueCursor, c: number, wanted: number): boolean {
-  if (c !== wanted) return false;
-  cursor.at += 1;
+/** Consumes the current character `c` if it is the expected one. */
+function consumeChar(cursor: ValueCursor, c: number, expected: number): boolean {
+  if (c !== expected) return false;
+  cursor.offset += 1;
   return true;
 }
 
 function readSet(cursor: ValueCursor): TlaSet {
-  skipBlanks(cursor);
-  const { at } = cursor;
-  return asSet(cursor, at, readValue(cursor));
+  skipWhitespace(cursor);
+  const { offset } = cursor;
+  return asSet(cursor, offset, readValue(cursor));
 }
 
-function asSet(cursor: ValueCursor, at: number, value: TlaValue): TlaSet {
+function asSet(cursor: ValueCursor, offset: number, value: TlaValue): TlaSet {
   if (value instanceof TlaSet) return value;
-  throw unexpected({ ...cursor, at }, 'a set');
+  throw unexpected({ ...cursor, offset }, 'a set');
 }
 
 function expect(cursor: ValueCursor, text: string): void {
-  skipBlanks(cursor);
-  if (!take(cursor, text)) throw unexpected(cursor, `"${text}"`);
+  skipWhitespace(cursor);
+  if (!consume(cursor, text)) throw unexpected(cursor, `"${text}"`);
 }
 
-/** Runs an expansion, and adds the place to what it refuses. */
-function bounded(cursor: ValueCursor, at: number, expansion: () => TlaSet): TlaSet {
+/** Runs a set expansion, and adds the source location to its error. */
+function expandAt(cursor: ValueCursor, offset: number, expansion: () => TlaSet): TlaSet {
   try {
     return expansion();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, error.message, placeAt(cursor.text, at, cursor.place));
+    throw new InputError(error.code, error.message, placeAt(cursor.text, offset, cursor.place));
   }
 }
 
 function readBraces(cursor: ValueCursor): TlaSet {
   const entries: ValueEntry[] = [];
-  if (takeOne(cursor, skipBlanks(cursor), 125)) return setOf(entries);
+  if (consumeChar(cursor, skipWhitespace(cursor), 125)) return setOf(entries);
   do entries.push(readEntry(cursor));
-  while (another(cursor, '}'));
+  while (hasNextElement(cursor, '}'));
   return setOf(entries);
 }
 
 function readTuple(cursor: ValueCursor): readonly TlaValue[] {
   const elements: TlaValue[] = [];
-  skipBlanks(cursor);
-  if (take(cursor, '>>')) return elements;
-  do elements.push(readPart(cursor));
-  while (another(cursor, '>>'));
+  skipWhitespace(cursor);
+  if (consume(cursor, '>>')) return elements;
+  do elements.push(readCached(cursor));
+  while (hasNextElement(cursor, '>>'));
   return elements;
 }
 
-/** Whether a comma follows, and so another element, or the closing bracket. */
-function another(cursor: ValueCursor, close: '}' | '>>'): boolean {
-  const c = skipBlanks(cursor);
-  if (takeOne(cursor, c, 44)) return true;
-  if (c === close.charCodeAt(0) && take(cursor, close)) return false;
+/** Consumes a comma and returns true, or consumes the closing bracket and returns false. */
+function hasNextElement(cursor: ValueCursor, close: '}' | '>>'): boolean {
+  const c = skipWhitespace(cursor);
+  if (consumeChar(cursor, c, 44)) return true;
+  if (c === close.charCodeAt(0) && consume(cursor, close)) return false;
   throw unexpected(cursor, `"," or "${close}"`);
 }
 
-/** A value and its key; those of a value of the same text that was read before, if it is still at hand. */
+/** Reads a value with its key, using the cache if the same text was parsed before. */
 function readEntry(cursor: ValueCursor): ValueEntry {
-  skipBlanks(cursor);
-  const { text, at, span } = cursor;
-  // So far down, a value that is at hand must be refused as it would be when it is read.
-  if (cursor.depth > deepestKept || !measure(text, at, span)) return entryOf(readValue(cursor));
+  skipWhitespace(cursor);
+  const { text, offset, span } = cursor;
+  // At this depth a cached value could exceed the nesting limit unnoticed.
+  if (cursor.depth > maxCachedDepth || !scanBrackets(text, offset, span)) return entryOf(readValue(cursor));
   const { end, hash } = span;
-  const known = findPart(text, at, span);
-  if (known !== undefined) {
-    cursor.at = end;
-    return known;
+  const cached = findCached(text, offset, span);
+  if (cached !== undefined) {
+    cursor.offset = end;
+    return cached;
   }
   const { elements } = cursor.budget;
   const entry = entryOf(readValue(cursor));
-  // Only what the text says literally: a set that was expanded has its price each time.
-  if (cursor.at === end && elements === cursor.budget.elements) keepPart(text.slice(at, end), entry, hash);
+  // Do not cache an expanded set: every occurrence must count against the budget.
+  if (cursor.offset === end && elements === cursor.budget.elements)
+    cacheValue(text.slice(offset, end), entry, hash);
   return entry;
 }
 
-/** A value that may be one read before. Numbers, strings and names are not looked for. */
-function readPart(cursor: ValueCursor): TlaValue {
-  return isBracket(skipBlanks(cursor)) ? readEntry(cursor).value : readValue(cursor);
+/** Reads a value, using the cache only for bracketed values. */
+function readCached(cursor: ValueCursor): TlaValue {
+  return isBracket(skipWhitespace(cursor)) ? readEntry(cursor).value : readValue(cursor);
 }

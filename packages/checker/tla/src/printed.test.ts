@@ -4,7 +4,7 @@ import { value } from '../test/arbitrary.js';
 import { failure } from '../test/fixture.js';
 import {
   InputError,
-  describe as inWords,
+  describe as formatError,
   key,
   type Place,
   readPrinted,
@@ -13,10 +13,10 @@ import {
   tupleReader,
 } from './index.js';
 
-describe('printed lines', () => {
+describe('readPrinted', () => {
   const lines = '<<"S", <<{}, 1>>, TRUE>>\n\n<<"S", <<{a}, 2>>, FALSE>>\r\n1..2';
 
-  test('each is a value, and a text with its place', async () => {
+  test('reports each line as a value, and as text with its location', async () => {
     const values: string[] = [];
     const texts: [string, Place][] = [];
     const count = await readPrinted(
@@ -29,15 +29,16 @@ describe('printed lines', () => {
     expect(texts[1]).toEqual(['<<"S", <<{a}, 2>>, FALSE>>', { file: 'x.out', line: 3 }]);
   });
 
-  test('as bytes they are the same, in pieces of any size', async () => {
+  test('readPrintedBytes reports the same lines for any chunk size', async () => {
     const expected: [string, number][] = [];
     await readPrinted([lines], { text: (text, { line }) => expected.push([text, line as number]) });
     for (const size of [1, 7, 1000]) {
       const bytes = new TextEncoder().encode(`\ufeff${lines}`);
-      const pieces: Uint8Array[] = [];
-      for (let at = 0; at < bytes.length; at += size) pieces.push(bytes.subarray(at, at + size));
+      const chunks: Uint8Array[] = [];
+      for (let offset = 0; offset < bytes.length; offset += size)
+        chunks.push(bytes.subarray(offset, offset + size));
       const read: [string, number][] = [];
-      const count = await readPrintedBytes(pieces, (block, start, end, line) =>
+      const count = await readPrintedBytes(chunks, (block, start, end, line) =>
         read.push([new TextDecoder().decode(block.subarray(start, end)), line]),
       );
       expect(count).toBe(3);
@@ -46,23 +47,23 @@ describe('printed lines', () => {
     expect(await failure(() => readPrintedBytes([], () => undefined))).toMatchObject({ code: 'empty' });
   });
 
-  test('a line cut short is refused, and an empty file', async () => {
-    const cut = await failure(() =>
+  test('rejects a truncated line, an empty file and invalid UTF-8', async () => {
+    const truncated = await failure(() =>
       readPrinted([lines.slice(0, 40)], { value: () => undefined }, { file: 'x.out' }),
     );
-    expect(inWords(cut as InputError)).toBe('x.out:3:14: Expected a value, found the end.');
+    expect(formatError(truncated as InputError)).toBe('x.out:3:14: Expected a value, found the end.');
     expect(await failure(() => readPrinted([], {}))).toMatchObject({ code: 'empty' });
     expect(await failure(() => readPrinted([new Uint8Array([0xff, 0xfe])], {}))).toMatchObject({
       code: 'encoding',
     });
   });
 
-  test('whoever hands in the bytes may use the same memory for the next piece', async () => {
+  test('lets the producer reuse its buffer for the next chunk', async () => {
     const buffer = new Uint8Array(3);
     function* reused(): Generator<Uint8Array> {
-      for (const piece of ['"a', 'bc', '"\n"', 'd"', '\n1', '2']) {
+      for (const chunk of ['"a', 'bc', '"\n"', 'd"', '\n1', '2']) {
         buffer.fill(0);
-        const { written } = new TextEncoder().encodeInto(piece, buffer);
+        const { written } = new TextEncoder().encodeInto(chunk, buffer);
         yield buffer.subarray(0, written);
       }
     }
@@ -71,14 +72,14 @@ describe('printed lines', () => {
     expect(texts).toEqual(['"abc"', '"d"', '12']);
   });
 
-  test('a mark of the byte order is passed over, and the last line needs no newline', async () => {
+  test('skips a byte-order mark, and accepts a last line without a newline', async () => {
     const texts: string[] = [];
     await readPrinted(['\ufeff1\n', '2'], { text: (text) => texts.push(text) });
     expect(texts).toEqual(['1', '2']);
   });
 });
 
-describe('tuples taken apart', () => {
+describe('splitTuple and tupleReader', () => {
   test.each([
     ['<<>>', []],
     ['<< >>', []],
@@ -96,7 +97,7 @@ describe('tuples taken apart', () => {
     expect(splitTuple(text)).toEqual(elements);
   });
 
-  test('agrees with reading the whole', () => {
+  test('agree with the keys of the elements', () => {
     fc.assert(
       fc.property(fc.array(value, { maxLength: 5 }), (elements) => {
         const read = tupleReader();
@@ -106,7 +107,7 @@ describe('tuples taken apart', () => {
     );
   });
 
-  test('the same text gives the same object', () => {
+  test('return the same object for the same text', () => {
     const read = tupleReader();
     expect(read('<<[a |-> 1], 2>>')[0]).toBe(read('<<[a |-> 1], 3>>')[0]);
   });
@@ -123,7 +124,7 @@ describe('tuples taken apart', () => {
     '<<1>> 2',
     '<<1..>>x',
     '<<->>',
-  ])('%j is refused', async (text) => {
+  ])('reject %j', async (text) => {
     expect(await failure(() => splitTuple(text, { file: 'x', line: 3 }))).toMatchObject({
       name: 'InputError',
       place: { line: 3 },

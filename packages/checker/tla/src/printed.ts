@@ -3,20 +3,19 @@ import type { Place } from './error.js';
 import { parseValue } from './parse-value.js';
 import type { TlaValue } from './tla-value.js';
 
-/** Receives the lines of a `-userFile`. All of these functions are optional. */
+/** Callbacks of {@link readPrinted}. Both are optional. */
 export interface PrintedHandler {
-  /** A line as it stands, not looked at: the way for large files, with `tupleReader` or `splitTuple`. */
+  /** Receives the unparsed line. For large files, use this with `tupleReader` or `splitTuple`. */
   text?(text: string, place: Place): void;
-  /** The value that a line is. */
+  /** Receives the parsed line. */
   value?(value: TlaValue, place: Place): void;
 }
 
 /**
- * Reads what a specification printed with `PrintT` when TLC ran with `-userFile FILE`: one value a line.
- * Empty lines are passed over.
+ * Reads the `PrintT` output that TLC writes with `-userFile FILE`: one value per line. Skips empty lines.
  *
  * @returns the number of values
- * @throws InputError if the file is empty, or a line is not a value and `value` was asked for
+ * @throws InputError if the file is empty, or if there is a `value` callback and a line is not a value
  */
 export async function readPrinted(
   chunks: Chunks,
@@ -37,10 +36,10 @@ export async function readPrinted(
 }
 
 /**
- * Reads the same lines as bytes: the way for large files whose lines resemble each other, with `PrintedColumn`.
+ * Like {@link readPrinted}, but passes bytes. Use it with `PrintedColumn` for large files with similar lines.
  *
- * @param visit where a line stands in a block of the file, which is good for this call only. Lines count from 1
- * @returns the number of lines that are not empty
+ * @param visit receives each line as a range of a block that is valid only during the call; lines count from 1
+ * @returns the number of non-empty lines
  * @throws InputError if the file is empty
  */
 export async function readPrintedBytes(
@@ -54,7 +53,7 @@ export async function readPrintedBytes(
     for (let start = 0; start < block.length; ) {
       const found = block.indexOf(10, start);
       const next = found < 0 ? block.length : found;
-      // TLC on Windows ends lines with a carriage return too.
+      // On Windows, TLC ends lines with CRLF.
       const end = next > start && block[next - 1] === 13 ? next - 1 : next;
       line += 1;
       if (start < end) {

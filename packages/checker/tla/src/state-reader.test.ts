@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { failure } from '../test/fixture.js';
-import { InputError, describe as inWords, key, parseState, stateReader } from './index.js';
+import { InputError, describe as formatError, key, parseState, stateReader } from './index.js';
 
 const state =
   '/\\ msgs = { [type |-> "1a"],\n  [type |-> "/\\\\ y = 1"] }\n/\\ x = (a1 :> 0 @@\n  a2 :> 1)\n/\\ k = 1';
 
-describe('the parts of a state', () => {
-  test('values over several lines, and strings that look like conjuncts', () => {
+describe('parseState', () => {
+  test('handles multi-line values, and strings that look like conjuncts', () => {
     expect(parseState(state, { file: 'x.dump', line: 10 })).toEqual([
       {
         name: 'msgs',
@@ -18,7 +18,7 @@ describe('the parts of a state', () => {
     ]);
   });
 
-  test('a specification of one variable prints no conjunct', () => {
+  test('accepts a single variable with or without a conjunction bullet', () => {
     expect(parseState('chosen = {}').map(({ name, text }) => [name, text])).toEqual([['chosen', '{}']]);
     expect(parseState('/\\ chosen = {}').map(({ name, text }) => [name, text])).toEqual([['chosen', '{}']]);
   });
@@ -28,14 +28,14 @@ describe('the parts of a state', () => {
     ['/\\ = 1', '1:4: Expected the name of a variable, found =.'],
     ['/\\ x 1', '1:5: Expected " = ", found a blank.'],
     ['{1}', '1:1: Expected the name of a variable, found {.'],
-  ])('%j is refused', async (text, message) => {
+  ])('rejects %j', async (text, message) => {
     const error = await failure(() => parseState(text));
-    expect(inWords(error as InputError)).toBe(message);
+    expect(formatError(error as InputError)).toBe(message);
   });
 });
 
-describe('states of one export', () => {
-  test('values come in the order of the first state, whatever the order later', () => {
+describe('stateReader', () => {
+  test('returns values in the variable order of the first state', () => {
     const read = stateReader();
     expect(read.variables()).toEqual([]);
     expect(read('/\\ x = 1\n/\\ y = {a}').map(key)).toEqual(['1', '{a}']);
@@ -44,7 +44,7 @@ describe('states of one export', () => {
     expect(read.variables()).toEqual(['x', 'y']);
   });
 
-  test('or in the order given', () => {
+  test('returns values in the requested variable order', () => {
     const read = stateReader(['y', 'x']);
     expect(read('/\\ x = 1\n/\\ y = 2')).toEqual([2, 1]);
     expect(read('/\\ x = 3\n/\\ y = 4')).toEqual([4, 3]);
@@ -54,14 +54,14 @@ describe('states of one export', () => {
     ]);
   });
 
-  test('the same text gives the same object', () => {
+  test('returns the same object for the same text', () => {
     const read = stateReader();
     const [first] = read('/\\ x = <<1, {2}>>\n/\\ y = 1');
     const [second] = read('/\\ x = <<1, {2}>>\n/\\ y = 2');
     expect(second).toBe(first);
   });
 
-  test('what is remembered is what is read', () => {
+  test('returns correct values with and without cache hits', () => {
     const read = stateReader();
     const keys: string[] = [];
     const expected: string[] = [];
@@ -84,20 +84,20 @@ describe('states of one export', () => {
     '/\\ x = 1\n/\\ z = 3\n/\\ y = 2',
     '/\\ x = 1\n/\\ x = 2',
     'x = 1',
-  ])('other variables are refused: %j', async (other) => {
+  ])('rejects different variables: %j', async (other) => {
     const read = stateReader();
     read('/\\ x = 1\n/\\ y = 2');
     const error = await failure(() => read(other, { file: 'x.dot', line: 3 }));
     expect(error).toMatchObject({ name: 'InputError', code: 'variables', place: { file: 'x.dot', line: 3 } });
   });
 
-  test('a value that cannot be read has its place', async () => {
+  test('reports the location of a malformed value', async () => {
     const read = stateReader();
     const broken = '/\\ x = 1\n/\\ y = {1,\n  2';
     expect(await failure(() => read(broken, { file: 'x.dump', line: 5 }))).toMatchObject({
       place: { file: 'x.dump', line: 7, column: 4 },
     });
     const inLabel = await failure(() => read(broken, { file: 'x.dot', line: 5, inOneLine: true }));
-    expect(inWords(inLabel as InputError)).toBe('x.dot:5: Expected "," or "}", found the end.');
+    expect(formatError(inLabel as InputError)).toBe('x.dot:5: Expected "," or "}", found the end.');
   });
 });

@@ -1,25 +1,25 @@
-import { type Cursor, placeAt, skipBlanks, take, unexpected, word } from './cursor.js';
+import { type Cursor, consume, placeAt, readWord, skipWhitespace, unexpected } from './cursor.js';
 import { InputError, type Place } from './error.js';
 import type { ValueEntry } from './make-values.js';
 import type { TlaValue } from './tla-value.js';
 import { type ValueReader, valueReader } from './value-reader.js';
 
-/** Reads states that are all of the same variables. */
+/** Parses states that all have the same variables. */
 export interface StateReader {
   /** The values of the variables, in the order of {@link StateReader.variables}. */
   (text: string, place?: Place): readonly TlaValue[];
-  /** The same with the key of each. */
+  /** Like calling the reader, but returns each value with its key. */
   entries(text: string, place?: Place): readonly ValueEntry[];
-  /** The variables: those given, or those of the first state in the order in which TLC printed them. */
+  /** The variables passed to {@link stateReader}, or else those of the first state, in TLC's order. */
   variables(): readonly string[];
 }
 
 /**
- * A reader for the states of one export. A value whose text was read before costs one look-up, and is the
- * same object as then.
+ * Creates a reader for the states of one export. It caches values by their text, so a recurring value costs one lookup
+ * and is the same object.
  *
- * @param variables the variables that the states must have, if they are known, in the order wanted
- * @throws InputError, from the reader, for a state with other variables, or which cannot be read
+ * @param variables the expected variables, in the order in which to return their values
+ * @throws InputError from the reader, if a state is malformed or has different variables
  */
 export function stateReader(variables?: readonly string[]): StateReader {
   let readers: readonly ValueReader[] = [];
@@ -28,12 +28,12 @@ export function stateReader(variables?: readonly string[]): StateReader {
     const components = parseState(text, place);
     names ??= components.map((component) => component.name);
     if (readers.length === 0) readers = names.map(() => valueReader());
-    const order = match(names, components, place);
+    const order = matchVariables(names, components, place);
     const result: ValueEntry[] = Array.from({ length: names.length });
     for (const [i, component] of components.entries()) {
       const variable = order[i] as number;
-      const at = place.inOneLine === true ? place : component.place;
-      result[variable] = (readers[variable] as ValueReader)(component.text, at);
+      const location = place.inOneLine === true ? place : component.place;
+      result[variable] = (readers[variable] as ValueReader)(component.text, location);
     }
     return result;
   };
@@ -43,7 +43,11 @@ export function stateReader(variables?: readonly string[]): StateReader {
   });
 }
 
-function match(names: readonly string[], components: readonly StateComponent[], place: Place): number[] {
+function matchVariables(
+  names: readonly string[],
+  components: readonly StateComponent[],
+  place: Place,
+): number[] {
   const order = components.map((component) => names.indexOf(component.name));
   const distinct = new Set(order);
   if (distinct.has(-1) || distinct.size !== names.length || order.length !== names.length) {
@@ -54,7 +58,7 @@ function match(names: readonly string[], components: readonly StateComponent[], 
   return order;
 }
 
-/** One variable of a printed state: its name, the text of its value, and where that text begins. */
+/** One variable of a printed state: its name, the text of its value, and the location of that text. */
 export interface StateComponent {
   readonly name: string;
   readonly text: string;
@@ -62,28 +66,28 @@ export interface StateComponent {
 }
 
 /**
- * The variables of a state as TLC prints it: a conjunct `/\ x = value` each, or `x = value` alone if the
- * specification has one variable. No value contains a line that begins with `/\ `: strings have no newlines
- * in them, and where TLC wraps a value, the next line is indented.
+ * Splits a state that TLC printed into its variables. Each is a conjunct `/\ x = value`, or just `x = value` if there
+ * is only one. No line within a value starts with `/\ `, because strings contain no newlines and TLC indents
+ * continuation lines.
  *
- * @param place where the text begins, for messages
+ * @param place the source location of the text, for error messages
  * @throws InputError if the text is not a state
  */
 export function parseState(text: string, place: Place = {}): readonly StateComponent[] {
-  const cursor: Cursor = { text, at: 0, place };
+  const cursor: Cursor = { text, offset: 0, place };
   const components: StateComponent[] = [];
-  skipBlanks(cursor);
-  const conjuncts = text.startsWith('/\\ ', cursor.at);
-  while (cursor.at < text.length) {
-    if (conjuncts && !take(cursor, '/\\ ')) throw unexpected(cursor, '"/\\ "');
-    const name = word(cursor);
+  skipWhitespace(cursor);
+  const conjuncts = text.startsWith('/\\ ', cursor.offset);
+  while (cursor.offset < text.length) {
+    if (conjuncts && !consume(cursor, '/\\ ')) throw unexpected(cursor, '"/\\ "');
+    const name = readWord(cursor);
     if (name === '') throw unexpected(cursor, 'the name of a variable');
-    if (!take(cursor, ' = ')) throw unexpected(cursor, '" = "');
-    const start = cursor.at;
+    if (!consume(cursor, ' = ')) throw unexpected(cursor, '" = "');
+    const start = cursor.offset;
     const next = conjuncts ? text.indexOf('\n/\\ ', start) : -1;
     const end = next < 0 ? text.length : next;
     components.push({ name, text: text.slice(start, end), place: placeAt(text, start, place) });
-    cursor.at = next < 0 ? end : end + 1;
+    cursor.offset = next < 0 ? end : end + 1;
   }
   if (components.length === 0) throw unexpected(cursor, 'a state');
   return components;

@@ -1,8 +1,7 @@
-import { quote } from './error.js';
+import { quote } from './characters.js';
 
 /**
- * A model value: equal to itself and to nothing else, as in TLC. A JavaScript symbol is just that, and cannot
- * be taken for a string of the same letters.
+ * A model value. As in TLC, it equals only itself. It is a JavaScript symbol, so it cannot be confused with a string.
  */
 export type ModelValue = symbol;
 
@@ -10,9 +9,9 @@ export type ModelValue = symbol;
 export type TlaRecord = { readonly [field: string]: TlaValue };
 
 /**
- * A value of TLA+. Two of them are equal when their {@link key}s are: `<<1, 2>>` equals the function that maps
- * 1 to 1 and 2 to 2, and a record equals the function on its field names, however each is represented here.
- * Integers beyond 2^53 are bigints.
+ * A TLA+ value. Two values are equal if their {@link key}s are, regardless of representation: `<<1, 2>>` equals the
+ * function that maps 1 to 1 and 2 to 2, and a record equals the function on its field names. Integers beyond 2^53 are
+ * bigints.
  */
 export type TlaValue =
   | number
@@ -25,7 +24,7 @@ export type TlaValue =
   | TlaSet
   | TlaFunction;
 
-/** The model value of that name; the same one each time. */
+/** Returns the model value with this name. Equal names give the same value. */
 export function modelValue(name: string): ModelValue {
   return Symbol.for(name);
 }
@@ -35,14 +34,17 @@ export function nameOf(value: ModelValue): string {
   return value.description ?? '';
 }
 
-/** A value that knows its own key: a set or a function. A class, so that a record with a field `key` is not one. */
+/**
+ * A value that caches its key: a set or a function. It is a class so that a record with a field `key` is not mistaken
+ * for one.
+ */
 abstract class Keyed {
   abstract get key(): string;
 }
 
 /**
- * The canonical form of a value, as TLA+ text: two values are equal exactly when their keys are the same
- * string. Elements, fields and arguments are sorted, a function on 1..n is a tuple, one on strings a record.
+ * The canonical form of a value, as TLA+ text. Two values are equal iff their keys are equal. Elements, fields and
+ * arguments are sorted; a function on 1..n is written as a tuple, and a function on strings as a record.
  */
 export function key(value: TlaValue): string {
   if (typeof value === 'string') return quote(value);
@@ -55,7 +57,7 @@ export function key(value: TlaValue): string {
   return String(value);
 }
 
-/** Array.isArray, which does not narrow readonly arrays by itself. */
+/** Array.isArray with a type guard that also narrows readonly arrays. */
 export function isTuple(value: unknown): value is readonly TlaValue[] {
   return Array.isArray(value);
 }
@@ -65,7 +67,7 @@ export function equal(left: TlaValue, right: TlaValue): boolean {
   return left === right || key(left) === key(right);
 }
 
-/** The order in which elements, fields and arguments stand in a key: numbers by size, all else by their text. */
+/** The canonical order of elements, fields and arguments: numbers first, numerically, then all other values by key. */
 export function compareByKey(left: TlaValue, leftKey: string, right: TlaValue, rightKey: string): number {
   const leftIsNumber = typeof left === 'number' || typeof left === 'bigint';
   const rightIsNumber = typeof right === 'number' || typeof right === 'bigint';
@@ -98,30 +100,27 @@ function recordKey(record: TlaRecord): string {
 interface Fields {
   /** Sorted. */
   readonly names: readonly string[];
-  /** Whether all of them can be written as fields. */
+  /** Whether all names are identifiers, so that record syntax can be used. */
   readonly plain: boolean;
 }
 
-/** The fields of records, by their names in the order in which a record has them: there are few kinds of records. */
-const kinds = new Map<string, Fields>();
-const mostKinds = 1000;
+/** Caches sorted field names by a record's property order. A specification has few record shapes. */
+const shapeCache = new Map<string, Fields>();
+const maxCachedShapes = 1000;
 
 function fieldsOf(record: TlaRecord): Fields {
-  const written = Object.keys(record);
-  const kind = written.join('\0');
-  const known = kinds.get(kind);
-  // A name may itself have the character that joins them.
-  if (known !== undefined && known.names.length === written.length) return known;
-  const names = written.toSorted();
+  const unsorted = Object.keys(record);
+  const shape = unsorted.join('\0');
+  const cached = shapeCache.get(shape);
+  // Compare the lengths, because a name may itself contain the separator.
+  if (cached !== undefined && cached.names.length === unsorted.length) return cached;
+  const names = unsorted.toSorted();
   const fields = { names, plain: names.every((name) => identifier.test(name)) };
-  if (fields.plain && kinds.size < mostKinds) kinds.set(kind, fields);
+  if (fields.plain && shapeCache.size < maxCachedShapes) shapeCache.set(shape, fields);
   return fields;
 }
 
-/**
- * The key of a function given by its arguments, sorted, and their values. Decides whether it is a tuple, a
- * record or neither.
- */
+/** The key of a function, given its sorted domain and its values. Uses tuple or record syntax where possible. */
 function functionKey(domain: readonly TlaValue[], values: readonly TlaValue[]): string {
   if (domain.every((argument, index) => argument === index + 1)) return tupleKey(values);
   if (domain.every((argument) => typeof argument === 'string')) {
@@ -134,15 +133,15 @@ function mapKey(pairs: readonly (readonly [string, string])[]): string {
   return `(${pairs.map(([argument, value]) => `${argument} :> ${value}`).join(' @@ ')})`;
 }
 
-/** A finite set: its elements, each once, in the order of their keys. Immutable. */
+/** An immutable finite set. Its elements are distinct and in canonical order. */
 export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iterable<T> {
   readonly elements: readonly T[];
-  /** The key of each element, at its index. */
+  /** The key of each element, parallel to `elements`. */
   readonly keys: readonly string[];
   #key: string | undefined;
   #hash: number | undefined;
 
-  /** For this package: elements already sorted and without repetition, and the hash if it is known. Elsewhere: {@link set}. */
+  /** Low-level: the elements must already be sorted and distinct. Use {@link set} instead. */
   constructor(elements: readonly T[], keys: readonly string[], hash?: number) {
     super();
     this.elements = elements;
@@ -150,7 +149,7 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
     this.#hash = hash;
   }
 
-  /** The same for equal sets, a small integer: the sum of what the elements' keys give. */
+  /** A 30-bit hash: the sum of the hashes of the element keys. */
   get hash(): number {
     this.#hash ??= this.keys.reduce((sum, k) => (sum + hashOfKey(k)) & 0x3fffffff, 0);
     return this.#hash;
@@ -177,7 +176,7 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
       : value instanceof Keyed
         ? undefined
         : hasRecord(this.elements, value);
-    return found ?? find(this, value, key(value)) >= 0;
+    return found ?? binarySearch(this, value, key(value)) >= 0;
   }
 
   /** `\E x \in this : condition(x)` */
@@ -192,29 +191,28 @@ export class TlaSet<T extends TlaValue = TlaValue> extends Keyed implements Iter
 
   /** `{x \in this : condition(x)}` */
   filter(condition: (element: T) => boolean): TlaSet<T> {
-    const kept: T[] = [];
+    const selected: T[] = [];
     const keys: string[] = [];
     for (let i = 0; i < this.elements.length; i++) {
       const element = this.elements[i] as T;
       if (!condition(element)) continue;
-      kept.push(element);
+      selected.push(element);
       keys.push(this.keys[i] as string);
     }
-    return new TlaSet(kept, keys);
+    return new TlaSet(selected, keys);
   }
 }
 
 /**
- * Whether one of these elements is this tuple, found out by looking at them: for votes and the like, making a key would
- * take longer.
+ * Tests membership of a flat tuple, such as a vote, by linear search, which is faster than building its key.
  *
- * @returns undefined if it takes more than `===` on tuples to say
+ * @returns undefined if comparing components with `===` cannot decide it
  */
 function hasTuple(elements: readonly TlaValue[], value: readonly TlaValue[]): boolean | undefined {
   const { length } = value;
   for (let i = 0; i < length; i++) if (typeof value[i] === 'object') return undefined;
   for (const element of elements) {
-    // A function on 1..n may equal a tuple without being written as one.
+    // A function on 1..n can equal a tuple without being an array.
     if (!isTuple(element)) return undefined;
     if (element.length !== length) continue;
     let i = 0;
@@ -224,13 +222,13 @@ function hasTuple(elements: readonly TlaValue[], value: readonly TlaValue[]): bo
   return false;
 }
 
-/** The same for a record: messages have few fields. */
+/** Like {@link hasTuple}, for a flat record such as a message. */
 function hasRecord(elements: readonly TlaValue[], value: TlaRecord): boolean | undefined {
   const names = Object.keys(value);
   const { length } = names;
   for (let i = 0; i < length; i++) if (typeof value[names[i] as string] === 'object') return undefined;
   for (const element of elements) {
-    // A function on strings may equal a record without being written as one.
+    // A function on strings can equal a record without being a plain object.
     if (typeof element !== 'object' || isTuple(element) || element instanceof Keyed) return undefined;
     let i = 0;
     while (i < length && element[names[i] as string] === value[names[i] as string]) i++;
@@ -239,35 +237,35 @@ function hasRecord(elements: readonly TlaValue[], value: TlaRecord): boolean | u
   return false;
 }
 
-/** The index of a value among the elements; if it is not there, -1 minus the index where it belongs. */
-export function find(within: TlaSet, value: TlaValue, valueKey: string): number {
+/** Binary search. Returns the index of the value, or `-1 - insertionPoint` if it is absent. */
+export function binarySearch(haystack: TlaSet, value: TlaValue, valueKey: string): number {
   let low = 0;
-  let high = within.elements.length;
+  let high = haystack.elements.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    const middleKey = within.keys[middle] as string;
+    const middleKey = haystack.keys[middle] as string;
     if (middleKey === valueKey) return middle;
-    if (compareByKey(within.elements[middle] as TlaValue, middleKey, value, valueKey) < 0) low = middle + 1;
+    if (compareByKey(haystack.elements[middle] as TlaValue, middleKey, value, valueKey) < 0) low = middle + 1;
     else high = middle;
   }
   return -1 - low;
 }
 
-/** The number that an element with this key adds to the hash of a set. */
+/** Hashes a key. The hash of a set is the sum of this hash over its elements. */
 export function hashOfKey(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return (hash ^ (hash >>> 15)) & 0x3fffffff;
 }
 
-/** A function with a finite domain: its arguments in the order of their keys, and their values. Immutable. */
+/** An immutable function with a finite domain. Its arguments are in canonical order. */
 export class TlaFunction<K extends TlaValue = TlaValue, V extends TlaValue = TlaValue> extends Keyed {
   readonly domain: readonly K[];
-  /** The value at each argument, at the argument's index. */
+  /** The values, parallel to `domain`. */
   readonly values: readonly V[];
   #key: string | undefined;
 
-  /** For this package: arguments already sorted and without repetition. Elsewhere: {@link mapping}. */
+  /** Low-level: the arguments must already be sorted and distinct. Use {@link mapping} instead. */
   constructor(domain: readonly K[], values: readonly V[]) {
     super();
     this.domain = domain;
@@ -287,7 +285,7 @@ export class TlaFunction<K extends TlaValue = TlaValue, V extends TlaValue = Tla
   /** The index of an argument in the domain, or -1. */
   indexOf(argument: TlaValue): number {
     const { domain } = this;
-    // Array.indexOf takes longer: domains are small.
+    // A plain loop is faster than Array.indexOf on small domains.
     for (let i = 0; i < domain.length; i++) if (domain[i] === argument) return i;
     if (typeof argument !== 'object') return -1;
     const argumentKey = key(argument);

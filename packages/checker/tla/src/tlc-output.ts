@@ -1,30 +1,33 @@
-/** TLC's own name for itself. */
+/** The version that TLC reports. */
 export interface TlcVersion {
   /** The whole line, `TLC2 Version 2.18 of 20 March 2023`. */
   readonly line: string;
-  /** `release`: 2.N with a date. `nightly`: 2.N with question marks for one. `head`: a date for a number. */
+  /**
+   * `release`: version 2.N with a date. `nightly`: version 2.N with a placeholder date. `head`: a date as the version
+   * number.
+   */
   readonly kind: 'release' | 'nightly' | 'head';
   /** `2.18`, or `2026.02.17.123456`. */
   readonly number: string;
 }
 
-/** The result of a run of TLC, as far as its output tells. */
+/** The outcome of a TLC run, parsed from its output. */
 export interface TlcOutcome {
   readonly version: TlcVersion | undefined;
-  /** How many initial states there are: computed, and of these how many different ones. */
+  /** The numbers of generated and distinct initial states. */
   readonly initial: { readonly generated: number; readonly distinct: number } | undefined;
   readonly counts: TlcCounts | undefined;
-  /** The number of states on the longest of the shortest paths from an initial state. */
+  /** The depth of the search: the number of states on the longest shortest path from an initial state. */
   readonly depth: number | undefined;
-  /** TLC has said that it found no error. */
+  /** Whether TLC reported that it found no error. */
   readonly success: boolean;
-  /** TLC's error messages, in its order and words. */
+  /** TLC's error messages, verbatim and in order. */
   readonly errors: readonly string[];
   /** The states of the error trace, each as TLC prints it: a line `1: <Initial predicate>`, then the variables. */
   readonly trace: readonly string[];
 }
 
-/** TLC's last line of figures. `left`: states found and not yet looked at. */
+/** TLC's final statistics. `left` is the number of states left on the queue. */
 export interface TlcCounts {
   readonly generated: number;
   readonly distinct: number;
@@ -45,9 +48,9 @@ const initialBoth =
   /^Finished computing initial states: ([\d,]+) states? generated, with ([\d,]+) of them distinct/;
 
 /**
- * A reader of TLC's output, with `-tool` or without: both give the same outcome.
+ * Creates a parser for TLC's output. The outcome is the same with and without `-tool`.
  *
- * @param onProgress hears each of TLC's `Progress` lines, of which there is about one a minute
+ * @param onProgress receives TLC's `Progress` lines, about one per minute
  */
 export function outcomeReader(onProgress?: (text: string) => void): OutcomeReader {
   let result: TlcOutcome = {
@@ -61,31 +64,36 @@ export function outcomeReader(onProgress?: (text: string) => void): OutcomeReade
   };
   const reader = messageReader((message) => {
     if (message.text.startsWith('Progress(')) onProgress?.(message.text);
-    result = { ...result, ...learnt(message, result) };
+    result = { ...result, ...outcomeUpdate(message, result) };
   });
   return { ...reader, outcome: () => result };
 }
 
-function learnt({ kind, text }: TlcMessage, before: TlcOutcome): Partial<TlcOutcome> {
-  if (kind === 'error') return { errors: [...before.errors, text] };
-  if (kind === 'state') return { trace: [...before.trace, text] };
-  const figures = counts.exec(text);
-  if (figures !== null) {
+function outcomeUpdate({ kind, text }: TlcMessage, previous: TlcOutcome): Partial<TlcOutcome> {
+  if (kind === 'error') return { errors: [...previous.errors, text] };
+  if (kind === 'state') return { trace: [...previous.trace, text] };
+  const statistics = counts.exec(text);
+  if (statistics !== null) {
     return {
-      counts: { generated: figure(figures[1]), distinct: figure(figures[2]), left: figure(figures[3]) },
+      counts: {
+        generated: parseCount(statistics[1]),
+        distinct: parseCount(statistics[2]),
+        left: parseCount(statistics[3]),
+      },
     };
   }
-  const one = initialDistinct.exec(text);
-  if (one !== null) return { initial: { generated: figure(one[1]), distinct: figure(one[1]) } };
+  const distinctOnly = initialDistinct.exec(text);
+  if (distinctOnly !== null)
+    return { initial: { generated: parseCount(distinctOnly[1]), distinct: parseCount(distinctOnly[1]) } };
   const both = initialBoth.exec(text);
-  if (both !== null) return { initial: { generated: figure(both[1]), distinct: figure(both[2]) } };
-  const deep = depth.exec(text);
-  if (deep !== null) return { depth: figure(deep[1]) };
+  if (both !== null) return { initial: { generated: parseCount(both[1]), distinct: parseCount(both[2]) } };
+  const depthMatch = depth.exec(text);
+  if (depthMatch !== null) return { depth: parseCount(depthMatch[1]) };
   if (text.startsWith('Model checking completed. No error has been found.')) return { success: true };
-  return learntOfVersion(text);
+  return versionUpdate(text);
 }
 
-function learntOfVersion(text: string): Partial<TlcOutcome> {
+function versionUpdate(text: string): Partial<TlcOutcome> {
   const match = version.exec(text);
   if (match === null) return {};
   const number = match[1] as string;
@@ -94,29 +102,31 @@ function learntOfVersion(text: string): Partial<TlcOutcome> {
   return { version: { line: text, kind, number } };
 }
 
-function figure(text: string | undefined): number {
+function parseCount(text: string | undefined): number {
   return Number((text ?? '').replaceAll(',', ''));
 }
 
 /**
- * Whether TLC has seen all there is to see: it ended with exit code 0, says that it found no error, and has no
- * state left to look at. Anything less and its figures, and what it exported, are of a part only.
+ * Whether TLC explored the whole state space: it exited with code 0, reported no error and left no state on the queue.
+ * Otherwise its statistics and any export are partial.
  */
 export function isComplete(outcome: TlcOutcome, exitCode: number): boolean {
   return exitCode === 0 && outcome.success && outcome.errors.length === 0 && outcome.counts?.left === 0;
 }
 
-/** One thing that TLC says. With `-tool` it comes with TLC's code for it; without, the kind is told by its words. */
+/**
+ * One message from TLC. With `-tool`, the kind comes from TLC's severity code; otherwise it is inferred from the text.
+ */
 export interface TlcMessage {
   readonly kind: 'information' | 'error' | 'state';
-  /** One or more lines, without `Error: ` and the like, and without blank lines around it. */
+  /** One or more lines, without a prefix such as `Error: ` and without surrounding blank lines. */
   readonly text: string;
 }
 
-/** Takes TLC's output line by line. */
+/** Consumes TLC's output line by line. */
 export interface LineReader {
   readonly line: (text: string) => void;
-  /** After the last line. */
+  /** Call this after the last line. */
   readonly end: () => void;
 }
 
@@ -131,8 +141,8 @@ const errorSeverities = new Set([1, 2]);
 const stateSeverity = 4;
 
 /**
- * Reads what TLC prints, with `-tool` or without, and gives its messages one by one. With `-tool`, messages are
- * framed by lines of their own, and one may stand inside another: it is part of the outer one's text then.
+ * Splits TLC's output into messages, with or without `-tool`. With `-tool`, marker lines frame each message, and a
+ * nested message becomes part of the outer message's text.
  */
 export function messageReader(emit: (message: TlcMessage) => void): LineReader {
   const frames: Frame[] = [];
@@ -156,15 +166,15 @@ export function messageReader(emit: (message: TlcMessage) => void): LineReader {
       const frame = frames.at(-1);
       if (opening !== null) {
         plain.end();
-        // The text before a frame on its line ("Exception in thread …: ", ": ") belongs to the message in the
-        // frame.
+        // Text before the start marker on the same line ("Exception in thread …: ", ": ") belongs to the framed
+        // message.
         frames.push({ severity: Number(opening[2]), lines: opening[1] === '' ? [] : [opening[1] as string] });
       } else if (frame === undefined) plain.line(text);
       else if (end.test(text)) {
         frames.pop();
         const [first, second, ...rest] = frame.lines;
-        const led = first?.endsWith(': ') === true && second !== undefined;
-        finish(led ? { ...frame, lines: [first + second, ...rest] } : frame);
+        const hasPrefix = first?.endsWith(': ') === true && second !== undefined;
+        finish(hasPrefix ? { ...frame, lines: [first + second, ...rest] } : frame);
       } else frame.lines.push(text);
     },
     end() {
@@ -180,7 +190,7 @@ const backToState = /^Back to state (\d+): /;
 
 type Block = { readonly kind: 'error' | 'parser' | 'state'; readonly lines: string[] };
 
-/** Without `-tool`, a message that takes several lines ends at a blank line or where another begins. */
+/** Without `-tool`, a multi-line message ends at a blank line or at the start of the next message. */
 function plainReader(emit: (message: TlcMessage) => void): LineReader {
   let block: Block | undefined;
 
@@ -219,7 +229,7 @@ function plainReader(emit: (message: TlcMessage) => void): LineReader {
 
 const heading = /^The (behavior up to this point is|following behavior constitutes a counter-example):$/;
 
-/** A heading of a trace is framed as an error by TLC, and is none. */
+/** TLC marks the heading of an error trace as an error, although it is not one. */
 function emitError(text: string, emit: (message: TlcMessage) => void): void {
   emit({ kind: heading.test(text) ? 'information' : 'error', text });
 }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { failure, fixture, pieces } from '../test/fixture.js';
+import { failure, fixture, fixtureChunks } from '../test/fixture.js';
 import {
   InputError,
-  describe as inWords,
+  describe as formatError,
   key,
   readDot,
   readTransitions,
@@ -12,11 +12,11 @@ import {
 
 const keys = (entries: readonly ValueEntry[]): string => entries.map((entry) => entry.key).join(' & ');
 
-describe('states and steps that a wrapper printed', () => {
-  test('states come with operators, steps with all actions that explain them', async () => {
+describe('readTransitions', () => {
+  test('reports states with their operators, and transitions with their actions', async () => {
     const states: string[] = [];
     const steps: string[] = [];
-    const counts = await readTransitions(pieces('ConST-tlc173.out', 10), {
+    const counts = await readTransitions(fixtureChunks('ConST-tlc173.out', 10), {
       state: (state, operators) => states.push(`${keys(state)} : ${keys(operators)}`),
       step: (from, actions, to) =>
         steps.push(
@@ -29,7 +29,7 @@ describe('states and steps that a wrapper printed', () => {
     expect(steps[3]).toBe('0 & {} -Reset()-> 0 & {}');
   });
 
-  test('they are the graph that the same model has as DOT', async () => {
+  test('agrees with the DOT dump of the same model', async () => {
     const printed: string[] = [];
     await readTransitions([fixture('ConST-tlc173.out')], {
       step: (from, actions, to) =>
@@ -48,7 +48,7 @@ describe('states and steps that a wrapper printed', () => {
     expect(printed.toSorted()).toEqual(drawn.toSorted());
   });
 
-  test('several actions may explain one step', async () => {
+  test('a transition may belong to several actions', async () => {
     const explained: unknown[] = [];
     await readTransitions(['<<"T", <<1>>, {<<"B", <<2, a>>>>, <<"A", <<>>>>}, <<1>>>>'], {
       step: (_, actions) =>
@@ -75,10 +75,10 @@ describe('states and steps that a wrapper printed', () => {
     ['<<"T", <<1>>, {"A"}, <<1>>>>', 'x:1: Expected an action and its arguments, <<"Name", <<…>>>>.'],
     ['<<"T", <<1>>, {<<"A", 1>>}, <<1>>>>', 'x:1: Expected an action and its arguments, <<"Name", <<…>>>>.'],
     ['<<"S", <<1>>, {1}', 'x:1:18: Expected "," or ">>", found the end.'],
-  ])('%j is refused', async (text, message) => {
+  ])('rejects %j', async (text, message) => {
     const error = await failure(() =>
       readTransitions([text], { state: () => undefined, step: () => undefined }, { file: 'x' }),
     );
-    expect(inWords(error as InputError)).toBe(message);
+    expect(formatError(error as InputError)).toBe(message);
   });
 });

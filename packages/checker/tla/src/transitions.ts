@@ -6,17 +6,20 @@ import { isTuple, TlaSet, type TlaValue } from './tla-value.js';
 import { elementsReader, splitTuple, tupleReader } from './tuple.js';
 import { valueReader } from './value-reader.js';
 
-/** An action that explains a step, and its arguments. */
+/** An action instance that a transition satisfies. */
 export interface ExplainingAction {
   readonly name: string;
   readonly parameters: readonly TlaValue[];
 }
 
-/** Receives an export of states and steps. */
+/** Callbacks of {@link readTransitions}. */
 export interface TransitionHandler {
-  /** `<<"S", <<variables…>>, operators…>>`: a state, and what the specification's operators are in it. */
+  /** `<<"S", <<variables…>>, operators…>>`: a state, and the values of the operators in it. */
   state?(state: readonly ValueEntry[], operators: readonly ValueEntry[], place: Place): void;
-  /** `<<"T", <<variables…>>, {<<"Action", <<arguments…>>>>, …}, <<variables'…>>>>`: a step, and all that it is a step of. */
+  /**
+   * `<<"T", <<variables…>>, {<<"Action", <<arguments…>>>>, …}, <<variables'…>>>>`: a transition, and all actions that
+   * it satisfies.
+   */
   step?(
     from: readonly ValueEntry[],
     actions: readonly ExplainingAction[],
@@ -25,19 +28,17 @@ export interface TransitionHandler {
   ): void;
 }
 
-/** How many lines of each kind there were. */
+/** The number of lines of each kind. */
 export interface TransitionCounts {
   readonly states: number;
   readonly steps: number;
 }
 
 /**
- * Reads what a wrapper module printed with `PrintT` when TLC ran with `-userFile FILE`: a line for each state
- * with the values of operators, a line for each step with every action that explains it. The same state may
- * come more than once.
+ * Reads the `PrintT` output of a wrapper module (`-userFile FILE`): one line per state with its operator values, and
+ * one line per transition with its actions. A state may occur more than once.
  *
- * @throws InputError if a line is of neither kind, or has another number of variables or operators than the
- *   first
+ * @throws InputError if a line is of neither kind, or its number of variables or operators differs from the first
  */
 export async function readTransitions(
   chunks: Chunks,
@@ -47,7 +48,7 @@ export async function readTransitions(
   const readState = sameLength('variables', tupleReader());
   const readOperators = sameLength('operators', elementsReader());
   const readActions = actionReader();
-  // The steps from one state come one after another.
+  // Transitions from the same state are consecutive.
   let last: { readonly text: string; readonly state: readonly ValueEntry[] } | undefined;
   const readSource = (source: string, place: Place): readonly ValueEntry[] => {
     if (last?.text !== source) last = { text: source, state: readState(source, place) };
@@ -62,16 +63,16 @@ export async function readTransitions(
       const operators = readOperators(rest, place);
       handler.state?.(readState(first, place), operators, place);
     } else if (tag === '"T"' && first !== undefined && second !== undefined && third !== undefined) {
-      if (rest.length > 2) throw bad('A step has more than two states and the actions', place);
+      if (rest.length > 2) throw invalidLine('A step has more than two states and the actions', place);
       steps += 1;
       handler.step?.(readSource(first, place), readActions(second, place), readState(third, place), place);
-    } else throw bad('Expected a state, <<"S", …>>, or a step, <<"T", …>>', place);
+    } else throw invalidLine('Expected a state, <<"S", …>>, or a step, <<"T", …>>', place);
   };
   await readPrinted(chunks, { text }, options);
   return { states, steps };
 }
 
-/** A reader all of whose results must be as long as the first. */
+/** Wraps a reader to check that all its results have the same length. */
 function sameLength<Text>(
   what: string,
   read: (text: Text, place?: Place) => readonly ValueEntry[],
@@ -81,29 +82,29 @@ function sameLength<Text>(
     const entries = read(text, place);
     length ??= entries.length;
     if (entries.length === length) return entries;
-    throw bad(`Expected ${length} ${what}, found ${entries.length}`, place);
+    throw invalidLine(`Expected ${length} ${what}, found ${entries.length}`, place);
   };
 }
 
-/** Reads the sets of actions; there are few different ones. */
+/** Parses sets of actions. It caches them, because there are few distinct ones. */
 function actionReader(): (text: string, place: Place) => readonly ExplainingAction[] {
   const read = valueReader();
-  const known = new WeakMap<object, readonly ExplainingAction[]>();
+  const cache = new WeakMap<object, readonly ExplainingAction[]>();
   return (text, place) => {
     const { value } = read(text, place);
-    if (!(value instanceof TlaSet)) throw bad('Expected a set of actions', place);
-    const actions = known.get(value) ?? value.elements.map((element) => actionOf(element, place));
-    known.set(value, actions);
+    if (!(value instanceof TlaSet)) throw invalidLine('Expected a set of actions', place);
+    const actions = cache.get(value) ?? value.elements.map((element) => toAction(element, place));
+    cache.set(value, actions);
     return actions;
   };
 }
 
-function actionOf(value: TlaValue, place: Place): ExplainingAction {
+function toAction(value: TlaValue, place: Place): ExplainingAction {
   const [name, parameters, ...more] = isTuple(value) ? value : [];
   if (typeof name === 'string' && isTuple(parameters) && more.length === 0) return { name, parameters };
-  throw bad('Expected an action and its arguments, <<"Name", <<…>>>>', place);
+  throw invalidLine('Expected an action and its arguments, <<"Name", <<…>>>>', place);
 }
 
-function bad(message: string, place: Place): InputError {
+function invalidLine(message: string, place: Place): InputError {
   return new InputError('transitions', `${message}.`, place);
 }

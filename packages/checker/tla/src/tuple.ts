@@ -1,83 +1,84 @@
-import { type Cursor, isBracket, measure, skipBlanks, stringEnd, take, unexpected, word } from './cursor.js';
+import { type Cursor, consume, readWord, skipWhitespace, stringEnd, unexpected } from './cursor.js';
 import { InputError, type Place } from './error.js';
 import type { ValueEntry } from './make-values.js';
+import { isBracket, scanBrackets } from './value-cache.js';
 import { type ValueReader, valueReader } from './value-reader.js';
 
 /**
- * The texts of the elements of a printed tuple, without reading them: `<<"S", <<1, 2>>>>` gives `"S"` and
- * `<<1, 2>>`. They are slices: what is kept for long should be read, or copied.
+ * Splits a printed tuple into the texts of its elements without parsing them: `<<"S", <<1, 2>>>>` gives `"S"` and
+ * `<<1, 2>>`. The results are slices that keep `text` alive, so parse or copy them before storing them.
  *
- * @param place where the text begins, for messages
+ * @param place the source location of the text, for error messages
  * @throws InputError if the text is not a tuple
  */
 export function splitTuple(text: string, place: Place = {}): readonly string[] {
-  const cursor: Cursor = { text, at: 0, place };
+  const cursor: Cursor = { text, offset: 0, place };
   const elements: string[] = [];
-  skipBlanks(cursor);
-  if (!take(cursor, '<<')) throw unexpected(cursor, '"<<"');
-  skipBlanks(cursor);
-  if (take(cursor, '>>')) return ended(cursor, elements);
+  skipWhitespace(cursor);
+  if (!consume(cursor, '<<')) throw unexpected(cursor, '"<<"');
+  skipWhitespace(cursor);
+  if (consume(cursor, '>>')) return expectEnd(cursor, elements);
   for (;;) {
-    skipBlanks(cursor);
-    const start = cursor.at;
+    skipWhitespace(cursor);
+    const start = cursor.offset;
     skipElement(cursor);
-    elements.push(text.slice(start, cursor.at));
-    skipBlanks(cursor);
-    if (take(cursor, '>>')) return ended(cursor, elements);
-    if (!take(cursor, ',')) throw unexpected(cursor, '"," or ">>"');
+    elements.push(text.slice(start, cursor.offset));
+    skipWhitespace(cursor);
+    if (consume(cursor, '>>')) return expectEnd(cursor, elements);
+    if (!consume(cursor, ',')) throw unexpected(cursor, '"," or ">>"');
   }
 }
 
-function ended(cursor: Cursor, elements: readonly string[]): readonly string[] {
-  if (!Number.isNaN(skipBlanks(cursor))) throw unexpected(cursor, 'the end of the tuple');
+function expectEnd(cursor: Cursor, elements: readonly string[]): readonly string[] {
+  if (!Number.isNaN(skipWhitespace(cursor))) throw unexpected(cursor, 'the end of the tuple');
   return elements;
 }
 
-/** Passes over one value: a bracket or a string to its end, a number, a range or a name, `SUBSET` and its set. */
+/** Skips one value: a bracketed value, a string, a number, a range, a name or a `SUBSET` expression. */
 function skipElement(cursor: Cursor): void {
-  const { text, at } = cursor;
-  const c = text.charCodeAt(at);
-  const end = c === 34 ? stringEnd(text, at, text.length) : -1;
-  if (end >= 0) cursor.at = end;
+  const { text, offset } = cursor;
+  const c = text.charCodeAt(offset);
+  const end = c === 34 ? stringEnd(text, offset, text.length) : -1;
+  if (end >= 0) cursor.offset = end;
   if (end >= 0 || skipBrackets(cursor)) return;
   if (c === 34 || isBracket(c)) {
     throw new InputError('syntax', 'The tuple ends in the middle of a value.', cursor.place);
   }
-  while (take(cursor, 'SUBSET ')) {
-    skipBlanks(cursor);
+  while (consume(cursor, 'SUBSET ')) {
+    skipWhitespace(cursor);
     if (skipBrackets(cursor)) return;
   }
-  take(cursor, '-');
-  if (word(cursor) === '') throw unexpected(cursor, 'a value');
-  if (take(cursor, '..')) {
-    take(cursor, '-');
-    word(cursor);
+  consume(cursor, '-');
+  if (readWord(cursor) === '') throw unexpected(cursor, 'a value');
+  if (consume(cursor, '..')) {
+    consume(cursor, '-');
+    readWord(cursor);
   }
 }
 
-/** Whether a bracketed value stands here. If so, it is passed over. */
+/** Skips a bracketed value, and returns whether there was one. */
 function skipBrackets(cursor: Cursor): boolean {
   const span = { end: 0, hash: 0 };
-  const isValue = measure(cursor.text, cursor.at, span, cursor.text.length);
-  if (isValue) cursor.at = span.end;
+  const isValue = scanBrackets(cursor.text, cursor.offset, span, cursor.text.length);
+  if (isValue) cursor.offset = span.end;
   return isValue;
 }
 
-/** Reads tuples of the same kind, remembering the text of each element. */
+/** Parses tuples of the same shape, caching each element by its text. */
 export type TupleReader = (text: string, place?: Place) => readonly ValueEntry[];
 
 /**
- * A reader for the tuples that a specification prints with `PrintT(<<…>>)`. An element whose text was read
- * before costs one look-up, and is the same object as then.
+ * Creates a reader for the tuples that a specification prints with `PrintT(<<…>>)`. A recurring element costs one
+ * lookup and is the same object.
  */
 export function tupleReader(): TupleReader {
   const read = elementsReader();
   return (text, place) => read(splitTuple(text, place), place);
 }
 
-/** The same for tuples that are already taken apart. */
+/** Like {@link tupleReader}, for tuples that are already split. */
 export function elementsReader(): (texts: readonly string[], place?: Place) => readonly ValueEntry[] {
-  // One for each place in the tuple: there the texts are of a kind, and recur or do not.
+  // One cache per tuple position, because the hit rate differs between positions.
   const readers: ValueReader[] = [];
   return (texts, place) =>
     texts.map((text, index) => {

@@ -1,8 +1,8 @@
 import { EvaluationError } from './error.js';
 import { entryOf, set, setOf } from './make-values.js';
-import { find, hashOfKey, isTuple, key, TlaFunction, TlaSet, type TlaValue } from './tla-value.js';
+import { binarySearch, hashOfKey, isTuple, key, TlaFunction, TlaSet, type TlaValue } from './tla-value.js';
 
-/** Whether two sets are equal: quicker than by their keys, which are long. */
+/** Set equality. Faster than `equal`, which builds the sets' long keys. */
 export function equalSets(left: TlaSet, right: TlaSet): boolean {
   if (left === right) return true;
   if (left.size !== right.size || left.hash !== right.hash) return false;
@@ -10,12 +10,12 @@ export function equalSets(left: TlaSet, right: TlaSet): boolean {
   return true;
 }
 
-/** `within \cup {value}`; the same object if the value is in it already. */
+/** `within \cup {value}`. Returns the same object if the value is already an element. */
 export function including<T extends TlaValue>(within: TlaSet<T>, value: T): TlaSet<T> {
   const valueKey = key(value);
-  const place = find(within, value, valueKey);
-  if (place >= 0) return within;
-  const index = -1 - place;
+  const position = binarySearch(within, value, valueKey);
+  if (position >= 0) return within;
+  const index = -1 - position;
   return new TlaSet(
     within.elements.toSpliced(index, 0, value),
     within.keys.toSpliced(index, 0, valueKey),
@@ -56,7 +56,7 @@ export function map<T extends TlaValue, U extends TlaValue>(
   return setOf(
     within.elements.map((element, index) => {
       const value = image(element);
-      // What stays as it is has its key already.
+      // Reuse the key of an unchanged element.
       return Object.is(value, element) ? { value, key: within.keys[index] as string } : entryOf(value);
     }),
   );
@@ -73,7 +73,7 @@ export function interval(low: number, high: number): TlaSet<number> {
   return set(Array.from({ length: Math.max(0, high - low + 1) }, (_, index) => low + index));
 }
 
-/** `[x \in domain |-> value(x)]`; an argument's index is its place among the elements. */
+/** `[x \in domain |-> value(x)]`. The callback also receives the argument's index in the domain. */
 export function functionOn<K extends TlaValue, V extends TlaValue>(
   domain: TlaSet<K>,
   value: (argument: K, index: number) => V,
@@ -81,52 +81,53 @@ export function functionOn<K extends TlaValue, V extends TlaValue>(
   return new TlaFunction(domain.elements, domain.elements.map(value));
 }
 
-/** `f[argument]`. Outside the domain it is an error, as in TLC. A function on 1..n may be written as a tuple. */
+/**
+ * `f[argument]`. A function on 1..n may be given as a tuple.
+ *
+ * @throws EvaluationError outside the domain, as in TLC
+ */
 export function at<K extends TlaValue, V extends TlaValue>(f: TlaFunction<K, V>, argument: K): V;
 export function at<V extends TlaValue>(f: readonly V[], argument: number): V;
 export function at(f: TlaFunction | readonly TlaValue[], argument: TlaValue): TlaValue {
-  const index = isTuple(f) ? placeIn(f, argument) : f.indexOf(argument);
+  const index = isTuple(f) ? tupleIndex(f, argument) : f.indexOf(argument);
   if (index < 0) throw new EvaluationError(`${key(argument)} is outside the domain of ${key(f)}`);
   return isTuple(f) ? (f[index] as TlaValue) : f.valueAt(index);
 }
 
-/** The index of the element that a tuple, a function on 1..n, has for an argument; or -1. */
-function placeIn({ length }: readonly TlaValue[], argument: TlaValue): number {
+/** The array index for an argument of a tuple (a function on 1..n), or -1. */
+function tupleIndex({ length }: readonly TlaValue[], argument: TlaValue): number {
   return typeof argument === 'number' && argument <= length ? Math.max(-1, argument - 1) : -1;
 }
 
-/** `[f EXCEPT ![argument] = value]`. Outside the domain it changes nothing, as in TLA+. */
+/** `[f EXCEPT ![argument] = value]`. As in TLA+, it returns `f` unchanged outside the domain. */
 export function except<K extends TlaValue, V extends TlaValue>(
   f: TlaFunction<K, V>,
   argument: K,
   value: V,
 ): TlaFunction<K, V> {
-  if (isTuple(f)) return changedTuple(f, argument, value) as unknown as TlaFunction<K, V>;
+  if (isTuple(f)) return tupleExcept(f, argument, value) as unknown as TlaFunction<K, V>;
   const index = f.indexOf(argument);
   if (index < 0 || f.values[index] === value) return f;
-  let updates = changed.get(f);
-  if (updates === undefined) changed.set(f, (updates = []));
-  // A record, a tuple or a set is mostly made anew each time; of equal ones the first stays.
+  let updates = exceptCache.get(f);
+  if (updates === undefined) exceptCache.set(f, (updates = []));
+  // Records, tuples and sets are usually fresh objects, so cache them by key.
   const id = typeof value === 'object' ? `\0${key(value)}` : value;
-  const known = (updates[index] ??= new Map()).get(id)?.deref() as TlaFunction<K, V> | undefined;
-  if (known !== undefined) return known;
-  const made = new TlaFunction(f.domain, f.values.with(index, value));
-  updates[index].set(id, new WeakRef(made));
-  return made;
+  const cached = (updates[index] ??= new Map()).get(id)?.deref() as TlaFunction<K, V> | undefined;
+  if (cached !== undefined) return cached;
+  const updated = new TlaFunction(f.domain, f.values.with(index, value));
+  updates[index].set(id, new WeakRef(updated));
+  return updated;
 }
 
-function changedTuple(f: readonly TlaValue[], argument: TlaValue, value: TlaValue): readonly TlaValue[] {
-  const index = placeIn(f, argument);
+function tupleExcept(f: readonly TlaValue[], argument: TlaValue, value: TlaValue): readonly TlaValue[] {
+  const index = tupleIndex(f, argument);
   return index < 0 ? f : f.with(index, value);
 }
 
-/**
- * The functions made by changing one value of another function, by the argument's index. The same updates are
- * made over and over.
- */
-const changed = new WeakMap<object, Map<TlaValue, WeakRef<object>>[]>();
+/** Memoizes `except` by function, argument index and new value, because the same updates recur constantly. */
+const exceptCache = new WeakMap<object, Map<TlaValue, WeakRef<object>>[]>();
 
-/** `f \in [domain -> T]`, where `fits` says what is in T. */
+/** `f \in [domain -> T]`, where `fits` tests membership in T. */
 export function isFunctionOn<K extends TlaValue, V extends TlaValue>(
   f: TlaFunction<K, V>,
   domain: TlaSet<K>,
@@ -144,39 +145,39 @@ function isTupleOn<V>(f: readonly V[], domain: TlaSet, fits: (value: V) => boole
 
 /** `\E x \in domain : condition(x)` */
 export function exists<T>(domain: Iterable<T>, condition: (element: T) => boolean): boolean {
-  if (isListed(domain)) return domain.some(condition);
+  if (isArrayBacked(domain)) return domain.some(condition);
   for (const element of domain) if (condition(element)) return true;
   return false;
 }
 
 /** `\A x \in domain : condition(x)` */
 export function forAll<T>(domain: Iterable<T>, condition: (element: T) => boolean): boolean {
-  if (isListed(domain)) return domain.every(condition);
+  if (isArrayBacked(domain)) return domain.every(condition);
   for (const element of domain) if (!condition(element)) return false;
   return true;
 }
 
-/** Sets and lists are what is mostly asked about, and walking over their array takes half the time of an iterator. */
-function isListed<T>(domain: Iterable<T>): domain is Pick<readonly T[], 'some' | 'every'> & Iterable<T> {
+/** Most domains are sets or arrays, and their own `some` and `every` are twice as fast as an iterator. */
+function isArrayBacked<T>(domain: Iterable<T>): domain is Pick<readonly T[], 'some' | 'every'> & Iterable<T> {
   return domain instanceof TlaSet || Array.isArray(domain);
 }
 
-/** `left => right`, where the right side is looked at only if the left one holds. */
+/** `left => right`. Evaluates `right` only if `left` is true. */
 export function implies(left: boolean, right: () => boolean): boolean {
   return !left || right();
 }
 
-/** The integers of `low..high`, one after the other. */
+/** Iterates over the integers in `low..high`. */
 export function range(low: number, high: number): Iterable<number> {
-  return high - low < 100 ? listedRange(low, high) : countedRange(low, high);
+  return high - low < 100 ? rangeArray(low, high) : rangeGenerator(low, high);
 }
 
-function listedRange(low: number, high: number): readonly number[] {
+function rangeArray(low: number, high: number): readonly number[] {
   const numbers: number[] = [];
   for (let number = low; number <= high; number++) numbers.push(number);
   return numbers;
 }
 
-function* countedRange(low: number, high: number): Iterable<number> {
+function* rangeGenerator(low: number, high: number): Iterable<number> {
   for (let number = low; number <= high; number++) yield number;
 }

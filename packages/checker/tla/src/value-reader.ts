@@ -1,39 +1,38 @@
 import { detach } from './cursor.js';
 import type { Place } from './error.js';
 import { entryOf, type ValueEntry } from './make-values.js';
-import { valueCursor, wholeValue } from './parse-value.js';
+import { readCompleteValue, valueCursor } from './parse-value.js';
 
-/** Reads a value and gives its key with it. */
+/** Parses a value, and returns it with its key. */
 export type ValueReader = (text: string, place?: Place) => ValueEntry;
 
-/** How many look-ups are counted before it is judged whether remembering pays, and how many must have hit. */
-const trial = 4096;
-const fewestHits = 256;
+/** Caching is disabled if a window of this many lookups has fewer than `minHits` hits. */
+const hitRateWindow = 4096;
+const minHits = 256;
 
 /**
- * A reader that remembers: a text that it has read before costs one look-up, and gives the same object again.
- * Where hardly any text comes again, remembering costs more than reading, and it stops: so use one for each kind of text, each
- * variable and each operator.
+ * Creates a caching value parser: a recurring text costs one lookup and returns the same object. The cache disables
+ * itself when the hit rate is too low to pay off, so use a separate reader for each variable or operator.
  *
- * @param most how many characters it keeps before it forgets all of them
+ * @param maxCharacters the cache is cleared when its size exceeds this
  */
-export function valueReader(most: number = 64_000_000): ValueReader {
+export function valueReader(maxCharacters: number = 64_000_000): ValueReader {
   const entries = new Map<string, ValueEntry>();
-  let [size, lookups, hits, isUseful] = [0, 0, 0, true];
+  let [size, lookups, hits, isCaching] = [0, 0, 0, true];
   return (text, place) => {
-    const known = entries.get(text);
+    const cached = entries.get(text);
     lookups += 1;
-    if (known !== undefined) hits += 1;
-    if (isUseful && lookups === trial) {
-      isUseful = hits >= fewestHits;
-      if (!isUseful) entries.clear();
+    if (cached !== undefined) hits += 1;
+    if (isCaching && lookups === hitRateWindow) {
+      isCaching = hits >= minHits;
+      if (!isCaching) entries.clear();
       [lookups, hits] = [0, 0];
     }
-    if (known !== undefined) return known;
-    const entry = entryOf(wholeValue(valueCursor(text, place)));
-    if (!isUseful) return entry;
+    if (cached !== undefined) return cached;
+    const entry = entryOf(readCompleteValue(valueCursor(text, place)));
+    if (!isCaching) return entry;
     size += text.length + entry.key.length + 100;
-    if (size > most) {
+    if (size > maxCharacters) {
       entries.clear();
       size = text.length;
     }

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { mapping, modelValue, set, type TlaValue } from '../src/index.js';
 
-/** Strings with all that makes trouble: escapes, separators, what looks like an identifier, letters beyond ASCII. */
+/** Awkward strings: escapes, separators, identifier look-alikes and non-ASCII letters. */
 export const text: fc.Arbitrary<string> = fc.oneof(
   fc.string({ maxLength: 8 }),
   fc.string({ unit: 'binary', maxLength: 4 }),

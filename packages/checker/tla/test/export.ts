@@ -27,17 +27,17 @@ export const manifest: Manifest = {
   },
 };
 
-/** Writes an export and its specification into two folders of that folder. */
+/** Writes an export and its specification into two subdirectories. */
 export function writeExport(folder: string): { readonly folder: string; readonly specs: string } {
-  const places = { folder: join(folder, 'export'), specs: join(folder, 'specs') };
-  mkdirSync(places.folder);
-  mkdirSync(places.specs);
-  writeFileSync(join(places.folder, 'steps.dot.gz'), gzipSync(steps));
-  writeFileSync(join(places.folder, 'states.txt.gz'), gzipSync(states));
-  writeFileSync(join(places.folder, 'manifest.json'), manifestText(manifest));
-  writeFileSync(join(places.specs, 'M.tla'), moduleText);
-  writeFileSync(join(places.specs, 'M.cfg'), 'INIT Init');
-  return places;
+  const dirs = { folder: join(folder, 'export'), specs: join(folder, 'specs') };
+  mkdirSync(dirs.folder);
+  mkdirSync(dirs.specs);
+  writeFileSync(join(dirs.folder, 'steps.dot.gz'), gzipSync(steps));
+  writeFileSync(join(dirs.folder, 'states.txt.gz'), gzipSync(states));
+  writeFileSync(join(dirs.folder, 'manifest.json'), manifestText(manifest));
+  writeFileSync(join(dirs.specs, 'M.tla'), moduleText);
+  writeFileSync(join(dirs.specs, 'M.cfg'), 'INIT Init');
+  return dirs;
 }
 
 function sha256(text: string): string {

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { runs } from '../fuzz/random.js';
 import { fuzz, inputs } from '../fuzz/run.js';
 
-test('inputs that are almost right end in a value or an InputError', async () => {
+test('every fuzzed input produces a value or an InputError', async () => {
   const count = runs(900);
-  const { find, read, refused } = await fuzz(7, 0, count);
-  expect(find).toBeUndefined();
-  // Both ends are reached, or the inputs are of no use.
-  expect(Math.min(read, refused)).toBeGreaterThan(count / 10);
+  const { failure, accepted, rejected } = await fuzz(7, 0, count);
+  expect(failure).toBeUndefined();
+  // The inputs are only useful if both outcomes are common.
+  expect(Math.min(accepted, rejected)).toBeGreaterThan(count / 10);
 });
 
 test('the same seed gives the same inputs', () => {

@@ -1,32 +1,32 @@
-// The threads that jobs.test.ts starts. Each knows what it has done.
+// The worker for jobs.test.ts. Each thread records the jobs it has run.
 import { workerData } from 'node:worker_threads';
-// Only these two files: through the entry points, each thread would load the whole package.
+// Import the two files directly: through the entry points, each thread would load the whole package.
 import { InputError } from '../dist/error.js';
 import { serveJobs } from '../dist/node/jobs.js';
 
 const done = [];
 
-/** The tasks that a job can ask for. */
+/** The job handlers, by name. */
 const work = {
-  count: async ({ name }, say) => {
-    say(`${workerData} ${name}`);
+  count: async ({ name }, report) => {
+    report(`${workerData} ${name}`);
     done.push(name);
     return name;
   },
   list: () => done,
   memory: () => new Uint8Array(8),
   refuse: () => {
-    throw new InputError('bad-job', 'nobody can do this', { file: 'a.tla', line: 3 });
+    throw new InputError('bad-job', 'invalid job', { file: 'a.tla', line: 3 });
   },
   break: () => {
-    throw new TypeError('a defect');
+    throw new TypeError('a bug');
   },
   leave: () => process.exit(3),
-  // Not until somebody ends the thread.
+  // Runs until the thread is terminated.
   never: () => new Promise(() => {}),
 };
 
 serveJobs(
-  (job, say) => work[job.what](job, say),
-  (answer) => (answer instanceof Uint8Array ? [answer.buffer] : []),
+  (job, report) => work[job.what](job, report),
+  (result) => (result instanceof Uint8Array ? [result.buffer] : []),
 );

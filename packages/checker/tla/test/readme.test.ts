@@ -5,12 +5,12 @@ import { same, steps } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example in the README is the one that is tested here', () => {
+test('the README contains the tested example', () => {
   const example = /```ts\n(.*?)```/su.exec(text('../README.md'))?.[1];
   expect(example).toBe(text('readme-example.ts'));
 });
 
-test('it does what the README says', async () => {
+test('the example behaves as the README says', async () => {
   expect(same).toBe(true);
   const found = await steps(fileURLToPath(new URL('../fixtures/ConL-tlchead.dot', import.meta.url)));
   expect(found).toHaveLength(13);

@@ -4,15 +4,15 @@ import { ByteTable, hashBytes } from './byte-table.js';
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 describe('ByteTable', () => {
-  // More than twice as many as it has room for in the beginning, and at each doubling.
+  // Enough entries to make the table grow several times.
   const texts = Array.from({ length: 3000 }, (_, i) => encode(`text ${i}`));
-  const filled = (mostBytes?: number): ByteTable => {
-    const table = new ByteTable(mostBytes);
+  const filled = (maxBytes?: number): ByteTable => {
+    const table = new ByteTable(maxBytes);
     for (const text of texts) table.add(text, 0, text.length, hashBytes(text, 0, text.length));
     return table;
   };
 
-  it('finds all that was added, however often it grew', () => {
+  it('finds every string after growing', () => {
     const table = filled();
     expect(table.size).toBe(texts.length);
     for (const [number, text] of texts.entries()) {
@@ -21,7 +21,7 @@ describe('ByteTable', () => {
     }
   });
 
-  it('says that another text is another one', () => {
+  it('does not find a different string', () => {
     const table = filled();
     for (const text of texts) {
       const other = text.slice();
@@ -31,7 +31,7 @@ describe('ByteTable', () => {
     expect(table.endOf(0, encode('text 10'), 0)).toBe(-1);
   });
 
-  it('adds nothing where there is no room for it', () => {
+  it('stops adding strings when it is full', () => {
     const table = filled(100);
     expect(table.size).toBeLessThan(100);
     const [first, last] = [texts[0] as Uint8Array, texts.at(-1) as Uint8Array];

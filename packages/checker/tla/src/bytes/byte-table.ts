@@ -1,83 +1,83 @@
-/** Where a string ends, and its hash, which is that of `hashBytes`. */
+/** The end offset of a byte string, and its `hashBytes` hash. */
 export interface ByteSpan {
   end: number;
   hash: number;
 }
 
 /**
- * The meanings of byte strings that stand in a file again and again, mostly in the same order. Each is understood once,
- * and found from then on without a string being made.
+ * A cache keyed by byte strings that recur in a file, usually in the same order. Each string is parsed once; later
+ * lookups do not allocate a JavaScript string.
  */
-export class ByteMemo<Meaning> {
+export class ByteMemo<Value> {
   readonly #table: ByteTable;
-  readonly #meanings: Meaning[] = [];
-  /** For each string, the number of the one that was found after it: at first itself. */
+  readonly #values: Value[] = [];
+  /** For each entry, the entry that last followed it. Initially the entry itself. */
   readonly #next: number[] = [];
   #last = -1;
 
-  /** @param mostBytes how many bytes are kept: what comes then is not remembered */
-  constructor(mostBytes?: number) {
-    this.#table = new ByteTable(mostBytes);
+  /** @param maxBytes the capacity; strings that no longer fit are not cached */
+  constructor(maxBytes?: number) {
+    this.#table = new ByteTable(maxBytes);
   }
 
   /**
-   * The number of the string that was found after the last one before, if it stands at `at`; then `span` has its end. Else
-   * -1. Whether it ends there, or goes on, is to be looked at.
+   * Predicts the next string from the previous match. If the predicted string is at `offset`, returns its id and sets
+   * `span.end`; otherwise returns -1. This is a prefix match: the caller must check that the token ends there.
    */
-  again(bytes: Uint8Array, at: number, span: ByteSpan): number {
+  again(bytes: Uint8Array, offset: number, span: ByteSpan): number {
     const next = this.#last < 0 ? -1 : (this.#next[this.#last] as number);
-    const end = next < 0 ? -1 : this.#table.endOf(next, bytes, at);
+    const end = next < 0 ? -1 : this.#table.endOf(next, bytes, offset);
     if (end < 0) return -1;
     span.end = end;
     this.#last = next;
     return next;
   }
 
-  /** The number of the string from `start` to the end of `span`; -1 if it is not known. */
+  /** The id of the string from `start` to `span.end`, or -1 if it is not cached. */
   find(bytes: Uint8Array, start: number, { end, hash }: ByteSpan): number {
-    const number = this.#table.find(bytes, start, end, hash);
-    if (number < 0) return -1;
-    if (this.#last >= 0) this.#next[this.#last] = number;
-    this.#last = number;
-    return number;
+    const id = this.#table.find(bytes, start, end, hash);
+    if (id < 0) return -1;
+    if (this.#last >= 0) this.#next[this.#last] = id;
+    this.#last = id;
+    return id;
   }
 
-  /** The meaning of the string with a number. */
-  at(number: number): Meaning {
-    return this.#meanings[number] as Meaning;
+  /** The value cached for an id. */
+  at(id: number): Value {
+    return this.#values[id] as Value;
   }
 
-  /** Learns a string that is not known. Returns its number; -1 if there is no room for it. */
-  add(bytes: Uint8Array, start: number, { end, hash }: ByteSpan, meaning: Meaning): number {
-    const number = this.#table.add(bytes, start, end, hash);
-    if (number < 0) return -1;
-    this.#meanings.push(meaning);
-    this.#next.push(number);
-    return number;
+  /** Adds a string that is not cached yet. Returns its id, or -1 if the cache is full. */
+  add(bytes: Uint8Array, start: number, { end, hash }: ByteSpan, value: Value): number {
+    const id = this.#table.add(bytes, start, end, hash);
+    if (id < 0) return -1;
+    this.#values.push(value);
+    this.#next.push(id);
+    return id;
   }
 }
 
 /**
- * Numbers byte strings in the order in which they are added. Open addressing over typed arrays, with all bytes in one
- * array: what stands again and again in a file is found without making a string of it.
+ * Interns byte strings and numbers them in insertion order. It uses open addressing over typed arrays and stores all
+ * bytes in one buffer, so a lookup does not allocate.
  */
 export class ByteTable {
-  readonly #mostBytes: number;
+  readonly #maxBytes: number;
   #bytes = new Uint8Array(4096);
-  // Four bytes are compared at a time.
+  // For comparing four bytes at a time.
   #view = viewOf(this.#bytes);
-  /** The bytes that were looked into last, and their view. */
-  #seen: Uint8Array = this.#bytes;
-  #seenView: DataView = this.#view;
-  /** Where each string begins; one more for the end of the last. */
+  /** The most recent input buffer, and its cached view. */
+  #input: Uint8Array = this.#bytes;
+  #inputView: DataView = this.#view;
+  /** The start offset of each string, followed by the end offset of the last one. */
   #starts = new Int32Array(257);
   #hashes = new Int32Array(256);
   #slots = new Int32Array(512).fill(-1);
   #size = 0;
 
-  /** @param mostBytes how many bytes are kept: what comes then is not added */
-  constructor(mostBytes: number = 64 * 1024 * 1024) {
-    this.#mostBytes = mostBytes;
+  /** @param maxBytes the capacity; strings that no longer fit are not added */
+  constructor(maxBytes: number = 64 * 1024 * 1024) {
+    this.#maxBytes = maxBytes;
   }
 
   get size(): number {
@@ -85,40 +85,40 @@ export class ByteTable {
   }
 
   /**
-   * The number of the string that stands in `bytes` from `start` to `end`, or -1.
+   * The id of the string in `bytes` from `start` to `end`, or -1.
    *
-   * @param hash what {@link hashBytes} gives for it
+   * @param hash the string's {@link hashBytes} hash
    */
   find(bytes: Uint8Array, start: number, end: number, hash: number): number {
     const slots = this.#slots;
     const mask = slots.length - 1;
     for (let slot = mix(hash) & mask; ; slot = (slot + 1) & mask) {
-      const number = slots[slot] as number;
-      if (number < 0) return -1;
-      if (this.#hashes[number] === hash && this.#same(number, bytes, start, end)) return number;
+      const id = slots[slot] as number;
+      if (id < 0) return -1;
+      if (this.#hashes[id] === hash && this.#equals(id, bytes, start, end)) return id;
     }
   }
 
   /**
-   * Where the string with a number ends if it stands in `bytes` at `at`, or -1. For a guess, such as what stood there the
-   * last time: that is several times as fast as to find the end and the hash of what stands there.
+   * If string `id` occurs in `bytes` at `offset`, returns its end offset; otherwise -1. Checking a prediction this way
+   * is several times faster than scanning and hashing the input.
    */
-  endOf(number: number, bytes: Uint8Array, at: number): number {
-    const from = this.#starts[number] as number;
-    const length = (this.#starts[number + 1] as number) - from;
-    return this.#isAt(from, length, bytes, at) ? at + length : -1;
+  endOf(id: number, bytes: Uint8Array, offset: number): number {
+    const from = this.#starts[id] as number;
+    const length = (this.#starts[id + 1] as number) - from;
+    return this.#matchesAt(from, length, bytes, offset) ? offset + length : -1;
   }
 
-  /** The string with a number. */
-  bytes(number: number): Uint8Array {
-    return this.#bytes.subarray(this.#starts[number], this.#starts[number + 1]);
+  /** The bytes of string `id`. */
+  bytes(id: number): Uint8Array {
+    return this.#bytes.subarray(this.#starts[id], this.#starts[id + 1]);
   }
 
-  /** Adds a string that `find` does not find. Returns its number; -1 if there is no room for it. */
+  /** Adds a string that is not in the table yet. Returns its id, or -1 if the table is full. */
   add(bytes: Uint8Array, start: number, end: number, hash: number): number {
     const from = this.#starts[this.#size] as number;
     const to = from + end - start;
-    if (to > this.#mostBytes) return -1;
+    if (to > this.#maxBytes) return -1;
     if (this.#size * 2 >= this.#slots.length) this.#grow();
     if (to > this.#bytes.length) {
       const larger = new Uint8Array(Math.max(to, this.#bytes.length * 2));
@@ -127,37 +127,37 @@ export class ByteTable {
       this.#view = viewOf(larger);
     }
     this.#bytes.set(bytes.subarray(start, end), from);
-    const number = this.#size++;
-    this.#hashes[number] = hash;
-    this.#starts[number + 1] = to;
-    this.#slots[this.#free(hash)] = number;
-    return number;
+    const id = this.#size++;
+    this.#hashes[id] = hash;
+    this.#starts[id + 1] = to;
+    this.#slots[this.#freeSlot(hash)] = id;
+    return id;
   }
 
-  #same(number: number, bytes: Uint8Array, start: number, end: number): boolean {
-    const from = this.#starts[number] as number;
-    const length = (this.#starts[number + 1] as number) - from;
-    return length === end - start && this.#isAt(from, length, bytes, start);
+  #equals(id: number, bytes: Uint8Array, start: number, end: number): boolean {
+    const from = this.#starts[id] as number;
+    const length = (this.#starts[id + 1] as number) - from;
+    return length === end - start && this.#matchesAt(from, length, bytes, start);
   }
 
-  /** Whether the `length` bytes that are kept from `from` on stand in `bytes` at `at`. */
-  #isAt(from: number, length: number, bytes: Uint8Array, at: number): boolean {
-    if (at + length > bytes.length) return false;
-    if (bytes !== this.#seen) {
-      this.#seen = bytes;
-      this.#seenView = viewOf(bytes);
+  /** Whether the `length` stored bytes that start at `from` occur in `bytes` at `offset`. */
+  #matchesAt(from: number, length: number, bytes: Uint8Array, offset: number): boolean {
+    if (offset + length > bytes.length) return false;
+    if (bytes !== this.#input) {
+      this.#input = bytes;
+      this.#inputView = viewOf(bytes);
     }
-    const own = this.#view;
-    const seen = this.#seenView;
+    const stored = this.#view;
+    const input = this.#inputView;
     let i = 0;
     for (; i + 4 <= length; i += 4) {
-      if (seen.getInt32(at + i, true) !== own.getInt32(from + i, true)) return false;
+      if (input.getInt32(offset + i, true) !== stored.getInt32(from + i, true)) return false;
     }
-    for (; i < length; i++) if (bytes[at + i] !== this.#bytes[from + i]) return false;
+    for (; i < length; i++) if (bytes[offset + i] !== this.#bytes[from + i]) return false;
     return true;
   }
 
-  #free(hash: number): number {
+  #freeSlot(hash: number): number {
     const mask = this.#slots.length - 1;
     let slot = mix(hash) & mask;
     while ((this.#slots[slot] as number) >= 0) slot = (slot + 1) & mask;
@@ -171,20 +171,20 @@ export class ByteTable {
     this.#starts.set(starts);
     this.#hashes.set(hashes);
     this.#slots = new Int32Array(this.#slots.length * 2).fill(-1);
-    for (let number = 0; number < this.#size; number++) {
-      this.#slots[this.#free(hashes[number] as number)] = number;
+    for (let id = 0; id < this.#size; id++) {
+      this.#slots[this.#freeSlot(hashes[id] as number)] = id;
     }
   }
 }
 
-/** The hash by which a {@link ByteTable} finds a string: of the empty one 0, then `hash * 31 + byte` in 32 bits. */
+/** The hash function of {@link ByteTable}: `hash * 31 + byte` in 32 bits, starting from 0. */
 export function hashBytes(bytes: Uint8Array, start: number, end: number): number {
   let hash = 0;
   for (let i = start; i < end; i++) hash = (Math.imul(hash, 31) + (bytes[i] as number)) | 0;
   return hash;
 }
 
-/** The same bytes, to be read four at a time wherever they stand. */
+/** A view for unaligned 32-bit reads. */
 function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }

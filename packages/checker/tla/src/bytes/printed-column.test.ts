@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { failure } from '../../test/fixture.js';
 import { hashBytes } from './byte-table.js';
-import { PrintedColumn, passValue } from './printed-column.js';
+import { PrintedColumn, skipValue } from './printed-column.js';
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** Reads values, each followed by `>>`; what was understood is numbered. */
-function reader(): { readonly understood: string[]; readonly read: (text: string) => number } {
-  const understood: string[] = [];
-  const column = new PrintedColumn((text) => understood.push(text) - 1, 'x.out');
+/** Reads values that are each followed by `>>`, and numbers the parsed texts. */
+function reader(): { readonly parsed: string[]; readonly read: (text: string) => number } {
+  const parsed: string[] = [];
+  const column = new PrintedColumn((text) => parsed.push(text) - 1, 'x.out');
   return {
-    understood,
+    parsed,
     read(text) {
       const bytes = encode(`${text}>>`);
       const number = column.read(bytes, 0, bytes.length, 7);
@@ -21,22 +21,22 @@ function reader(): { readonly understood: string[]; readonly read: (text: string
 }
 
 describe('PrintedColumn', () => {
-  it('understands a text once', () => {
-    const { understood, read } = reader();
+  it('parses each distinct text once', () => {
+    const { parsed, read } = reader();
     expect(['{1}', '{2}', '{1}', '{2}', '{1}', '{3}'].map(read)).toEqual([0, 1, 0, 1, 0, 2]);
-    expect(understood).toEqual(['{1}', '{2}', '{3}']);
+    expect(parsed).toEqual(['{1}', '{2}', '{3}']);
   });
 
-  it('takes no value for one that it begins with, or that begins with it, or differs in a byte', () => {
-    const { understood, read } = reader();
+  it('distinguishes values that share a prefix or differ in one byte', () => {
+    const { parsed, read } = reader();
     const texts = ['1', '12', '{<<1, 2>>}', '{<<1, 3>>}', '{<<1, 2>>, <<1, 3>>}', '(a :> {})', '(b :> {})'];
-    // Each after each: whatever is guessed from what was read before.
+    // Read every ordered pair, to exercise every possible prediction.
     for (const first of texts) for (const second of texts) [first, second].map(read);
-    expect(understood.toSorted()).toEqual(texts.toSorted());
-    for (const text of texts) expect(understood[read(text)]).toBe(text);
+    expect(parsed.toSorted()).toEqual(texts.toSorted());
+    for (const text of texts) expect(parsed[read(text)]).toBe(text);
   });
 
-  it('says where there is no value', async () => {
+  it('reports a missing value and invalid UTF-8', async () => {
     const column = new PrintedColumn(() => 5, 'x.out');
     const read = (text: string): number => column.read(encode(text), 0, text.length, 7);
     expect([read('1, 2'), column.end]).toEqual([5, 1]);
@@ -48,10 +48,10 @@ describe('PrintedColumn', () => {
   });
 });
 
-function passed(text: string): string | undefined {
+function firstValue(text: string): string | undefined {
   const bytes = encode(text);
-  const found = { end: 0, hash: 0 };
-  return passValue(bytes, 0, bytes.length, found) ? text.slice(0, found.end) : undefined;
+  const span = { end: 0, hash: 0 };
+  return skipValue(bytes, 0, bytes.length, span) ? text.slice(0, span.end) : undefined;
 }
 
 it.each([
@@ -62,18 +62,18 @@ it.each([
   ['[a |-> 1, b |-> <<>>]>>', '[a |-> 1, b |-> <<>>]'],
   ['"a, >> \\" b", 2>>', '"a, >> \\" b"'],
   ['-1..3>>', '-1..3'],
-])('of %s the first value is %s', (text, value) => {
-  expect(passed(text)).toBe(value);
+])('the first value of %s is %s', (text, value) => {
+  expect(firstValue(text)).toBe(value);
 });
 
 it.each(['', ', 1', '>>', '{1, 2>>', '"open, 1>>', '<<1, 2', '1'])(
-  '%j has no first value that ends',
+  '%j has no complete first value',
   (text) => {
-    expect(passed(text)).toBeUndefined();
+    expect(firstValue(text)).toBeUndefined();
   },
 );
 
-it('its hash is that of its bytes, wherever it stands', () => {
+it('skipValue hashes only the bytes of the value, at any offset', () => {
   const value = '{1, "x\\"", <<2>>}';
   const hash = hashBytes(encode(value), 0, value.length);
   for (const [before, after] of [
@@ -81,8 +81,8 @@ it('its hash is that of its bytes, wherever it stands', () => {
     ['<<', '>>'],
   ] as const) {
     const bytes = encode(before + value + after);
-    const found = { end: 0, hash: 0 };
-    expect(passValue(bytes, before.length, bytes.length, found)).toBe(true);
-    expect(found).toEqual({ end: before.length + value.length, hash });
+    const span = { end: 0, hash: 0 };
+    expect(skipValue(bytes, before.length, bytes.length, span)).toBe(true);
+    expect(span).toEqual({ end: before.length + value.length, hash });
   }
 });

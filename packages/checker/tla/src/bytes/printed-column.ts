@@ -3,50 +3,50 @@ import { strictDecoder } from '../decode-text.js';
 import type { Place } from '../error.js';
 import { ByteMemo, type ByteSpan } from './byte-table.js';
 
-/** Returns the meaning of a text in a column, as a number. */
+/** Parses the text of a column value, and returns a numeric id for it. */
 export type Understand = (text: string, place: Place) => number;
 
 /**
- * Reads one column of the lists that a specification printed, line after line. A text is understood once; from then on
- * it is known by its bytes.
+ * Reads one column (tuple position) of the lines that a specification printed. Each distinct value is parsed once and
+ * then recognized by its bytes.
  */
 export class PrintedColumn {
-  /** Where the value that was read last ends; -1 if what stood there is no value. */
+  /** The end offset of the value that was read last, or -1 if there was no value. */
   end = -1;
-  readonly #understand: Understand;
+  readonly #parse: Understand;
   readonly #file: string | undefined;
-  readonly #known = new ByteMemo<number>();
+  readonly #cache = new ByteMemo<number>();
   readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
 
-  /** @param file for messages */
-  constructor(understand: Understand, file: string | undefined) {
-    this.#understand = understand;
+  /** @param file the file name, for error messages */
+  constructor(parse: Understand, file: string | undefined) {
+    this.#parse = parse;
     this.#file = file;
   }
 
   /**
-   * Reads the value that begins at `start`. `end` tells where it ends, and whether there is one.
+   * Reads the value at `start` and returns its id. Sets `end`, which is -1 if there is no value.
    *
-   * @throws InputError if it is not UTF-8, and whatever `understand` throws
+   * @throws InputError if the value is not UTF-8; also anything that the parse callback throws
    */
   read(bytes: Uint8Array, start: number, limit: number, line: number): number {
     const span = this.#span;
-    const guess = this.#known.again(bytes, start, span);
-    if (guess >= 0 && endsValue(bytes, span.end)) {
+    const predicted = this.#cache.again(bytes, start, span);
+    if (predicted >= 0 && endsValue(bytes, span.end)) {
       this.end = span.end;
-      return this.#known.at(guess);
+      return this.#cache.at(predicted);
     }
-    const isValue = passValue(bytes, start, limit, span);
+    const isValue = skipValue(bytes, start, limit, span);
     this.end = isValue ? span.end : -1;
     if (!isValue) return -1;
-    const known = this.#known.find(bytes, start, span);
-    if (known >= 0) return this.#known.at(known);
+    const cached = this.#cache.find(bytes, start, span);
+    if (cached >= 0) return this.#cache.at(cached);
     const text = this.#decode(bytes.subarray(start, span.end));
     if (text === undefined) throw notUtf8(this.#file);
-    const meaning = this.#understand(text, { file: this.#file, line });
-    this.#known.add(bytes, start, span, meaning);
-    return meaning;
+    const id = this.#parse(text, { file: this.#file, line });
+    this.#cache.add(bytes, start, span, id);
+    return id;
   }
 }
 
@@ -60,51 +60,51 @@ kinds[44] = comma;
 kinds[34] = quote;
 
 /**
- * Passes over the value of a printed list that begins at `start`, up to the comma or the `>>` behind it. What is in it
- * is not looked at, beyond brackets and strings.
+ * Skips the tuple element at `start`, up to the following comma or `>>`. Only brackets and strings are tracked; the
+ * content is not validated.
  *
- * @param span where it ends, and its hash: what `hashBytes` gives
- * @returns false if it has no end before `limit`
+ * @param span receives the end offset and the `hashBytes` hash
+ * @returns false if the element does not end before `limit`
  */
-export function passValue(bytes: Uint8Array, start: number, limit: number, span: ByteSpan): boolean {
+export function skipValue(bytes: Uint8Array, start: number, limit: number, span: ByteSpan): boolean {
   let depth = 0;
   let hash = 0;
-  let at = start;
-  for (; at < limit; at++) {
-    const c = bytes[at] as number;
+  let offset = start;
+  for (; offset < limit; offset++) {
+    const c = bytes[offset] as number;
     const kind = kinds[c] as number;
     if (kind === comma && depth === 0) break;
-    if (kind === greater && depth === 0 && bytes[at + 1] === c) break;
+    if (kind === greater && depth === 0 && bytes[offset + 1] === c) break;
     hash = (Math.imul(hash, 31) + c) | 0;
     if (kind === plain) continue;
     if (kind === opens) depth++;
     else if (kind === closes) depth--;
     else if (kind === quote) {
-      const last = closingQuote(bytes, at, limit);
-      while (at < last) hash = (Math.imul(hash, 31) + (bytes[++at] as number)) | 0;
-    } else if (kind !== comma && bytes[at + 1] === c) {
+      const last = closingQuote(bytes, offset, limit);
+      while (offset < last) hash = (Math.imul(hash, 31) + (bytes[++offset] as number)) | 0;
+    } else if (kind !== comma && bytes[offset + 1] === c) {
       depth += kind === less ? 1 : -1;
-      at++;
+      offset++;
       hash = (Math.imul(hash, 31) + c) | 0;
     }
   }
-  span.end = at;
+  span.end = offset;
   span.hash = hash;
-  return depth === 0 && at < limit && at > start;
+  return depth === 0 && offset < limit && offset > start;
 }
 
-/** Where the string that begins at `start` has its closing quote; the last byte if it has none. */
+/** The offset of the closing quote of the string at `start`, or of the last byte if the string is unterminated. */
 function closingQuote(bytes: Uint8Array, start: number, limit: number): number {
-  for (let at = start + 1; at < limit; at++) {
-    const c = bytes[at];
-    if (c === 34) return at;
-    if (c === 92) at++;
+  for (let offset = start + 1; offset < limit; offset++) {
+    const c = bytes[offset];
+    if (c === 34) return offset;
+    if (c === 92) offset++;
   }
   return limit - 1;
 }
 
-/** Whether a value that ends at `at` ends there as {@link passValue} has it. */
-function endsValue(bytes: Uint8Array, at: number): boolean {
-  const c = bytes[at];
-  return c === 44 || (c === 62 && bytes[at + 1] === 62);
+/** Whether a comma or `>>` is at `offset`, which is where {@link skipValue} would stop. */
+function endsValue(bytes: Uint8Array, offset: number): boolean {
+  const c = bytes[offset];
+  return c === 44 || (c === 62 && bytes[offset + 1] === 62);
 }

@@ -2,22 +2,26 @@ import { ByteMemo, type ByteSpan } from '../bytes/byte-table.js';
 import { byteBlocks, type Chunks, emptyFile, notUtf8 } from '../chunks.js';
 import { strictDecoder, utf8 } from '../decode-text.js';
 import { InputError, type Place } from '../error.js';
-import type { DotNode, DotOptions, DotSummary } from './dot-checks.js';
-import { DotChecks, DotFrame } from './dot-checks.js';
+import { DotChecks } from './dot-checks.js';
 import { type DotEdgeKind, type EdgeStatement, type NodeStatement, readStatement } from './dot-statement.js';
+import { DotFrame } from './frame.js';
+import type { DotNode, DotOptions, DotSummary } from './types.js';
 
 export interface StateLabels<State> {
-  /** The state that was read last, and its hash. */
+  /** The most recently read state. `hash` is its hash. */
   readonly state: State;
   readonly hash: number;
-  /** Reads the label that begins at `at`. Returns the place of the quote behind it; -1 if it is to be read as text. */
-  read(bytes: Uint8Array, at: number): number;
+  /**
+   * Fast path: reads the label at `offset` and returns the offset of its closing quote, or -1 to fall back to
+   * `readText`.
+   */
+  read(bytes: Uint8Array, offset: number): number;
   readText(text: string, place: Place): void;
 }
 
-/** Receives a graph whose states are numbered from 0 as they are first named. */
+/** Receives a graph whose nodes are numbered from 0 in order of first occurrence. */
 export interface GraphHandler<State> {
-  node(node: number, state: State, initial: boolean, more: DotNode): void;
+  node(node: number, state: State, initial: boolean, attributes: DotNode): void;
   edge(from: number, to: number, label: string | undefined, kind: DotEdgeKind): void;
 }
 
@@ -27,8 +31,8 @@ const label = [32, 91, 108, 97, 98, 101, 108, 61, 34]; // ` [label="`
 const tooltip = [34, 44, 116, 111, 111, 108, 116, 105, 112, 61, 34]; // `",tooltip="`
 
 /**
- * Reads one graph. Lines such as TLC writes for every state and step are read from their bytes, and what is new in them,
- * such as the name of an action, as text once. Any other line is read as text.
+ * Reads one DOT graph. Typical node and edge lines take a fast path that works on bytes and decodes each distinct
+ * suffix, such as an action label, only once. All other lines are decoded and parsed as text.
  */
 export class DotReader<State> {
   readonly #states: StateLabels<State>;
@@ -37,15 +41,15 @@ export class DotReader<State> {
   readonly #frame: DotFrame;
   readonly #checks: DotChecks;
   readonly #decode = strictDecoder();
-  /** The texts behind the states of an edge, and behind the label of a node: few different ones occur in a file. */
-  readonly #edgeEnds = new ByteMemo<EdgeStatement>();
-  readonly #nodeEnds = new ByteMemo<NodeStatement>();
+  /** Caches of the line suffixes after an edge's nodes and after a node's label. A file has few distinct ones. */
+  readonly #edgeSuffixes = new ByteMemo<EdgeStatement>();
+  readonly #nodeSuffixes = new ByteMemo<NodeStatement>();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
   #line = 0;
-  #at = 0;
+  #offset = 0;
   #from = -1;
   #to = -1;
-  /** A statement whose label goes on in the next line, as the labels of `constrained` do. */
+  /** A statement whose label continues on the next line, as happens with TLC's `constrained` option. */
   #pending: { readonly text: string; readonly line: number; readonly lines: number } | undefined;
 
   constructor(states: StateLabels<State>, handler: GraphHandler<State>, options: DotOptions) {
@@ -57,9 +61,9 @@ export class DotReader<State> {
   }
 
   async read(chunks: Chunks): Promise<DotSummary> {
-    for await (const block of byteBlocks(chunks, this.#file)) this.#block(block);
+    for await (const block of byteBlocks(chunks, this.#file)) this.#readBlock(block);
     if (this.#line === 0) throw emptyFile(this.#file);
-    if (this.#pending !== undefined) throw this.#openLabel(this.#pending.line);
+    if (this.#pending !== undefined) throw this.#unclosedLabel(this.#pending.line);
     this.#frame.finish();
     return this.#checks.finish(this.#frame.writer);
   }
@@ -68,89 +72,91 @@ export class DotReader<State> {
     return this.#checks.id(node);
   }
 
-  #block(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; ) {
+  #readBlock(bytes: Uint8Array): void {
+    for (let offset = 0; offset < bytes.length; ) {
       this.#line += 1;
-      this.#at = at;
-      if (this.#pending === undefined && this.#frame.inBody && this.#statement(bytes)) {
+      this.#offset = offset;
+      if (this.#pending === undefined && this.#frame.inBody && this.#readBytes(bytes)) {
         this.#frame.line = this.#line;
-        at = this.#at;
+        offset = this.#offset;
         continue;
       }
-      const found = bytes.indexOf(newline, at);
+      const found = bytes.indexOf(newline, offset);
       const end = found < 0 ? bytes.length : found;
-      this.#text(bytes.subarray(at, end));
-      at = end + 1;
+      this.#readText(bytes.subarray(offset, end));
+      offset = end + 1;
     }
   }
 
-  /** Reads the line that begins here from its bytes. False if it is to be read as text: nothing has then been handed on. */
-  #statement(bytes: Uint8Array): boolean {
-    const from = this.#id(bytes);
+  /**
+   * The fast path for one line. Returns false, without having called the handler, if the line must be parsed as text.
+   */
+  #readBytes(bytes: Uint8Array): boolean {
+    const from = this.#readId(bytes);
     if (from < 0) return false;
     this.#from = from;
-    if (this.#take(bytes, arrow)) {
-      const to = this.#id(bytes);
+    if (this.#consume(bytes, arrow)) {
+      const to = this.#readId(bytes);
       if (to < 0) return false;
       this.#to = to;
-      const edge = this.#end(this.#edgeEnds, bytes, '0 -> 0');
-      if (edge !== undefined) this.#edge(from, to, edge);
+      const edge = this.#readSuffix(this.#edgeSuffixes, bytes, '0 -> 0');
+      if (edge !== undefined) this.#reportEdge(from, to, edge);
       return edge !== undefined;
     }
-    if (!this.#take(bytes, label)) return false;
-    const first = this.#at;
+    if (!this.#consume(bytes, label)) return false;
+    const first = this.#offset;
     const quote = this.#states.read(bytes, first);
     if (quote < 0) return false;
-    this.#at = quote;
-    if (this.#take(bytes, tooltip)) {
-      // With an ALIAS, the two texts differ, and the label is not a state.
-      for (let i = first; i <= quote; i++) if (bytes[i] !== bytes[this.#at++]) return false;
-      this.#at -= 1;
+    this.#offset = quote;
+    if (this.#consume(bytes, tooltip)) {
+      // With an ALIAS, the label differs from the tooltip and is not a state.
+      for (let i = first; i <= quote; i++) if (bytes[i] !== bytes[this.#offset++]) return false;
+      this.#offset -= 1;
     }
-    const node = this.#end(this.#nodeEnds, bytes, '0 [label="');
-    if (node !== undefined) this.#node(from, node, this.#line);
+    const node = this.#readSuffix(this.#nodeSuffixes, bytes, '0 [label="');
+    if (node !== undefined) this.#reportNode(from, node, this.#line);
     return node !== undefined;
   }
 
-  #take(bytes: Uint8Array, expected: readonly number[]): boolean {
-    for (let i = 0; i < expected.length; i++) if (bytes[this.#at + i] !== expected[i]) return false;
-    this.#at += expected.length;
+  #consume(bytes: Uint8Array, expected: readonly number[]): boolean {
+    for (let i = 0; i < expected.length; i++) if (bytes[this.#offset + i] !== expected[i]) return false;
+    this.#offset += expected.length;
     return true;
   }
 
-  /** The number of the state whose id stands here; -1 if there is none. */
-  #id(bytes: Uint8Array): number {
-    // Most lines name a state that the line before has named.
-    if (this.#isNamed(bytes, this.#from)) return this.#from;
-    if (this.#isNamed(bytes, this.#to)) return this.#to;
-    const start = this.#at;
+  /** Reads a node id and returns the node's number, or -1 if there is no id. */
+  #readId(bytes: Uint8Array): number {
+    // Most lines mention a node from the previous line.
+    if (this.#consumeId(bytes, this.#from)) return this.#from;
+    if (this.#consumeId(bytes, this.#to)) return this.#to;
+    const start = this.#offset;
     const first = bytes[start] === 45 ? start + 1 : start;
     let end = first;
     while (isDigit(bytes[end])) end += 1;
     if (end === first || end > first + 19) return -1;
-    this.#at = end;
-    return this.#checks.number(bytes, start, end, this.#line);
+    this.#offset = end;
+    return this.#checks.intern(bytes, start, end, this.#line);
   }
 
-  #isNamed(bytes: Uint8Array, node: number): boolean {
-    const end = node < 0 ? -1 : this.#checks.ids.endOf(node, bytes, this.#at);
+  #consumeId(bytes: Uint8Array, node: number): boolean {
+    const end = node < 0 ? -1 : this.#checks.ids.endOf(node, bytes, this.#offset);
     if (end < 0 || isDigit(bytes[end])) return false;
-    this.#at = end;
+    this.#offset = end;
     return true;
   }
 
-  /** The meaning of the end of a line, which begins here, behind such a beginning; undefined if it is none that is known. */
-  #end<Statement extends NodeStatement | EdgeStatement>(
-    known: ByteMemo<Statement>,
+  /** Parses the rest of the line as if it followed `prefix`. Returns undefined if the line must be parsed as text. */
+  #readSuffix<Statement extends NodeStatement | EdgeStatement>(
+    cache: ByteMemo<Statement>,
     bytes: Uint8Array,
-    beginning: string,
+    prefix: string,
   ): Statement | undefined {
-    const start = this.#at;
+    const start = this.#offset;
     const span = this.#span;
-    const guess = known.again(bytes, start, span);
-    if (guess >= 0 && bytes[span.end] === newline) {
-      this.#at = span.end + 1;
-      return known.at(guess);
+    const predicted = cache.again(bytes, start, span);
+    if (predicted >= 0 && bytes[span.end] === newline) {
+      this.#offset = span.end + 1;
+      return cache.at(predicted);
     }
     let hash = 0;
     let end = start;
@@ -158,61 +164,61 @@ export class DotReader<State> {
       if (c === undefined) return undefined;
       hash = (Math.imul(hash, 31) + c) | 0;
     }
-    this.#at = end + 1;
+    this.#offset = end + 1;
     span.end = end;
     span.hash = hash;
-    const found = known.find(bytes, start, span);
-    if (found >= 0) return known.at(found);
+    const found = cache.find(bytes, start, span);
+    if (found >= 0) return cache.at(found);
     const text = this.#decode(bytes.subarray(start, end));
     if (text === undefined) return undefined;
     try {
-      const read = readStatement(beginning + text.trimEnd(), this.#file, this.#line) as Statement | undefined;
-      if (read !== undefined) known.add(bytes, start, span, read);
+      const read = readStatement(prefix + text.trimEnd(), this.#file, this.#line) as Statement | undefined;
+      if (read !== undefined) cache.add(bytes, start, span, read);
       return read;
     } catch {
-      // It is read again with all of its line, where the column is known.
+      // The text path parses the whole line again, and reports the error with the right column.
       return undefined;
     }
   }
 
-  /** A state, whose label has been read. */
-  #node(node: number, statement: NodeStatement, line: number): void {
+  /** Reports a node whose label has just been read. */
+  #reportNode(node: number, statement: NodeStatement, line: number): void {
     if (!this.#checks.node(node, this.#states.hash, statement, line)) return;
     const { initial, outside, alias } = statement;
     const place = { file: this.#file, line, inOneLine: true };
     this.#handler.node(node, this.#states.state, initial, { alias, outside, place });
   }
 
-  #edge(from: number, to: number, { label: name, kind }: EdgeStatement): void {
+  #reportEdge(from: number, to: number, { label: name, kind }: EdgeStatement): void {
     this.#checks.edge(from, to, kind);
     this.#handler.edge(from, to, name, kind);
   }
 
-  #text(bytes: Uint8Array): void {
+  #readText(bytes: Uint8Array): void {
     const text = this.#decode(bytes)?.trimEnd();
     if (text === undefined) throw notUtf8(this.#file);
     const pending = this.#pending;
     if (pending === undefined && !this.#frame.isStatement(text, this.#line)) return;
     const { line, lines } = pending ?? { line: this.#line, lines: 0 };
-    const whole = pending === undefined ? text : `${pending.text}\n${text}`;
-    const read = readStatement(whole, this.#file, line);
-    this.#pending = read === undefined ? { text: whole, line, lines: lines + 1 } : undefined;
+    const joined = pending === undefined ? text : `${pending.text}\n${text}`;
+    const read = readStatement(joined, this.#file, line);
+    this.#pending = read === undefined ? { text: joined, line, lines: lines + 1 } : undefined;
     if (read === undefined) {
-      if (lines === 100 || whole.length > 10_000_000) throw this.#openLabel(line);
+      if (lines === 100 || joined.length > 10_000_000) throw this.#unclosedLabel(line);
     } else if (read.type === 'edge') {
-      const from = this.#number(read.from, line);
-      this.#edge(from, this.#number(read.to, line), read);
+      const from = this.#intern(read.from, line);
+      this.#reportEdge(from, this.#intern(read.to, line), read);
     } else {
       this.#states.readText(read.state, { file: this.#file, line, inOneLine: true });
-      this.#node(this.#number(read.id, line), read, line);
+      this.#reportNode(this.#intern(read.id, line), read, line);
     }
   }
 
-  #number(id: string, line: number): number {
-    return this.#checks.number(utf8(id), 0, id.length, line);
+  #intern(id: string, line: number): number {
+    return this.#checks.intern(utf8(id), 0, id.length, line);
   }
 
-  #openLabel(line: number): InputError {
+  #unclosedLabel(line: number): InputError {
     const message = 'A label is not closed: TLC was stopped, or the file was cut. Export again.';
     return new InputError('dot-cut', message, { file: this.#file, line });
   }

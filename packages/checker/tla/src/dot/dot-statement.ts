@@ -1,13 +1,16 @@
 import { InputError, type Place } from '../error.js';
 
-/** The kind of an edge line: a step, a stuttering edge drawn for liveness, or a step out of the model. */
+/**
+ * The kind of an edge: a transition, a stuttering edge added for liveness checking, or a transition that a constraint
+ * excludes.
+ */
 export type DotEdgeKind = 'step' | 'stuttering' | 'excluded';
 
 export interface NodeStatement {
   readonly type: 'node';
   readonly id: string;
   readonly state: string;
-  /** The label, where the state is in the tooltip, and is another text. */
+  /** The label, if it differs from the state in the tooltip. */
   readonly alias: string | undefined;
   readonly initial: boolean;
   readonly outside: boolean;
@@ -23,13 +26,13 @@ export interface EdgeStatement {
 
 const attributes = /^(?:,(?:color|fontcolor|style|fillcolor) ?= ?(?:"[\w#]*"|\w+)|, fillcolor=\w+)*\];?$/;
 
-/** The number of a state, of 64 bits with a sign. A longer one is none. */
-const number = /-?\d{1,19}(?!\d)/y;
+/** A node id: a signed 64-bit fingerprint, so at most 19 digits. */
+const nodeId = /-?\d{1,19}(?!\d)/y;
 
 /**
- * Reads a line that says a state or a step. Nothing if its label is not closed.
+ * Parses a node or edge statement. Returns undefined if its label is not closed yet.
  *
- * @throws InputError `dot-syntax` if it is neither
+ * @throws InputError `dot-syntax` if the text is neither
  */
 export function readStatement(
   text: string,
@@ -42,7 +45,7 @@ export function readStatement(
 class StatementReader {
   readonly #text: string;
   readonly #place: Place;
-  #at = 0;
+  #offset = 0;
 
   constructor(text: string, place: Place) {
     this.#text = text;
@@ -51,18 +54,18 @@ class StatementReader {
 
   read(): NodeStatement | EdgeStatement | undefined {
     const id = this.#id('a state, a step or "}"');
-    if (this.#take(' -> ')) return this.#edge(id, this.#id('the number of a state'));
-    return this.#take(' [label="') ? this.#node(id) : this.#fail('" -> " or " [label="');
+    if (this.#consume(' -> ')) return this.#edge(id, this.#id('the number of a state'));
+    return this.#consume(' [label="') ? this.#node(id) : this.#fail('" -> " or " [label="');
   }
 
   #edge(from: string, to: string): EdgeStatement | undefined {
-    const rest = this.#text.slice(this.#at);
+    const rest = this.#text.slice(this.#offset);
     if (rest === ';') return { type: 'edge', from, to, label: undefined, kind: 'step' };
-    if (this.#take(' [label="')) {
+    if (this.#consume(' [label="')) {
       const raw = this.#label();
       if (raw === undefined) return undefined;
       this.#attributes('an edge');
-      // If a constraint excludes the step, the place of the constraint is on a line of its own.
+      // If a constraint excludes the transition, the label has a second line with the constraint's location.
       const [name = '', ...constraint] = this.#unescaped(raw).split('\n');
       const kind = constraint.length > 0 ? 'excluded' : 'step';
       return { type: 'edge', from, to, label: name || undefined, kind };
@@ -75,7 +78,7 @@ class StatementReader {
 
   #node(id: string): NodeStatement | undefined {
     const label = this.#label();
-    const state = label !== undefined && this.#take(',tooltip="') ? this.#label() : label;
+    const state = label !== undefined && this.#consume(',tooltip="') ? this.#label() : label;
     if (label === undefined || state === undefined) return undefined;
     const rest = this.#attributes('a node');
     return {
@@ -88,27 +91,27 @@ class StatementReader {
     };
   }
 
-  #take(word: string): boolean {
-    if (!this.#text.startsWith(word, this.#at)) return false;
-    this.#at += word.length;
+  #consume(word: string): boolean {
+    if (!this.#text.startsWith(word, this.#offset)) return false;
+    this.#offset += word.length;
     return true;
   }
 
   #id(expected: string): string {
-    number.lastIndex = this.#at;
-    const id = number.exec(this.#text)?.[0] ?? this.#fail(expected);
-    this.#at += id.length;
+    nodeId.lastIndex = this.#offset;
+    const id = nodeId.exec(this.#text)?.[0] ?? this.#fail(expected);
+    this.#offset += id.length;
     return id;
   }
 
-  /** The label that ends with the next quote; nothing if none follows. A backslash hides the character behind it. */
+  /** Reads up to the next unescaped quote. Returns undefined if there is none. */
   #label(): string | undefined {
-    for (let end = this.#at; end < this.#text.length; end++) {
+    for (let end = this.#offset; end < this.#text.length; end++) {
       const c = this.#text.charCodeAt(end);
       if (c === 92) end += 1;
       else if (c === 34) {
-        const label = this.#text.slice(this.#at, end);
-        this.#at = end + 1;
+        const label = this.#text.slice(this.#offset, end);
+        this.#offset = end + 1;
         return label;
       }
     }
@@ -116,7 +119,7 @@ class StatementReader {
   }
 
   #attributes(what: string): string {
-    const rest = this.#text.slice(this.#at);
+    const rest = this.#text.slice(this.#offset);
     return attributes.test(rest) ? rest : this.#fail(`the attributes of ${what}`);
   }
 
@@ -128,11 +131,11 @@ class StatementReader {
   }
 
   #fail(expected: string): never {
-    throw new InputError('dot-syntax', `Expected ${expected}.`, { ...this.#place, column: this.#at + 1 });
+    throw new InputError('dot-syntax', `Expected ${expected}.`, { ...this.#place, column: this.#offset + 1 });
   }
 }
 
-/** A label without its escapes: `\n`, `\"` and `\\`, undone in one pass. Nothing if it has any other. */
+/** Decodes the escapes `\n`, `\"` and `\\` in a single pass. Returns undefined if there is any other escape. */
 export function unescapeLabel(raw: string): string | undefined {
   if (!raw.includes('\\')) return raw;
   let unknown = 0;

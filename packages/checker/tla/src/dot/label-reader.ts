@@ -2,64 +2,64 @@ import { ByteMemo, type ByteSpan } from '../bytes/byte-table.js';
 import { strictDecoder, utf8 } from '../decode-text.js';
 import type { Place } from '../error.js';
 import { functionOf, type RankedEntry, ranked, rankedSetOf } from '../make-values.js';
-import { valueCursor, wholeValue } from '../parse-value.js';
+import { readCompleteValue, valueCursor } from '../parse-value.js';
 import { parseState, type StateReader, stateReader } from '../state-reader.js';
 import { hashOfKey, key, TlaSet, type TlaValue } from '../tla-value.js';
 import type { StateLabels } from './dot-reader.js';
 import { unescapeLabel } from './dot-statement.js';
-import { nextConjunct, scanPart, scanValue, skipLabelBlanks } from './scan-part.js';
+import { isConjunctSeparator, scanElement, scanValue, skipLabelWhitespace } from './scan-part.js';
 
-/** After so many values of a variable it is judged whether remembering them pays: half of them must have been known. */
-const trial = 1024;
+/** A variable's cache is dropped if its hit rate over this many lookups is below 50%. */
+const hitRateWindow = 1024;
 
-const mostBytes = 32 * 1024 * 1024;
+const maxCacheBytes = 32 * 1024 * 1024;
 
-interface Hashed {
+interface HashedValue {
   readonly value: TlaValue;
   readonly hash: number;
 }
 
-/** A variable, where its conjunct stands in the labels. */
+/** The conjunct of one variable within a label. */
 interface Column {
-  /** How the conjunct begins. */
+  /** The bytes before the value. */
   readonly prefix: Uint8Array;
   readonly variable: number;
-  /** Undefined where hardly any value recurs. */
-  known: ByteMemo<Hashed> | undefined;
-  looked: number;
-  met: number;
+  /** Undefined once the hit rate has proved too low. */
+  cache: ByteMemo<HashedValue> | undefined;
+  lookups: number;
+  hits: number;
 }
 
 /**
- * Reads the states that labels say, as the values of their variables: from the bytes where a label is like the one before
- * it, and as text otherwise.
+ * Parses node labels into the values of the variables. A label with the same layout as the first is read from its
+ * bytes; any other is parsed as text.
  */
 export class LabelReader implements StateLabels<readonly TlaValue[]> {
   state: readonly TlaValue[] = [];
-  /** The same whatever text the values were read from. */
+  /** Depends only on the values, not on how they were printed. */
   hash = 0;
-  readonly #parts: PartReader = new PartReader();
+  readonly #values: ValueBytesReader = new ValueBytesReader();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
-  readonly #begin: (variables: readonly string[]) => void;
-  #text: StateReader | undefined;
+  readonly #onVariables: (variables: readonly string[]) => void;
+  #textReader: StateReader | undefined;
   #columns: readonly Column[] = [];
 
   /**
-   * @param variables in the order wanted; otherwise by their names
-   * @param begin is told the variables before the first state
+   * @param variables the order in which to return the values; by default, sorted by name
+   * @param onVariables called with the variables before the first state
    */
-  constructor(variables: readonly string[] | undefined, begin: (variables: readonly string[]) => void) {
-    this.#text = variables && stateReader(variables);
-    this.#begin = begin;
+  constructor(variables: readonly string[] | undefined, onVariables: (variables: readonly string[]) => void) {
+    this.#textReader = variables && stateReader(variables);
+    this.#onVariables = onVariables;
   }
 
-  read(bytes: Uint8Array, at: number): number {
+  read(bytes: Uint8Array, offset: number): number {
     const columns = this.#columns;
     if (columns.length === 0) return -1;
-    // A copy, which is as long as needed: all are replaced.
+    // A cheap way to get an array of the right length. Every element is overwritten.
     const values = this.state.slice();
     let hash = 0;
-    let from = at;
+    let from = offset;
     for (let i = 0; i < columns.length; i++) {
       const column = columns[i] as Column;
       const { prefix, variable } = column;
@@ -76,110 +76,110 @@ export class LabelReader implements StateLabels<readonly TlaValue[]> {
     return from;
   }
 
-  /** The value that begins at `at`; where it ends is then in `#span`. */
-  #value(column: Column, bytes: Uint8Array, at: number): Hashed | undefined {
-    const { known } = column;
+  /** Reads the value at `offset`, and stores its end in `#span`. */
+  #value(column: Column, bytes: Uint8Array, offset: number): HashedValue | undefined {
+    const { cache } = column;
     const span = this.#span;
-    if (known !== undefined) {
-      column.looked += 1;
-      column.met += 1;
-      const guess = known.again(bytes, at, span);
-      if (guess >= 0 && endsValue(bytes, span.end)) return known.at(guess);
+    if (cache !== undefined) {
+      column.lookups += 1;
+      column.hits += 1;
+      const predicted = cache.again(bytes, offset, span);
+      if (predicted >= 0 && endsValue(bytes, span.end)) return cache.at(predicted);
     } else {
-      const value = this.#parts.compound(bytes, at, bytes.length, 0);
-      span.end = this.#parts.end;
+      const value = this.#values.compound(bytes, offset, bytes.length, 0);
+      span.end = this.#values.end;
       if (value !== undefined && endsValue(bytes, span.end)) return { value, hash: hashOf(value) };
     }
-    if (!scanValue(bytes, at, bytes.length, span)) return undefined;
-    const found = known === undefined ? -1 : known.find(bytes, at, span);
-    if (known !== undefined && found >= 0) return known.at(found);
-    const value = this.#parts.read(bytes, at, span.end);
+    if (!scanValue(bytes, offset, bytes.length, span)) return undefined;
+    const found = cache === undefined ? -1 : cache.find(bytes, offset, span);
+    if (cache !== undefined && found >= 0) return cache.at(found);
+    const value = this.#values.read(bytes, offset, span.end);
     if (value === undefined) return undefined;
     const hashed = { value, hash: hashOf(value) };
-    known?.add(bytes, at, span, hashed);
-    column.met -= 1;
-    if (column.looked >= trial) {
-      if (column.met * 2 < trial) column.known = undefined;
-      column.looked = 0;
-      column.met = 0;
+    cache?.add(bytes, offset, span, hashed);
+    column.hits -= 1;
+    if (column.lookups >= hitRateWindow) {
+      if (column.hits * 2 < hitRateWindow) column.cache = undefined;
+      column.lookups = 0;
+      column.hits = 0;
     }
     return hashed;
   }
 
   /**
-   * Reads a state from its text, and learns from it how labels look.
+   * Parses a state as text, and learns the label layout from the first state.
    *
-   * @throws InputError for a state with other variables, or which cannot be read
+   * @throws InputError if the state is malformed or has different variables
    */
   readText(text: string, place: Place): void {
     const names = parseState(text, place).map(({ name }) => name);
-    this.#text ??= stateReader(names.toSorted());
-    const variables = this.#text.variables();
-    this.state = this.#text(text, place);
+    this.#textReader ??= stateReader(names.toSorted());
+    const variables = this.#textReader.variables();
+    this.state = this.#textReader(text, place);
     this.hash = 0;
     for (const [i, value] of this.state.entries()) {
       this.hash = (this.hash + Math.imul(hashOf(value), 2 * i + 3)) | 0;
     }
-    // Where states go on looking otherwise, what was learned is of no use.
+    // Keep the first layout. If the layout keeps changing, relearning it would not help.
     if (this.#columns.length > 0) return;
-    this.#begin(variables);
+    this.#onVariables(variables);
 
     this.#columns = names.map((name, i) => ({
       prefix: utf8(names.length === 1 ? `${name} = ` : `${i === 0 ? '' : '\\n'}/\\\\ ${name} = `),
       variable: variables.indexOf(name),
-      known: new ByteMemo(mostBytes),
-      looked: 0,
-      met: 0,
+      cache: new ByteMemo(maxCacheBytes),
+      lookups: 0,
+      hits: 0,
     }));
   }
 }
 
-function endsValue(bytes: Uint8Array, at: number): boolean {
-  return bytes[at] === 34 || nextConjunct(bytes, at);
+function endsValue(bytes: Uint8Array, offset: number): boolean {
+  return bytes[offset] === 34 || isConjunctSeparator(bytes, offset);
 }
 
-function startsWith(bytes: Uint8Array, at: number, start: Uint8Array): boolean {
-  for (let i = 0; i < start.length; i++) if (bytes[at + i] !== start[i]) return false;
+function startsWith(bytes: Uint8Array, offset: number, start: Uint8Array): boolean {
+  for (let i = 0; i < start.length; i++) if (bytes[offset + i] !== start[i]) return false;
   return true;
 }
 
-/** A set knows its hash without its key, which is long. */
+/** Uses a set's own hash, which avoids building its long key. */
 function hashOf(value: TlaValue): number {
   return value instanceof TlaSet ? value.hash : hashOfKey(key(value));
 }
 
-/** Longer parts hardly ever occur twice. */
-const longest = 512;
+/** Longer values rarely recur. */
+const maxCachedLength = 512;
 
-/** How deep sets and functions may stand in each other that are not read as one part. */
-const deepest = 20;
+/** The nesting limit for sets and functions that are too long to cache as a whole. */
+const maxDepth = 20;
 
 /**
- * Reads the values of labels from their bytes. The states of an export are made of the same messages and votes again
- * and again: each such part is decoded and parsed once, and a set of them is put together without a string being made.
+ * Parses values from the bytes of a label. The states of an export contain the same messages and votes many times, so
+ * each is parsed once, and sets of them are built without allocating strings.
  */
-class PartReader {
-  /** Where the value that was read last ends. */
+class ValueBytesReader {
+  /** The end offset of the value that was read last. */
   end = 0;
-  readonly #known = new ByteMemo<RankedEntry>();
+  readonly #cache = new ByteMemo<RankedEntry>();
   readonly #order: RankedEntry[] = [];
   readonly #decode = strictDecoder();
   readonly #span: ByteSpan = { end: 0, hash: 0 };
 
-  /** The value that stands from `start` to `end`; undefined if it is to be read as text. */
+  /** Reads the value from `start` to `end`. Returns undefined if the label must be parsed as text. */
   read(bytes: Uint8Array, start: number, end: number): TlaValue | undefined {
     const value = this.compound(bytes, start, end, 0);
     return value !== undefined && this.end === end ? value : this.#parse(bytes, start, end);
   }
 
-  /** The set or function that begins at `at`; undefined if it is to be read otherwise. */
-  compound(bytes: Uint8Array, at: number, limit: number, depth: number): TlaValue | undefined {
-    if (depth > deepest) return undefined;
-    if (bytes[at] === 123) return this.#set(bytes, at, limit, depth);
-    return bytes[at] === 40 ? this.#function(bytes, at, limit, depth) : undefined;
+  /** Reads the set or function at `offset`. Returns undefined if it needs the general parser. */
+  compound(bytes: Uint8Array, offset: number, limit: number, depth: number): TlaValue | undefined {
+    if (depth > maxDepth) return undefined;
+    if (bytes[offset] === 123) return this.#set(bytes, offset, limit, depth);
+    return bytes[offset] === 40 ? this.#function(bytes, offset, limit, depth) : undefined;
   }
 
-  /** Reads a value as text; undefined if it is not UTF-8, has unknown escapes, or is not written literally. */
+  /** Uses the general parser. Returns undefined for invalid UTF-8, an unknown escape, or an unevaluated set. */
   #parse(bytes: Uint8Array, start: number, end: number): TlaValue | undefined {
     const raw = this.#decode(bytes.subarray(start, end));
     const text = raw === undefined ? undefined : unescapeLabel(raw);
@@ -187,30 +187,30 @@ class PartReader {
     const cursor = valueCursor(text);
     const { elements } = cursor.budget;
     try {
-      const value = wholeValue(cursor);
-      // A set that was expanded has its price each time.
+      const value = readCompleteValue(cursor);
+      // Do not cache an expanded set: every occurrence must count against the budget.
       return cursor.budget.elements === elements ? value : undefined;
     } catch {
-      // It is read again where its place is known.
+      // The text path parses it again, and reports the error with its location.
       return undefined;
     }
   }
 
   #set(bytes: Uint8Array, start: number, limit: number, depth: number): TlaSet | undefined {
     const entries: RankedEntry[] = [];
-    let at = skipLabelBlanks(bytes, start + 1);
-    if (bytes[at] !== 125) {
+    let offset = skipLabelWhitespace(bytes, start + 1);
+    if (bytes[offset] !== 125) {
       for (;;) {
-        const entry = this.#entry(bytes, at, limit, depth);
+        const entry = this.#entry(bytes, offset, limit, depth);
         if (entry === undefined) return undefined;
         entries.push(entry);
-        at = skipLabelBlanks(bytes, this.end);
-        if (bytes[at] === 125) break;
-        if (bytes[at] !== 44) return undefined;
-        at = skipLabelBlanks(bytes, at + 1);
+        offset = skipLabelWhitespace(bytes, this.end);
+        if (bytes[offset] === 125) break;
+        if (bytes[offset] !== 44) return undefined;
+        offset = skipLabelWhitespace(bytes, offset + 1);
       }
     }
-    this.end = at + 1;
+    this.end = offset + 1;
     return rankedSetOf(entries);
   }
 
@@ -218,48 +218,48 @@ class PartReader {
   #function(bytes: Uint8Array, start: number, limit: number, depth: number): TlaValue | undefined {
     const domain: RankedEntry[] = [];
     const values: TlaValue[] = [];
-    let at = skipLabelBlanks(bytes, start + 1);
+    let offset = skipLabelWhitespace(bytes, start + 1);
     for (;;) {
-      const argument = this.#entry(bytes, at, limit, depth);
+      const argument = this.#entry(bytes, offset, limit, depth);
       if (argument === undefined) return undefined;
-      at = skipLabelBlanks(bytes, this.end);
-      if (bytes[at] !== 58 || bytes[at + 1] !== 62) return undefined;
-      const value = this.#entry(bytes, skipLabelBlanks(bytes, at + 2), limit, depth);
+      offset = skipLabelWhitespace(bytes, this.end);
+      if (bytes[offset] !== 58 || bytes[offset + 1] !== 62) return undefined;
+      const value = this.#entry(bytes, skipLabelWhitespace(bytes, offset + 2), limit, depth);
       if (value === undefined) return undefined;
       domain.push(argument);
       values.push(value.value);
-      at = skipLabelBlanks(bytes, this.end);
-      if (bytes[at] === 41) break;
-      if (bytes[at] !== 64 || bytes[at + 1] !== 64) return undefined;
-      at = skipLabelBlanks(bytes, at + 2);
+      offset = skipLabelWhitespace(bytes, this.end);
+      if (bytes[offset] === 41) break;
+      if (bytes[offset] !== 64 || bytes[offset + 1] !== 64) return undefined;
+      offset = skipLabelWhitespace(bytes, offset + 2);
     }
-    this.end = at + 1;
+    this.end = offset + 1;
     return functionOf(domain, values);
   }
 
-  #entry(bytes: Uint8Array, at: number, limit: number, depth: number): RankedEntry | undefined {
+  #entry(bytes: Uint8Array, offset: number, limit: number, depth: number): RankedEntry | undefined {
     const span = this.#span;
-    const guess = this.#known.again(bytes, at, span);
-    if (guess >= 0 && isClosing(bytes[span.end - 1] as number)) {
+    const predicted = this.#cache.again(bytes, offset, span);
+    if (predicted >= 0 && isClosing(bytes[span.end - 1] as number)) {
       this.end = span.end;
-      return this.#known.at(guess);
+      return this.#cache.at(predicted);
     }
-    if (!scanPart(bytes, at, Math.min(limit, at + longest), span)) {
-      const value = this.compound(bytes, at, limit, depth + 1);
+    if (!scanElement(bytes, offset, Math.min(limit, offset + maxCachedLength), span)) {
+      const value = this.compound(bytes, offset, limit, depth + 1);
       return value === undefined ? undefined : unranked(value);
     }
     this.end = span.end;
-    const known = this.#known.find(bytes, at, span);
-    if (known >= 0) return this.#known.at(known);
-    const value = this.#parse(bytes, at, span.end);
+    const cached = this.#cache.find(bytes, offset, span);
+    if (cached >= 0) return this.#cache.at(cached);
+    const value = this.#parse(bytes, offset, span.end);
     if (value === undefined) return undefined;
     const entry = ranked(unranked(value), this.#order);
-    this.#known.add(bytes, at, span, entry);
+    this.#cache.add(bytes, offset, span, entry);
     return entry;
   }
 }
 
-/** Whether a part that ends with this byte ends there whatever follows: it begins with a bracket. */
+/** Whether this byte is a closing bracket. A value that ends with one is complete, whatever follows. */
 function isClosing(c: number): boolean {
   return c === 93 || c === 125 || c === 41 || c === 62;
 }

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { value } from '../../test/arbitrary.js';
-import { fixture, pieces } from '../../test/fixture.js';
+import { fixture, fixtureChunks } from '../../test/fixture.js';
 import {
   type Chunks,
   InputError,
@@ -13,11 +13,11 @@ import {
   type TlaValue,
 } from '../index.js';
 
-type Told = readonly unknown[];
+type Events = readonly unknown[];
 
-/** The output of `readDot` for a file, with states read from their texts, and its end. */
-async function asText(chunks: Chunks): Promise<Told> {
-  const told: unknown[] = [];
+/** Records the callbacks and the result of `readDot`, parsing each state from its text. */
+async function asText(chunks: Chunks): Promise<Events> {
+  const events: unknown[] = [];
   let variables: readonly string[] | undefined;
   let read = stateReader();
   const nodes = new Map<string, number>();
@@ -25,58 +25,65 @@ async function asText(chunks: Chunks): Promise<Told> {
     if (!nodes.has(id)) nodes.set(id, nodes.size);
     return nodes.get(id) as number;
   };
-  return ending(told, () =>
+  return recordResult(events, () =>
     readDot(chunks, {
-      node(id, text, initial, more) {
+      node(id, text, initial, attributes) {
         if (variables === undefined) {
           const first = stateReader();
-          first(text, more.place);
+          first(text, attributes.place);
           variables = first.variables().toSorted();
           read = stateReader(variables);
         }
-        told.push([
+        events.push([
           node(id),
-          read(text, more.place).map(key),
+          read(text, attributes.place).map(key),
           initial,
-          more.alias,
-          more.outside,
-          more.place.line,
+          attributes.alias,
+          attributes.outside,
+          attributes.place.line,
         ]);
       },
-      edge: (from, to, label, kind) => told.push([node(from), node(to), label, kind]),
+      edge: (from, to, label, kind) => events.push([node(from), node(to), label, kind]),
     }),
   );
 }
 
-async function asValues(chunks: Chunks): Promise<Told> {
-  const told: unknown[] = [];
-  return ending(told, () =>
+async function asValues(chunks: Chunks): Promise<Events> {
+  const events: unknown[] = [];
+  return recordResult(events, () =>
     readDotValues(chunks, {
-      node: (node, values, initial, more) =>
-        told.push([node, values.map(key), initial, more.alias, more.outside, more.place.line]),
-      edge: (from, to, label, kind) => told.push([from, to, label, kind]),
+      node: (node, values, initial, attributes) =>
+        events.push([
+          node,
+          values.map(key),
+          initial,
+          attributes.alias,
+          attributes.outside,
+          attributes.place.line,
+        ]),
+      edge: (from, to, label, kind) => events.push([from, to, label, kind]),
     }),
   );
 }
 
-async function ending(told: unknown[], run: () => Promise<unknown>): Promise<Told> {
+async function recordResult(events: unknown[], run: () => Promise<unknown>): Promise<Events> {
   try {
-    told.push(await run());
+    events.push(await run());
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return [error.code, error.message, error.place];
   }
-  return told;
+  return events;
 }
 
 const files = readdirSync(new URL('../../fixtures', import.meta.url)).filter((name) => name.endsWith('.dot'));
 
-/** A graph whose states have these values, every one twice: once new and once known. */
-function graphOf(values: readonly TlaValue[], variables: 1 | 2 = 2): string {
+/** Builds a graph in which the values recur, so that both cache misses and cache hits are exercised. */
+function dotGraph(values: readonly TlaValue[], variables: 1 | 2 = 2): string {
   const label = (i: number): string => {
-    const own = key(values[i] as TlaValue);
-    const other = key(values[(i * 7) % values.length] as TlaValue);
-    const text = variables === 1 ? `x = ${own}` : `/\\ x = ${own}\n/\\ n = ${i}\n/\\ y = ${other}`;
+    const first = key(values[i] as TlaValue);
+    const second = key(values[(i * 7) % values.length] as TlaValue);
+    const text = variables === 1 ? `x = ${first}` : `/\\ x = ${first}\n/\\ n = ${i}\n/\\ y = ${second}`;
     return text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
   };
   const nodes = values.map((_, i) => `${i - 3} [label="${label(i)}"${i === 0 ? ',style = filled]' : '];'}\n`);
@@ -85,40 +92,40 @@ function graphOf(values: readonly TlaValue[], variables: 1 | 2 = 2): string {
   return `strict digraph DiskGraph {\nnodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n${lines}}\n}\n`;
 }
 
-describe('a graph read as values is the one read as texts', () => {
+describe('readDotValues agrees with readDot', () => {
   test.each(files)('%s', async (name) => {
-    const whole = await asText([fixture(name)]);
-    expect(await asValues([fixture(name)])).toEqual(whole);
-    for (const size of [1, 13, 1000]) expect(await asValues(pieces(name, size))).toEqual(whole);
+    const expected = await asText([fixture(name)]);
+    expect(await asValues([fixture(name)])).toEqual(expected);
+    for (const size of [1, 13, 1000]) expect(await asValues(fixtureChunks(name, size))).toEqual(expected);
     const windows = fixture(name).replaceAll('\n', ' \r\n');
-    expect(await asValues([`\ufeff${windows}`])).toEqual(whole);
-    expect(await asText([windows])).toEqual(whole);
+    expect(await asValues([`\ufeff${windows}`])).toEqual(expected);
+    expect(await asText([windows])).toEqual(expected);
   });
 
-  test('whatever values it has', async () => {
+  test('on arbitrary values', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 12 }), async (values) => {
-        expect(await asValues([graphOf(values)])).toEqual(await asText([graphOf(values)]));
-        const distinct = [...new Map(values.map((one) => [key(one), one])).values()];
-        expect(await asValues([graphOf(distinct, 1)])).toEqual(await asText([graphOf(distinct, 1)]));
+        expect(await asValues([dotGraph(values)])).toEqual(await asText([dotGraph(values)]));
+        const distinct = [...new Map(values.map((item) => [key(item), item])).values()];
+        expect(await asValues([dotGraph(distinct, 1)])).toEqual(await asText([dotGraph(distinct, 1)]));
       }),
     );
   });
 
-  test('where hardly any value recurs', async () => {
+  test('when values rarely recur', async () => {
     const random = fc.sample(value, 1500);
-    const text = graphOf(random);
-    const told = await asValues([text]);
-    expect(told).toEqual(await asText([text]));
-    expect(told.length).toBe(3001);
+    const text = dotGraph(random);
+    const events = await asValues([text]);
+    expect(events).toEqual(await asText([text]));
+    expect(events.length).toBe(3001);
   });
 
-  test('sets and functions in whatever order and with whatever line breaks', async () => {
+  test('on sets and functions in any order and with any line breaks', async () => {
     const elements = ['[t |-> \\"a}\\", n |-> 1]', '<<1, 2>>', '-3', 'm1', '{2, 1}', '(1 :> {} @@ 0 :> m1)'];
     const lines = Array.from({ length: 1500 }, (_, i) => {
       const chosen = elements.filter((_element, bit) => ((i * 2654435761) >>> (bit + 3)) % 2 === 1);
-      const turned = [...chosen.slice(i % 3), ...chosen.slice(0, i % 3)];
-      const set = i % 2 === 0 ? `{${turned.join(', ')}}` : `{ ${turned.join(',\\n  ')} }`;
+      const rotated = [...chosen.slice(i % 3), ...chosen.slice(0, i % 3)];
+      const set = i % 2 === 0 ? `{${rotated.join(', ')}}` : `{ ${rotated.join(',\\n  ')} }`;
       const f = `(m1 :> ${set} @@ m2 :> {${i}})`;
       return `${i} [label="/\\\\ s = {${i}, ${set}}\\n/\\\\ f = ${f}"${i === 0 ? ',style = filled]' : '];'}\n`;
     });
@@ -127,12 +134,12 @@ describe('a graph read as values is the one read as texts', () => {
     expect(await asValues([text])).toEqual(await asText([text]));
   });
 
-  test('a step cut in two behind a blank', async () => {
+  test('on an edge line that is split after a space', async () => {
     const text = fixture('Lab-tlchead.dot').replace(' -> ', ' -> \n');
     expect(await asValues([text])).toEqual(await asText([text]));
   });
 
-  test('damaged anywhere: the same, or the same error', async () => {
+  test('on corrupted input, including the error', async () => {
     const bytes = ['"', '\\', '\n', ' ', '}', '{', '>', '1', '-', 'a', ',', '\\n', '"];', '\\"', '[', ']'];
     const chosen = fc.constantFrom(
       'ConL-tlchead.dot',
@@ -141,16 +148,22 @@ describe('a graph read as values is the one read as texts', () => {
       'Lab-tlchead.dot',
     );
     await fc.assert(
-      fc.asyncProperty(chosen, fc.nat(), fc.constantFrom(...bytes), fc.nat(3), async (name, at, put, out) => {
-        const text = fixture(name);
-        const cut = at % text.length;
-        const damaged = text.slice(0, cut) + put + text.slice(cut + out);
-        expect(await asValues([damaged])).toEqual(await asText([damaged]));
-      }),
+      fc.asyncProperty(
+        chosen,
+        fc.nat(),
+        fc.constantFrom(...bytes),
+        fc.nat(3),
+        async (name, offset, inserted, deleted) => {
+          const text = fixture(name);
+          const cut = offset % text.length;
+          const corrupted = text.slice(0, cut) + inserted + text.slice(cut + deleted);
+          expect(await asValues([corrupted])).toEqual(await asText([corrupted]));
+        },
+      ),
     );
   });
 
-  test('ids of any length are the ids as they are written', async () => {
+  test('on node ids of any length, which are compared as written', async () => {
     const ids = [
       '0',
       '00',

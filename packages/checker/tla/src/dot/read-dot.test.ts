@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { failure, fixture, pieces } from '../../test/fixture.js';
+import { failure, fixture, fixtureChunks } from '../../test/fixture.js';
 import { type Chunks, type DotOptions, type DotSummary, InputError, readDot, stateReader } from '../index.js';
 
 interface Graph {
@@ -12,7 +12,7 @@ interface Graph {
   readonly stuttering: readonly string[];
 }
 
-/** A graph with its states in canonical form, and its steps written with them: independent of ids and order. */
+/** Reads a graph into a canonical form that is independent of node ids and line order. */
 async function graph(chunks: Chunks, options: DotOptions = {}): Promise<Graph> {
   const read = stateReader();
   const states = new Map<string, string>();
@@ -21,14 +21,14 @@ async function graph(chunks: Chunks, options: DotOptions = {}): Promise<Graph> {
   const summary = await readDot(
     chunks,
     {
-      node(id, text, isInitial, more) {
+      node(id, text, isInitial, attributes) {
         const state = read
-          .entries(text, more.place)
+          .entries(text, attributes.place)
           .map((entry) => entry.key)
           .join(' & ');
         states.set(id, state);
         if (isInitial) initial.push(state);
-        if (more.outside) outside.add(state);
+        if (attributes.outside) outside.add(state);
       },
       edge: (from, to, label, kind) => edges.push([from, to, label ?? '', kind]),
     },
@@ -52,11 +52,11 @@ async function graph(chunks: Chunks, options: DotOptions = {}): Promise<Graph> {
 
 const read = (name: string, options?: DotOptions): Promise<Graph> => graph([fixture(name)], options);
 
-/** The steps without their arguments, which 1.7.4 does not print. */
+/** Strips action arguments, which TLC 1.7.4 does not print. */
 const withoutArguments = (steps: readonly string[]): string[] =>
   steps.map((step) => step.replace(/-(\w+)(?:\(.*\))?->/u, '-$1->')).toSorted();
 
-describe('graphs that TLC wrote', () => {
+describe('graphs written by TLC', () => {
   const files = [
     ['ConL-tlc174.dot', '1.7', 6, 13],
     ['ConL-tlchead.dot', 'head', 6, 13],
@@ -78,14 +78,14 @@ describe('graphs that TLC wrote', () => {
     expect(initial).toHaveLength(1);
   });
 
-  test.each(['ConL', 'ConS', 'Lab', 'Valdot'])('%s is one graph, whichever TLC wrote it', async (name) => {
+  test.each(['ConL', 'ConS', 'Lab', 'Valdot'])('%s is the same graph for both TLC versions', async (name) => {
     const [old, head] = [await read(`${name}-tlc174.dot`), await read(`${name}-tlchead.dot`)];
     expect(head.states).toEqual(old.states);
     expect(head.initial).toEqual(old.initial);
     expect(withoutArguments(head.steps)).toEqual(withoutArguments(old.steps));
   });
 
-  test('no option changes the states and the steps', async () => {
+  test('dump options do not affect the states and transitions', async () => {
     const plain = await read('ConL-tlchead.dot');
     for (const option of ['colorize', 'constrained', 'stuttering']) {
       const other = await read(`ConL-${option}.dot`);
@@ -94,14 +94,14 @@ describe('graphs that TLC wrote', () => {
     }
   });
 
-  test('steps carry the action, with its arguments if TLC printed them', async () => {
+  test('edges have the action name, with arguments if TLC printed them', async () => {
     const { steps } = await read('ConL-tlchead.dot');
     expect(steps[0]).toBe('{p1} & 0 -Inc-> {p1} & 1');
     expect(steps).toContain('{} & 1 -Add(p2)-> {p2} & 1');
     expect((await read('Lab-tlchead.dot')).steps.join('\n')).toContain('-Sub2(p1,"b c")->');
   });
 
-  test('steps that stutter, and those that a constraint excludes, are said to be such', async () => {
+  test('stuttering edges and edges excluded by a constraint are marked', async () => {
     expect((await read('ConL-tlc174.dot')).stuttering).toHaveLength(6);
     const { summary, stuttering } = await read('ConL-stuttering.dot');
     expect(stuttering).toContain('{} & 0 --> {} & 0');
@@ -111,13 +111,13 @@ describe('graphs that TLC wrote', () => {
     expect(constrained.summary).toMatchObject({ outside: 3, excluded: 3 });
   });
 
-  test('pieces of any size give the same', async () => {
+  test('the result does not depend on the chunk size', async () => {
     for (const name of ['ConL-constrained.dot', 'Valdot-tlchead.dot']) {
-      const whole = await read(name);
+      const complete = await read(name);
       for (const size of [1, 2, 7, 1000]) {
-        const inPieces = await graph(pieces(name, size), {});
-        expect(inPieces.summary).toEqual(whole.summary);
-        expect(inPieces.steps).toHaveLength(whole.steps.length);
+        const chunked = await graph(fixtureChunks(name, size), {});
+        expect(chunked.summary).toEqual(complete.summary);
+        expect(chunked.steps).toHaveLength(complete.steps.length);
       }
     }
   });
@@ -133,8 +133,8 @@ const step = (from: number, to: number, label = 'A'): string =>
 const count = (text: string, options?: DotOptions): Promise<DotSummary> =>
   readDot([text], { node: () => undefined, edge: () => undefined }, options);
 
-describe('what may stand in a graph', () => {
-  test('a step before the state that it leads to', async () => {
+describe('readDot accepts', () => {
+  test('an edge before its target node', async () => {
     expect(await count(head + one + step(1, 2) + step(2, 1) + two + foot)).toMatchObject({
       nodes: 2,
       edges: 2,
@@ -142,11 +142,11 @@ describe('what may stand in a graph', () => {
     });
   });
 
-  test('a state printed twice alike, which is handed on once', async () => {
+  test('an identical duplicate node, which is reported once', async () => {
     expect(await count(head + one + step(1, 2) + two + two + foot)).toMatchObject({ nodes: 2 });
   });
 
-  test('several steps between two states; labels that are empty or absent', async () => {
+  test('parallel edges, and empty or missing labels', async () => {
     const labels: (string | undefined)[] = [];
     const handler = {
       node: () => undefined,
@@ -156,13 +156,13 @@ describe('what may stand in a graph', () => {
     expect(labels).toEqual(['A', 'B', undefined, undefined]);
   });
 
-  test('the state is in the tooltip where the label is an alias, if that is allowed', async () => {
+  test('an aliased label with the state in the tooltip, if the alias option is set', async () => {
     const aliased = `${head + one + step(1, 2)}2 [label="odd = TRUE",tooltip="x = 2"];\n${foot}`;
     expect(await failure(() => count(aliased))).toMatchObject({ code: 'dot-alias' });
     const seen: unknown[] = [];
     const handler = {
-      node: (id: string, text: string, _: boolean, more: { alias: string | undefined }) =>
-        seen.push([id, text, more.alias]),
+      node: (id: string, text: string, _: boolean, attributes: { alias: string | undefined }) =>
+        seen.push([id, text, attributes.alias]),
       edge: () => undefined,
     };
     await readDot([aliased], handler, { alias: true });
@@ -172,7 +172,7 @@ describe('what may stand in a graph', () => {
     ]);
   });
 
-  test('labels: escapes are undone in one pass', async () => {
+  test('escapes in labels, which are decoded in a single pass', async () => {
     const texts: string[] = [];
     const handler = { node: (_: string, text: string) => texts.push(text), edge: () => undefined };
     await readDot(
@@ -183,30 +183,30 @@ describe('what may stand in a graph', () => {
   });
 });
 
-describe('graphs that are refused', () => {
-  const headOfHead = head.replace('nodesep', 'node [shape=box,style=rounded]\nnodesep');
+describe('readDot rejects', () => {
+  const newerHead = head.replace('nodesep', 'node [shape=box,style=rounded]\nnodesep');
   const table: readonly (readonly [what: string, text: string, code: string, line: number | undefined])[] = [
     ['an empty file', '', 'empty', undefined],
     ['another kind of file', '<<1>>\n', 'dot-foreign', 1],
     ['another graph', 'digraph G {\n  a -> b\n}\n', 'dot-foreign', 1],
-    ['one cut in its head', head.slice(0, 50), 'dot-syntax', 3],
-    ['one cut behind its head', head, 'dot-incomplete', 4],
-    ['one cut in a label of a state', `${head}${one}${step(1, 2)}2 [label="x =`, 'dot-cut', 7],
-    ['one cut in a label of a step', `${head}${one}1 -> 2 [lab`, 'dot-syntax', 6],
-    ['one cut in the name of an action', `${head}${one}1 -> 2 [label="A`, 'dot-cut', 6],
-    ['one cut behind a label', `${head}${one}1 -> 2 [label="A",col`, 'dot-syntax', 6],
-    ['one cut in a number', `${head}${one}1 -> `, 'dot-syntax', 6],
-    ['one cut between lines', head + one + step(1, 2) + two, 'dot-incomplete', 7],
-    ['one without the last brace', (head + one + foot).slice(0, -1), 'dot-incomplete', 7],
-    ['a step to a state that never appears', head + one + step(1, 2) + foot, 'dot-missing-node', 6],
-    ['a step from a state that never appears', head + one + step(3, 1) + foot, 'dot-missing-node', 6],
+    ['a file truncated in its header', head.slice(0, 50), 'dot-syntax', 3],
+    ['a file truncated after its header', head, 'dot-incomplete', 4],
+    ['a file truncated in a node label', `${head}${one}${step(1, 2)}2 [label="x =`, 'dot-cut', 7],
+    ['a file truncated in an edge attribute', `${head}${one}1 -> 2 [lab`, 'dot-syntax', 6],
+    ['a file truncated in an action name', `${head}${one}1 -> 2 [label="A`, 'dot-cut', 6],
+    ['a file truncated after a label', `${head}${one}1 -> 2 [label="A",col`, 'dot-syntax', 6],
+    ['a file truncated before a node id', `${head}${one}1 -> `, 'dot-syntax', 6],
+    ['a file truncated between lines', head + one + step(1, 2) + two, 'dot-incomplete', 7],
+    ['a file without the last brace', (head + one + foot).slice(0, -1), 'dot-incomplete', 7],
+    ['an edge to an undeclared node', head + one + step(1, 2) + foot, 'dot-missing-node', 6],
+    ['an edge from an undeclared node', head + one + step(3, 1) + foot, 'dot-missing-node', 6],
     ['a state with two values', `${head + one + two}2 [label="x = 3"];\n${foot}`, 'dot-conflict', 7],
     ['no state', head + foot, 'dot-empty', undefined],
-    ['more behind the end', `${head + one + foot}\n}`, 'dot-syntax', 9],
-    ['an escape of another kind', `${head}1 [label="x = \\t",style = filled]\n${foot}`, 'dot-syntax', 5],
+    ['text after the end', `${head + one + foot}\n}`, 'dot-syntax', 9],
+    ['an unknown escape', `${head}1 [label="x = \\t",style = filled]\n${foot}`, 'dot-syntax', 5],
     [
-      'a dropped step (strict)',
-      headOfHead + one + step(1, 1) + step(1, 2) + two + foot,
+      'a dropped edge (strict)',
+      newerHead + one + step(1, 1) + step(1, 2) + two + foot,
       'dot-strict',
       undefined,
     ],
@@ -220,17 +220,17 @@ describe('graphs that are refused', () => {
     });
   });
 
-  test('the missing state is named', async () => {
+  test('an edge to an undeclared node, and names that node', async () => {
     const error = await failure(() => count(head + one + step(1, -77) + foot));
     expect((error as InputError).message).toMatch(/^State -77 is named by a step but never printed/u);
   });
 
-  test('the specimen of "strict", and the one of a run that a violation stopped', async () => {
+  test('a dump made with "strict", and the dump of a run that stopped at a violation', async () => {
     expect(await failure(() => read('ConL-strict.dot'))).toMatchObject({ code: 'dot-strict' });
     expect(await failure(() => read('Bad-tlchead.dot'))).toMatchObject({ code: 'dot-strict' });
   });
 
-  test('other counts than those of TLC', async () => {
+  test("a graph whose counts differ from TLC's", async () => {
     const distinct = await failure(() => read('ConL-strict.dot', { counts: { distinct: 6 } }));
     expect((distinct as InputError).message).toMatch(/^The graph has 4 states, TLC counted 6/u);
     expect(
@@ -240,10 +240,10 @@ describe('graphs that are refused', () => {
     await read('ConL-constrained.dot', { counts: { distinct: 6 } });
   });
 
-  test('every cut of a graph', async () => {
-    const whole = fixture('ConL-tlchead.dot');
-    for (let length = 0; length < whole.length; length++) {
-      expect(await failure(() => count(whole.slice(0, length))), `${length}`).toBeInstanceOf(InputError);
+  test('every truncation of a graph', async () => {
+    const complete = fixture('ConL-tlchead.dot');
+    for (let length = 0; length < complete.length; length++) {
+      expect(await failure(() => count(complete.slice(0, length))), `${length}`).toBeInstanceOf(InputError);
     }
   });
 });

@@ -1,19 +1,20 @@
 import { type Chunks } from '../chunks.js';
 import { strictDecoder } from '../decode-text.js';
 import { hashOfKey, type TlaValue } from '../tla-value.js';
-import type { DotHandler, DotNode, DotOptions, DotSummary } from './dot-checks.js';
 import { DotReader, type StateLabels } from './dot-reader.js';
 import { type DotEdgeKind, unescapeLabel } from './dot-statement.js';
 import { LabelReader } from './label-reader.js';
+import type { DotHandler, DotNode, DotOptions, DotSummary } from './types.js';
 
 /**
- * Reads the graph that TLC writes with `-dump dot[,actionlabels,colorize,…] FILE`, in TLC 1.7.x and in later
- * versions.
+ * Reads the state graph that TLC 1.7.x or later writes with `-dump dot[,actionlabels,colorize,…] FILE`.
  *
- * @throws InputError for what is no such file, is cut, has a step without its state or a state with two
- *   values, has not the counts given, was made with `strict` as far as that shows, or shows its initial states
- *   as ALIAS makes them. What does not show in a file: SYMMETRY, VIEW and a run that stopped early. Give counts,
- *   and look at the cfg.
+ * The file does not reveal SYMMETRY, VIEW or a run that stopped early. To detect those, pass `counts` and check the cfg
+ * file.
+ *
+ * @throws InputError if the file is not such a dump, is truncated, has an edge to an undeclared state, declares a state
+ * twice with different values, disagrees with `counts`, was detectably made with `strict`, or prints its initial states
+ * through an ALIAS
  */
 export function readDot(chunks: Chunks, handler: DotHandler, options: DotOptions = {}): Promise<DotSummary> {
   const ids: string[] = [];
@@ -21,7 +22,7 @@ export function readDot(chunks: Chunks, handler: DotHandler, options: DotOptions
   const reader: DotReader<string> = new DotReader(
     new StateTexts(),
     {
-      node: (node, text, initial, more) => handler.node(id(node), text, initial, more),
+      node: (node, text, initial, attributes) => handler.node(id(node), text, initial, attributes),
       edge: (from, to, label, kind) => handler.edge(id(from), id(to), label, kind),
     },
     options,
@@ -34,13 +35,13 @@ class StateTexts implements StateLabels<string> {
   hash = 0;
   readonly #decode = strictDecoder();
 
-  read(bytes: Uint8Array, at: number): number {
-    let end = at;
+  read(bytes: Uint8Array, offset: number): number {
+    let end = offset;
     for (let c = bytes[end]; c !== 34; c = bytes[++end]) {
       if (c === 92) end += 1;
       else if (c === 10 || c === undefined) return -1;
     }
-    const raw = this.#decode(bytes.subarray(at, end));
+    const raw = this.#decode(bytes.subarray(offset, end));
     const text = raw === undefined ? undefined : unescapeLabel(raw);
     if (text === undefined) return -1;
     this.readText(text);
@@ -53,32 +54,32 @@ class StateTexts implements StateLabels<string> {
   }
 }
 
-/** Receives a graph whose states are values. Edges may come before the nodes that they lead to. */
+/** Callbacks of {@link readDotValues}. An edge may be reported before its target node. */
 export interface DotValuesHandler {
-  /** The variables, in the order in which a state's values are: once, before the first state. */
+  /** Called once, before the first state, with the variable names in the order of a state's values. */
   variables?(names: readonly string[]): void;
   /**
-   * A state, once.
+   * Called once for each state.
    *
-   * @param node its number: states are numbered from 0 as they are first named, by a node line or an edge
-   * @param values of the variables; those that were read before are mostly the same objects
+   * @param node the state's number, counted from 0 in order of first occurrence in a node or an edge
+   * @param values the values of the variables; recurring values are usually the same objects
    */
-  node(node: number, values: readonly TlaValue[], initial: boolean, more: DotNode): void;
-  /** A line of the file, as `DotHandler` has it. Equal labels are mostly the same string. */
+  node(node: number, values: readonly TlaValue[], initial: boolean, attributes: DotNode): void;
+  /** Like `DotHandler.edge`. Equal labels are usually the same string instance. */
   edge(from: number, to: number, label: string | undefined, kind: DotEdgeKind): void;
 }
 
-/** How such a graph is read. */
+/** Options of {@link readDotValues}. */
 export interface DotValuesOptions extends DotOptions {
-  /** The variables in the order wanted, which must be those of the states. Nothing: by their names. */
+  /** The variables of the states, in the order in which to return their values. By default they are sorted by name. */
   readonly variables?: readonly string[] | undefined;
 }
 
 /**
- * Reads what `readDot` reads, several times as fast, with states as values: what stands in them again and again, variables'
- * values and messages in them, is parsed once.
+ * Like {@link readDot}, but returns states as values. It is several times faster than parsing each state's text,
+ * because recurring values and the messages in them are parsed once.
  *
- * @throws InputError as `readDot` does; for a state with other variables, or which cannot be read
+ * @throws InputError as `readDot` does, and if a state is malformed or has different variables
  */
 export function readDotValues(
   chunks: Chunks,

@@ -1,15 +1,5 @@
 export * from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
+export { type FindModule, type FoundModule, findModules, readModuleText, specFile } from './find-modules.js';
 export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './jobs.js';
-export {
-  type FindModule,
-  type FoundModule,
-  findModules,
-  readBytes,
-  readBytesSync,
-  readModuleText,
-  readText,
-  readTextSync,
-  specFile,
-  utf8Bytes,
-} from './read-bytes.js';
+export { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './read-bytes.js';

@@ -18,57 +18,57 @@ const count = (name: string): Job => ({ what: 'count', name });
 
 afterEach(() => pool.end());
 
-it('does every job once, by as many threads as there may be, and hears what they say', async () => {
+it('runs each job once on up to the maximum number of threads, and delivers progress messages', async () => {
   const { run, each } = open({ most: 2, data: 'job' });
   const names = ['a', 'b', 'c', 'd', 'e'];
-  const words: string[] = [];
-  const answers = names.map((name) => run(count(name), (word) => words.push(word)));
-  expect(await Promise.all(answers)).toEqual(names);
-  expect(words.toSorted()).toEqual(names.map((name) => `job ${name}`));
+  const messages: string[] = [];
+  const results = names.map((name) => run(count(name), (message) => messages.push(message)));
+  expect(await Promise.all(results)).toEqual(names);
+  expect(messages.toSorted()).toEqual(names.map((name) => `job ${name}`));
   const lists = (await each({ what: 'list' })) as string[][];
   expect(lists).toHaveLength(2);
   expect(lists.flat().toSorted()).toEqual(names);
 });
 
-it('lets a thread pick its next job, knowing what it did before', async () => {
-  const asked: (string | undefined)[] = [];
+it("passes the thread's previous job to the pick callback", async () => {
+  const previousJobs: (string | undefined)[] = [];
   const { run, each } = open({
     pick(waiting, before, elsewhere) {
-      asked.push(before?.name);
+      previousJobs.push(before?.name);
       expect(elsewhere).toEqual([]);
       return waiting.at(-1) as Job;
     },
   });
   await Promise.all(['a', 'b', 'c'].map((name) => run(count(name))));
-  expect(asked).toEqual([undefined, 'c', 'b']);
+  expect(previousJobs).toEqual([undefined, 'c', 'b']);
   expect(await each({ what: 'list' })).toEqual([['c', 'b', 'a']]);
 });
 
-it('hands memory over, tells of wrong input as it was thrown, and goes on with the same thread', async () => {
+it('transfers buffers, rethrows an InputError, and keeps using the same thread', async () => {
   const { run } = open();
   await run(count('a'));
   expect(await run({ what: 'memory' })).toEqual(new Uint8Array(8));
   await expect(run({ what: 'refuse' })).rejects.toMatchObject({
     name: 'InputError',
     code: 'bad-job',
-    message: 'nobody can do this',
+    message: 'invalid job',
     place: { file: 'a.tla', line: 3 },
   });
   expect(await run({ what: 'list' })).toEqual(['a']);
 });
 
-it('fails the job of a thread that breaks or leaves, and starts another for what waits', async () => {
+it('fails the job of a thread that crashes or exits, and starts a new thread for the queued jobs', async () => {
   const { run } = open();
   const jobs: readonly Job[] = [{ what: 'break' }, { what: 'leave' }, count('a'), { what: 'list' }];
   expect(await Promise.allSettled(jobs.map((job) => run(job)))).toMatchObject([
-    { reason: { name: 'TypeError', message: 'a defect' } },
+    { reason: { name: 'TypeError', message: 'a bug' } },
     { reason: { message: 'a thread has ended with 3, and its job with it' } },
     { value: 'a' },
     { value: ['a'] },
   ]);
 });
 
-it('gives up a job that takes too long', async () => {
+it('fails a job that times out', async () => {
   await expect(open({ timeout: 0.01 }).run({ what: 'never' })).rejects.toMatchObject({
     code: 'job-timeout',
     message: 'a job has taken longer than 0.01 seconds',

@@ -1,197 +1,199 @@
 import { parentPort, type Transferable, Worker } from 'node:worker_threads';
 import { InputError, type Place, SynodError } from '../error.js';
 
-/** Some threads that do jobs. Each runs a file that calls {@link serveJobs}. */
-export interface JobPool<Job, Answer, Word = never> {
+/** A pool of worker threads. Each runs a file that calls {@link serveJobs}. */
+export interface JobPool<Job, Result, Progress = never> {
   /**
-   * Has a thread do a job as soon as one is free.
+   * Queues a job for the next idle thread.
    *
-   * @param onWord called with each word that the thread says before it answers
-   * @throws InputError as the thread threw it; SynodError `job-timeout`; any other error that ended the thread
+   * @param onProgress receives the progress messages that the job sends before its result
+   * @throws InputError if the job threw one; SynodError `job-timeout`; any other error that terminated the thread
    */
-  readonly run: (job: Job, onWord?: (word: Word) => void) => Promise<Answer>;
-  /** Has each thread that was started do this job. All must be free: it asks them for what they have gathered. */
-  readonly each: (job: Job) => Promise<readonly Answer[]>;
-  /** Ends all threads, whatever they do. Nobody gets an answer any more. */
+  readonly run: (job: Job, onProgress?: (progress: Progress) => void) => Promise<Result>;
+  /** Runs a job on every started thread, typically to collect per-thread results. All threads must be idle. */
+  readonly each: (job: Job) => Promise<readonly Result[]>;
+  /** Terminates all threads. The promises of pending jobs never settle. */
   readonly end: () => Promise<void>;
 }
 
-/** How a pool works. */
+/** Options of {@link jobPool}. */
 export interface JobPoolOptions<Job> {
   /** The file that the threads run. */
   readonly worker: URL;
-  /** Each thread has it as its `workerData`. */
+  /** Passed to each thread as `workerData`. */
   readonly data?: unknown;
-  /** The most threads. One is started when a job finds none free. */
+  /** The maximum number of threads. A thread is started when a job finds none idle. */
   readonly most: number;
-  /** The memory for new objects, in megabytes. Threads that make and drop objects by the million are faster with more. */
+  /** The size of V8's young generation, in megabytes. Allocation-heavy jobs run faster with a larger one. */
   readonly nursery?: number;
-  /** After so many seconds a job fails, and another thread takes the place of the one that did it. */
+  /** The time limit of a job, in seconds. When it expires, the job fails and its thread is replaced. */
   readonly timeout?: number;
   /**
-   * Picks a thread's next job: the first that waits, unless given.
+   * Selects a thread's next job. The default is first in, first out.
    *
-   * @param before the job that this thread did last
-   * @param elsewhere the jobs that the other threads do now, or did last
+   * @param previous this thread's previous job
+   * @param otherThreads the current or most recent jobs of the other threads
    */
-  readonly pick?: (waiting: readonly Job[], before: Job | undefined, elsewhere: readonly Job[]) => Job;
+  readonly pick?: (waiting: readonly Job[], previous: Job | undefined, otherThreads: readonly Job[]) => Job;
 }
 
-/** A job that somebody waits for. */
-interface Asked<Job, Answer, Word> {
+/** A queued or running job, with the callbacks of its promise. */
+interface PendingJob<Job, Result, Progress> {
   readonly job: Job;
-  readonly onWord?: ((word: Word) => void) | undefined;
-  readonly done: (answer: Answer) => void;
-  readonly failed: (error: unknown) => void;
+  readonly onProgress?: ((progress: Progress) => void) | undefined;
+  readonly resolve: (result: Result) => void;
+  readonly reject: (error: unknown) => void;
 }
 
-interface Thread<Job, Answer, Word> {
-  /** The job that it does now, or did last. */
+interface Thread<Job, Result, Progress> {
+  /** The thread's current or most recent job. */
   last: Job | undefined;
-  take(asked: Asked<Job, Answer, Word>): void;
+  start(pending: PendingJob<Job, Result, Progress>): void;
   end(): Promise<unknown>;
 }
 
-type FromThread<Answer, Word> =
-  | { readonly type: 'word'; readonly word: Word }
-  | { readonly type: 'answer'; readonly answer: Answer }
+type WorkerMessage<Result, Progress> =
+  | { readonly type: 'word'; readonly progress: Progress }
+  | { readonly type: 'answer'; readonly result: Result }
   | { readonly type: 'refused'; readonly code: string; readonly message: string; readonly place: Place };
 
-/** Opens a pool. It starts no thread before there is a job. */
-export function jobPool<Job, Answer, Word = never>(options: JobPoolOptions<Job>): JobPool<Job, Answer, Word> {
-  type OneThread = Thread<Job, Answer, Word>;
+/** Creates a pool. Threads are started on demand. */
+export function jobPool<Job, Result, Progress = never>(
+  options: JobPoolOptions<Job>,
+): JobPool<Job, Result, Progress> {
+  type PoolThread = Thread<Job, Result, Progress>;
   const { most, pick = ([first]) => first as Job } = options;
-  const waiting: Asked<Job, Answer, Word>[] = [];
-  const threads = new Set<OneThread>();
-  const free = new Set<OneThread>();
+  const waiting: PendingJob<Job, Result, Progress>[] = [];
+  const threads = new Set<PoolThread>();
+  const idle = new Set<PoolThread>();
 
   const start = (): void => {
-    const thread = startThread<Job, Answer, Word>(options, next, lost);
+    const thread = startThread<Job, Result, Progress>(options, next, replaceThread);
     threads.add(thread);
-    // By then all jobs are known that come together, and `pick` has a choice.
+    // Defer until all jobs submitted in this tick are queued, so that `pick` can choose among them.
     setImmediate(next, thread);
   };
-  const next = (thread: OneThread): void => {
+  const next = (thread: PoolThread): void => {
     if (!threads.has(thread)) return;
-    free.add(thread);
+    idle.add(thread);
     if (waiting.length === 0) return;
     const jobs = waiting.map(({ job }) => job);
-    const elsewhere = [...threads].flatMap((other) =>
+    const otherThreads = [...threads].flatMap((other) =>
       other === thread || other.last === undefined ? [] : [other.last],
     );
-    const [asked] = waiting.splice(jobs.indexOf(pick(jobs, thread.last, elsewhere)), 1);
-    if (asked !== undefined) give(thread, asked);
+    const [pending] = waiting.splice(jobs.indexOf(pick(jobs, thread.last, otherThreads)), 1);
+    if (pending !== undefined) assign(thread, pending);
   };
-  const give = (thread: OneThread, asked: Asked<Job, Answer, Word>): void => {
-    free.delete(thread);
-    thread.take(asked);
+  const assign = (thread: PoolThread, pending: PendingJob<Job, Result, Progress>): void => {
+    idle.delete(thread);
+    thread.start(pending);
   };
-  const lost = (thread: OneThread): void => {
-    free.delete(thread);
+  const replaceThread = (thread: PoolThread): void => {
+    idle.delete(thread);
     if (threads.delete(thread) && waiting.length > 0) start();
   };
   return {
-    run: (job, onWord) =>
-      new Promise((done, failed) => {
-        waiting.push({ job, onWord, done, failed });
-        const [first] = free;
+    run: (job, onProgress) =>
+      new Promise((resolve, reject) => {
+        waiting.push({ job, onProgress, resolve, reject });
+        const [first] = idle;
         if (first !== undefined) next(first);
         else if (threads.size < most) start();
       }),
     each(job) {
-      if (free.size < threads.size) throw new Error('a thread still does another job');
-      const answers = Array.from(
-        free,
-        (thread) => new Promise<Answer>((done, failed) => give(thread, { job, done, failed })),
+      if (idle.size < threads.size) throw new Error('a thread still does another job');
+      const results = Array.from(
+        idle,
+        (thread) => new Promise<Result>((resolve, reject) => assign(thread, { job, resolve, reject })),
       );
-      return Promise.all(answers);
+      return Promise.all(results);
     },
     async end() {
       const all = [...threads];
       threads.clear();
-      free.clear();
+      idle.clear();
       waiting.length = 0;
       await Promise.all(all.map((thread) => thread.end()));
     },
   };
 }
 
-function startThread<Job, Answer, Word>(
+function startThread<Job, Result, Progress>(
   { worker: file, data, nursery, timeout }: JobPoolOptions<Job>,
-  onFree: (thread: Thread<Job, Answer, Word>) => void,
-  onLost: (thread: Thread<Job, Answer, Word>) => void,
-): Thread<Job, Answer, Word> {
+  onIdle: (thread: Thread<Job, Result, Progress>) => void,
+  onCrash: (thread: Thread<Job, Result, Progress>) => void,
+): Thread<Job, Result, Progress> {
   const resourceLimits = nursery === undefined ? {} : { maxYoungGenerationSizeMb: nursery };
   const worker = new Worker(file, { workerData: data, resourceLimits, execArgv: [] });
-  let at: Asked<Job, Answer, Word> | undefined;
+  let current: PendingJob<Job, Result, Progress> | undefined;
   let timer: NodeJS.Timeout | undefined;
-  let isOver = false;
-  const stop = (): typeof at => {
+  let isTerminated = false;
+  const finishJob = (): typeof current => {
     clearTimeout(timer);
-    const stopped = at;
-    at = undefined;
+    const stopped = current;
+    current = undefined;
     return stopped;
   };
-  const lose = (error: unknown): void => {
-    if (isOver) return;
-    const asked = stop();
+  const fail = (error: unknown): void => {
+    if (isTerminated) return;
+    const pending = finishJob();
     void thread.end();
-    onLost(thread);
-    // An error that comes when nobody waits is a defect, and must not go unnoticed.
-    if (asked === undefined) throw error;
-    asked.failed(error);
+    onCrash(thread);
+    // An error in an idle thread is a bug, and must not be swallowed.
+    if (pending === undefined) throw error;
+    pending.reject(error);
   };
-  const thread: Thread<Job, Answer, Word> = {
+  const thread: Thread<Job, Result, Progress> = {
     last: undefined,
-    take(asked) {
-      at = asked;
-      thread.last = asked.job;
-      worker.postMessage(asked.job);
+    start(pending) {
+      current = pending;
+      thread.last = pending.job;
+      worker.postMessage(pending.job);
       if (timeout === undefined) return;
-      const late = new SynodError('job-timeout', `a job has taken longer than ${timeout} seconds`);
-      timer = setTimeout(lose, timeout * 1000, late);
+      const timeoutError = new SynodError('job-timeout', `a job has taken longer than ${timeout} seconds`);
+      timer = setTimeout(fail, timeout * 1000, timeoutError);
     },
     end() {
-      isOver = true;
-      stop();
+      isTerminated = true;
+      finishJob();
       return worker.terminate();
     },
   };
-  worker.on('message', (said: FromThread<Answer, Word>) => {
-    if (said.type === 'word') return at?.onWord?.(said.word);
-    const asked = stop();
-    if (said.type === 'answer') asked?.done(said.answer);
-    else asked?.failed(new InputError(said.code, said.message, said.place));
-    onFree(thread);
+  worker.on('message', (message: WorkerMessage<Result, Progress>) => {
+    if (message.type === 'word') return current?.onProgress?.(message.progress);
+    const pending = finishJob();
+    if (message.type === 'answer') pending?.resolve(message.result);
+    else pending?.reject(new InputError(message.code, message.message, message.place));
+    onIdle(thread);
   });
-  worker.on('error', lose);
+  worker.on('error', fail);
   worker.on('exit', (code) => {
-    if (at !== undefined) lose(new Error(`a thread has ended with ${code}, and its job with it`));
+    if (current !== undefined) fail(new Error(`a thread has ended with ${code}, and its job with it`));
   });
   return thread;
 }
 
 /**
- * Does the jobs of a {@link jobPool}, in the file that its threads run. Who asked is told of an InputError; any other error is a
- * defect and ends the thread.
+ * Serves the jobs of a {@link jobPool}. Call it in the worker file. An InputError is passed to the job's caller; any
+ * other error is treated as a bug and terminates the thread.
  *
- * @param handOver the memory in an answer that is handed over and not copied
+ * @param transferList returns the buffers of a result to transfer instead of copying
  */
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- They are named to be those of the pool.
-export function serveJobs<Job, Answer, Word = never>(
-  work: (job: Job, say: (word: Word) => void) => Answer | Promise<Answer>,
-  handOver: (answer: Answer) => readonly Transferable[] = () => [],
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- They mirror those of the pool.
+export function serveJobs<Job, Result, Progress = never>(
+  work: (job: Job, report: (progress: Progress) => void) => Result | Promise<Result>,
+  transferList: (result: Result) => readonly Transferable[] = () => [],
 ): void {
-  const tell = (said: FromThread<Answer, Word>, transfer: readonly Transferable[] = []): void =>
-    parentPort?.postMessage(said, transfer);
+  const post = (message: WorkerMessage<Result, Progress>, transfer: readonly Transferable[] = []): void =>
+    parentPort?.postMessage(message, transfer);
   const serve = async (job: Job): Promise<void> => {
     try {
-      const answer = await work(job, (word) => tell({ type: 'word', word }));
-      tell({ type: 'answer', answer }, handOver(answer));
+      const result = await work(job, (progress) => post({ type: 'word', progress }));
+      post({ type: 'answer', result }, transferList(result));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      // Errors lose their class on the way to another thread.
-      tell({ type: 'refused', code: error.code, message: error.message, place: error.place });
+      // Structured cloning does not preserve an error's class.
+      post({ type: 'refused', code: error.code, message: error.message, place: error.place });
     }
   };
   parentPort?.on('message', (job: Job) => void serve(job));

@@ -7,11 +7,11 @@ import { failure, fixture } from '../../test/fixture.js';
 import { InputError } from '../index.js';
 import { readBytes, readBytesSync } from './index.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-tla-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-tla-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const file = (name: string, content: Uint8Array | string): string => {
-  const path = join(folder, name);
+  const path = join(dir, name);
   writeFileSync(path, content);
   return path;
 };
@@ -22,10 +22,10 @@ async function text(path: string): Promise<string> {
   return Buffer.concat(chunks).toString('utf8');
 }
 
-describe('files', () => {
+describe('readBytes', () => {
   const content = fixture('Val-tlc174.dump').repeat(400);
 
-  test('plain and gzip, whatever the name', async () => {
+  test('detects gzip by content, not by file name', async () => {
     expect(await text(file('plain.gz', content))).toBe(content);
     expect(await text(file('zipped.dump', gzipSync(content)))).toBe(content);
     const twice = Buffer.concat([gzipSync('a'), gzipSync('b')]);
@@ -33,50 +33,50 @@ describe('files', () => {
     expect(await text(file('short', 'a'))).toBe('a');
   });
 
-  test('in one piece', () => {
+  test('readBytesSync returns the whole file', () => {
     expect(Buffer.from(readBytesSync(file('one.gz', gzipSync(content)))).toString('utf8')).toBe(content);
     expect(Buffer.from(readBytesSync(file('one', content))).toString('utf8')).toBe(content);
   });
 
-  test('a reader that stops early leaves nothing open', async () => {
+  test('lets the consumer stop early', async () => {
     for await (const chunk of readBytes(file('big.gz', gzipSync(content)))) {
       expect(chunk.length).toBeGreaterThan(0);
       break;
     }
   });
 
-  test('every cut of a gzip, and every changed byte, is read or refused', async () => {
+  test('a truncated or corrupted gzip file causes no error other than InputError', async () => {
     const small = gzipSync(fixture('Lz-tlc174.dump'));
-    for (let at = 2; at < small.length; at++) {
-      const cut = await failure(() => text(file('cut', small.subarray(0, at))));
-      expect(cut, `${at}`).toMatchObject({ name: 'InputError' });
+    for (let offset = 2; offset < small.length; offset++) {
+      const cut = await failure(() => text(file('cut', small.subarray(0, offset))));
+      expect(cut, `${offset}`).toMatchObject({ name: 'InputError' });
     }
-    for (let at = 2; at < small.length; at += 3) {
-      const changed = Uint8Array.from(small, (byte, i) => (i === at ? byte ^ 0x41 : byte));
+    for (let offset = 2; offset < small.length; offset += 3) {
+      const changed = Uint8Array.from(small, (byte, i) => (i === offset ? byte ^ 0x41 : byte));
       const error = await failure(() => text(file('changed', changed)));
-      expect(error === undefined || error instanceof InputError, `${at}: ${String(error)}`).toBe(true);
+      expect(error === undefined || error instanceof InputError, `${offset}: ${String(error)}`).toBe(true);
     }
   });
 
   const zipped = gzipSync(content);
   const corrupted = Uint8Array.from(zipped, (byte, i) => (i === zipped.length >> 1 ? byte ^ 0xff : byte));
   test.each([
-    ['a missing file', () => join(folder, 'no-such-file'), 'missing-file'],
-    ['a folder', () => folder, 'not-a-file'],
+    ['a missing file', () => join(dir, 'no-such-file'), 'missing-file'],
+    ['a directory', () => dir, 'not-a-file'],
     ['an empty file', () => file('empty', ''), 'empty'],
     ['an empty gzip', () => file('empty.gz', gzipSync('')), 'empty'],
     ['a truncated gzip', () => file('cut.gz', zipped.subarray(0, zipped.length >> 1)), 'gzip-truncated'],
     ['a gzip that lacks its last byte', () => file('cut1.gz', zipped.subarray(0, -1)), 'gzip-truncated'],
     ['a corrupted gzip', () => file('corrupted.gz', corrupted), 'gzip-corrupted'],
     [
-      'what only begins like a gzip',
+      'garbage after the gzip magic number',
       () => file('not.gz', new Uint8Array([0x1f, 0x8b, 1, 2, 3, 4])),
       'gzip-corrupted',
     ],
-  ])('%s is refused', async (_, path, code) => {
+  ])('rejects %s', async (_, path, code) => {
     const name = path();
-    const refused = { name: 'InputError', code, place: { file: name } };
-    expect(await failure(() => text(name))).toMatchObject(refused);
-    expect(await failure(() => readBytesSync(name))).toMatchObject(refused);
+    const expected = { name: 'InputError', code, place: { file: name } };
+    expect(await failure(() => text(name))).toMatchObject(expected);
+    expect(await failure(() => readBytesSync(name))).toMatchObject(expected);
   });
 });

@@ -1,24 +1,22 @@
-import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
+import { createReadStream, readFileSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
 import { createGunzip, gunzipSync } from 'node:zlib';
-import { decodeText, encodingOf, wideDecoder } from '../decode-text.js';
-import { InputError, whyUnreadable } from '../error.js';
-import { readArchive } from './read-archive.js';
+import { decodeText, detectEncoding, utf16Decoder } from '../decode-text.js';
+import { InputError } from '../error.js';
 
 const chunkSize = 1024 * 1024;
 
 /**
- * The bytes of a text file, unpacked if it is compressed with gzip, whatever its name, and in UTF-8 if it is UTF-16: for
- * the readers of this package.
+ * Streams a text file as UTF-8 bytes, for this package's readers. Decompresses gzip, which it detects by content, and
+ * converts UTF-16.
  *
- * @throws InputError, while it is read, if the file is missing, not to be read or empty, or its gzip is cut or
- *   corrupted
+ * @throws InputError during iteration, if the file is missing, unreadable or empty, or its gzip data is truncated or
+ * corrupt
  */
 export async function* readBytes(path: string): AsyncGenerator<Uint8Array> {
   let bytes = 0;
   try {
-    for await (const chunk of utf8Bytes((await isGzip(path)) ? gunzip(path) : plain(path), path)) {
+    for await (const chunk of utf8Bytes((await isGzip(path)) ? gunzip(path) : readUncompressed(path), path)) {
       bytes += chunk.length;
       yield chunk;
     }
@@ -29,10 +27,10 @@ export async function* readBytes(path: string): AsyncGenerator<Uint8Array> {
   throw new InputError('empty', 'The file is empty.', { file: path });
 }
 
-const longest = 512 * 1024 * 1024;
+const maxUncompressedBytes = 512 * 1024 * 1024;
 
 /**
- * The bytes of a file in one piece, as {@link readBytes} gives them, without waiting: for files that are short.
+ * The synchronous version of {@link readBytes}, for small files. Returns the whole content.
  *
  * @throws InputError
  */
@@ -40,12 +38,13 @@ export function readBytesSync(path: string): Uint8Array {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
-    if (bytes[0] === 0x1f && bytes[1] === 0x8b) bytes = gunzipSync(bytes, { maxOutputLength: longest });
+    if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+      bytes = gunzipSync(bytes, { maxOutputLength: maxUncompressedBytes });
   } catch (error) {
     throw fileError(error, path);
   }
-  const { name, mark } = encodingOf(bytes);
-  const text = name === 'utf-8' ? bytes.subarray(mark) : Buffer.from(decodeText(bytes, { file: path }));
+  const { name, bomLength } = detectEncoding(bytes);
+  const text = name === 'utf-8' ? bytes.subarray(bomLength) : Buffer.from(decodeText(bytes, { file: path }));
   if (text.length > 0) return text;
   throw new InputError('empty', 'The file is empty.', { file: path });
 }
@@ -60,20 +59,20 @@ async function isGzip(path: string): Promise<boolean> {
   }
 }
 
-function plain(path: string): AsyncIterable<Uint8Array> {
+function readUncompressed(path: string): AsyncIterable<Uint8Array> {
   return createReadStream(path, { highWaterMark: chunkSize });
 }
 
 async function* gunzip(path: string): AsyncGenerator<Uint8Array> {
   const source = createReadStream(path, { highWaterMark: chunkSize });
-  const unpacked = createGunzip({ chunkSize });
-  source.on('error', (error) => unpacked.destroy(error));
-  source.pipe(unpacked);
+  const decompressed = createGunzip({ chunkSize });
+  source.on('error', (error) => decompressed.destroy(error));
+  source.pipe(decompressed);
   try {
-    for await (const chunk of unpacked) yield chunk as Uint8Array;
+    for await (const chunk of decompressed) yield chunk as Uint8Array;
   } finally {
     source.destroy();
-    unpacked.destroy();
+    decompressed.destroy();
   }
 }
 
@@ -88,7 +87,7 @@ const reasons: Readonly<Record<string, readonly [code: string, message: string]>
   Z_DATA_ERROR: ['gzip-corrupted', 'The gzip file is corrupted. Copy or export it again.'],
 };
 
-/** Describes a problem with a file in a sentence. Any other error is returned as it is. */
+/** Converts a known file system or zlib error to an InputError. Returns any other error unchanged. */
 export function fileError(error: unknown, file: string): unknown {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return error;
   const reason = reasons[error.code];
@@ -97,24 +96,23 @@ export function fileError(error: unknown, file: string): unknown {
 }
 
 /**
- * The text of a file that a person may have saved: UTF-8 or UTF-16, its byte-order mark left out. Everything that users
- * write by hand is read by this.
+ * Reads a UTF-8 or UTF-16 text file and strips the byte-order mark. Use it for every file that users edit.
  *
- * @throws InputError `encoding`, with the line, if it is neither; what Node's file system throws, if it cannot be read
+ * @throws InputError `encoding`, with the line, for any other encoding. File system errors are not wrapped.
  */
 export async function readText(path: string): Promise<string> {
   return decodeText(await readFile(path), { file: path });
 }
 
-/** Does the same as {@link readText}, without waiting. */
+/** The synchronous version of {@link readText}. */
 export function readTextSync(path: string): string {
   return decodeText(readFileSync(path), { file: path });
 }
 
 /**
- * The same text in UTF-8 and without a byte-order mark, whatever it was written in: readers of large files look at bytes.
+ * Converts a stream of text to UTF-8 without a byte-order mark, because the readers of large files work on bytes.
  *
- * @throws InputError `encoding`, while it is read, if it is UTF-32, or UTF-16 that is cut
+ * @throws InputError `encoding` during iteration, for UTF-32 or truncated UTF-16
  */
 export async function* utf8Bytes(
   chunks: AsyncIterable<Uint8Array>,
@@ -124,123 +122,25 @@ export async function* utf8Bytes(
   let decode: ReturnType<typeof converter> | undefined;
   for await (const chunk of chunks) {
     if (decode === undefined) {
-      // Four bytes show the encoding; a pipe may give them one by one.
+      // Detecting the encoding takes four bytes, and a pipe may deliver them one at a time.
       start = start.length === 0 ? chunk : Buffer.concat([start, chunk]);
       if (start.length < 4) continue;
       decode = converter(start, file);
-      yield decode(start.subarray(encodingOf(start).mark));
+      yield decode(start.subarray(detectEncoding(start).bomLength));
     } else yield decode(chunk);
   }
   if (start.length === 0) return;
   decode ??= converter(start, file);
-  if (start.length < 4) yield decode(start.subarray(encodingOf(start).mark));
+  if (start.length < 4) yield decode(start.subarray(detectEncoding(start).bomLength));
   yield decode();
 }
 
-/** Makes the pieces of a text UTF-8, by the encoding that its first bytes show. At the end it is called without one. */
+/**
+ * Creates a streaming converter to UTF-8 for the encoding that `start` shows. Call it without an argument to flush it.
+ */
 function converter(start: Uint8Array, file: string): (bytes?: Uint8Array) => Uint8Array {
-  const { name } = encodingOf(start);
+  const { name } = detectEncoding(start);
   if (name === 'utf-8') return (bytes = new Uint8Array()) => bytes;
-  const decode = wideDecoder(name, { file });
+  const decode = utf16Decoder(name, { file });
   return (bytes) => Buffer.from(decode(bytes));
-}
-
-/** The text of a module, and where it lies. */
-export interface FoundModule {
-  readonly text: string;
-  readonly file: string;
-  /** Whether Java for TLC lies beside it: its text may say less than what TLC does. */
-  readonly hasJava?: boolean;
-}
-
-/** Finds a module by its name; undefined if there is none. */
-export type FindModule = (name: string) => Promise<FoundModule | undefined>;
-
-/** Where TLC's own classes for a module lie, as seen from the module. */
-const classes = ['tlc2/overrides', 'tlc2/module'];
-
-/**
- * Finds modules as TLC does: beside a specification, and then in libraries, in their order.
- *
- * @param folder where the specification lies
- * @param libraries folders, and archives such as `CommunityModules-deps.jar`
- * @throws InputError `library` for a library that is not there; what it gives throws what {@link readModuleText} throws
- */
-export function findModules(folder: string, libraries: readonly string[] = []): FindModule {
-  const found = libraries.map((library) => (isFolder(library) ? inFolder(library) : inArchive(library)));
-  return async (name) => {
-    const file = specFile(folder, `${name}.tla`);
-    const text = await readModuleText(file);
-    if (text !== undefined) return { text, file };
-    for (const find of found) {
-      const module = await find(name);
-      if (module !== undefined) return module;
-    }
-    return undefined;
-  };
-}
-
-function isFolder(library: string): boolean {
-  const stats = statSync(library, { throwIfNoEntry: false });
-  if (stats === undefined)
-    throw new InputError('library', 'there is no such folder or archive of modules', { file: library });
-  return stats.isDirectory();
-}
-
-function inFolder(folder: string): FindModule {
-  return async (name) => {
-    const file = join(folder, `${name}.tla`);
-    const text = await readModuleText(file);
-    if (text === undefined) return undefined;
-    const java = classes.flatMap((place) => ['java', 'class'].map((end) => `${place}/${name}.${end}`));
-    return { text, file, hasJava: java.some((path) => existsSync(join(folder, path))) };
-  };
-}
-
-/** Modules may lie anywhere in an archive: TLC's own has some in `tla2sany/StandardModules`. */
-function inArchive(file: string): FindModule {
-  const archive = readFile(file).then((bytes) => readArchive(bytes, file));
-  // Whoever asks for a module is told.
-  archive.catch(() => undefined);
-  return async (name) => {
-    const files = await archive;
-    const path = Array.from(files.keys()).find((one) => basename(one) === `${name}.tla`);
-    if (path === undefined) return undefined;
-    const place = join(file, path);
-    const text = decodeText(files.get(path)?.() ?? new Uint8Array(), { file: place });
-    return { text, file: place, hasJava: classes.some((folder) => files.has(`${folder}/${name}.class`)) };
-  };
-}
-
-/**
- * Where a module, or another file of a specification, lies that a file in `folder` names: beside it. In a project, a folder within
- * `specs/` also sees what lies in `specs/` itself, which has the list `models.json`.
- *
- * @returns the path beside it, if there is no such file
- */
-export function specFile(folder: string, name: string): string {
-  const beside = join(folder, name);
-  if (existsSync(beside)) return beside;
-  for (let above = resolve(folder); dirname(above) !== above; above = dirname(above)) {
-    if (!existsSync(join(above, 'models.json'))) continue;
-    const shared = join(above, name);
-    return existsSync(shared) ? shared : beside;
-  }
-  return beside;
-}
-
-/**
- * The text of a module's file; undefined if there is no such file.
- *
- * @throws InputError `no-module` if it cannot be read, `encoding` if it is not text
- */
-export async function readModuleText(file: string): Promise<string | undefined> {
-  try {
-    return readTextSync(file);
-  } catch (cause) {
-    if (cause instanceof InputError) throw cause;
-    if ((cause as { readonly code?: unknown }).code === 'ENOENT') return undefined;
-    const message = `the module cannot be read: ${whyUnreadable(cause)}`;
-    throw new InputError('no-module', message, { file }, { cause });
-  }
 }

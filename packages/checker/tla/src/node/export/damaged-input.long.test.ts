@@ -23,12 +23,12 @@ const lines = [
   '',
 ];
 
-it("any lines have an outcome: TLC's output, damaged, ends in no exception", () => {
+it('outcomeReader never throws on corrupted TLC output', () => {
   const line = fc.oneof(fc.constantFrom(...lines), fc.string(), fc.string({ unit: 'binary' }));
   fc.assert(
     fc.property(fc.array(line, { maxLength: 60 }), (output) => {
       const reader = outcomeReader();
-      for (const each of output) reader.line(each);
+      for (const text of output) reader.line(text);
       reader.end();
       const { errors, trace } = reader.outcome();
       expect([...errors, ...trace].every((text) => typeof text === 'string')).toBe(true);
@@ -36,27 +36,27 @@ it("any lines have an outcome: TLC's output, damaged, ends in no exception", () 
   );
 });
 
-it('a damaged manifest is read, or refused with an InputError', () => {
+it('parseManifest either accepts a corrupted manifest or throws an InputError', () => {
   const file = new URL('../../../../../../traces/tlc/MCPaxosOne/manifest.json', import.meta.url);
   const text = readFileSync(file, 'utf8');
-  const ended = { read: 0, refused: 0 };
-  const place = fc.nat(text.length);
+  const results = { read: 0, refused: 0 };
+  const offsets = fc.nat(text.length);
   fc.assert(
     fc.property(
-      place,
+      offsets,
       fc.nat(8),
       fc.constantFrom('', '"', '{', '0', 'null', '[]', ' '),
-      (at, length, put) => {
-        const damaged = text.slice(0, at) + put + text.slice(at + length);
+      (offset, length, inserted) => {
+        const corrupted = text.slice(0, offset) + inserted + text.slice(offset + length);
         try {
-          expect(parseManifest(damaged, 'manifest.json').format).toBe(1);
-          ended.read++;
+          expect(parseManifest(corrupted, 'manifest.json').format).toBe(1);
+          results.read++;
         } catch (error) {
           if (!(error instanceof InputError)) throw error;
-          ended.refused++;
+          results.refused++;
         }
       },
     ),
   );
-  expect(Math.min(ended.read, ended.refused)).toBeGreaterThan(5);
+  expect(Math.min(results.read, results.refused)).toBeGreaterThan(5);
 });

@@ -3,22 +3,22 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { manifest, writeExport } from '../../../test/export.js';
-import { temporaryFolder } from '../../../test/folder.js';
+import { temporaryDir } from '../../../test/folder.js';
 import { InputError } from '../../index.js';
 import { type Manifest, manifestText, parseManifest, readManifest } from './manifest.js';
 
-/** The manifest's text with one field, named by its path, changed; without a value it is left out. */
+/** Returns the manifest's text with the field at `path` replaced, or removed if no value is given. */
 function altered(path: string, value?: unknown): string {
   const json: unknown = JSON.parse(manifestText(manifest));
   const keys = path.split('/');
   const last = keys.pop() as string;
-  let within = json as Record<string, unknown>;
-  for (const key of keys) within = within[key] as Record<string, unknown>;
-  within[last] = value;
+  let parent = json as Record<string, unknown>;
+  for (const key of keys) parent = parent[key] as Record<string, unknown>;
+  parent[last] = value;
   return JSON.stringify(json);
 }
 
-/** The manifest, or why it is refused. */
+/** Returns the parsed manifest or the InputError. */
 function outcomeOf(text: string): Manifest | InputError {
   try {
     return parseManifest(text, 'manifest.json');
@@ -29,20 +29,20 @@ function outcomeOf(text: string): Manifest | InputError {
 }
 
 describe('a manifest', () => {
-  it('is read as it was written', async () => {
-    const { folder } = writeExport(temporaryFolder());
+  it('round-trips through a file', async () => {
+    const { folder } = writeExport(temporaryDir());
     expect(await readManifest(folder)).toEqual(manifest);
   });
 
-  it('has the same text in whatever order it was put together', () => {
+  it('serializes identically regardless of property order', () => {
     const { model, sources, ...rest } = manifest;
     const reversed = Object.fromEntries(Object.entries(sources).toReversed());
     expect(manifestText({ sources: reversed, ...rest, model })).toBe(manifestText(manifest));
     expect(manifestText(manifest)).toMatch(/^\{\n {2}"format": 1,\n {2}"model": "M",\n/);
   });
 
-  it('is missed', async () => {
-    const folder = temporaryFolder();
+  it('is reported if it is missing or empty', async () => {
+    const folder = temporaryDir();
     const missing = { code: 'no-export', place: { file: join(folder, 'manifest.json') } };
     await expect(readManifest(folder)).rejects.toMatchObject(missing);
     writeFileSync(join(folder, 'manifest.json'), '');
@@ -71,7 +71,7 @@ describe('a manifest', () => {
     [altered('labels/0/parameters'), 'labels[0].parameters is missing'],
     [altered('files/states.txt'), 'files["states.txt"] is missing'],
     [altered('files/steps.dot/bytes', 0.5), 'files["steps.dot"].bytes must be a whole number'],
-  ])('is refused: %#', (text, message) => {
+  ])('is rejected if it is invalid: %#', (text, message) => {
     const read = (): unknown => parseManifest(text, 'manifest.json');
     expect(read).toThrow(message);
     expect(read).toThrow(
@@ -79,7 +79,7 @@ describe('a manifest', () => {
     );
   });
 
-  it('ends in a value or an input error, whatever the text', () => {
+  it('never causes an error other than InputError', () => {
     const paths = [
       'model',
       'tlc',

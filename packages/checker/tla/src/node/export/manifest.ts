@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { InputError } from '../../error.js';
 
-/** The known origins of a jar, whichever way it was found. `TLA2TOOLS_JAR` is one that a user vouched for. */
+/** The provenance of a TLC jar. `TLA2TOOLS_JAR` is an unrecognized jar that the user selected explicitly. */
 export type TlcOrigin = 'de.hhu.stups:tlatools:1.1.0' | 'tla2tools v1.7.4' | 'TLA2TOOLS_JAR';
 
-/** TLC's figures for a complete run. */
+/** TLC's statistics for a complete run. */
 export interface Figures {
   readonly distinct: number;
   readonly generated: number;
@@ -16,13 +16,13 @@ export interface Figures {
 export interface ExportedOperator {
   /** `TypeOK`, or `V!SafeAt`. */
   readonly name: string;
-  /** With formals, it must be a predicate: the tuples of arguments for which it is TRUE are written. */
+  /** An operator with formals must be a predicate. The export lists the argument tuples for which it is TRUE. */
   readonly formals: readonly ExportedFormal[];
 }
 
 export interface ExportedFormal {
   readonly name: string;
-  /** The constant that gives the parameter its values: `Ballot`. */
+  /** The constant set that the parameter ranges over, such as `Ballot`. */
   readonly constant: string;
 }
 
@@ -32,25 +32,25 @@ export interface ActionInstance {
   readonly parameters: readonly string[];
 }
 
-/** A name in `steps.dot`, and what it stands for. */
+/** An edge label in `steps.dot`, and the action instance that it denotes. */
 export interface StepLabel extends ActionInstance {
   readonly label: string;
 }
 
-/** A file's uncompressed content: its SHA-256, and its length in bytes. */
+/** The SHA-256 and the length in bytes of a file's uncompressed content. */
 export interface FileDigest {
   readonly sha256: string;
   readonly bytes: number;
 }
 
 /**
- * The content of `manifest.json`: the model of an export, and the tools that made it. It has no times, and no
- * paths of a machine.
+ * The content of `manifest.json`: the exported model and the tools that exported it. It is reproducible: it contains no
+ * timestamps or local paths.
  */
 export interface Manifest {
   readonly format: 1;
   readonly model: string;
-  /** The module that the model is of. */
+  /** The module that the model checks. */
   readonly module: string;
   readonly tlc: {
     /** TLC's version line. */
@@ -59,11 +59,11 @@ export interface Manifest {
     readonly jar: string;
     readonly origin: TlcOrigin;
   };
-  /** SHA-256 of each file that the model is made of, by name; a cfg file is named as seen from the modules' folder. */
+  /** The SHA-256 of each source file of the model, by name. A cfg file's name is relative to the modules' directory. */
   readonly sources: { readonly [file: string]: string };
-  /** The runs of TLC, as command lines. */
+  /** The TLC command lines. */
   readonly commands: readonly string[];
-  /** The checks that TLC made on the model itself; undefined if that run was left out. */
+  /** The invariants and properties that TLC checked on the model itself. */
   readonly checked: { readonly invariants: readonly string[]; readonly properties: readonly string[] };
   readonly counts: Figures;
   readonly variables: readonly string[];
@@ -80,19 +80,19 @@ export type ExportFile = 'steps.dot' | 'states.txt';
 export const exportFiles: readonly ExportFile[] = ['steps.dot', 'states.txt'];
 export const manifestFile = 'manifest.json';
 
-/** The text of `manifest.json`: the same for the same manifest. */
+/** Serializes a manifest deterministically. */
 export function manifestText(manifest: Manifest): string {
-  return `${JSON.stringify(manifestOf(manifest), undefined, 2)}\n`;
+  return `${JSON.stringify(validateManifest(manifest), undefined, 2)}\n`;
 }
 
 /**
  * Reads the manifest of an export.
  *
- * @param folder the export's folder, `traces/tlc/MCPaxosTiny`
- * @throws InputError `no-export`, `wrong-manifest`: what is wrong, in which field
+ * @param dir the export's directory, such as `traces/tlc/MCPaxosTiny`
+ * @throws InputError `no-export`, or `wrong-manifest` with the invalid field
  */
-export async function readManifest(folder: string): Promise<Manifest> {
-  const file = join(folder, manifestFile);
+export async function readManifest(dir: string): Promise<Manifest> {
+  const file = join(dir, manifestFile);
   let text: string;
   try {
     text = await readFile(file, 'utf8');
@@ -105,14 +105,14 @@ export async function readManifest(folder: string): Promise<Manifest> {
 }
 
 /**
- * A manifest from its text.
+ * Parses and validates a manifest.
  *
- * @param file how error messages name it
+ * @param file the file name, for error messages
  * @throws InputError `wrong-manifest`
  */
 export function parseManifest(text: string, file: string): Manifest {
   try {
-    return manifestOf(JSON.parse(text));
+    return validateManifest(JSON.parse(text));
   } catch (error) {
     if (!(error instanceof Mismatch || error instanceof SyntaxError)) throw error;
     const message = error instanceof Mismatch ? error.message : 'this is not JSON';
@@ -120,80 +120,84 @@ export function parseManifest(text: string, file: string): Manifest {
   }
 }
 
-/** Says which field is wrong, to {@link parseManifest}. */
+/** A validation error. {@link parseManifest} converts it to an InputError. */
 class Mismatch extends Error {}
 
-/** Takes what stands at a place for what must stand there. @throws Mismatch */
-type Read<T> = (value: unknown, place: string) => T;
+/**
+ * Validates the value at a path in the manifest.
+ *
+ * @throws Mismatch
+ */
+type Validator<T> = (value: unknown, path: string) => T;
 
-function wrong(value: unknown, place: string, must: string): Mismatch {
-  return new Mismatch(value === undefined ? `${place} is missing` : `${place} must be ${must}`);
+function mismatch(value: unknown, path: string, expected: string): Mismatch {
+  return new Mismatch(value === undefined ? `${path} is missing` : `${path} must be ${expected}`);
 }
 
 type Fields = { readonly [name: string]: unknown };
 
-function fieldsOf(value: unknown, place: string): Fields {
+function expectObject(value: unknown, path: string): Fields {
   if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Fields;
-  throw wrong(value, place || 'the manifest', 'an object');
+  throw mismatch(value, path || 'the manifest', 'an object');
 }
 
-/** An object with these fields, in this order; others are left out. */
-function object<T extends object>(fields: { readonly [name in keyof T]: Read<T[name]> }): Read<T> {
-  return (value, place) => {
-    const found = fieldsOf(value, place);
-    const read = Object.entries<Read<unknown>>(fields).map(([name, field]) => {
-      const within = /\W/.test(name) ? `${place}["${name}"]` : place === '' ? name : `${place}.${name}`;
-      return [name, field(found[name], within)];
+/** Validates an object, and returns a copy with only these fields, in this order. */
+function object<T extends object>(fields: { readonly [name in keyof T]: Validator<T[name]> }): Validator<T> {
+  return (value, path) => {
+    const found = expectObject(value, path);
+    const read = Object.entries<Validator<unknown>>(fields).map(([name, field]) => {
+      const fieldPath = /\W/.test(name) ? `${path}["${name}"]` : path === '' ? name : `${path}.${name}`;
+      return [name, field(found[name], fieldPath)];
     });
     return Object.fromEntries(read) as T;
   };
 }
 
-function listOf<T>(item: Read<T>): Read<readonly T[]> {
-  return (value, place) => {
-    if (!Array.isArray(value)) throw wrong(value, place, 'a list');
-    return value.map((element: unknown, index) => item(element, `${place}[${index}]`));
+function listOf<T>(item: Validator<T>): Validator<readonly T[]> {
+  return (value, path) => {
+    if (!Array.isArray(value)) throw mismatch(value, path, 'a list');
+    return value.map((element: unknown, index) => item(element, `${path}[${index}]`));
   };
 }
 
-const text: Read<string> = (value, place) => {
+const text: Validator<string> = (value, path) => {
   if (typeof value === 'string' && value !== '') return value;
-  throw wrong(value, place, 'a text');
+  throw mismatch(value, path, 'a text');
 };
 
-function matching(pattern: RegExp, what: string): Read<string> {
-  return (value, place) => {
-    if (pattern.test(text(value, place))) return value as string;
-    throw wrong(value, place, what);
+function matching(pattern: RegExp, what: string): Validator<string> {
+  return (value, path) => {
+    if (pattern.test(text(value, path))) return value as string;
+    throw mismatch(value, path, what);
   };
 }
 
-const number: Read<number> = (value, place) => {
+const number: Validator<number> = (value, path) => {
   if (Number.isSafeInteger(value) && (value as number) >= 0) return value as number;
-  throw wrong(value, place, 'a whole number');
+  throw mismatch(value, path, 'a whole number');
 };
 
-function oneOf<T>(known: readonly T[], refusal: (value: unknown, place: string) => string): Read<T> {
-  return (value, place) => {
+function oneOf<T>(known: readonly T[], message: (value: unknown, path: string) => string): Validator<T> {
+  return (value, path) => {
     const found = known.find((candidate) => candidate === value);
-    if (found === undefined) throw new Mismatch(refusal(value, place));
+    if (found === undefined) throw new Mismatch(message(value, path));
     return found;
   };
 }
 
 const origins: readonly TlcOrigin[] = ['de.hhu.stups:tlatools:1.1.0', 'tla2tools v1.7.4', 'TLA2TOOLS_JAR'];
 
-/** Its parts are made here, as few commands read a manifest. */
-function manifestOf(manifest: unknown): Manifest {
+/** Builds the validators on each call rather than at module load, because few commands read a manifest. */
+function validateManifest(manifest: unknown): Manifest {
   const name = matching(/^\w+$/, 'a name');
   const hash = matching(/^[0-9a-f]{64}$/, 'a SHA-256');
-  // A cfg file may have any name, and lie in another folder than the modules.
+  // A cfg file may have any name, and may be in a different directory from the modules.
   const fileName = matching(/^(?:\w+\.tla|(?:[^/\\]+\/)*[^/\\]+\.cfg)$/, 'named after .tla or .cfg files');
-  const sources: Read<Manifest['sources']> = (value, place) => {
-    const entries = Object.entries(fieldsOf(value, place));
-    if (entries.length === 0) throw new Mismatch(`${place} must not be empty`);
+  const sources: Validator<Manifest['sources']> = (value, path) => {
+    const entries = Object.entries(expectObject(value, path));
+    if (entries.length === 0) throw new Mismatch(`${path} must not be empty`);
     const read = entries.map(
-      ([file, sum]) => [fileName(file, place), hash(sum, `${place}["${file}"]`)] as const,
+      ([file, sum]) => [fileName(file, path), hash(sum, `${path}["${file}"]`)] as const,
     );
     return Object.fromEntries(read.toSorted(([left], [right]) => (left < right ? -1 : 1)));
   };
@@ -205,7 +209,7 @@ function manifestOf(manifest: unknown): Manifest {
     tlc: object({
       version: text,
       jar: hash,
-      origin: oneOf(origins, (_, place) => `${place} must be one of ${origins.join(', ')}`),
+      origin: oneOf(origins, (_, path) => `${path} must be one of ${origins.join(', ')}`),
     }),
     sources,
     commands: listOf(text),

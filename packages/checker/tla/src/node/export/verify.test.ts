@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { manifest, states, steps, writeExport } from '../../../test/export.js';
-import { temporaryFolder } from '../../../test/folder.js';
+import { temporaryDir } from '../../../test/folder.js';
 import { readExportFile, verifyManifest, verifySources } from './verify.js';
 
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
@@ -12,14 +12,14 @@ async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   return Buffer.concat(all).toString();
 }
 
-it('accepts an export as it was written', async () => {
-  const { folder, specs } = writeExport(temporaryFolder());
+it('verifyManifest accepts an unmodified export', async () => {
+  const { folder, specs } = writeExport(temporaryDir());
   expect(await verifyManifest(folder, specs)).toEqual(manifest);
 });
 
 describe('verifySources', () => {
   it('names the file that has changed', async () => {
-    const { specs } = writeExport(temporaryFolder());
+    const { specs } = writeExport(temporaryDir());
     writeFileSync(join(specs, 'M.tla'), 'something else');
     await expect(verifySources(manifest, specs)).rejects.toMatchObject({
       code: 'stale-export',
@@ -28,8 +28,8 @@ describe('verifySources', () => {
     });
   });
 
-  it('names the file that is gone', async () => {
-    const { specs } = writeExport(temporaryFolder());
+  it('names the file that is missing', async () => {
+    const { specs } = writeExport(temporaryDir());
     rmSync(join(specs, 'M.cfg'));
     await expect(verifySources(manifest, specs)).rejects.toMatchObject({
       code: 'stale-export',
@@ -40,8 +40,8 @@ describe('verifySources', () => {
 });
 
 describe('readExportFile', () => {
-  it('unpacks, or reads what was never packed', async () => {
-    const { folder } = writeExport(temporaryFolder());
+  it('reads compressed and uncompressed files', async () => {
+    const { folder } = writeExport(temporaryDir());
     expect(await textOf(readExportFile(folder, manifest, 'steps.dot'))).toBe(steps);
     rmSync(join(folder, 'states.txt.gz'));
     writeFileSync(join(folder, 'states.txt'), states);
@@ -51,21 +51,21 @@ describe('readExportFile', () => {
   it.each<[string, string, (file: string) => void]>([
     ['is missing', 'missing-file', (file) => rmSync(file)],
     [
-      'is a folder',
+      'is a directory',
       'not-a-file',
       (file) => {
         rmSync(file);
         mkdirSync(file);
       },
     ],
-    ['breaks off', 'truncated-gzip', (file) => truncateSync(file, readFileSync(file).length - 12)],
+    ['is truncated', 'truncated-gzip', (file) => truncateSync(file, readFileSync(file).length - 12)],
     ['is empty', 'truncated-gzip', (file) => truncateSync(file)],
     ['is not gzip', 'broken-gzip', (file) => writeFileSync(file, steps)],
     ['is too long', 'altered-file', (file) => writeFileSync(file, gzipSync(`${steps}x`))],
     ['is too short', 'altered-file', (file) => writeFileSync(file, gzipSync(steps.slice(1)))],
-    ['is another', 'altered-file', (file) => writeFileSync(file, gzipSync(steps.replace('{', '}')))],
+    ['has different content', 'altered-file', (file) => writeFileSync(file, gzipSync(steps.replace('{', '}')))],
     [
-      'is damaged',
+      'is corrupt',
       'broken-gzip',
       (file) => {
         const bytes = readFileSync(file);
@@ -73,10 +73,10 @@ describe('readExportFile', () => {
         writeFileSync(file, bytes);
       },
     ],
-  ])('refuses a file that %s', async (_, code, damage) => {
-    const { folder } = writeExport(temporaryFolder());
+  ])('rejects a file that %s', async (_, code, corrupt) => {
+    const { folder } = writeExport(temporaryDir());
     const file = join(folder, 'steps.dot.gz');
-    damage(file);
+    corrupt(file);
     const reading = textOf(readExportFile(folder, manifest, 'steps.dot'));
     await expect(reading).rejects.toMatchObject({ name: 'InputError', code, place: { file } });
   });
@@ -85,14 +85,14 @@ describe('readExportFile', () => {
     [`${steps}x`, `its content is longer than the ${steps.length} bytes of the manifest`],
     [steps.slice(1), `its content has ${steps.length - 1} bytes, and ${steps.length} in the manifest`],
     [steps.replace('{', '}'), 'its content has SHA-256'],
-  ])('says what differs', async (content, message) => {
-    const { folder } = writeExport(temporaryFolder());
+  ])('reports how the content differs from the manifest', async (content, message) => {
+    const { folder } = writeExport(temporaryDir());
     writeFileSync(join(folder, 'steps.dot.gz'), gzipSync(content));
     await expect(textOf(readExportFile(folder, manifest, 'steps.dot'))).rejects.toThrow(message);
   });
 
-  it('lets a reader stop before the end', async () => {
-    const { folder } = writeExport(temporaryFolder());
+  it('lets the consumer stop early', async () => {
+    const { folder } = writeExport(temporaryDir());
     for await (const chunk of readExportFile(folder, manifest, 'steps.dot')) {
       expect(chunk.length).toBeGreaterThan(0);
       break;

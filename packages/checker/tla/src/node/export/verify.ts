@@ -5,67 +5,69 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { InputError } from '../../error.js';
-import { fileError, specFile } from '../read-bytes.js';
+import { specFile } from '../find-modules.js';
+import { fileError } from '../read-bytes.js';
 import { type ExportFile, exportFiles, type FileDigest, type Manifest, readManifest } from './manifest.js';
 
 /**
- * Holds an export to the specification as it is now. This is cheap: it reads a few short files.
+ * Checks that an export is up to date with its specification. This is cheap: it hashes a few small files.
  *
- * @param specsFolder where the model's module and cfg and all that they reach lie
- * @param again the command that makes the export, for the message
- * @throws InputError `stale-export` that names a file which has changed since the export
+ * @param specsDir the directory of the model's modules and cfg file
+ * @param exportCommand the command that regenerates the export, for the error message
+ * @throws InputError `stale-export`, naming a file that has changed since the export
  */
 export async function verifySources(
   manifest: Manifest,
-  specsFolder: string,
-  again: string = `synod export ${manifest.model}`,
+  specsDir: string,
+  exportCommand: string = `synod export ${manifest.model}`,
 ): Promise<void> {
   for (const [name, expected] of Object.entries(manifest.sources)) {
-    const file = specFile(specsFolder, name);
-    const found = await sha256OfFile(file).catch((error: unknown) => {
+    const file = specFile(specsDir, name);
+    const actual = await sha256OfFile(file).catch((error: unknown) => {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
       throw error;
     });
-    if (found === expected) continue;
-    const what = found === undefined ? 'is gone' : 'has changed';
-    const message = `${what} since ${manifest.model} was exported: run "${again}", or undo the change`;
+    if (actual === expected) continue;
+    const what = actual === undefined ? 'is gone' : 'has changed';
+    const message = `${what} since ${manifest.model} was exported: run "${exportCommand}", or undo the change`;
     throw new InputError('stale-export', message, { file });
   }
 }
 
 /**
- * The content of one of an export's files, unpacked, in chunks of whatever size. It is verified on the way: at
- * its end at the latest an error is thrown if this is not the content that the manifest describes.
+ * Streams the uncompressed content of an export file, and verifies it against the manifest. A mismatch may not be
+ * detected until the end of the stream.
  *
  * @throws InputError `missing-file`, `not-a-file`, `no-access`, `truncated-gzip`, `broken-gzip`, `altered-file`
  */
 export async function* readExportFile(
-  folder: string,
+  dir: string,
   manifest: Manifest,
   name: ExportFile,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const packed = join(folder, `${name}.gz`);
-  const file = (await exists(packed)) ? packed : join(folder, name);
-  if (file !== packed && !(await exists(file))) {
+  const compressed = join(dir, `${name}.gz`);
+  const file = (await exists(compressed)) ? compressed : join(dir, name);
+  if (file !== compressed && !(await exists(file))) {
     const message = `this file of the export of ${manifest.model} is missing: restore it, or export anew`;
-    throw new InputError('missing-file', message, { file: packed });
+    throw new InputError('missing-file', message, { file: compressed });
   }
   const source = createReadStream(file, { highWaterMark: 1 << 18 });
-  // The outcome of the pipeline is that of its last stream, which is read here.
-  const content = file === packed ? pipeline(source, createGunzip({ chunkSize: 1 << 18 }), () => {}) : source;
+  // Pipeline errors surface on the last stream, which is consumed below.
+  const content =
+    file === compressed ? pipeline(source, createGunzip({ chunkSize: 1 << 18 }), () => {}) : source;
   try {
     yield* verified(content, manifest.files[name], file);
   } catch (error) {
-    throw explained(error, file);
+    throw toInputError(error, file);
   } finally {
     source.destroy();
   }
 }
 
 /**
- * Passes chunks on and hashes them. Whoever stops before the end has had nothing verified.
+ * Hashes chunks as they pass through. Nothing is verified if the consumer stops early.
  *
- * @param file how error messages name it
+ * @param file the file name, for error messages
  * @throws InputError `altered-file`
  */
 async function* verified(
@@ -88,33 +90,34 @@ async function* verified(
   }
   if (bytes < expected.bytes)
     throw altered(`its content has ${bytes} bytes, and ${expected.bytes} in the manifest`);
-  const found = hash.digest('hex');
-  if (found !== expected.sha256)
-    throw altered(`its content has SHA-256 ${found}, and ${expected.sha256} in the manifest`);
+  const actual = hash.digest('hex');
+  if (actual !== expected.sha256)
+    throw altered(`its content has SHA-256 ${actual}, and ${expected.sha256} in the manifest`);
 }
 
-/** Reads all files of an export to their ends. See {@link readExportFile} for what is wrong with one. */
-async function verifyFiles(folder: string, manifest: Manifest): Promise<void> {
+/** Verifies every file of an export. Throws the errors of {@link readExportFile}. */
+async function verifyFiles(dir: string, manifest: Manifest): Promise<void> {
   for (const name of exportFiles) {
-    for await (const _ of readExportFile(folder, manifest, name)) {
-      // Reading verifies.
+    for await (const _ of readExportFile(dir, manifest, name)) {
+      // Reading to the end verifies the file.
     }
   }
 }
 
 /**
- * Holds an export to the specification and to its own manifest, both.
+ * Checks an export against both the current specification and its own manifest.
  *
  * @returns the manifest
+ * @throws InputError if the export is missing, stale or corrupt
  */
-export async function verifyManifest(folder: string, specsFolder: string): Promise<Manifest> {
-  const manifest = await readManifest(folder);
-  await verifySources(manifest, specsFolder);
-  await verifyFiles(folder, manifest);
+export async function verifyManifest(dir: string, specsDir: string): Promise<Manifest> {
+  const manifest = await readManifest(dir);
+  await verifySources(manifest, specsDir);
+  await verifyFiles(dir, manifest);
   return manifest;
 }
 
-function explained(error: unknown, file: string): unknown {
+function toInputError(error: unknown, file: string): unknown {
   const code = (error as NodeJS.ErrnoException).code;
   if (code === 'Z_BUF_ERROR') {
     return new InputError('truncated-gzip', 'this gzip breaks off: restore it, or export anew', { file });

@@ -1,0 +1,68 @@
+import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
+
+/** The expected type of a constant. */
+export interface Shape {
+  /** For the error message: "a set of acceptors". */
+  readonly what: string;
+  readonly fits: (value: TlaValue) => boolean;
+}
+
+/** A value that can be compared with `===`: a model value, a string or an integer. */
+export const scalar: Shape = {
+  what: 'a model value, a string or an integer',
+  fits: (value) => ['symbol', 'string', 'number'].includes(typeof value),
+};
+
+export const integer: Shape = { what: 'an integer', fits: (value) => Number.isSafeInteger(value) };
+
+/** A set whose elements all have the given shape. */
+export function setOf(element: Shape): Shape {
+  return {
+    what: `a set, each element of it ${element.what}`,
+    fits: (value) => value instanceof TlaSet && value.elements.every(element.fits),
+  };
+}
+
+/**
+ * Validates the constants that a cfg file assigns to a module.
+ *
+ * @throws InputError if a constant is missing, has the wrong shape, or is not declared by the module
+ */
+export function readConstants(
+  module: string,
+  shapes: { readonly [name: string]: Shape },
+  assignment: Constants,
+): Constants {
+  for (const name of Object.keys(assignment)) {
+    if (shapes[name] === undefined) {
+      const known = Object.keys(shapes).join(', ');
+      const message = `${name} is not a constant of ${module}; its constants are ${known}`;
+      throw new InputError('unknown-constant', message);
+    }
+  }
+  for (const [name, shape] of Object.entries(shapes)) {
+    const value = assignment[name];
+    if (value === undefined) {
+      throw new InputError('missing-constant', `${module} needs a value for its constant ${name}`);
+    }
+    if (!shape.fits(value)) {
+      const message = `the constant ${name} of ${module} must be ${shape.what}, not ${key(value)}`;
+      throw new InputError('bad-constant', message);
+    }
+  }
+  return assignment;
+}
+
+/**
+ * Checks an ASSUME of a module.
+ *
+ * @param advice explains what is wrong with the constants and how to fix it
+ * @throws InputError if the assumption is false
+ */
+export function assume(module: string, assumption: string, holds: boolean, advice: string): void {
+  if (holds) return;
+  throw new InputError('assumption', `the constants contradict ${assumption} of ${module}: ${advice}`);
+}
+
+/** The constants of a bounded model, by name, as its cfg file assigns them. */
+export type Constants = { readonly [name: string]: TlaValue };

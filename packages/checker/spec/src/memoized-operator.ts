@@ -1,0 +1,29 @@
+/** The key of the method through which a state, or part of a state, memoizes predicates. See {@link operator}. */
+export const answer: unique symbol = Symbol('answer');
+
+/** A Boolean-valued operator (a predicate). */
+export type Truth = (k: unknown, of: unknown, ...formals: readonly unknown[]) => boolean;
+
+/** A state, or part of a state, that memoizes the results of predicates. */
+export interface Answering {
+  [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean;
+}
+
+/**
+ * Declares a predicate pure, so that it can be memoized. Its first two arguments are the constants and the state (or
+ * part of the state). It is then evaluated once for each distinct combination of the values it reads. This composes:
+ * `Inv == TypeOK /\ VotesSafe` reads only the results of TypeOK and VotesSafe.
+ */
+export function operator<K, S, A extends [unknown?, unknown?, unknown?]>(
+  value: (k: K, s: S, ...formals: A) => boolean,
+): (k: K, s: S, ...formals: A) => boolean {
+  const predicate = value as Truth;
+  // Fixed arity, because allocating a rest array for each call costs more than evaluating many operators.
+  const memoized = (k: unknown, s: unknown, x?: unknown, y?: unknown, z?: unknown): boolean => {
+    const lookUp = (s as Partial<Answering>)[answer];
+    return lookUp === undefined
+      ? predicate(k, s, x, y, z)
+      : lookUp.call(s as Answering, predicate, k, [x, y, z]);
+  };
+  return memoized;
+}

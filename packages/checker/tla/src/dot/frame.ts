@@ -1,0 +1,68 @@
+import { InputError } from '../error.js';
+
+const opening = /^(?:strict )?digraph DiskGraph \{$/;
+const headLine =
+  /^(?:node \[[^\]]*\]|edge \[[^\]]*\]|nodesep=[\d.]+;|subgraph cluster_graph \{|color="white";)$/;
+const rankLine = /^\{rank = same; [-\d;]*\}$/;
+const legendStart = /^subgraph cluster_legend \{.*$/;
+const legendLine = /^(?:node \[.*\]|\S+ \[label="[^"]*",fillcolor=\d+\])$/;
+
+/** Validates the header and footer lines around the node and edge statements. */
+export class DotFrame {
+  /** The TLC version, inferred from the header. */
+  writer: '1.7' | 'head' = '1.7';
+  /** The number of the last line read. The statement reader also updates it. */
+  line = 0;
+  #stage: 'first' | 'head' | 'body' | 'closing' | 'legend' | 'end' = 'first';
+  readonly #file: string | undefined;
+
+  constructor(file: string | undefined) {
+    this.#file = file;
+  }
+
+  /** Whether the next line may be a statement. */
+  get inBody(): boolean {
+    return this.#stage === 'body';
+  }
+
+  /** Returns whether a line is a node or edge statement. Throws if it is neither that nor a valid framing line. */
+  isStatement(text: string, line: number): boolean {
+    this.line = line;
+    if (this.#stage !== 'body') this.#frameLine(text);
+    else if (text === '}') this.#stage = 'closing';
+    else if (!text.startsWith('{')) return true;
+    else if (!rankLine.test(text)) this.#fail('a line that gives states one rank');
+    return false;
+  }
+
+  #frameLine(text: string): void {
+    const stage = this.#stage;
+    if (stage === 'first') {
+      const message = 'This is not a graph that TLC wrote with -dump dot: its first line is another.';
+      if (!opening.test(text))
+        throw new InputError('dot-foreign', message, { file: this.#file, line: this.line });
+      this.#stage = 'head';
+    } else if (stage === 'head') {
+      if (!headLine.test(text)) this.#fail('the head of a graph, as TLC writes it');
+      if (text.startsWith('node ')) this.writer = 'head';
+      if (text === 'color="white";') this.#stage = 'body';
+    } else if (stage === 'closing') {
+      if (text === '}') this.#stage = 'end';
+      else if (legendStart.test(text)) this.#stage = 'legend';
+      else this.#fail('"}", behind which the graph ends');
+    } else if (stage === 'legend') {
+      if (text === '}}') this.#stage = 'end';
+      else if (!legendLine.test(text)) this.#fail('a line of the legend');
+    } else if (text !== '') this.#fail('nothing more: the graph has ended');
+  }
+
+  #fail(expected: string): never {
+    throw new InputError('dot-syntax', `Expected ${expected}.`, { file: this.#file, line: this.line });
+  }
+
+  finish(): void {
+    if (this.#stage === 'end') return;
+    const message = 'The graph is not closed: TLC was stopped, or the file was cut. Export again.';
+    throw new InputError('dot-incomplete', message, { file: this.#file, line: this.line });
+  }
+}
