@@ -7,8 +7,8 @@ import {
   type RefinementDefinition,
   type Specification,
   type Vocabulary,
-} from './specification-types.js';
-import type { Formal, Operator, Refinement, TransitionSystem } from './system.js';
+} from './specification.js';
+import type { Formal, Operator, Refinement, TransitionSystem } from './transition-system.js';
 
 /**
  * Binds the constants of a specification, and returns the transition system of that bounded model.

@@ -1,6 +1,6 @@
 import { modelValue, set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { labelKey } from './specification-types.js';
+import { labelKey } from './specification.js';
 import { GraphBuilder, type StateGraph } from './state-graph.js';
 
 /** Formats each transition as "from label to". */

@@ -1,5 +1,5 @@
 import type { TlaValue } from '@synod/tla';
-import { type Label, labelKey } from './specification-types.js';
+import { type Label, labelKey } from './specification.js';
 import { IntList, TupleTable } from './tuple-table.js';
 import { ValueTable } from './value-table.js';
 

@@ -18,7 +18,7 @@ import {
   toJson,
   tupleReader,
 } from '../src/index.js';
-import { parseJson } from '../src/json-scanner.js';
+import { parseJson } from '../src/text/json-scanner.js';
 
 /** A fuzz target: a parser and its seed corpus. */
 export interface Target {

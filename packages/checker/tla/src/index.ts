@@ -1,16 +1,9 @@
-export { type ActionLabel, parseActionLabel } from './action-label.js';
-export { ByteMemo, type ByteSpan, ByteTable, hashBytes } from './bytes/byte-table.js';
-export { PrintedColumn, type Understand } from './bytes/printed-column.js';
-export { foreignCharacter, quote } from './characters.js';
-export type { Chunks, ReadOptions } from './chunks.js';
-export { type Config, exactExport, parseConfig } from './config.js';
-export { configValue, type Substitution } from './config-constants.js';
-export { endOfComment } from './config-tokenizer.js';
-export { decodeText } from './decode-text.js';
-export type { DotEdgeKind } from './dot/dot-statement.js';
-export { type DotValuesHandler, type DotValuesOptions, readDot, readDotValues } from './dot/read-dot.js';
+export { configValue, type Substitution } from './config/constants.js';
+export { type Config, exactExport, parseConfig } from './config/parser.js';
+export { endOfComment } from './config/tokenizer.js';
+export { type DotValuesHandler, type DotValuesOptions, readDot, readDotValues } from './dot/read.js';
+export type { DotEdgeKind } from './dot/statement.js';
 export type { DotCounts, DotHandler, DotNode, DotOptions, DotSummary } from './dot/types.js';
-export { type DumpHandler, readDump } from './dump.js';
 export {
   describe,
   EvaluationError,
@@ -20,16 +13,30 @@ export {
   SynodError,
   whyUnreadable,
 } from './error.js';
+export { type ActionLabel, parseActionLabel } from './parse/action-label.js';
+export { parseState, type StateComponent, type StateReader, stateReader } from './parse/state.js';
+export { splitTuple, type TupleReader, tupleReader } from './parse/tuple.js';
+export { parseValue } from './parse/value.js';
+export { type ValueReader, valueReader } from './parse/value-reader.js';
+export { ByteMemo, type ByteSpan, ByteTable, hashBytes } from './text/byte-table.js';
+export { foreignCharacter, quote } from './text/characters.js';
+export type { Chunks, ReadOptions } from './text/chunks.js';
+export { decodeText } from './text/encoding.js';
+export { counted, thousands } from './text/format.js';
+export { type JsonFault, JsonScanner, jsonFault, parseJson, type Scanned } from './text/json-scanner.js';
+export { type DumpHandler, readDump } from './tlc-output/dump.js';
 export {
   type ErrorTrace,
   parseErrorTrace,
   resembles,
   type TraceState,
   type TraceStep,
-} from './error-trace.js';
-export { counted, thousands } from './format.js';
-export { type JsonFault, JsonScanner, jsonFault, parseJson, type Scanned } from './json-scanner.js';
-export { type FromJsonOptions, fromJson, type Json, toJson } from './json-values.js';
+} from './tlc-output/error-trace.js';
+export * from './tlc-output/messages.js';
+export * from './tlc-output/outcome.js';
+export { type PrintedHandler, readPrinted, readPrintedBytes } from './tlc-output/printed.js';
+export { PrintedColumn, type Understand } from './tlc-output/printed-column.js';
+export * from './tlc-output/transitions.js';
 export {
   mapping,
   product,
@@ -37,10 +44,9 @@ export {
   rankedSetOf,
   set,
   type ValueEntry,
-} from './make-values.js';
-export { parseValue } from './parse-value.js';
-export { type PrintedHandler, readPrinted, readPrintedBytes } from './printed.js';
-export { parseState, type StateComponent, type StateReader, stateReader } from './state-reader.js';
+} from './values/constructors.js';
+export { type FromJsonOptions, fromJson, type Json, toJson } from './values/json.js';
+export * from './values/operators.js';
 export {
   compareByKey,
   equal,
@@ -54,9 +60,4 @@ export {
   type TlaRecord,
   TlaSet,
   type TlaValue,
-} from './tla-value.js';
-export * from './tlc-output.js';
-export * from './transitions.js';
-export { splitTuple, type TupleReader, tupleReader } from './tuple.js';
-export * from './value-operators.js';
-export { type ValueReader, valueReader } from './value-reader.js';
+} from './values/value.js';

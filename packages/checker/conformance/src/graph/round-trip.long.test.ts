@@ -3,7 +3,7 @@ import { key, parseValue } from '@synod/tla';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../tla/fuzz/random.js';
-import { key as keyOfSource } from '../../../tla/src/tla-value.js';
+import { key as keyOfSource } from '../../../tla/src/values/value.js';
 import { value as anyValue } from '../../../tla/test/arbitrary.js';
 import {
   dotFile,

@@ -1,6 +1,6 @@
 import { InputError, type Json, modelValue, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { maxValueDepth as deepestOfTla } from '../../../tla/src/parse-value.js';
+import { maxValueDepth as deepestOfTla } from '../../../tla/src/parse/value.js';
 import { matches } from './pattern.js';
 import { readPattern } from './read-pattern.js';
 

@@ -1,13 +1,13 @@
-import { ByteMemo, type ByteSpan } from '../bytes/byte-table.js';
-import { strictDecoder, utf8 } from '../decode-text.js';
 import type { Place } from '../error.js';
-import { functionOf, type RankedEntry, ranked, rankedSetOf } from '../make-values.js';
-import { readCompleteValue, valueCursor } from '../parse-value.js';
-import { parseState, type StateReader, stateReader } from '../state-reader.js';
-import { hashOfKey, key, TlaSet, type TlaValue } from '../tla-value.js';
-import type { StateLabels } from './dot-reader.js';
-import { unescapeLabel } from './dot-statement.js';
-import { isConjunctSeparator, scanElement, scanValue, skipLabelWhitespace } from './scan-part.js';
+import { parseState, type StateReader, stateReader } from '../parse/state.js';
+import { readCompleteValue, valueCursor } from '../parse/value.js';
+import { ByteMemo, type ByteSpan } from '../text/byte-table.js';
+import { strictDecoder, utf8 } from '../text/encoding.js';
+import { functionOf, type RankedEntry, ranked, rankedSetOf } from '../values/constructors.js';
+import { hashOfKey, key, TlaSet, type TlaValue } from '../values/value.js';
+import { isConjunctSeparator, scanElement, scanValue, skipLabelWhitespace } from './label-scanner.js';
+import type { StateLabels } from './line-reader.js';
+import { unescapeLabel } from './statement.js';
 
 /** A variable's cache is dropped if its hit rate over this many lookups is below 50%. */
 const hitRateWindow = 1024;

@@ -1,6 +1,6 @@
-import type { ReadOptions } from '../chunks.js';
 import type { Place } from '../error.js';
-import type { DotEdgeKind } from './dot-statement.js';
+import type { ReadOptions } from '../text/chunks.js';
+import type { DotEdgeKind } from './statement.js';
 
 /** Further attributes of a node. */
 export interface DotNode {

@@ -1,10 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { decodeText } from '../decode-text.js';
 import { InputError, whyUnreadable } from '../error.js';
-import { readArchive } from './read-archive.js';
-import { readTextSync } from './read-bytes.js';
+import { decodeText } from '../text/encoding.js';
+import { readTextSync } from './read-file.js';
+import { readArchive } from './zip.js';
 
 /** The text and path of a module. */
 export interface FoundModule {

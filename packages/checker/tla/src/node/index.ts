@@ -1,5 +1,5 @@
 export * from './export/manifest.js';
 export { readExportFile, verifyManifest, verifySources } from './export/verify.js';
 export { type FindModule, type FoundModule, findModules, readModuleText, specFile } from './find-modules.js';
-export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './jobs.js';
-export { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './read-bytes.js';
+export { type JobPool, type JobPoolOptions, jobPool, serveJobs } from './job-pool.js';
+export { readBytes, readBytesSync, readText, readTextSync, utf8Bytes } from './read-file.js';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { manifest, writeExport } from '../../../test/export.js';
-import { temporaryDir } from '../../../test/folder.js';
+import { temporaryDir } from '../../../test/temporary-dir.js';
 import { InputError } from '../../index.js';
 import { type Manifest, manifestText, parseManifest, readManifest } from './manifest.js';
 

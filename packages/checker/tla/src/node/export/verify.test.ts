@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { manifest, states, steps, writeExport } from '../../../test/export.js';
-import { temporaryDir } from '../../../test/folder.js';
+import { temporaryDir } from '../../../test/temporary-dir.js';
 import { readExportFile, verifyManifest, verifySources } from './verify.js';
 
 async function textOf(chunks: AsyncIterable<Uint8Array>): Promise<string> {
@@ -63,7 +63,11 @@ describe('readExportFile', () => {
     ['is not gzip', 'broken-gzip', (file) => writeFileSync(file, steps)],
     ['is too long', 'altered-file', (file) => writeFileSync(file, gzipSync(`${steps}x`))],
     ['is too short', 'altered-file', (file) => writeFileSync(file, gzipSync(steps.slice(1)))],
-    ['has different content', 'altered-file', (file) => writeFileSync(file, gzipSync(steps.replace('{', '}')))],
+    [
+      'has different content',
+      'altered-file',
+      (file) => writeFileSync(file, gzipSync(steps.replace('{', '}'))),
+    ],
     [
       'is corrupt',
       'broken-gzip',

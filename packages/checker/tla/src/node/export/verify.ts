@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { InputError } from '../../error.js';
 import { specFile } from '../find-modules.js';
-import { fileError } from '../read-bytes.js';
+import { fileError } from '../read-file.js';
 import { type ExportFile, exportFiles, type FileDigest, type Manifest, readManifest } from './manifest.js';
 
 /**

@@ -1,0 +1,166 @@
+import { InputError, type Place } from '../error.js';
+import { maxValueDepth } from '../parse/value.js';
+import { set } from '../values/constructors.js';
+import { key, modelValue, TlaSet, type TlaValue } from '../values/value.js';
+import {
+  ConfigCursor,
+  type ConfigToken,
+  describeToken,
+  stringContent,
+  unexpectedToken,
+} from './tokenizer.js';
+
+/** `Constant <- Operator` or `Constant <- [Module] Operator`: overrides a definition. */
+export interface Substitution {
+  readonly constant: string;
+  readonly operator: string;
+  readonly module: string | undefined;
+  readonly place: Place;
+}
+
+/** One entry of a CONSTANT section. `Name <- TRUE` is a substitution that has a value. */
+type ConstantEntry =
+  | Substitution
+  | (Pick<Substitution, 'constant' | 'place'> & {
+      readonly module: undefined;
+      readonly value: TlaValue;
+      readonly sign: '=' | '<-';
+    });
+
+/** The constants read so far. */
+export interface ConstantsDraft {
+  /** The entry in effect for each name, or for each name and module. */
+  readonly entries: Map<string, ConstantEntry>;
+  readonly warnings: string[];
+  /** The location of the first occurrence of each name. */
+  readonly places: Map<string, Place>;
+}
+
+/**
+ * Reads `Name = value`, `Name <- Operator` or `Name <- [Module] Operator`. The name may also be an operator symbol or
+ * `I!Name`.
+ */
+export function readConstant(cursor: ConfigCursor, draft: ConstantsDraft): void {
+  const first = cursor.next();
+  const { type, place } = first;
+  if (type !== 'word' && type !== 'symbol') throw unexpectedToken(first, 'the name of a constant');
+  let name = first.text;
+  while (cursor.skip('!')) name += `!${cursor.next().text}`;
+  if (!draft.places.has(name)) draft.places.set(name, place);
+  const sign = cursor.peek();
+  const isSubstitution = cursor.skip('<-');
+  if (!isSubstitution && sign.type === 'symbol' && sign.text === '(') {
+    const message = `assigning to ${name}(...) is not supported: define an operator in the module and write ${name} <- Operator.`;
+    throw new InputError('cfg', message, sign.place);
+  }
+  if (!isSubstitution && !cursor.skip('=')) throw unexpectedToken(sign, `"=" or "<-" behind ${name}`);
+  // `Name = [Module]value` gives a name in that module a model value that a constant of the root module also has.
+  const hasModule = cursor.skip('[');
+  if (isSubstitution || hasModule) readSubstitution(cursor, name, place, hasModule, draft);
+  else
+    addEntry(
+      { constant: name, module: undefined, value: readCompleteValue(cursor, name), sign: '=', place },
+      draft,
+    );
+}
+
+/** @param hasModule whether a module name follows, as in `[Module] Operator` */
+function readSubstitution(
+  cursor: ConfigCursor,
+  constant: string,
+  place: Place,
+  hasModule: boolean,
+  draft: ConstantsDraft,
+): void {
+  const module = hasModule ? cursor.next().text : undefined;
+  if (hasModule && !cursor.skip(']')) throw unexpectedToken(cursor.peek(), '"[Module]"');
+  const token = cursor.next();
+  const { type, text: operator } = token;
+  const isName = type === 'word' || (type === 'symbol' && !/^[[\](){},=!]$|^<[-<]$|^>>$/.test(operator));
+  if (!isName) throw unexpectedToken(token, 'the name of an operator');
+  const booleanValue = module === undefined ? booleans.get(operator) : undefined;
+  if (booleanValue === undefined) addEntry({ constant, operator, module, place }, draft);
+  else addEntry({ constant, module: undefined, value: booleanValue, sign: '<-', place }, draft);
+}
+
+/**
+ * Generated cfg files often give a name twice. As in TLC, `<-` takes precedence over `=`, and otherwise the later entry does. TLC
+ * drops the other entry silently; here it is a warning, unless both are the same.
+ */
+function addEntry(entry: ConstantEntry, { entries, warnings }: ConstantsDraft): void {
+  const id = `${entry.constant} ${entry.module ?? ''}`;
+  const earlier = entries.get(id) ?? entry;
+  const [used, ignored] = isAssignment(entry) && !isAssignment(earlier) ? [earlier, entry] : [entry, earlier];
+  entries.set(id, used);
+  if (entryText(used) === entryText(ignored)) return;
+  const [first, second] = [used, ignored].map((item) => `\`${entryText(item)}\` on line ${item.place.line}`);
+  warnings.push(`the cfg file gives ${entry.constant} twice: as in TLC, ${first} overrides ${second}`);
+}
+
+function isAssignment(entry: ConstantEntry): boolean {
+  return 'sign' in entry && entry.sign === '=';
+}
+
+function entryText(entry: ConstantEntry): string {
+  if ('value' in entry) return `${entry.constant} ${entry.sign} ${key(entry.value)}`;
+  return `${entry.constant} <- ${entry.module === undefined ? '' : `[${entry.module}] `}${entry.operator}`;
+}
+
+/** Reads a value and rejects a continuation of it. Given `1..3`, TLC reads `1` and fails on the rest. */
+function readCompleteValue(cursor: ConfigCursor, name: string): TlaValue {
+  const value = readValue(cursor, name);
+  const [after, afterNext] = [cursor.peek(), cursor.peek(1)];
+  // A symbol may be the next entry's name, as in `+ <- Plus`.
+  if (after.type === 'symbol' && !(afterNext.type === 'symbol' && /^(?:=|<-)$/.test(afterNext.text)))
+    throw invalidValue(after, name);
+  return value;
+}
+
+const booleans: ReadonlyMap<string, boolean> = new Map([
+  ['TRUE', true],
+  ['FALSE', false],
+]);
+
+function readValue(cursor: ConfigCursor, name: string, depth = 0): TlaValue {
+  const token = cursor.next();
+  const { type, text, place } = token;
+  if (type === 'string') return text;
+  if (type === 'word') return booleans.get(text) ?? modelValue(text);
+  if (type === 'number') {
+    const number = Number(text);
+    if (number === (number | 0)) return number;
+    throw new InputError('cfg', `${name}: ${text} is beyond 32 bits, which TLC's integers have`, place);
+  }
+  if (type !== 'symbol' || text !== '{') throw invalidValue(token, name);
+  if (depth > maxValueDepth)
+    throw new InputError('too-deep', `The value is nested deeper than ${maxValueDepth} levels.`, place);
+  const elements: TlaValue[] = [];
+  if (cursor.skip('}')) return set(elements);
+  do elements.push(readValue(cursor, name, depth + 1));
+  while (cursor.skip(','));
+  if (!cursor.skip('}')) throw unexpectedToken(cursor.peek(), '"," or "}"');
+  return set(elements);
+}
+
+function invalidValue(token: ConfigToken, name: string): InputError {
+  const allowed = 'a cfg file has numbers from 0 on, strings, TRUE, FALSE, names, and sets of these';
+  const advice = `For any other value, define an operator in the module and write ${name} <- Operator`;
+  return new InputError(
+    'cfg',
+    `${describeToken(token)} cannot stand here: ${allowed}. ${advice}.`,
+    token.place,
+  );
+}
+
+/**
+ * Formats a value for a cfg file, or returns undefined if the cfg syntax cannot express it. Strings in cfg files are
+ * raw: backslashes between the quotes are part of the string.
+ */
+export function configValue(value: TlaValue): string | undefined {
+  if (typeof value === 'string') return stringContent.test(value) ? `"${value}"` : undefined;
+  if (typeof value === 'boolean' || typeof value === 'symbol') return key(value);
+  if (typeof value === 'number') return value >= 0 && value === (value | 0) ? String(value) : undefined;
+  if (!(value instanceof TlaSet)) return undefined;
+  const elements = value.elements.map(configValue);
+  return elements.includes(undefined) ? undefined : `{${elements.join(', ')}}`;
+}

@@ -1,0 +1,209 @@
+import { InputError, type Place } from '../error.js';
+import type { TlaValue } from '../values/value.js';
+import { type ConstantsDraft, readConstant, type Substitution } from './constants.js';
+import { ConfigCursor, type ConfigToken, unexpectedToken } from './tokenizer.js';
+
+/** A parsed TLC cfg file. Names are not resolved, because that requires the module. */
+export interface Config {
+  /** The constants that are assigned values, by name. */
+  readonly constants: { readonly [name: string]: TlaValue };
+  readonly substitutions: readonly Substitution[];
+  readonly specification: string | undefined;
+  readonly init: string | undefined;
+  readonly next: string | undefined;
+  readonly invariants: readonly string[];
+  readonly properties: readonly string[];
+  readonly constraints: readonly string[];
+  readonly actionConstraints: readonly string[];
+  readonly symmetry: string | undefined;
+  readonly view: string | undefined;
+  readonly alias: string | undefined;
+  /** `_PERIODIC`: an operator that TLC evaluates periodically during the search, typically to print something. */
+  readonly periodic?: string | undefined;
+  readonly postcondition: string | undefined;
+  /** All postconditions. Later versions of TLC accept several. */
+  readonly postconditions?: readonly string[];
+  /** Whether a state without successors is an error. Defaults to true. */
+  readonly checkDeadlock: boolean;
+  /** The source location of each constant and name, for error messages. */
+  readonly places: ReadonlyMap<string, Place>;
+  /** The file name, if one was given. */
+  readonly file?: string | undefined;
+  /** The identifiers and strings in order of first occurrence, which is how TLC orders model values and strings. */
+  readonly texts?: readonly string[];
+  /** Likely mistakes that TLC accepts, such as two different values for one constant. */
+  readonly warnings?: readonly string[];
+}
+
+/**
+ * Asserts that the model's state graph can be exported exactly. With SYMMETRY or VIEW, TLC merges states, and
+ * transitions lead to whichever representative it found first.
+ *
+ * @throws InputError if the cfg has SYMMETRY or VIEW
+ */
+export function exactExport({ symmetry, view, places }: Config): void {
+  const [keyword, name] = symmetry === undefined ? ['VIEW', view] : ['SYMMETRY', symmetry];
+  if (name === undefined) return;
+  const message = `With ${keyword} ${name}, a graph leads to states that stand for others: export without it.`;
+  throw new InputError('inexact', message, places.get(name));
+}
+
+type ListField = 'invariants' | 'properties' | 'constraints' | 'actionConstraints' | 'postconditions';
+type NameField = 'specification' | 'init' | 'next' | 'symmetry' | 'view' | 'alias' | 'periodic';
+type Section = 'constants' | 'checkDeadlock' | ListField | NameField;
+
+const keywords: Readonly<Record<Section, string>> = {
+  constants: 'CONSTANT CONSTANTS',
+  specification: 'SPECIFICATION',
+  init: 'INIT',
+  next: 'NEXT',
+  invariants: 'INVARIANT INVARIANTS',
+  properties: 'PROPERTY PROPERTIES',
+  constraints: 'CONSTRAINT CONSTRAINTS',
+  actionConstraints: 'ACTION_CONSTRAINT ACTION_CONSTRAINTS',
+  symmetry: 'SYMMETRY',
+  view: 'VIEW',
+  alias: 'ALIAS',
+  postconditions: 'POSTCONDITION POSTCONDITIONS',
+  periodic: '_PERIODIC',
+  checkDeadlock: 'CHECK_DEADLOCK',
+};
+
+const sections: ReadonlyMap<string, Section> = new Map(
+  Object.entries(keywords).flatMap(([section, words]) =>
+    words.split(' ').map((word) => [word, section as Section]),
+  ),
+);
+
+/** Keywords of later TLC versions that are not implemented. */
+const unsupported = new Set(['_POSSIBLE', '_RL_REWARD']);
+
+const isKeyword = ({ type, text }: ConfigToken): boolean =>
+  type === 'word' && (sections.has(text) || unsupported.has(text));
+
+interface Draft extends ConstantsDraft {
+  readonly lists: Readonly<Record<ListField, string[]>>;
+  readonly names: Map<NameField | 'checkDeadlock', string>;
+}
+
+/**
+ * Parses a cfg file as TLC does, but rejects input at which TLC silently stops reading, such as an unknown character or
+ * an unterminated comment.
+ *
+ * @param file the file name, for error messages. In a `.tla` file, only the `---- CONFIG Name ----` section is read.
+ * @throws InputError for a syntax error, a value that the cfg syntax cannot express, or a repeated keyword that may
+ * occur only once
+ */
+export function parseConfig(text: string, file?: string): Config {
+  const cursor = new ConfigCursor(file?.endsWith('.tla') ? embeddedConfig(text, file) : text, file);
+  const draft: Draft = {
+    entries: new Map(),
+    warnings: [],
+    lists: { invariants: [], properties: [], constraints: [], actionConstraints: [], postconditions: [] },
+    names: new Map(),
+    places: new Map(),
+  };
+  while (cursor.peek().type !== 'end') readSection(cursor, draft);
+  const { lists, names, warnings, places } = draft;
+  const entries = [...draft.entries.values()];
+  const initOrNext = names.get('init') ?? names.get('next');
+  if (names.has('specification') && initOrNext !== undefined) {
+    const message = 'SPECIFICATION stands beside INIT or NEXT: the model is either the one or the other.';
+    throw new InputError('cfg', message, places.get(initOrNext));
+  }
+  return {
+    constants: Object.fromEntries(
+      entries.flatMap((entry) => ('value' in entry ? [[entry.constant, entry.value]] : [])),
+    ),
+    substitutions: entries.filter((entry) => 'operator' in entry),
+    specification: names.get('specification'),
+    init: names.get('init'),
+    next: names.get('next'),
+    ...lists,
+    symmetry: names.get('symmetry'),
+    view: names.get('view'),
+    alias: names.get('alias'),
+    ...(names.has('periodic') ? { periodic: names.get('periodic') } : {}),
+    postcondition: lists.postconditions[0],
+    checkDeadlock: names.get('checkDeadlock') !== 'FALSE',
+    places,
+    file,
+    texts: distinctWords(cursor.tokens),
+    ...(warnings.length > 0 && { warnings }),
+  };
+}
+
+/** Extracts the cfg section of a module file. Line numbers are preserved for error messages. */
+function embeddedConfig(text: string, file: string): string {
+  const name = file.replace(/^.*[\\/]|\.tla$/g, '');
+  const header = [...text.matchAll(/^-{4,}[ \t]*CONFIG[ \t]+(\w+)[ \t]*-{4,}/gm)].find(
+    (match) => match[1] === name,
+  );
+  if (header === undefined) {
+    throw new InputError('cfg', `the file has no "---- CONFIG ${name} ----" section.`, { file });
+  }
+  const start = header.index + header[0].length;
+  const [section = ''] = text.slice(start).split(/^={4}/m, 1);
+  return text.slice(0, start).replace(/[^\r\n]/g, '') + section;
+}
+
+function distinctWords(tokens: readonly ConfigToken[]): readonly string[] {
+  const texts = tokens.filter(({ type }) => type === 'word' || type === 'string');
+  return [...new Set(texts.map(({ text }) => text))];
+}
+
+function readSection(cursor: ConfigCursor, draft: Draft): void {
+  const keyword = cursor.next();
+  if (unsupported.has(keyword.text)) {
+    throw new InputError('cfg', `${keyword.text} is not supported: take it out.`, keyword.place);
+  }
+  const section = keyword.type === 'word' ? sections.get(keyword.text) : undefined;
+  if (section === undefined) throw unexpectedToken(keyword, 'a keyword of a cfg file');
+  if (section === 'constants') {
+    while (sectionContinues(cursor)) readConstant(cursor, draft);
+  } else if (isList(section, draft)) {
+    while (sectionContinues(cursor)) draft.lists[section].push(readName(cursor, draft));
+  } else {
+    if (draft.names.has(section)) {
+      const message = `${keyword.text} is given twice; TLC takes one.`;
+      throw new InputError('cfg', message, keyword.place);
+    }
+    draft.names.set(section, readSingleName(cursor, keyword, section, draft));
+  }
+}
+
+function sectionContinues(cursor: ConfigCursor): boolean {
+  const token = cursor.peek();
+  return token.type !== 'end' && !isKeyword(token);
+}
+
+function isList(section: Section, { lists }: Draft): section is ListField {
+  return Object.hasOwn(lists, section);
+}
+
+/** Reads the single name after a keyword. The name may itself be a keyword (`INIT INIT`) if another keyword follows. */
+function readSingleName(
+  cursor: ConfigCursor,
+  { text: keyword }: ConfigToken,
+  section: NameField | 'checkDeadlock',
+  draft: Draft,
+): string {
+  const token = cursor.peek();
+  const afterNext = cursor.peek(1);
+  const isMissing = isKeyword(token) && !isKeyword(afterNext) && afterNext.type !== 'end';
+  if (token.type === 'end' || isMissing) throw unexpectedToken(token, `a name behind ${keyword}`);
+  const name = readName(cursor, draft);
+  if (section === 'checkDeadlock' && name !== 'TRUE' && name !== 'FALSE')
+    throw unexpectedToken(token, 'TRUE or FALSE');
+  return name;
+}
+
+function readName(cursor: ConfigCursor, { places }: Draft): string {
+  const token = cursor.next();
+  if (token.type === 'symbol' && token.text === ',') {
+    throw new InputError('cfg', 'Names stand here without commas: take this one out.', token.place);
+  }
+  if (token.type !== 'word') throw unexpectedToken(token, 'the name of an operator of the module');
+  if (!places.has(token.text)) places.set(token.text, token.place);
+  return token.text;
+}

@@ -1,0 +1,125 @@
+import { InputError, type Place } from '../error.js';
+import { foreignCharacter } from '../text/characters.js';
+
+/** A word, string or symbol of a cfg file. */
+export interface ConfigToken {
+  readonly type: 'word' | 'number' | 'string' | 'symbol' | 'end';
+  /** The source text. For a string, the text between the quotes. */
+  readonly text: string;
+  readonly place: Place;
+}
+
+/** The valid content of a string literal. */
+export const stringContent: RegExp = /^(?:[^"\\\r\n]|\\[ntrf\\"])*$/;
+
+const alternatives = [
+  // Some editors insert Unicode spaces. TLC silently stops reading at them.
+  /(?<blank>[\s\u0085\u200b\u2060\ufeff]+|\\\*[^\r\n]*)/,
+  /(?<opening>\(\*)/,
+  /"(?<string>(?:[^"\\\r\n]|\\[ntrf\\"])*)"/,
+  /(?<quote>")/,
+  /(?<number>\d+)(?!\w)/,
+  /(?<word>\w+|[ℕℤℝ])/,
+  // Operator symbols that a cfg file may override, as in `+ <- Plus` and `\o <- Append`.
+  /(?<symbol>\\[A-Za-z]+|-\+->|::=|\.\.\.?|<=>|=<|=>|==|<=|>=|<-|<<|>>|\/[\\=]|\\\/|:[=>]|<:|~>|\|[-=]|[-=]\||->|-\.|@@)/,
+  /(?<double>\+\+|--|\*\*|\/\/|\^\^|%%|&&|\|\||##|\$\$|\?\?|!!|[ -~])/,
+];
+
+const pattern = new RegExp(alternatives.map(({ source }) => source).join('|'), 'uy');
+
+/**
+ * Tokenizes a cfg file. The last token has type `end`.
+ *
+ * @throws InputError `cfg` for an unterminated comment or string, or an invalid character
+ */
+function tokenize(text: string, file: string | undefined): readonly ConfigToken[] {
+  const tokens: ConfigToken[] = [];
+  const locate = places(text, file);
+  let offset = 0;
+  while (offset < text.length) {
+    pattern.lastIndex = offset;
+    const groups = pattern.exec(text)?.groups;
+    const place = locate(offset);
+    if (groups === undefined) {
+      throw new InputError(
+        'cfg',
+        foreignCharacter(String.fromCodePoint(text.codePointAt(offset) as number)),
+        place,
+      );
+    }
+    if (groups['quote'] !== undefined) {
+      const message =
+        'A string is not closed in its line, or has a backslash before something else than n, t, r, f, " and \\.';
+      throw new InputError('cfg', message, place);
+    }
+    const end = groups['opening'] === undefined ? pattern.lastIndex : endOfComment(text, offset);
+    if (end === undefined) throw new InputError('cfg', 'A comment is not closed: "*)" is missing.', place);
+    offset = end;
+    const { word, number, string, symbol = groups['double'] } = groups;
+    if (word !== undefined) tokens.push({ type: 'word', text: word, place });
+    else if (number !== undefined) tokens.push({ type: 'number', text: number, place });
+    else if (string !== undefined) tokens.push({ type: 'string', text: string, place });
+    else if (symbol !== undefined) tokens.push({ type: 'symbol', text: symbol, place });
+  }
+  return [...tokens, { type: 'end', text: '', place: locate(text.length) }];
+}
+
+/** The end offset of the possibly nested `(* … *)` comment at `start`, or undefined if it is unterminated. */
+export function endOfComment(text: string, start: number): number | undefined {
+  let depth = 0;
+  for (const { 0: mark, index } of text.slice(start).matchAll(/\(\*|\*\)/g)) {
+    depth += mark === '(*' ? 1 : -1;
+    if (depth === 0) return start + index + mark.length;
+  }
+  return undefined;
+}
+
+function places(text: string, file: string | undefined): (offset: number) => Place {
+  const lineEnd = /\r\n?|\n/g;
+  let [line, start, next] = [1, 0, lineEnd.exec(text)];
+  return (offset) => {
+    for (; next !== null && next.index < offset; next = lineEnd.exec(text)) {
+      line += 1;
+      start = lineEnd.lastIndex;
+    }
+    return { file, line, column: offset - start + 1 };
+  };
+}
+
+/** A cursor over the tokens of a cfg file. It never advances past the `end` token. */
+export class ConfigCursor {
+  readonly tokens: readonly ConfigToken[];
+  #index = 0;
+
+  constructor(text: string, file: string | undefined) {
+    this.tokens = tokenize(text, file);
+  }
+
+  /** The next token, or the one `ahead` positions after it. */
+  peek(ahead = 0): ConfigToken {
+    return this.tokens[Math.min(this.#index + ahead, this.tokens.length - 1)] as ConfigToken;
+  }
+
+  next(): ConfigToken {
+    const token = this.peek();
+    if (token.type !== 'end') this.#index += 1;
+    return token;
+  }
+
+  /** Consumes the next token if it is the given symbol. */
+  skip(symbol: string): boolean {
+    const { type, text } = this.peek();
+    const isNext = type === 'symbol' && text === symbol;
+    if (isNext) this.#index += 1;
+    return isNext;
+  }
+}
+
+export function describeToken({ type, text }: ConfigToken): string {
+  if (type === 'end') return 'the end';
+  return type === 'string' ? `"${text}"` : text;
+}
+
+export function unexpectedToken(token: ConfigToken, expected: string): InputError {
+  return new InputError('syntax', `Expected ${expected}, found ${describeToken(token)}.`, token.place);
+}

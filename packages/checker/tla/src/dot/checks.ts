@@ -1,0 +1,123 @@
+import { InputError } from '../error.js';
+import { ByteTable, hashBytes } from '../text/byte-table.js';
+import { strictDecoder } from '../text/encoding.js';
+import type { DotEdgeKind, NodeStatement } from './statement.js';
+import type { DotCounts, DotOptions, DotSummary } from './types.js';
+
+/** The check for `strict` gives up after this many distinct edges. */
+const maxTrackedEdges = 1_000_000;
+
+/** Counts the nodes and edges of a graph, and checks that it is complete and consistent. */
+export class DotChecks {
+  /** Numbers the node ids in order of first occurrence. */
+  readonly ids: ByteTable = new ByteTable(2 ** 31 - 1);
+  readonly #decode = strictDecoder();
+  readonly #options: DotOptions;
+  /** The hash of each declared node's state. */
+  readonly #hashes: (number | undefined)[] = [];
+  readonly #lines: number[] = [];
+  readonly #hasSuccessor: boolean[] = [];
+  /**
+   * With its `strict` option, TLC drops an edge if the XOR of its two node ids has occurred before. A repeated XOR
+   * therefore rules `strict` out, and this becomes undefined.
+   */
+  #edgeXors: Set<bigint> | undefined = new Set();
+  #selfLoops = 0;
+  #aliased = false;
+  readonly #counts = { nodes: 0, initial: 0, edges: 0, stuttering: 0, outside: 0, excluded: 0 };
+
+  constructor(options: DotOptions) {
+    this.#options = options;
+  }
+
+  /** Interns the node id from `start` to `end`, and returns the node's number. */
+  intern(bytes: Uint8Array, start: number, end: number, line: number): number {
+    const hash = hashBytes(bytes, start, end);
+    const known = this.ids.find(bytes, start, end, hash);
+    if (known >= 0) return known;
+    this.#lines.push(line);
+    this.#hashes.push(undefined);
+    this.#hasSuccessor.push(false);
+    return this.ids.add(bytes, start, end, hash);
+  }
+
+  id(node: number): string {
+    return this.#decode(this.ids.bytes(node)) ?? '';
+  }
+
+  /** Records a node statement. Returns whether this is the node's first declaration. */
+  node(node: number, hash: number, { initial, outside, alias }: NodeStatement, line: number): boolean {
+    const previous = this.#hashes[node];
+    if (previous === undefined) {
+      this.#hashes[node] = hash;
+      this.#counts.nodes += 1;
+      if (initial) this.#counts.initial += 1;
+      if (outside) this.#counts.outside += 1;
+      if (alias !== undefined) this.#aliased = true;
+      return true;
+    }
+    if (previous === hash) return false;
+    const message =
+      `State ${this.id(node)} stands there twice with different values (first in line ${this.#lines[node]}): two ` +
+      'states were taken for one, as with SYMMETRY or VIEW. Export without them.';
+    throw new InputError('dot-conflict', message, { file: this.#options.file, line });
+  }
+
+  edge(from: number, to: number, kind: DotEdgeKind): void {
+    this.#counts[kind === 'step' ? 'edges' : kind] += 1;
+    this.#hasSuccessor[from] = true;
+    if (from === to) this.#selfLoops += 1;
+    if (this.#edgeXors === undefined) return;
+    const xor = BigInt(this.id(from)) ^ BigInt(this.id(to));
+    if (this.#edgeXors.has(xor) || this.#edgeXors.size === maxTrackedEdges) this.#edgeXors = undefined;
+    else this.#edgeXors.add(xor);
+  }
+
+  /**
+   * Runs the final checks and returns the summary.
+   *
+   * @throws InputError if the graph is detectably incomplete or inexact
+   */
+  finish(writer: '1.7' | 'head'): DotSummary {
+    const { file, counts, alias } = this.#options;
+    const missing = this.#hashes.indexOf(undefined);
+    if (missing >= 0) {
+      const message =
+        `State ${this.id(missing)} is named by a step but never printed: the export is incomplete (TLC was ` +
+        'stopped, or ran with the option "strict").';
+      throw new InputError('dot-missing-node', message, { file, line: this.#lines[missing] });
+    }
+    const terminal = this.#hasSuccessor.filter((hasSuccessor) => !hasSuccessor).length;
+    const summary = { writer, ...this.#counts, terminal };
+    if (summary.nodes === 0) {
+      throw new InputError('dot-empty', 'The graph has no state: TLC found no initial one.', { file });
+    }
+    if (counts) compareCounts(summary, counts, file);
+    const suspicious =
+      writer === 'head' && this.#edgeXors !== undefined && terminal > 0 && this.#selfLoops === 1;
+    if (suspicious && counts?.generated === undefined) {
+      const message =
+        'TLC seems to have dropped steps (its option "strict"), or to have stopped early. Export without ' +
+        '"strict", or give the counts of the run.';
+      throw new InputError('dot-strict', message, { file });
+    }
+    if (this.#aliased && alias !== true) {
+      const message = 'The states are printed as ALIAS makes them (or as differences): export without it.';
+      throw new InputError('dot-alias', message, { file });
+    }
+    return summary;
+  }
+}
+
+function compareCounts(summary: DotSummary, counts: DotCounts, file: string | undefined): void {
+  const compare = (what: string, actual: number, expected: number): void => {
+    if (actual === expected) return;
+    const message =
+      `The graph has ${actual} ${what}, TLC counted ${expected}: the file is incomplete, or of another run ` +
+      '(the option "strict" drops steps too).';
+    throw new InputError('dot-counts', message, { file });
+  };
+  compare('states', summary.nodes - summary.outside, counts.distinct);
+  if (counts.generated !== undefined)
+    compare('initial states and steps', summary.initial + summary.edges, counts.generated);
+}

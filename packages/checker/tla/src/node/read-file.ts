@@ -1,0 +1,146 @@
+import { createReadStream, readFileSync } from 'node:fs';
+import { open, readFile } from 'node:fs/promises';
+import { createGunzip, gunzipSync } from 'node:zlib';
+import { InputError } from '../error.js';
+import { decodeText, detectEncoding, utf16Decoder } from '../text/encoding.js';
+
+const chunkSize = 1024 * 1024;
+
+/**
+ * Streams a text file as UTF-8 bytes, for this package's readers. Decompresses gzip, which it detects by content, and
+ * converts UTF-16.
+ *
+ * @throws InputError during iteration, if the file is missing, unreadable or empty, or its gzip data is truncated or
+ * corrupt
+ */
+export async function* readBytes(path: string): AsyncGenerator<Uint8Array> {
+  let bytes = 0;
+  try {
+    for await (const chunk of utf8Bytes((await isGzip(path)) ? gunzip(path) : readUncompressed(path), path)) {
+      bytes += chunk.length;
+      yield chunk;
+    }
+  } catch (error) {
+    throw fileError(error, path);
+  }
+  if (bytes > 0) return;
+  throw new InputError('empty', 'The file is empty.', { file: path });
+}
+
+const maxUncompressedBytes = 512 * 1024 * 1024;
+
+/**
+ * The synchronous version of {@link readBytes}, for small files. Returns the whole content.
+ *
+ * @throws InputError
+ */
+export function readBytesSync(path: string): Uint8Array {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(path);
+    if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+      bytes = gunzipSync(bytes, { maxOutputLength: maxUncompressedBytes });
+  } catch (error) {
+    throw fileError(error, path);
+  }
+  const { name, bomLength } = detectEncoding(bytes);
+  const text = name === 'utf-8' ? bytes.subarray(bomLength) : Buffer.from(decodeText(bytes, { file: path }));
+  if (text.length > 0) return text;
+  throw new InputError('empty', 'The file is empty.', { file: path });
+}
+
+async function isGzip(path: string): Promise<boolean> {
+  const file = await open(path, 'r');
+  try {
+    const { bytesRead, buffer } = await file.read(Buffer.alloc(2), 0, 2, 0);
+    return bytesRead === 2 && buffer[0] === 0x1f && buffer[1] === 0x8b;
+  } finally {
+    await file.close();
+  }
+}
+
+function readUncompressed(path: string): AsyncIterable<Uint8Array> {
+  return createReadStream(path, { highWaterMark: chunkSize });
+}
+
+async function* gunzip(path: string): AsyncGenerator<Uint8Array> {
+  const source = createReadStream(path, { highWaterMark: chunkSize });
+  const decompressed = createGunzip({ chunkSize });
+  source.on('error', (error) => decompressed.destroy(error));
+  source.pipe(decompressed);
+  try {
+    for await (const chunk of decompressed) yield chunk as Uint8Array;
+  } finally {
+    source.destroy();
+    decompressed.destroy();
+  }
+}
+
+const reasons: Readonly<Record<string, readonly [code: string, message: string]>> = {
+  ENOENT: ['missing-file', 'There is no such file.'],
+  EISDIR: ['not-a-file', 'This is a folder, not a file.'],
+  EACCES: ['no-access', 'The file may not be read.'],
+  EPERM: ['no-access', 'The file may not be read.'],
+  ERR_FS_FILE_TOO_LARGE: ['too-long', 'The file is too large to be read in one piece.'],
+  ERR_BUFFER_TOO_LARGE: ['too-long', 'The file is too large to be read in one piece.'],
+  Z_BUF_ERROR: ['gzip-truncated', 'The gzip file ends too early: it was cut. Copy or export it again.'],
+  Z_DATA_ERROR: ['gzip-corrupted', 'The gzip file is corrupted. Copy or export it again.'],
+};
+
+/** Converts a known file system or zlib error to an InputError. Returns any other error unchanged. */
+export function fileError(error: unknown, file: string): unknown {
+  if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return error;
+  const reason = reasons[error.code];
+  if (reason === undefined) return error;
+  return new InputError(reason[0], reason[1], { file }, { cause: error });
+}
+
+/**
+ * Reads a UTF-8 or UTF-16 text file and strips the byte-order mark. Use it for every file that users edit.
+ *
+ * @throws InputError `encoding`, with the line, for any other encoding. File system errors are not wrapped.
+ */
+export async function readText(path: string): Promise<string> {
+  return decodeText(await readFile(path), { file: path });
+}
+
+/** The synchronous version of {@link readText}. */
+export function readTextSync(path: string): string {
+  return decodeText(readFileSync(path), { file: path });
+}
+
+/**
+ * Converts a stream of text to UTF-8 without a byte-order mark, because the readers of large files work on bytes.
+ *
+ * @throws InputError `encoding` during iteration, for UTF-32 or truncated UTF-16
+ */
+export async function* utf8Bytes(
+  chunks: AsyncIterable<Uint8Array>,
+  file: string,
+): AsyncGenerator<Uint8Array> {
+  let start: Uint8Array = new Uint8Array();
+  let decode: ReturnType<typeof converter> | undefined;
+  for await (const chunk of chunks) {
+    if (decode === undefined) {
+      // Detecting the encoding takes four bytes, and a pipe may deliver them one at a time.
+      start = start.length === 0 ? chunk : Buffer.concat([start, chunk]);
+      if (start.length < 4) continue;
+      decode = converter(start, file);
+      yield decode(start.subarray(detectEncoding(start).bomLength));
+    } else yield decode(chunk);
+  }
+  if (start.length === 0) return;
+  decode ??= converter(start, file);
+  if (start.length < 4) yield decode(start.subarray(detectEncoding(start).bomLength));
+  yield decode();
+}
+
+/**
+ * Creates a streaming converter to UTF-8 for the encoding that `start` shows. Call it without an argument to flush it.
+ */
+function converter(start: Uint8Array, file: string): (bytes?: Uint8Array) => Uint8Array {
+  const { name } = detectEncoding(start);
+  if (name === 'utf-8') return (bytes = new Uint8Array()) => bytes;
+  const decode = utf16Decoder(name, { file });
+  return (bytes) => Buffer.from(decode(bytes));
+}

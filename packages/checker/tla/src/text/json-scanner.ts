@@ -1,0 +1,178 @@
+import { InputError, type Place } from '../error.js';
+import { placeAt } from '../parse/cursor.js';
+import type { Json } from '../values/json.js';
+
+/**
+ * JSON.parse with better errors. Skips a byte-order mark.
+ *
+ * @throws InputError with the location of the syntax error, and its cause if it is a common one, such as a comment, a
+ * trailing comma or Python's NaN
+ */
+export function parseJson(text: string, place: Place = {}): Json {
+  const content = text.startsWith('\ufeff') ? text.slice(1) : text;
+  try {
+    return JSON.parse(content) as Json;
+  } catch (cause) {
+    if (content.trim() === '') throw new InputError('json', 'The file is empty.', place, { cause });
+    const fault = jsonFault(content);
+    const where = fault === undefined ? place : placeAt(content, fault.at, place);
+    const message =
+      fault?.cause === undefined ? 'This is not JSON, or it was cut.' : `This is not JSON: ${fault.cause}.`;
+    throw new InputError('json', message, where, { cause });
+  }
+}
+
+/** The result of scanning one line of a JSON text. */
+export type Scanned =
+  /** The value ends before this index. */
+  | { readonly type: 'end'; readonly at: number }
+  /** The value may continue on the next line. */
+  | { readonly type: 'more' }
+  /** The input is truncated inside a string, keyword or number, none of which can span lines. */
+  | { readonly type: 'cut'; readonly at: number }
+  /** There is a syntax error at this index. */
+  | { readonly type: 'wrong'; readonly at: number };
+
+type Expected = 'value' | 'element' | 'first element' | 'name' | 'first name' | 'colon' | 'rest';
+
+const whitespace = /[ \t\r\n]*/y;
+const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
+const keyword = /(?:true|false|null)(?!\w)/y;
+/** Matches a prefix of a number or keyword at the end of the input. */
+const truncatedToken = /(?:-?(?:0|[1-9]\d*)?(?:\.\d*)?(?:[eE][+-]?)?|[a-zA-Z]{1,8})$/y;
+// oxlint-disable-next-line no-control-regex
+const plain = /[^"\\\u0000-\u001f]*/y;
+const escape = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
+
+/** Validates one JSON value incrementally, line by line, without retaining the text. */
+export class JsonScanner {
+  /** The stack of open brackets: true for an object, false for an array. */
+  readonly #objects: boolean[] = [];
+  #expected: Expected = 'value';
+
+  /** Scans `text` from `start`. The next call continues where this one stopped. */
+  scan(text: string, start: number): Scanned {
+    for (let at = start; ; ) {
+      at = match(whitespace, text, at);
+      if (at >= text.length) return { type: 'more' };
+      const next = this.#token(text, at);
+      if (typeof next !== 'number') return next;
+      at = next;
+      if (this.#expected === 'rest' && this.#objects.length === 0) return { type: 'end', at };
+    }
+  }
+
+  /** Consumes the token at index `at`, and returns its end. */
+  #token(text: string, at: number): number | Scanned {
+    const c = text[at] as string;
+    const expected = this.#expected;
+    const isObject = this.#objects.at(-1) === true;
+    if (c === (isObject ? '}' : ']') && (expected === 'rest' || expected.startsWith('first'))) {
+      this.#objects.pop();
+      this.#expected = 'rest';
+      return at + 1;
+    }
+    if (expected === 'rest') {
+      if (c !== ',') return { type: 'wrong', at };
+      this.#expected = isObject ? 'name' : 'element';
+      return at + 1;
+    }
+    if (expected === 'colon') {
+      if (c !== ':') return { type: 'wrong', at };
+      this.#expected = 'value';
+      return at + 1;
+    }
+    if (expected === 'name' || expected === 'first name') {
+      if (c !== '"') return { type: 'wrong', at };
+      this.#expected = 'colon';
+      return stringEnd(text, at);
+    }
+    if (c === '{' || c === '[') {
+      this.#objects.push(c === '{');
+      this.#expected = c === '{' ? 'first name' : 'first element';
+      return at + 1;
+    }
+    this.#expected = 'rest';
+    if (c === '"') return stringEnd(text, at);
+    const end = Math.max(match(number, text, at), match(keyword, text, at));
+    if (end > at) return end;
+    return { type: match(truncatedToken, text, at) > at ? 'cut' : 'wrong', at };
+  }
+}
+
+function stringEnd(text: string, quote: number): number | Scanned {
+  for (let at = quote + 1; ; ) {
+    at = match(plain, text, at);
+    if (text[at] === '"') return at + 1;
+    const end = match(escape, text, at);
+    if (end === at)
+      return { type: /^\\?(?:u[0-9a-fA-F]{0,3})?\r?$/.test(text.slice(at, at + 7)) ? 'cut' : 'wrong', at };
+    at = end;
+  }
+}
+
+/** The end of the match of a sticky regular expression at index `at`, or `at` if it does not match. */
+function match(expression: RegExp, text: string, at: number): number {
+  expression.lastIndex = at;
+  return expression.test(text) ? expression.lastIndex : at;
+}
+
+/** A JSON syntax error. */
+export interface JsonFault {
+  /** The index of the error. */
+  readonly at: number;
+  /** Whether the text is truncated, that is, a proper prefix of valid JSON. */
+  readonly cut: boolean;
+  /** An explanation without a final full stop, if the error is a common one. */
+  readonly cause: string | undefined;
+}
+
+/** Finds the first syntax error in a JSON text. Returns undefined if the text is valid. */
+export function jsonFault(text: string, start = 0): JsonFault | undefined {
+  const scanned = new JsonScanner().scan(text, start);
+  if (scanned.type === 'more') return { at: text.length, cut: true, cause: undefined };
+  if (scanned.type === 'cut') return { at: scanned.at, cut: true, cause: explainError(text, scanned.at) };
+  if (scanned.type === 'wrong') return { at: scanned.at, cut: false, cause: explainError(text, scanned.at) };
+  const at = match(whitespace, text, scanned.at);
+  return at >= text.length ? undefined : { at, cut: false, cause: explainError(text, at) };
+}
+
+/** Common mistakes in JSON, each recognized by the text at the position of the error. */
+const commonMistakes: readonly (readonly [RegExp, (found: string) => string])[] = [
+  [
+    /-?(?:NaN|Infinity)\b/y,
+    (found) => `${found}, which Python writes, is not a number of JSON; write null or a text in its place`,
+  ],
+  [/\/[/*]|#/y, (found) => `a comment begins with ${found}, and JSON has none: take it out`],
+  [/(?:None|True|False|undefined)\b/y, (found) => `${found} is not JSON, which has null, true and false`],
+  [/'/y, () => 'names and texts stand in double quotes in JSON, and here is a single one'],
+  [/[“”„‟‘’«»]/y, (found) => `the quote ${found} is a curly one: JSON has straight ones`],
+  [
+    // oxlint-disable-next-line no-control-regex
+    /[\u0000-\u001f]/y,
+    (found) =>
+      `a text has the character ${codePoint(found)} in it, which JSON writes as \\u${codePoint(found).slice(2)}`,
+  ],
+  [
+    /[\u00a0\u2000-\u200b\u2028\u2029\u202f\u3000\ufeff]/y,
+    (found) => `the blank here is ${codePoint(found)}, and JSON knows plain ones only`,
+  ],
+  [
+    /[A-Za-z_$]\w*\s*:/y,
+    (found) => `the name ${found.replace(/\s*:$/, '').slice(0, 40)} needs double quotes`,
+  ],
+];
+
+function explainError(text: string, at: number): string | undefined {
+  if (/[}\]]/.test(text[at] ?? '') && /,\s*$/.test(text.slice(Math.max(0, at - 200), at)))
+    return `a comma stands before ${text[at]}, with nothing behind it: take it out`;
+  for (const [expression, explain] of commonMistakes) {
+    const end = match(expression, text, at);
+    if (end > at) return explain(text.slice(at, end));
+  }
+  return undefined;
+}
+
+function codePoint(character: string): string {
+  return `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
+}

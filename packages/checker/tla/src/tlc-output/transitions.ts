@@ -1,0 +1,110 @@
+import { InputError, type Place } from '../error.js';
+import { elementsReader, splitTuple, tupleReader } from '../parse/tuple.js';
+import { valueReader } from '../parse/value-reader.js';
+import type { Chunks, ReadOptions } from '../text/chunks.js';
+import type { ValueEntry } from '../values/constructors.js';
+import { isTuple, TlaSet, type TlaValue } from '../values/value.js';
+import { readPrinted } from './printed.js';
+
+/** An action instance that a transition satisfies. */
+export interface ExplainingAction {
+  readonly name: string;
+  readonly parameters: readonly TlaValue[];
+}
+
+/** Callbacks of {@link readTransitions}. */
+export interface TransitionHandler {
+  /** `<<"S", <<variables…>>, operators…>>`: a state, and the values of the operators in it. */
+  state?(state: readonly ValueEntry[], operators: readonly ValueEntry[], place: Place): void;
+  /**
+   * `<<"T", <<variables…>>, {<<"Action", <<arguments…>>>>, …}, <<variables'…>>>>`: a transition, and all actions that
+   * it satisfies.
+   */
+  step?(
+    from: readonly ValueEntry[],
+    actions: readonly ExplainingAction[],
+    to: readonly ValueEntry[],
+    place: Place,
+  ): void;
+}
+
+/** The number of lines of each kind. */
+export interface TransitionCounts {
+  readonly states: number;
+  readonly steps: number;
+}
+
+/**
+ * Reads the `PrintT` output of a wrapper module (`-userFile FILE`): one line per state with its operator values, and
+ * one line per transition with its actions. A state may occur more than once.
+ *
+ * @throws InputError if a line is of neither kind, or its number of variables or operators differs from the first
+ */
+export async function readTransitions(
+  chunks: Chunks,
+  handler: TransitionHandler,
+  options: ReadOptions = {},
+): Promise<TransitionCounts> {
+  const readState = sameLength('variables', tupleReader());
+  const readOperators = sameLength('operators', elementsReader());
+  const readActions = actionReader();
+  // Transitions from the same state are consecutive.
+  let last: { readonly text: string; readonly state: readonly ValueEntry[] } | undefined;
+  const readSource = (source: string, place: Place): readonly ValueEntry[] => {
+    if (last?.text !== source) last = { text: source, state: readState(source, place) };
+    return last.state;
+  };
+  let [states, steps] = [0, 0];
+  const text = (line: string, place: Place): void => {
+    const [tag, first, ...rest] = splitTuple(line, place);
+    const [second, third] = rest;
+    if (tag === '"S"' && first !== undefined) {
+      states += 1;
+      const operators = readOperators(rest, place);
+      handler.state?.(readState(first, place), operators, place);
+    } else if (tag === '"T"' && first !== undefined && second !== undefined && third !== undefined) {
+      if (rest.length > 2) throw invalidLine('A step has more than two states and the actions', place);
+      steps += 1;
+      handler.step?.(readSource(first, place), readActions(second, place), readState(third, place), place);
+    } else throw invalidLine('Expected a state, <<"S", …>>, or a step, <<"T", …>>', place);
+  };
+  await readPrinted(chunks, { text }, options);
+  return { states, steps };
+}
+
+/** Wraps a reader to check that all its results have the same length. */
+function sameLength<Text>(
+  what: string,
+  read: (text: Text, place?: Place) => readonly ValueEntry[],
+): (text: Text, place: Place) => readonly ValueEntry[] {
+  let length: number | undefined;
+  return (text, place) => {
+    const entries = read(text, place);
+    length ??= entries.length;
+    if (entries.length === length) return entries;
+    throw invalidLine(`Expected ${length} ${what}, found ${entries.length}`, place);
+  };
+}
+
+/** Parses sets of actions. It caches them, because there are few distinct ones. */
+function actionReader(): (text: string, place: Place) => readonly ExplainingAction[] {
+  const read = valueReader();
+  const cache = new WeakMap<object, readonly ExplainingAction[]>();
+  return (text, place) => {
+    const { value } = read(text, place);
+    if (!(value instanceof TlaSet)) throw invalidLine('Expected a set of actions', place);
+    const actions = cache.get(value) ?? value.elements.map((element) => toAction(element, place));
+    cache.set(value, actions);
+    return actions;
+  };
+}
+
+function toAction(value: TlaValue, place: Place): ExplainingAction {
+  const [name, parameters, ...more] = isTuple(value) ? value : [];
+  if (typeof name === 'string' && isTuple(parameters) && more.length === 0) return { name, parameters };
+  throw invalidLine('Expected an action and its arguments, <<"Name", <<…>>>>', place);
+}
+
+function invalidLine(message: string, place: Place): InputError {
+  return new InputError('transitions', `${message}.`, place);
+}

@@ -1,0 +1,183 @@
+import { EvaluationError } from '../error.js';
+import { entryOf, set, setOf } from './constructors.js';
+import { binarySearch, hashOfKey, isTuple, key, TlaFunction, TlaSet, type TlaValue } from './value.js';
+
+/** Set equality. Faster than `equal`, which builds the sets' long keys. */
+export function equalSets(left: TlaSet, right: TlaSet): boolean {
+  if (left === right) return true;
+  if (left.size !== right.size || left.hash !== right.hash) return false;
+  for (let i = 0; i < left.keys.length; i++) if (left.keys[i] !== right.keys[i]) return false;
+  return true;
+}
+
+/** `within \cup {value}`. Returns the same object if the value is already an element. */
+export function including<T extends TlaValue>(within: TlaSet<T>, value: T): TlaSet<T> {
+  const valueKey = key(value);
+  const position = binarySearch(within, value, valueKey);
+  if (position >= 0) return within;
+  const index = -1 - position;
+  return new TlaSet(
+    within.elements.toSpliced(index, 0, value),
+    within.keys.toSpliced(index, 0, valueKey),
+    (within.hash + hashOfKey(valueKey)) & 0x3fffffff,
+  );
+}
+
+/** `left \cup right` */
+export function union<T extends TlaValue>(left: TlaSet<T>, right: TlaSet<T>): TlaSet<T> {
+  return set([...left, ...right]);
+}
+
+/** `left \cap right` */
+export function intersection<T extends TlaValue>(left: TlaSet<T>, right: TlaSet): TlaSet<T> {
+  return filter(left, (element) => right.has(element));
+}
+
+/** `left \ right` */
+export function difference<T extends TlaValue>(left: TlaSet<T>, right: TlaSet): TlaSet<T> {
+  return filter(left, (element) => !right.has(element));
+}
+
+/** `{x \in within : condition(x)}` */
+export function filter<T extends TlaValue, U extends T>(
+  within: TlaSet<T>,
+  condition: (element: T) => element is U,
+): TlaSet<U>;
+export function filter<T extends TlaValue>(within: TlaSet<T>, condition: (element: T) => boolean): TlaSet<T>;
+export function filter<T extends TlaValue>(within: TlaSet<T>, condition: (element: T) => boolean): TlaSet<T> {
+  return within.filter(condition);
+}
+
+/** `{image(x) : x \in within}` */
+export function map<T extends TlaValue, U extends TlaValue>(
+  within: TlaSet<T>,
+  image: (element: T) => U,
+): TlaSet<U> {
+  return setOf(
+    within.elements.map((element, index) => {
+      const value = image(element);
+      // Reuse the key of an unchanged element.
+      return Object.is(value, element) ? { value, key: within.keys[index] as string } : entryOf(value);
+    }),
+  );
+}
+
+/** `left \subseteq right` */
+export function isSubset(left: TlaSet, right: TlaSet): boolean {
+  return left.elements.every((element) => right.has(element));
+}
+
+/** `low..high`, as a set. Empty if `high` is smaller. */
+export function interval(low: number, high: number): TlaSet<number> {
+  if (high - low >= 10_000_000) throw new EvaluationError(`${low}..${high} is too large to be enumerated`);
+  return set(Array.from({ length: Math.max(0, high - low + 1) }, (_, index) => low + index));
+}
+
+/** `[x \in domain |-> value(x)]`. The callback also receives the argument's index in the domain. */
+export function functionOn<K extends TlaValue, V extends TlaValue>(
+  domain: TlaSet<K>,
+  value: (argument: K, index: number) => V,
+): TlaFunction<K, V> {
+  return new TlaFunction(domain.elements, domain.elements.map(value));
+}
+
+/**
+ * `f[argument]`. A function on 1..n may be given as a tuple.
+ *
+ * @throws EvaluationError outside the domain, as in TLC
+ */
+export function at<K extends TlaValue, V extends TlaValue>(f: TlaFunction<K, V>, argument: K): V;
+export function at<V extends TlaValue>(f: readonly V[], argument: number): V;
+export function at(f: TlaFunction | readonly TlaValue[], argument: TlaValue): TlaValue {
+  const index = isTuple(f) ? tupleIndex(f, argument) : f.indexOf(argument);
+  if (index < 0) throw new EvaluationError(`${key(argument)} is outside the domain of ${key(f)}`);
+  return isTuple(f) ? (f[index] as TlaValue) : f.valueAt(index);
+}
+
+/** The array index for an argument of a tuple (a function on 1..n), or -1. */
+function tupleIndex({ length }: readonly TlaValue[], argument: TlaValue): number {
+  return typeof argument === 'number' && argument <= length ? Math.max(-1, argument - 1) : -1;
+}
+
+/** `[f EXCEPT ![argument] = value]`. As in TLA+, it returns `f` unchanged outside the domain. */
+export function except<K extends TlaValue, V extends TlaValue>(
+  f: TlaFunction<K, V>,
+  argument: K,
+  value: V,
+): TlaFunction<K, V> {
+  if (isTuple(f)) return tupleExcept(f, argument, value) as unknown as TlaFunction<K, V>;
+  const index = f.indexOf(argument);
+  if (index < 0 || f.values[index] === value) return f;
+  let updates = exceptCache.get(f);
+  if (updates === undefined) exceptCache.set(f, (updates = []));
+  // Records, tuples and sets are usually fresh objects, so cache them by key.
+  const id = typeof value === 'object' ? `\0${key(value)}` : value;
+  const cached = (updates[index] ??= new Map()).get(id)?.deref() as TlaFunction<K, V> | undefined;
+  if (cached !== undefined) return cached;
+  const updated = new TlaFunction(f.domain, f.values.with(index, value));
+  updates[index].set(id, new WeakRef(updated));
+  return updated;
+}
+
+function tupleExcept(f: readonly TlaValue[], argument: TlaValue, value: TlaValue): readonly TlaValue[] {
+  const index = tupleIndex(f, argument);
+  return index < 0 ? f : f.with(index, value);
+}
+
+/** Memoizes `except` by function, argument index and new value, because the same updates recur constantly. */
+const exceptCache = new WeakMap<object, Map<TlaValue, WeakRef<object>>[]>();
+
+/** `f \in [domain -> T]`, where `fits` tests membership in T. */
+export function isFunctionOn<K extends TlaValue, V extends TlaValue>(
+  f: TlaFunction<K, V>,
+  domain: TlaSet<K>,
+  fits: (value: V) => boolean,
+): boolean {
+  if (isTuple(f)) return isTupleOn(f as unknown as readonly V[], domain, fits);
+  if (f.domain.length !== domain.size || !f.domain.every((argument) => domain.has(argument))) return false;
+  for (let i = 0; i < f.domain.length; i++) if (!fits(f.valueAt(i))) return false;
+  return true;
+}
+
+function isTupleOn<V>(f: readonly V[], domain: TlaSet, fits: (value: V) => boolean): boolean {
+  return f.length === domain.size && f.every((value, index) => domain.has(index + 1) && fits(value));
+}
+
+/** `\E x \in domain : condition(x)` */
+export function exists<T>(domain: Iterable<T>, condition: (element: T) => boolean): boolean {
+  if (isArrayBacked(domain)) return domain.some(condition);
+  for (const element of domain) if (condition(element)) return true;
+  return false;
+}
+
+/** `\A x \in domain : condition(x)` */
+export function forAll<T>(domain: Iterable<T>, condition: (element: T) => boolean): boolean {
+  if (isArrayBacked(domain)) return domain.every(condition);
+  for (const element of domain) if (!condition(element)) return false;
+  return true;
+}
+
+/** Most domains are sets or arrays, and their own `some` and `every` are twice as fast as an iterator. */
+function isArrayBacked<T>(domain: Iterable<T>): domain is Pick<readonly T[], 'some' | 'every'> & Iterable<T> {
+  return domain instanceof TlaSet || Array.isArray(domain);
+}
+
+/** `left => right`. Evaluates `right` only if `left` is true. */
+export function implies(left: boolean, right: () => boolean): boolean {
+  return !left || right();
+}
+
+/** Iterates over the integers in `low..high`. */
+export function range(low: number, high: number): Iterable<number> {
+  return high - low < 100 ? rangeArray(low, high) : rangeGenerator(low, high);
+}
+
+function rangeArray(low: number, high: number): readonly number[] {
+  const numbers: number[] = [];
+  for (let number = low; number <= high; number++) numbers.push(number);
+  return numbers;
+}
+
+function* rangeGenerator(low: number, high: number): Iterable<number> {
+  for (let number = low; number <= high; number++) yield number;
+}
