@@ -1,7 +1,7 @@
-export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/log-codec.js';
-export { CodecError } from './codec/record-bytes.js';
+export { CodecError } from './codec/bytes.js';
+export { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec/codec.js';
 export { type Batch, batchName, type LogMessage, noop, type Outcome, type Vote } from './message.js';
+export * from './options.js';
 export { asksToTakePartInLog, openReplica, type Replica, type ReplicaStatus } from './replica.js';
-export * from './replica-options.js';
 export type { LogAction, LogEffect, LogInput, LogRecord, LogStep } from './step.js';
-export { actionsOf, followLogTrail, type LogTrail, newLogTrail, swallowedActions } from './trail.js';
+export { actionsOf, followLogTrail, type LogTrail, newLogTrail, swallowedActions } from './trace-summary.js';

@@ -1,31 +1,31 @@
 import type { NodeId } from '@synod/roles';
 
-/**
- * The commands of one slot. A leader puts the commands that wait into one batch, so that all of them cost one
- * vote.
- */
+/** The commands of one slot. The leader batches all queued commands, so that they share one round of votes. */
 export interface Batch {
-  /** The ballot and the slot in which a leader first named it. No other batch has both of them. */
+  /** The ballot and slot in which the batch was first proposed. Together they identify it. */
   readonly bal: number;
   readonly slot: number;
   readonly commands: readonly Uint8Array[];
-  /** Nothing is executed behind this batch. Its only command names the members that go on. */
+  /**
+   * Set on the last batch of a configuration: no later slot is executed. Its only command describes the next
+   * configuration.
+   */
   readonly ends?: true;
 }
 
-/** Fills a slot that no command was chosen for. */
+/** The no-op, which fills a gap in the log. */
 export const noop: Batch = { bal: 0, slot: 0, commands: [] };
 
-/** The name of a batch in traces: `3.17`, or `noop`. */
+/** The ID of a batch in traces: `3.17` (ballot and slot), or `noop`. */
 export function batchName({ bal, slot }: Batch): string {
   return slot === 0 ? 'noop' : `${bal}.${slot}`;
 }
 
-export function isSameBatch(one: Batch, other: Batch | undefined): boolean {
-  return one.bal === other?.bal && one.slot === other.slot;
+export function isSameBatch(a: Batch, b: Batch | undefined): boolean {
+  return a.bal === b?.bal && a.slot === b.slot;
 }
 
-/** The bytes that a batch takes up in memory and on disk, about. */
+/** The approximate size of a batch in memory and on disk. */
 export function bytesOf({ commands }: Batch): number {
   let bytes = 100;
   for (const { length } of commands) bytes += length + 10;
@@ -38,27 +38,27 @@ export interface Vote {
   readonly batch: Batch;
 }
 
-/** The answer to a command. */
+/** The outcome of a command. */
 export type Outcome =
-  /** It was executed, and has this place among all commands of the log. */
+  /** The command was executed, at this index among all commands of the log. */
   | { readonly type: 'executed'; readonly index: number }
-  /** It was not executed, and never will be: it can be proposed again. */
+  /** The command was not executed and never will be. It is safe to retry. */
   | { readonly type: 'not-executed' }
-  /** Nobody here can tell whether it was, or will be, executed. */
+  /** The command may or may not have been executed, and may still be. */
   | { readonly type: 'unknown' };
 
-/** All messages between the members of a log. The first four are those of ReplicatedLog.tla. */
+/** The messages between the members of a log. The first four are those of ReplicatedLog.tla. */
 export type LogMessage =
-  /** Asks for a promise, and for the votes from the slot `from` on. ReplicatedLog!Phase1a. */
+  /** Prepare: requests a promise, and the votes for slots starting at `from`. ReplicatedLog!Phase1a. */
   | { readonly type: '1a'; readonly bal: number; readonly from: number }
-  /** A promise. The sender has forgotten the slots up to `base`. ReplicatedLog!Phase1b. */
+  /** Promise. The sender has compacted the slots up to `base`. ReplicatedLog!Phase1b. */
   | {
       readonly type: '1b';
       readonly bal: number;
       readonly base: number;
       readonly votes: readonly (Vote & { readonly slot: number })[];
     }
-  /** Asks for a vote. All slots up to `chosen` are chosen. ReplicatedLog!Phase2a. */
+  /** Proposal: requests a vote. All slots up to `chosen` are chosen. ReplicatedLog!Phase2a. */
   | {
       readonly type: '2a';
       readonly bal: number;
@@ -68,28 +68,28 @@ export type LogMessage =
     }
   /** A vote. ReplicatedLog!Phase2b. */
   | { readonly type: '2b'; readonly bal: number; readonly slot: number }
-  /** The sender takes part in `maxBal`, and not in `bal`. */
+  /** The sender rejects `bal`. The highest ballot that it has seen is `maxBal`. */
   | { readonly type: 'rejected'; readonly bal: number; readonly maxBal: number }
-  /** The leader is there. `round` numbers its questions whether it still leads; 0 asks nothing. */
+  /** The leader's heartbeat. `round` numbers the heartbeats that need a response; round 0 needs none. */
   | { readonly type: 'heartbeat'; readonly bal: number; readonly chosen: number; readonly round: number }
-  /** The answer: the sender takes part in no higher ballot, and has executed so many slots. */
+  /** Heartbeat response: the sender has promised no higher ballot, and has executed `executed` slots. */
   | { readonly type: 'alive'; readonly bal: number; readonly round: number; readonly executed: number }
-  /** The sender hears of no leader. Would the receiver take part in a new ballot? */
+  /** Pre-vote request: the sender has lost contact with the leader, and asks whether it may start a ballot. */
   | { readonly type: 'ask' }
-  /** `yes`: the receiver's question finds no working leader here. `maxBal` is the sender's ballot. */
+  /** Pre-vote response. `yes` if the sender knows of no other active leader. `maxBal` is the sender's ballot. */
   | {
       readonly type: 'consent';
       readonly yes: boolean;
       readonly maxBal: number;
       readonly executed: number;
     }
-  /** Asks for the chosen batches from this slot on. */
+  /** Requests the chosen batches starting at slot `from`. */
   | { readonly type: 'fetch'; readonly from: number }
-  /** Chosen batches, one a slot from `from` on. */
+  /** Chosen batches for consecutive slots, starting at `from`. */
   | { readonly type: 'chosen'; readonly from: number; readonly batches: readonly Batch[] }
   /**
-   * Hands a client's command to the leader of `bal`, or asks it for a barrier if there is no command. `life`
-   * and `id` tell a repeated message from a new one.
+   * Forwards a client's command to the leader of `bal`, or a read barrier if there is no command. The leader detects
+   * duplicates by `life` (the sender's incarnation) and `id`.
    */
   | {
       readonly type: 'request';
@@ -98,9 +98,9 @@ export type LogMessage =
       readonly id: number;
       readonly command?: Uint8Array;
     }
-  /** The answer of the leader. */
+  /** The leader's response to a forwarded request. */
   | { readonly type: 'answer'; readonly life: number; readonly id: number; readonly outcome: Outcome }
-  /** The leader of `bal` is about to stop: the receiver begins a ballot at once. */
+  /** Leadership transfer (Raft's TimeoutNow): the leader of `bal` tells the receiver to start a ballot immediately. */
   | { readonly type: 'lead'; readonly bal: number };
 
 export type { NodeId };

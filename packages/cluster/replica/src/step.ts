@@ -1,41 +1,41 @@
 import type { Batch, LogMessage, NodeId, Outcome } from './message.js';
 
-/** An event that a member of the log reacts to. `chance` is a random number from 0 up to 1 (excluded). */
+/** An input to a member of the log. `chance` is a random number in [0, 1). */
 export type LogInput =
   | { readonly type: 'message'; readonly from: NodeId; readonly message: LogMessage }
-  /** A fixed time has gone by. All waiting times are counted in ticks, so no clock can mislead the member. */
+  /** A fixed interval has passed. All timeouts are counted in ticks, so clock jumps cannot affect the member. */
   | { readonly type: 'tick'; readonly chance: number }
-  /** Some milliseconds have gone by since the effect `remind`: much less than a tick. */
+  /** The timer requested by the `remind` effect has fired. It is much shorter than a tick. */
   | { readonly type: 'reminded' }
-  /** A client of this node wants a command executed. `id` is new, and higher than all before. */
+  /** A local client submits a command. `id` must be higher than all earlier IDs. */
   | {
       readonly type: 'propose';
       readonly id: number;
       readonly command: Uint8Array;
-      /** The log ends behind it, and the command names the members that go on. Only a leader takes it. */
+      /** The command ends the log and describes the next configuration. Only the leader accepts it. */
       readonly ends?: true;
     }
-  /** A client of this node wants to know from which index on a read is current. */
+  /** A local client requests a read barrier (ReadIndex): the index from which a read is linearizable. */
   | { readonly type: 'barrier'; readonly id: number }
-  /** This node has a durable snapshot of the first `slot` slots, which have `index` commands. */
+  /** A local snapshot of the first `slot` slots, which contain `index` commands, is durable. */
   | { readonly type: 'snapshot'; readonly slot: number; readonly index: number }
-  /** This node has received the snapshot of another one, and it is durable. */
+  /** A snapshot received from another member is durable. */
   | { readonly type: 'install'; readonly slot: number; readonly index: number }
   /**
-   * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host repeats it as long
-   * as it makes progress: otherwise its disk counts as hung after `outcome` ticks.
+   * Backpressure from the host. While it is on, this member neither proposes nor accepts batches. The host repeats it
+   * as long as it makes progress: otherwise the disk counts as stalled after `outcome` ticks.
    */
   | { readonly type: 'throttle'; readonly isOn: boolean }
-  /** This node is about to stop: if it leads, this member is to begin a ballot at once. */
+  /** If this member is the leader, it transfers leadership to `to`, for example before a shutdown. */
   | { readonly type: 'hand-over'; readonly to: NodeId }
-  /** Nobody leads yet, and this node is to begin: others need not be asked whether they hear of a leader. */
+  /** Starts an election without a pre-vote, in a log that has never had a leader. */
   | { readonly type: 'lead' };
 
-/** A fact that a member must not forget. The ledger keeps records in the order in which it gets them. */
+/** State that must survive a crash. The host appends records to its write-ahead log (WAL) in order. */
 export type LogRecord =
-  /** The member takes part in no ballot below this one. */
+  /** The member has promised not to vote in a lower ballot. */
   | { readonly type: 'promise'; readonly bal: number }
-  /** It has voted, which is a promise too. It knew then that all slots up to `chosen` were chosen. */
+  /** A vote, which also counts as a promise. All slots up to `chosen` were known to be chosen at the time. */
   | {
       readonly type: 'vote';
       readonly bal: number;
@@ -43,10 +43,10 @@ export type LogRecord =
       readonly batch: Batch;
       readonly chosen: number;
     }
-  /** It has executed a batch that it had not voted for. */
+  /** The member executed a batch that it had not voted for. */
   | { readonly type: 'learned'; readonly slot: number; readonly batch: Batch };
 
-/** A step of ReplicatedLog.tla, with its parameters under the names of the module. */
+/** An action of ReplicatedLog.tla, with the module's parameter names. */
 export type LogAction =
   | { readonly action: 'Phase1a'; readonly params: { readonly b: number } }
   | { readonly action: 'Phase1b'; readonly params: { readonly a: NodeId; readonly b: number } }
@@ -64,45 +64,45 @@ export type LogAction =
     }
   | { readonly action: 'Snapshot' | 'Install'; readonly params: { readonly a: NodeId; readonly s: number } };
 
-/** A request of a member to its host. */
+/** An effect that the host must carry out. */
 export type LogEffect =
-  /** Write this step to the trace, before any later effect takes place. */
+  /** Record this action in the trace before any later effect runs. */
   | ({ readonly type: 'action' } & LogAction)
-  /** Send a message. One to the member itself comes back as an input. */
+  /** Send a message. A message to the member itself must come back as an input. */
   | { readonly type: 'send'; readonly to: NodeId; readonly message: LogMessage }
-  /** Give the program the commands of a slot. The first of them has this index. */
+  /** Apply the commands of a slot. `index` is the log index of the first one. */
   | { readonly type: 'execute'; readonly slot: number; readonly index: number; readonly batch: Batch }
   /**
-   * The log has ended with this slot, after so many commands. `next` names the members that go on. This member still helps
-   * the others to learn of it.
+   * The log has ended at this slot, after `index` commands. `next` describes the next configuration. This member still
+   * serves lagging members, so that they learn of the end.
    */
   | { readonly type: 'end'; readonly slot: number; readonly index: number; readonly next: Uint8Array }
-  /** Give the program the snapshot of the first `slot` slots, in the place of their commands. */
+  /** Restore the application from the snapshot of the first `slot` slots, instead of applying their commands. */
   | { readonly type: 'restore'; readonly slot: number; readonly index: number }
   /**
-   * Send this node's latest snapshot to another one, which is behind it. It asks again while it waits: if the
-   * snapshot is under way already, there is nothing to do.
+   * Send the latest snapshot to a lagging member. That member repeats its request while it waits, so ignore this effect
+   * if a transfer is in progress.
    */
   | { readonly type: 'send-snapshot'; readonly to: NodeId }
   /**
-   * Give the input `reminded` after some milliseconds: by then, an answer is late. A host may leave this out; then the
-   * member notices it a tick or two later.
+   * Deliver the input `reminded` after a few milliseconds, so that the leader detects slow followers. This is optional:
+   * without it, the leader notices a tick or two later.
    */
   | { readonly type: 'remind' }
-  /** Answer a client. For a barrier, `executed` has the index from which a read is current. */
+  /** Respond to a client. For a barrier, `executed` carries the index from which a read is linearizable. */
   | { readonly type: 'answer'; readonly id: number; readonly outcome: Outcome }
-  /** The member follows this leader from now on; none if it knows of none. */
+  /** The leader has changed. `leader` is undefined if none is known. */
   | { readonly type: 'leader'; readonly leader: NodeId | undefined; readonly bal: number };
 
 /**
- * The result of an input.
+ * The output of a step. The host carries it out in this order:
  *
- * 1. The effects of `atOnce` take place at once, in their order.
- * 2. The records go to the ledger, in their order.
- * 3. The effects of `afterSync` take place in their order, once these records **and all earlier ones** are durable.
+ * 1. Run the effects in `atOnce` immediately, in order.
+ * 2. Append `records` to the WAL, in order.
+ * 3. Run the effects in `afterSync`, in order, once these records **and all earlier ones** are durable.
  *
- * So a leader asks for votes while its own disk writes, and nobody says anything that a crash could make
- * untrue. If `afterSync` is empty, the records need no sync of their own.
+ * The leader therefore collects votes while its own disk writes, and no member sends a message that depends on state it
+ * could lose in a crash. If `afterSync` is empty, the records need no separate sync.
  */
 export interface LogStep {
   readonly atOnce: readonly LogEffect[];

@@ -14,87 +14,87 @@ import {
 } from '@synod/replica';
 
 /** A snapshot: the commands of the first slots. */
-export interface State {
+export interface Snapshot {
   readonly slot: number;
   readonly index: number;
   readonly commands: readonly string[];
 }
 
-/** Everything that a host does to the world. */
-export interface Surroundings {
+/** The host's connection to the simulation. */
+export interface Environment {
   readonly options: Omit<ReplicaOptions, 'id' | 'life'>;
-  act(action: LogAction): void;
+  trace(action: LogAction): void;
   send(from: Host, effect: LogEffect & { readonly type: 'send' | 'send-snapshot' }): void;
-  answer(effect: LogEffect & { readonly type: 'answer' }): void;
+  respond(effect: LogEffect & { readonly type: 'answer' }): void;
 }
 
-/** A process with its disk, of which everything after the last sync may be lost. */
+/** A process and its disk, which may lose any write since the last sync. */
 export class Host {
   replica: Replica | undefined;
-  snapshot: State | undefined;
-  /** Whether the member wants to know that some milliseconds have gone by. */
-  isReminded = false;
-  /** The commands that the program has executed, in memory. */
+  snapshot: Snapshot | undefined;
+  /** Whether the member has armed its slow-peer timer. */
+  isTimerArmed = false;
+  /** The application state: the commands applied so far. */
   commands: string[] = [];
-  private ledger: LogRecord[] = [];
-  /** A new piece of the ledger, which takes the place of the older ones when it is durable. */
-  private piece: LogRecord[] | undefined;
-  private saving: { readonly state: State; readonly type: 'snapshot' | 'install' } | undefined;
-  /** The numbers of records given to the disk, and of durable ones, since the start. */
+  private wal: LogRecord[] = [];
+  /** A new WAL segment, which replaces the older ones once it is durable. */
+  private segment: LogRecord[] | undefined;
+  private saving: { readonly state: Snapshot; readonly type: 'snapshot' | 'install' } | undefined;
+  /** The number of records written since startup, and of durable ones. */
   private written = 0;
   private durable = 0;
   private waiting: { readonly after: number; readonly effect: LogEffect }[] = [];
-  private readonly trail: LogTrail = newLogTrail();
+  private readonly summary: LogTrail = newLogTrail();
   readonly id: string;
-  private readonly around: Surroundings;
+  private readonly environment: Environment;
 
-  constructor(id: string, around: Surroundings) {
+  constructor(id: string, environment: Environment) {
     this.id = id;
-    this.around = around;
+    this.environment = environment;
   }
 
   start(life: number): void {
-    const { id, ledger: records, snapshot, trail } = this;
-    const { options } = this.around;
-    for (const step of swallowedActions(trail, records, id, options.cluster)) this.act(step);
+    const { id, wal: records, snapshot, summary } = this;
+    const { options } = this.environment;
+    for (const step of swallowedActions(summary, records, id, options.cluster)) this.trace(step);
     this.commands = [];
-    const recovered = { snapshot, records, traced: trail.executed, tracedBase: trail.base };
+    const recovered = { snapshot, records, traced: summary.executed, tracedBase: summary.base };
     const { replica, start } = openReplica({ ...options, id, life }, recovered);
     this.replica = replica;
     this.apply(start);
   }
 
-  take(input: LogInput): void {
+  step(input: LogInput): void {
     if (this.replica !== undefined) this.apply(this.replica.step(input));
   }
 
   private apply({ atOnce, records, afterSync }: LogStep): void {
-    for (const effect of atOnce) this.happen(effect);
-    this.ledger.push(...records);
-    this.piece?.push(...records);
+    for (const effect of atOnce) this.runEffect(effect);
+    this.wal.push(...records);
+    this.segment?.push(...records);
     this.written += records.length;
     for (const effect of afterSync) this.waiting.push({ after: this.written, effect });
     this.release();
   }
 
-  private release(most = Infinity): void {
-    for (let count = 0; count < most; count += 1) {
+  private release(max = Infinity): void {
+    for (let count = 0; count < max; count += 1) {
       const [next] = this.waiting;
       if (next === undefined || next.after > this.durable) return;
       this.waiting.shift();
-      this.happen(next.effect);
+      this.runEffect(next.effect);
     }
   }
 
-  private happen(effect: LogEffect): void {
+  private runEffect(effect: LogEffect): void {
     switch (effect.type) {
       case 'action':
-        return this.act(effect);
+        return this.trace(effect);
       case 'send':
-        if (effect.to !== this.id) return this.around.send(this, effect);
-        return this.take({ type: 'message', from: this.id, message: effect.message });
+        if (effect.to !== this.id) return this.environment.send(this, effect);
+        return this.step({ type: 'message', from: this.id, message: effect.message });
       case 'send-snapshot':
-        return this.around.send(this, effect);
+        return this.environment.send(this, effect);
       case 'execute':
         if (effect.index !== this.commands.length + 1) throw new Error(`${this.id} leaves out commands`);
         this.commands.push(...effect.batch.commands.map((command) => new TextDecoder().decode(command)));
@@ -104,63 +104,63 @@ export class Host {
         if (effect.index !== this.commands.length) throw new Error(`${this.id} restores another state`);
         return;
       case 'answer':
-        return this.around.answer(effect);
+        return this.environment.respond(effect);
       case 'remind':
-        this.isReminded = true;
+        this.isTimerArmed = true;
         return;
       case 'end':
       case 'leader':
     }
   }
 
-  private act({ action, params }: LogAction): void {
+  private trace({ action, params }: LogAction): void {
     const step = { action, params } as LogAction;
-    followLogTrail(this.trail, step);
-    this.around.act(step);
+    followLogTrail(this.summary, step);
+    this.environment.trace(step);
   }
 
-  /** The program's state is written down. It counts after the next sync. */
-  save(): void {
+  /** Takes a snapshot, which becomes durable at the next sync. */
+  takeSnapshot(): void {
     if (this.replica === undefined) return;
     const { slot, index } = this.replica.status;
     if (slot <= (this.snapshot?.slot ?? 0) || this.saving !== undefined) return;
     this.saving = { type: 'snapshot', state: { slot, index, commands: [...this.commands] } };
   }
 
-  /** The state of another node arrives. */
-  receive(state: State): void {
+  /** Receives another member's snapshot. */
+  receive(state: Snapshot): void {
     if (this.replica === undefined || this.saving !== undefined) return;
     if (state.slot > (this.snapshot?.slot ?? 0)) this.saving = { type: 'install', state };
   }
 
   sync(): void {
     this.durable = this.written;
-    if (this.piece !== undefined) this.ledger = this.piece;
-    this.piece = undefined;
+    if (this.segment !== undefined) this.wal = this.segment;
+    this.segment = undefined;
     const { saving } = this;
     this.saving = undefined;
     if (saving !== undefined) this.snapshot = saving.state;
     this.release();
     if (saving === undefined || this.replica === undefined) return;
     const { type, state } = saving;
-    this.take({ type, slot: state.slot, index: state.index });
-    this.piece = [...this.replica.checkpoint()];
-    this.written += this.piece.length;
+    this.step({ type, slot: state.slot, index: state.index });
+    this.segment = [...this.replica.checkpoint()];
+    this.written += this.segment.length;
   }
 
-  /** Crashes at some point between a step and the end of its effects. */
-  crash(chance: () => number): void {
+  /** Crashes at a random point between a step and the last of its effects. */
+  crash(random: () => number): void {
     let lost = this.written - this.durable;
-    if (this.piece === undefined) {
-      const kept = Math.floor(chance() * (lost + 1));
-      lost -= kept;
-      this.durable += kept;
-      this.ledger.length -= lost;
-      this.release(Math.floor(chance() * (this.waiting.length + 1)));
+    if (this.segment === undefined) {
+      const survived = Math.floor(random() * (lost + 1));
+      lost -= survived;
+      this.durable += survived;
+      this.wal.length -= lost;
+      this.release(Math.floor(random() * (this.waiting.length + 1)));
     }
     this.replica = undefined;
     this.waiting = [];
-    this.piece = undefined;
+    this.segment = undefined;
     this.saving = undefined;
     this.written = 0;
     this.durable = 0;

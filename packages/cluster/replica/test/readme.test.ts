@@ -4,12 +4,12 @@ import { run } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example in the README is the one that is tested here', () => {
+test('the README contains the tested example', () => {
   const example = /```ts\n(.*?)```/su.exec(text('../README.md'))?.[1];
   expect(example).toBe(text('readme-example.ts'));
 });
 
-test('it does what the README says', () => {
-  const story = run('x = 1', 'y = 2').join('\n');
-  expect(/```text\n(.*?)\n```/su.exec(text('../README.md'))?.[1]).toBe(story);
+test('the example prints what the README shows', () => {
+  const output = run('x = 1', 'y = 2').join('\n');
+  expect(/```text\n(.*?)\n```/su.exec(text('../README.md'))?.[1]).toBe(output);
 });

@@ -1,32 +1,32 @@
-import type { Cluster } from './paxos-cluster.js';
-import type { NodeId } from './paxos-message.js';
+import type { Cluster } from './cluster.js';
+import type { NodeId } from './message.js';
 
 /**
- * The lowest ballot of a proposer above another ballot. Proposer i of N has the ballots i, i+N, i+2N, …: two
- * proposers never have the same ballot, so no two values are sent in one (Paxos!Phase2a).
+ * The proposer's lowest ballot above `above`. Proposer i of N owns the ballots i, i+N, i+2N, …, so no two proposers
+ * share a ballot, and no ballot has two values (Paxos!Phase2a).
  *
- * @param above -1 to get the first ballot
- * @returns undefined if the cluster has no such proposer, or no ballot that high: the last is below 2^53
+ * @param above -1 for the first ballot
+ * @returns undefined if the cluster has no such proposer or no such ballot; all ballots are below 2^53
  */
 export function nextBallot(
   { proposers, lastBallot = Infinity }: Cluster,
   proposer: NodeId,
   above: number,
 ): number | undefined {
-  const slice = proposers.indexOf(proposer);
-  if (slice === -1) return undefined;
-  const turns = Math.floor((above - slice) / proposers.length) + 1;
-  const ballot = slice + turns * proposers.length;
+  const offset = proposers.indexOf(proposer);
+  if (offset === -1) return undefined;
+  const rounds = Math.floor((above - offset) / proposers.length) + 1;
+  const ballot = offset + rounds * proposers.length;
   return ballot <= lastBallot && Number.isSafeInteger(ballot) ? ballot : undefined;
 }
 
-/** A node takes a larger jump between ballots for a mistake. While it is away, others begin far fewer. */
+/** The maximum plausible jump between ballots. Far fewer ballots are started while a node is down. */
 export const longestLeap: number = 2 ** 20;
 
 /**
- * Whether a ballot is so far above another that it is taken for a mistake. If nodes followed such a leap, one
- * message could use up all ballots, and nothing could be chosen any more. If the ballot is not a mistake, its
- * proposer brings the acceptor up to it (`lift`).
+ * Whether `ballot` is implausibly far above another ballot. If nodes followed such a jump, one message could exhaust
+ * the ballots, and nothing could be chosen afterwards. If the ballot is legitimate, its proposer raises the acceptor to
+ * it through intermediate ballots.
  */
 export function isFar(ballot: number, above: number): boolean {
   return ballot - Math.max(above, 0) > longestLeap;

@@ -1,8 +1,8 @@
-import type { Message, Message1a, Message1b, Message2a, Message2b, NodeId } from './paxos-message.js';
+import type { Message, Message1a, Message1b, Message2a, Message2b, NodeId } from './message.js';
 
 /**
- * A step of Paxos.tla that a role takes: the action's name, its parameters under the names of the module, and
- * the message that it sends. All other changes follow from the message: see `refinement/`.
+ * An action of Paxos.tla that a role takes: its name, its parameters under the module's names, and the message that it
+ * sends. All other state changes follow from the message: see `refinement.ts`.
  */
 export type Action =
   | Act<'Phase1a', { readonly b: number }, Message1a>
@@ -16,19 +16,18 @@ interface Act<Name, Params, Sent> {
   readonly sent: Sent;
 }
 
-/** A fact that a node must not forget. The ledger keeps records in the order in which it gets them. */
+/** State that must survive a crash. The host appends records in order to the ledger, the node's write-ahead log. */
 export type LedgerRecord =
-  /** An acceptor takes part in no ballot below this one. */
+  /** The acceptor has promised not to vote in a lower ballot. */
   | { readonly type: 'promise'; readonly bal: number }
-  /** An acceptor has voted. This is a promise for the ballot too. */
+  /** The acceptor has voted, which also counts as a promise. */
   | { readonly type: 'vote'; readonly bal: number; readonly val: string }
-  /** A proposer has begun this ballot and may have sent a value in it: it never begins it again. */
+  /** The proposer has started this ballot and may have proposed a value in it, so it must never reuse it. */
   | { readonly type: 'ballot'; readonly bal: number };
 
 /**
- * A timer that a role has asked for. Old timers are not cancelled: the role knows which one it waits for.
- * When a node starts again it has no timers and numbers new ones from the start, so those from before must be
- * dropped.
+ * A timer that a role has requested. Timers are never cancelled: the role ignores all but the latest. Timer IDs start
+ * over after a restart, so the host must drop the timers from before it.
  */
 export interface Timer {
   readonly of: 'proposer' | 'learner';
@@ -36,30 +35,26 @@ export interface Timer {
 }
 
 /**
- * A request of a role to its host. Effects take place in their order, those of one step before those of the
- * next, and **none before every earlier `persist` is durable**. So a node says nothing that a crash could
- * make untrue.
+ * An effect that the host must carry out. Effects run in order, also across steps, and **each waits until all earlier
+ * `persist` effects are durable**. A node therefore never sends a message that depends on state it could lose in a
+ * crash.
  */
 export type Effect =
-  /** Write this record to the ledger, where a crash cannot take it away. */
+  /** Append this record to the ledger and make it durable. */
   | { readonly type: 'persist'; readonly record: LedgerRecord }
-  /** Write this step of Paxos.tla to the trace. Each step of a role has at most one. */
+  /** Record this action of Paxos.tla in the trace. A step has at most one. */
   | ({ readonly type: 'action' } & Action)
   | { readonly type: 'send'; readonly to: NodeId; readonly message: Message }
-  /** Give the role a `timeout` with this timer after so many milliseconds. */
+  /** Deliver a `timeout` input with this timer after `delay` milliseconds. */
   | { readonly type: 'timer'; readonly timer: Timer; readonly delay: number }
-  /** A learner knows that this value is chosen. It says so once in its life. */
+  /** The learner has learned that this value is chosen. Emitted at most once between restarts. */
   | { readonly type: 'learned'; readonly bal: number; readonly val: string }
-  /** The answer to a learner's question: no value was chosen in a ballot below `bal`. */
+  /** The result of a learner's query: no value was chosen in a ballot below `bal`. */
   | { readonly type: 'undecided'; readonly bal: number }
-  /**
-   * A proposer has no ballot left that a quorum would take part in. It cannot have its client's value chosen.
-   */
+  /** The proposer has no ballot left that a quorum would promise, so it cannot get a value chosen. */
   | { readonly type: 'exhausted' };
 
-/**
- * An event that a role reacts to. `chance` is a random number from 0 up to 1 (excluded), drawn by the host.
- */
+/** An input to a role. `chance` is a random number in [0, 1), drawn by the host. */
 export type Input =
   | {
       readonly type: 'message';
@@ -68,11 +63,11 @@ export type Input =
       readonly chance: number;
     }
   | { readonly type: 'timeout'; readonly timer: Timer; readonly chance: number }
-  /** A client proposes this value. A learner prepares to be asked for the chosen one. */
+  /** A client proposes this value. A learner starts waiting for the chosen one. */
   | { readonly type: 'propose'; readonly value: string; readonly chance: number }
-  /** A client asks a learner for the chosen value. */
+  /** A client queries a learner for the chosen value. */
   | { readonly type: 'query'; readonly chance: number }
-  /** The learner of a proposer's own node knows the chosen value. */
+  /** The learner on the proposer's node has learned the chosen value. */
   | { readonly type: 'decided'; readonly val: string; readonly chance: number };
 
 /** The result of an input. */
@@ -81,18 +76,16 @@ export interface Step<S> {
   readonly effects: readonly Effect[];
 }
 
-/** A pure state machine: it uses no clock, no random numbers, no input and no output. */
+/** A pure state machine: it uses no clock, randomness or I/O. */
 export interface Role<S> {
   readonly initial: S;
   step(state: S, input: Input): Step<S>;
-  /**
-   * Adds a record of the ledger to the state when a node starts again: `records.reduce(restore, initial)`.
-   */
+  /** Replays one ledger record after a restart: `records.reduce(restore, initial)`. */
   restore(state: S, record: LedgerRecord): S;
 }
 
-/** The end of a step after which a role waits: the new timer takes the place of all earlier ones. */
-export function waiting<S extends { readonly timer: number }>(
+/** Ends a step by setting a timer, which supersedes all earlier ones. */
+export function withTimer<S extends { readonly timer: number }>(
   of: Timer['of'],
   state: S,
   effects: readonly Effect[],

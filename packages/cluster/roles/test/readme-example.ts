@@ -1,33 +1,33 @@
 import { clusterOf, clusterProblems, effectQueue, type Input, type LedgerRecord, node } from '@synod/roles';
 
-/** Three nodes, each of them proposer, acceptor and learner; any two of them are a quorum. */
+/** Three nodes, each of which is proposer, acceptor and learner. Any two form a quorum. */
 const cluster = clusterOf(['a1', 'a2', 'a3']);
 
-/** Lets nodes propose values, delivers all messages in the order in which they were sent, and tells what came of it. */
+/** Proposes values, delivers all messages in order, and returns what happened. */
 export function choose(proposals: Readonly<Record<string, string>>): readonly string[] {
   const [problem] = clusterProblems(cluster);
   if (problem !== undefined) throw new Error(problem);
   const hosts = new Map(cluster.learners.map((id) => [id, start(id)]));
-  const arriving = Object.entries(proposals).map(([to, value]) => ({
+  const inFlight = Object.entries(proposals).map(([to, value]) => ({
     to,
     input: { type: 'propose', value, chance: 0 } as Input,
   }));
-  const story: string[] = [];
-  for (const { to, input } of arriving) {
+  const output: string[] = [];
+  for (const { to, input } of inFlight) {
     for (const effect of hosts.get(to)?.take(input) ?? []) {
-      if (effect.type === 'action') story.push(`${to}: ${effect.action} in ballot ${effect.sent.bal}`);
-      if (effect.type === 'learned') story.push(`${to}: ${effect.val} is chosen`);
+      if (effect.type === 'action') output.push(`${to}: ${effect.action} in ballot ${effect.sent.bal}`);
+      if (effect.type === 'learned') output.push(`${to}: ${effect.val} is chosen`);
       if (effect.type === 'send') {
         const { to: other, message } = effect;
-        arriving.push({ to: other, input: { type: 'message', from: to, message, chance: 0 } });
+        inFlight.push({ to: other, input: { type: 'message', from: to, message, chance: 0 } });
       }
-      // Timers are left out: no message is lost here.
+      // Timers are ignored, because no message is lost here.
     }
   }
-  return story;
+  return output;
 }
 
-/** A node whose ledger is an array: durable at once, for as long as the process lives. */
+/** A node whose ledger is an in-memory array, so every record counts as durable immediately. */
 function start(id: string) {
   const role = node(id, cluster);
   const ledger: LedgerRecord[] = [];

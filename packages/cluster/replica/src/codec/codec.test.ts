@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Batch, type LogMessage, noop } from '../message.js';
 import type { LogRecord } from '../step.js';
-import { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './log-codec.js';
-import { CodecError } from './record-bytes.js';
+import { CodecError } from './bytes.js';
+import { decodeMessage, decodeRecord, encodeMessage, encodeRecord } from './codec.js';
 
-/** Numbers of every length, and those at which the length changes. */
+/** Numbers of every encoded length, including the boundaries between lengths. */
 const number = fc.oneof(
   fc.nat(300),
   fc.integer({ min: 1, max: 7 }).chain((at) => fc.constantFrom(128 ** at - 1, 128 ** at)),
@@ -25,7 +25,7 @@ const outcome = fc.oneof(
   fc.record({ type: fc.constantFrom('not-executed' as const, 'unknown' as const) }),
 );
 
-/** An arbitrary for each kind, so that a new kind without one does not compile. */
+/** One arbitrary per type, so that a new type without one fails to compile. */
 const records: { readonly [T in LogRecord['type']]: fc.Arbitrary<LogRecord & { type: T }> } = {
   promise: fc.record({ type: fc.constant('promise'), bal: ballot }),
   vote: fc.record({ type: fc.constant('vote'), bal: number, slot, batch, chosen: number }),
@@ -61,12 +61,12 @@ const messages: { readonly [T in LogMessage['type']]: fc.Arbitrary<LogMessage & 
   lead: fc.record({ type: fc.constant('lead'), bal: number }),
 };
 
-const isSame = (one: Uint8Array, other: Uint8Array): boolean => Buffer.compare(one, other) === 0;
+const isSame = (a: Uint8Array, b: Uint8Array): boolean => Buffer.compare(a, b) === 0;
 
 describe.each([
   ['record', fc.oneof(...Object.values(records)), encodeRecord, decodeRecord] as const,
   ['message', fc.oneof(...Object.values(messages)), encodeMessage, decodeMessage] as const,
-])('the bytes of a %s', (_, all, encodeAny, decode) => {
+])('the %s encoding', (_, all, encodeAny, decode) => {
   const encode = encodeAny as (value: LogRecord | LogMessage) => Uint8Array;
   const read = (bytes: Uint8Array): LogRecord | LogMessage | CodecError => {
     try {
@@ -77,7 +77,7 @@ describe.each([
     }
   };
 
-  it('give it back', () => {
+  it('round-trips', () => {
     fc.assert(
       fc.property(all, (value) => {
         expect(decode(encode(value))).toEqual(value);
@@ -86,50 +86,51 @@ describe.each([
     );
   });
 
-  it('are refused when they are cut short or go on', () => {
-    const refused = (bytes: Uint8Array): void => expect(read(bytes)).toMatchObject({ code: 'malformed' });
+  it('rejects truncated input and trailing bytes', () => {
+    const expectMalformed = (bytes: Uint8Array): void =>
+      expect(read(bytes)).toMatchObject({ code: 'malformed' });
     fc.assert(
       fc.property(all, fc.nat(), (value, cut) => {
         const bytes = encode(value);
-        refused(bytes.subarray(0, cut % bytes.length));
-        refused(Uint8Array.of(...bytes, 0));
+        expectMalformed(bytes.subarray(0, cut % bytes.length));
+        expectMalformed(Uint8Array.of(...bytes, 0));
       }),
     );
   });
 
-  it('mean one thing each: other bytes are refused, or are those of another one', () => {
+  it('is canonical: altered bytes are rejected, or are the encoding of another value', () => {
     fc.assert(
-      fc.property(all, fc.nat(), fc.nat(255), (value, place, byte) => {
+      fc.property(all, fc.nat(), fc.nat(255), (value, position, byte) => {
         const bytes = encode(value).slice();
-        bytes[place % bytes.length] = byte;
-        const found = read(bytes);
-        expect(found instanceof CodecError || isSame(encode(found), bytes)).toBe(true);
+        bytes[position % bytes.length] = byte;
+        const decoded = read(bytes);
+        expect(decoded instanceof CodecError || isSame(encode(decoded), bytes)).toBe(true);
       }),
       { numRuns: 200 },
     );
   });
 
-  it('of a kind that a later program has are told from wrong ones', () => {
+  it('distinguishes an unknown kind from malformed input', () => {
     expect(() => decode(Uint8Array.of(99, 1, 2))).toThrow(
       expect.objectContaining({ code: 'unknown-kind', message: expect.stringContaining('kind 99') }),
     );
   });
 });
 
-describe('a codec', () => {
-  it('takes no memory for items that are announced and not there', () => {
+describe('the codec', () => {
+  it('does not allocate for a list length that exceeds the input', () => {
     // 2^40 votes, in a message of ten bytes.
     const bytes = Uint8Array.of(2, 0, 0, 128, 128, 128, 128, 128, 32, 0);
     expect(() => decodeMessage(bytes)).toThrow('too short for a list of 1099511627776');
   });
 
-  it('writes no number that it could not read', () => {
+  it('refuses to encode a number that it could not decode', () => {
     for (const bal of [0.5, -1, Number.NaN, 2 ** 53]) {
       expect(() => encodeMessage({ type: '2b', bal, slot: 1 })).toThrow(RangeError);
     }
   });
 
-  it('copies no command that it reads', () => {
+  it('decodes commands without copying them', () => {
     const bytes = encodeRecord({
       type: 'learned',
       slot: 1,

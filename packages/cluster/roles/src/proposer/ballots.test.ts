@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { defaultTiming } from '../paxos-cluster.js';
+import { defaultTiming } from '../cluster.js';
 import { backoffDelay } from './ballots.js';
 
 const timing = { ...defaultTiming, backoff: { least: 10, most: 70 } };
@@ -13,14 +13,14 @@ it.each([
   [2, 0.5, 25],
   [3, 0.999, 69],
   [10_000, 0.999, 69],
-])('after %i failed ballots and the draw %f it is %i ms', (attempts, chance, delay) => {
-  expect(backoffDelay(timing, attempts, chance)).toBe(delay);
+])('the backoff after %i failed ballots with the random number %f is %i ms', (attempts, random, delay) => {
+  expect(backoffDelay(timing, attempts, random)).toBe(delay);
 });
 
-it('is never shorter than the least, nor longer than the most', () => {
-  const chance = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
+it('the backoff stays within its bounds', () => {
+  const random = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
   fc.assert(
-    fc.property(fc.nat(), chance, (attempts, drawn) => {
+    fc.property(fc.nat(), random, (attempts, drawn) => {
       const delay = backoffDelay(timing, attempts, drawn);
       expect(delay).toBeGreaterThanOrEqual(10);
       expect(delay).toBeLessThanOrEqual(70);
@@ -28,7 +28,7 @@ it('is never shorter than the least, nor longer than the most', () => {
   );
 });
 
-it('is the same for all where the least is the most', () => {
-  const even = { ...timing, backoff: { least: 10, most: 10 } };
-  expect([0, 0.3, 0.999].map((chance) => backoffDelay(even, 5, chance))).toEqual([10, 10, 10]);
+it('the backoff has no jitter if both bounds are equal', () => {
+  const fixed = { ...timing, backoff: { least: 10, most: 10 } };
+  expect([0, 0.3, 0.999].map((random) => backoffDelay(fixed, 5, random))).toEqual([10, 10, 10]);
 });

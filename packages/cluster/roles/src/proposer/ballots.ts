@@ -1,16 +1,15 @@
 import { isFar, longestLeap, nextBallot } from '../ballot.js';
-import type { Timing } from '../paxos-cluster.js';
-import type { Message, Message1a, NodeId, Rejection } from '../paxos-message.js';
-import { type Effect, type Step, sendTo, waiting } from '../role.js';
-import type { ProposerContext, ProposerState } from './proposer-state.js';
+import type { Timing } from '../cluster.js';
+import type { Message, Message1a, NodeId, Rejection } from '../message.js';
+import { type Effect, type Step, sendTo, withTimer } from '../role.js';
+import type { ProposerContext, ProposerState } from './state.js';
 
 /**
- * Begins the proposer's next ballot above all that it has heard of. The ballot is in the ledger before
- * anybody hears of it.
+ * Starts the proposer's next ballot above all that it has seen. The ballot is durable before any 1a is sent.
  *
  * @spec Paxos!Phase1a
  */
-export function begin(context: ProposerContext, state: ProposerState): Step<ProposerState> {
+export function startBallot(context: ProposerContext, state: ProposerState): Step<ProposerState> {
   const { id, cluster } = context;
   const bal = hasQuorum(context, state)
     ? nextBallot(cluster, id, Math.max(state.ballot, state.highest))
@@ -23,70 +22,69 @@ export function begin(context: ProposerContext, state: ProposerState): Step<Prop
     ...sendTo(cluster.acceptors, message),
   ];
   const phase = { type: 'preparing', promises: new Map(), asked: 1 } as const;
-  return waiting('proposer', { ...state, ballot: bal, phase }, effects, cluster.timing.retry);
+  return withTimer('proposer', { ...state, ballot: bal, phase }, effects, cluster.timing.retry);
 }
 
-/** Whether the acceptors that can still take part in another ballot include a quorum. */
+/** Whether the acceptors that can still promise a new ballot include a quorum. */
 function hasQuorum({ cluster, quorums }: ProposerContext, { lost }: ProposerState): boolean {
   return lost === undefined || quorums.isQuorum(new Set(cluster.acceptors.filter((id) => !lost.has(id))));
 }
 
-/**
- * Stops beginning ballots. If the cluster has a last ballot, its model ends here; otherwise ballots were used
- * up by mistake.
- */
+/** Stops starting ballots. That is expected if the cluster has a last ballot; otherwise a fault has exhausted them. */
 function stop({ cluster }: ProposerContext, state: ProposerState): Step<ProposerState> {
   const effects = cluster.lastBallot === undefined ? [{ type: 'exhausted' } as const] : [];
   return { state: { ...state, phase: { type: 'idle' } }, effects };
 }
 
-/** Asks again because time is up, or tries another ballot after some attempts in vain. */
-export function tryAgain(
+/** Handles a timeout: retransmits, abandons the ballot after too many attempts, or ends the backoff. */
+export function handleTimeout(
   context: ProposerContext,
   state: ProposerState,
-  chance: number,
+  random: number,
 ): Step<ProposerState> {
   const { phase, ballot: bal } = state;
-  if (phase.type === 'waiting') return begin(context, state);
+  if (phase.type === 'waiting') return startBallot(context, state);
   if (phase.type !== 'preparing' && phase.type !== 'proposing') return { state, effects: [] };
   const { acceptors, timing } = context.cluster;
-  // Each ballot gets more attempts than the last: otherwise all would fail if answers take longer than
-  // `retry`.
-  if (phase.asked >= timing.tries * (state.attempts + 1)) return wait(context, state, chance);
+  // Each ballot gets more attempts than the previous one. Otherwise all would fail if replies are slower than `retry`.
+  if (phase.asked >= timing.tries * (state.attempts + 1)) return backOff(context, state, random);
   const message: Message =
     phase.type === 'preparing' ? { type: '1a', bal } : { type: '2a', bal, val: phase.val };
-  const silent = acceptors.filter((acceptor) => phase.type === 'proposing' || !phase.promises.has(acceptor));
-  const asking = { ...state, phase: { ...phase, asked: phase.asked + 1 } };
-  return waiting('proposer', asking, sendTo(silent, message), timing.retry);
+  const recipients = acceptors.filter(
+    (acceptor) => phase.type === 'proposing' || !phase.promises.has(acceptor),
+  );
+  const next = { ...state, phase: { ...phase, asked: phase.asked + 1 } };
+  return withTimer('proposer', next, sendTo(recipients, message), timing.retry);
 }
 
 /**
- * Gives way to a higher ballot: its proposer leads until time is up. But a ballot that is far higher may be a
- * mistake of one acceptor, and the others may still be a quorum: then this ballot goes on, and the next one
- * leaps towards the high one.
+ * Backs off for a higher ballot, so that its proposer can finish. An implausibly high ballot may be the fault of one
+ * acceptor, and the others may still form a quorum. In that case the current ballot continues, and the next one jumps
+ * towards the high one.
  */
-export function yieldTo(
+export function handleRejection(
   context: ProposerContext,
   state: ProposerState,
   from: NodeId,
   { bal, maxBal }: Rejection,
-  chance: number,
+  random: number,
 ): Step<ProposerState> {
-  const busy = state.phase.type === 'preparing' || state.phase.type === 'proposing';
-  const current = busy && bal === state.ballot;
-  if (maxBal < bal) return current ? lift(context, state, from, maxBal) : { state, effects: [] };
+  const isActive = state.phase.type === 'preparing' || state.phase.type === 'proposing';
+  const isCurrentBallot = isActive && bal === state.ballot;
+  if (maxBal < bal)
+    return isCurrentBallot ? raiseAcceptorBallot(context, state, from, maxBal) : { state, effects: [] };
   if (isFar(maxBal, Math.max(state.ballot, state.highest))) {
-    return current ? passOver(context, state, from, maxBal) : { state, effects: [] };
+    return isCurrentBallot ? skipAcceptor(context, state, from, maxBal) : { state, effects: [] };
   }
-  const heard = { ...state, highest: Math.max(state.highest, maxBal) };
-  return current ? wait(context, heard, chance) : { state: heard, effects: [] };
+  const updated = { ...state, highest: Math.max(state.highest, maxBal) };
+  return isCurrentBallot ? backOff(context, updated, random) : { state: updated, effects: [] };
 }
 
 /**
- * Goes on without an acceptor that takes part in a ballot far above. If this proposer has no ballot above
- * that one, the acceptor is lost for good, and the proposer stops unless the others include a quorum.
+ * Continues without an acceptor whose ballot is implausibly high. If this proposer has no ballot above it, the acceptor
+ * is permanently lost, and the proposer stops unless the others include a quorum.
  */
-function passOver(
+function skipAcceptor(
   context: ProposerContext,
   state: ProposerState,
   acceptor: NodeId,
@@ -100,36 +98,36 @@ function passOver(
   return hasQuorum(context, without) ? { state: without, effects: [] } : stop(context, without);
 }
 
-/** Waits before the next ballot, longer after every failure. */
-function wait(
+/** Waits before the next ballot, longer after each failure. */
+function backOff(
   { cluster: { timing } }: ProposerContext,
   state: ProposerState,
-  chance: number,
+  random: number,
 ): Step<ProposerState> {
-  const after: ProposerState = { ...state, phase: { type: 'waiting' }, attempts: state.attempts + 1 };
-  return waiting('proposer', after, [], backoffDelay(timing, state.attempts, chance));
+  const next: ProposerState = { ...state, phase: { type: 'waiting' }, attempts: state.attempts + 1 };
+  return withTimer('proposer', next, [], backoffDelay(timing, state.attempts, random));
 }
 
 /**
- * Brings up an acceptor that takes the current ballot for a mistake because it has only taken part in far
- * lower ones. The proposer begins a ballot in between that the acceptor does believe, and again until the
- * acceptor is near enough. No promises are counted for these ballots, and no value is proposed in them.
+ * Raises an acceptor that rejects the current ballot as implausibly high. The proposer starts an intermediate ballot
+ * that the acceptor will promise, and repeats this until the acceptor is close enough. It counts no promises and
+ * proposes no value in these ballots.
  *
- * @param maxBal the ballot that the acceptor takes part in
+ * @param maxBal the acceptor's ballot
  * @spec Paxos!Phase1a
  */
-function lift(
+function raiseAcceptorBallot(
   { cluster: { proposers } }: ProposerContext,
   state: ProposerState,
   to: NodeId,
   maxBal: number,
 ): Step<ProposerState> {
   const { ballot } = state;
-  // The acceptor has been brought up in the meantime.
+  // The acceptor has been raised in the meantime.
   if (!isFar(ballot, maxBal)) return { state, effects: [] };
-  const slice = ballot % proposers.length;
-  const near = maxBal + longestLeap - slice;
-  const message = { type: '1a', bal: near - (near % proposers.length) + slice } as const;
+  const offset = ballot % proposers.length;
+  const limit = maxBal + longestLeap - offset;
+  const message = { type: '1a', bal: limit - (limit % proposers.length) + offset } as const;
   return {
     state,
     effects: [
@@ -140,11 +138,8 @@ function lift(
   };
 }
 
-/**
- * The time in milliseconds that a proposer waits before its next ballot: by chance, and longer after every
- * failure.
- */
-export function backoffDelay({ backoff: { least, most } }: Timing, attempts: number, chance: number): number {
-  const longest = Math.min(most, least * 2 ** Math.min(attempts, 30));
-  return least + Math.floor(chance * (longest - least));
+/** The delay in milliseconds before a proposer's next ballot: exponential backoff with jitter. */
+export function backoffDelay({ backoff: { least, most } }: Timing, attempts: number, random: number): number {
+  const upperBound = Math.min(most, least * 2 ** Math.min(attempts, 30));
+  return least + Math.floor(random * (upperBound - least));
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { from, play, propose, timeUp, told } from '../../test/play.js';
-import { acceptor } from '../acceptor/acceptor.js';
+import { formatEffects, from, propose, runInputs, timeout } from '../../test/inputs.js';
+import { acceptor } from '../acceptor.js';
 import { longestLeap } from '../ballot.js';
-import { type Cluster, clusterOf } from '../paxos-cluster.js';
-import type { Message } from '../paxos-message.js';
+import { type Cluster, clusterOf } from '../cluster.js';
+import type { Message } from '../message.js';
 import type { Input } from '../role.js';
 import { proposer } from './proposer.js';
-import type { Phase } from './proposer-state.js';
+import type { Phase } from './state.js';
 
 const five = clusterOf(['a1', 'a2', 'a3', 'a4', 'a5'], {
   timing: { retry: 200, tries: 2, backoff: { least: 50, most: 300 } },
@@ -21,11 +21,11 @@ const rejected = (bal: number, maxBal: number, chance = 0): Input =>
 const finish = (learner: string): Input => from(learner, { type: 'finish' });
 const decided: Input = { type: 'decided', val: 'K', chance: 0 };
 
-describe('a proposer whose client wants a value', () => {
-  it('begins a ballot of its slice: the record first, then the action, the questions, the timer', () => {
-    const { state, effects } = play(a2, propose('A'));
+describe("a proposer that receives a client's value", () => {
+  it('persists a ballot that it owns, then traces the action, sends 1a and sets a timer', () => {
+    const { state, effects } = runInputs(a2, propose('A'));
     expect(state).toMatchObject({ ballot: 1, value: 'A', phase: { type: 'preparing' } });
-    expect(told(effects)).toEqual([
+    expect(formatEffects(effects)).toEqual([
       'persist ballot 1',
       'Phase1a(1)',
       'to a1: 1a 1',
@@ -35,26 +35,26 @@ describe('a proposer whose client wants a value', () => {
     ]);
   });
 
-  it('keeps the value that came first, and goes on', () => {
-    const { state, effects } = play(a2, propose('A'), propose('K'));
+  it('keeps the first value and continues its ballot', () => {
+    const { state, effects } = runInputs(a2, propose('A'), propose('K'));
     expect(state.value).toBe('A');
     expect(effects).toEqual([]);
   });
 
-  it('begins nothing above the last ballot of the cluster', () => {
-    const { state, effects } = play(proposer('a2', { ...three, lastBallot: 0 }), propose('A'));
+  it("starts no ballot above the cluster's last one", () => {
+    const { state, effects } = runInputs(proposer('a2', { ...three, lastBallot: 0 }), propose('A'));
     expect(state.phase.type).toBe('idle');
     expect(effects).toEqual([]);
   });
 });
 
-describe('a proposer that hears promises', () => {
-  const asked = [propose('M'), promise('a1', 1)];
+describe('a proposer that receives promises', () => {
+  const inputs = [propose('M'), promise('a1', 1)];
 
-  it('asks votes of all for its own value when a quorum reports none', () => {
-    const { state, effects } = play(a2, ...asked, promise('a3', 1));
+  it('proposes its own value to all acceptors if a quorum reports no vote', () => {
+    const { state, effects } = runInputs(a2, ...inputs, promise('a3', 1));
     expect(state.phase).toMatchObject({ type: 'proposing', val: 'M' });
-    expect(told(effects)).toEqual([
+    expect(formatEffects(effects)).toEqual([
       'Phase2a(1, M)',
       'to a1: 2a 1 M',
       'to a2: 2a 1 M',
@@ -66,138 +66,143 @@ describe('a proposer that hears promises', () => {
   it.each([
     ['fewer than a quorum', []],
     ['the same acceptor twice', [promise('a1', 1)]],
-    ['those of another ballot', [promise('a3', 4)]],
-    ['those of nobody that it knows', [promise('a9', 1)]],
-    ['one that reports a vote in a ballot that it has only promised', [promise('a3', 1, 2 ** 53 - 1, 'K')]],
+    ['promises for another ballot', [promise('a3', 4)]],
+    ['promises of an unknown acceptor', [promise('a9', 1)]],
+    ['a promise that reports a vote in a higher ballot', [promise('a3', 1, 2 ** 53 - 1, 'K')]],
   ])('does not count %s', (_, more) => {
-    const { state, effects } = play(a2, ...asked, ...more);
+    const { state, effects } = runInputs(a2, ...inputs, ...more);
     expect(state.phase.type).toBe('preparing');
-    expect(told(effects).filter((one) => one.startsWith('Phase2a'))).toEqual([]);
+    expect(formatEffects(effects).filter((effect) => effect.startsWith('Phase2a'))).toEqual([]);
   });
 
-  it('asks votes once in a ballot', () => {
-    const proposed = [...asked, promise('a3', 1)];
+  it('proposes only once per ballot', () => {
+    const proposed = [...inputs, promise('a3', 1)];
     const late = [promise('a2', 1, 0, 'K'), promise('a1', 1), promise('a3', 1)];
-    expect(play(a2, ...proposed, ...late)).toEqual({ state: play(a2, ...proposed).state, effects: [] });
+    expect(runInputs(a2, ...proposed, ...late)).toEqual({
+      state: runInputs(a2, ...proposed).state,
+      effects: [],
+    });
   });
 
-  it('does not count what comes after it has given the ballot up', () => {
-    expect(play(a2, ...asked, rejected(1, 3), promise('a3', 1)).effects).toEqual([]);
+  it('ignores promises for a ballot that it has abandoned', () => {
+    expect(runInputs(a2, ...inputs, rejected(1, 3), promise('a3', 1)).effects).toEqual([]);
   });
 
   it('takes the value of the highest ballot, not the most frequent', () => {
     const role = proposer('a1', five);
     const votes = [promise('a1', 5, 1, 'A'), promise('a2', 5, 3, 'K'), promise('a3', 5, 1, 'A')];
-    const { effects } = play(role, propose('M'), rejected(0, 4), timeUp('proposer', 2), ...votes);
-    expect(told(effects)[0]).toBe('Phase2a(5, K)');
+    const { effects } = runInputs(role, propose('M'), rejected(0, 4), timeout('proposer', 2), ...votes);
+    expect(formatEffects(effects)[0]).toBe('Phase2a(5, K)');
   });
 
-  it('asks one quorum, and nobody besides', () => {
+  it('uses the reports of one quorum only', () => {
     const quorums = { type: 'explicit', quorums: [['a1', 'a2']] } as const;
     const votes = [promise('a3', 1, 0, 'K'), promise('a1', 1), promise('a2', 1)];
-    const { effects } = play(proposer('a2', { ...three, quorums }), propose('M'), ...votes);
-    expect(told(effects)[0]).toBe('Phase2a(1, M)');
+    const { effects } = runInputs(proposer('a2', { ...three, quorums }), propose('M'), ...votes);
+    expect(formatEffects(effects)[0]).toBe('Phase2a(1, M)');
   });
 });
 
-describe('a proposer that is told of a higher ballot', () => {
-  it('waits by chance, then begins one above it', () => {
-    const waits = play(a2, propose('A'), rejected(1, 5));
+describe('a proposer that is rejected for a higher ballot', () => {
+  it('backs off, and then starts a ballot above it', () => {
+    const waits = runInputs(a2, propose('A'), rejected(1, 5));
     expect(waits.state).toMatchObject({ phase: { type: 'waiting' }, highest: 5, attempts: 1 });
-    expect(told(waits.effects)).toEqual(['timer proposer 2 in 50']);
-    const { effects } = play(a2, propose('A'), rejected(1, 5), timeUp('proposer', 2));
-    expect(told(effects).slice(0, 2)).toEqual(['persist ballot 7', 'Phase1a(7)']);
+    expect(formatEffects(waits.effects)).toEqual(['timer proposer 2 in 50']);
+    const { effects } = runInputs(a2, propose('A'), rejected(1, 5), timeout('proposer', 2));
+    expect(formatEffects(effects).slice(0, 2)).toEqual(['persist ballot 7', 'Phase1a(7)']);
   });
 
-  it('waits once, however many tell it', () => {
-    const { state, effects } = play(a2, propose('A'), rejected(1, 5), rejected(1, 6), rejected(1, 4));
+  it('backs off only once for several rejections', () => {
+    const { state, effects } = runInputs(a2, propose('A'), rejected(1, 5), rejected(1, 6), rejected(1, 4));
     expect(state).toMatchObject({ attempts: 1, highest: 6 });
     expect(effects).toEqual([]);
   });
 
-  it('goes on when it is about an earlier ballot of its own', () => {
-    const { state } = play(a2, propose('A'), rejected(1, 5), timeUp('proposer', 2), rejected(1, 9));
+  it('continues if the rejection is for one of its earlier ballots', () => {
+    const { state } = runInputs(a2, propose('A'), rejected(1, 5), timeout('proposer', 2), rejected(1, 9));
     expect(state).toMatchObject({ phase: { type: 'preparing' }, ballot: 7, highest: 9 });
   });
 
-  it('gives up asking for votes, too', () => {
-    const { state } = play(a2, propose('A'), promise('a1', 1), promise('a3', 1), rejected(1, 5));
+  it('also abandons phase 2', () => {
+    const { state } = runInputs(a2, propose('A'), promise('a1', 1), promise('a3', 1), rejected(1, 5));
     expect(state.phase.type).toBe('waiting');
   });
 
-  it('waits longer after every ballot that failed', () => {
-    const twice = [propose('A'), rejected(1, 5, 0.99), timeUp('proposer', 2), rejected(7, 8, 0.99)];
-    expect(told(play(a2, ...twice).effects)).toEqual(['timer proposer 4 in 99']);
+  it('backs off longer after each failed ballot', () => {
+    const twice = [propose('A'), rejected(1, 5, 0.99), timeout('proposer', 2), rejected(7, 8, 0.99)];
+    expect(formatEffects(runInputs(a2, ...twice).effects)).toEqual(['timer proposer 4 in 99']);
   });
 });
 
-describe('a proposer that is told of a ballot far above its own', () => {
+describe('a proposer that is rejected for an implausibly high ballot', () => {
   const last = 2 ** 53 - 1;
   const lost = (acceptor: string): Input => from(acceptor, { type: 'rejected', bal: 1, maxBal: last });
 
-  it('goes on with the others, and with nobody where they are not a quorum', () => {
-    const asked = [propose('A'), lost('a1')];
-    expect(told(play(a2, ...asked, promise('a2', 1), promise('a3', 1)).effects)[0]).toBe('Phase2a(1, A)');
-    expect(told(play(a2, ...asked, lost('a1')).effects)).toEqual([]);
-    expect(told(play(a2, ...asked, lost('a3')).effects)).toEqual(['exhausted']);
-    // The proposer begins no other ballot for the learner.
-    expect(told(play(a2, ...asked, lost('a3'), finish('l')).effects)).toEqual(['exhausted']);
+  it('continues with the other acceptors, and stops if they are not a quorum', () => {
+    const inputs = [propose('A'), lost('a1')];
+    expect(formatEffects(runInputs(a2, ...inputs, promise('a2', 1), promise('a3', 1)).effects)[0]).toBe(
+      'Phase2a(1, A)',
+    );
+    expect(formatEffects(runInputs(a2, ...inputs, lost('a1')).effects)).toEqual([]);
+    expect(formatEffects(runInputs(a2, ...inputs, lost('a3')).effects)).toEqual(['exhausted']);
+    // The proposer starts no further ballot for a learner either.
+    expect(formatEffects(runInputs(a2, ...inputs, lost('a3'), finish('l')).effects)).toEqual(['exhausted']);
   });
 
-  it('comes nearer by its next ballot, and by no more than a leap', () => {
+  it('approaches it with its next ballot, by at most the maximum jump', () => {
     const far = from('a1', { type: 'rejected', bal: 1, maxBal: 2 ** 40 });
-    const { state, effects } = play(a2, propose('A'), far, far);
+    const { state, effects } = runInputs(a2, propose('A'), far, far);
     expect(state).toMatchObject({ phase: { type: 'preparing' }, highest: 1 + longestLeap });
     expect(effects).toEqual([]);
     expect(
-      play(a2, propose('A'), from('a1', { type: 'rejected', bal: 0, maxBal: 2 ** 40 })).state.highest,
+      runInputs(a2, propose('A'), from('a1', { type: 'rejected', bal: 0, maxBal: 2 ** 40 })).state.highest,
     ).toBe(-1);
   });
 
-  it('begins none when it has begun the last', () => {
+  it('reports exhaustion once it has used its last ballot', () => {
     const restored = a2.restore(a2.initial, { type: 'ballot', bal: last });
-    expect(told(a2.step(restored, propose('A')).effects)).toEqual(['exhausted']);
+    expect(formatEffects(a2.step(restored, propose('A')).effects)).toEqual(['exhausted']);
   });
 });
 
-it('a proposer brings an acceptor up that was away for more ballots than it believes', () => {
-  const away = acceptor('a1', three);
+it('a proposer raises an acceptor that missed more ballots than the maximum jump', () => {
+  const lagging = acceptor('a1', three);
   const far = 5 * longestLeap;
   let proposing = a2.step(a2.restore(a2.initial, { type: 'ballot', bal: far }), propose('A'));
-  let promising = away.initial;
+  let promising = lagging.initial;
   const { ballot } = proposing.state;
-  const begun: number[] = [];
-  for (let asked: readonly Message[] = [{ type: '1a', bal: ballot }]; asked.length > 0; ) {
-    const answers = asked.flatMap((message) => {
-      const { state, effects } = away.step(promising, from('a2', message));
+  const started: number[] = [];
+  for (let inputs: readonly Message[] = [{ type: '1a', bal: ballot }]; inputs.length > 0; ) {
+    const replies = inputs.flatMap((message) => {
+      const { state, effects } = lagging.step(promising, from('a2', message));
       promising = state;
       return effects.flatMap((effect) => (effect.type === 'send' ? [effect.message] : []));
     });
-    asked = answers.flatMap((message) => {
+    inputs = replies.flatMap((message) => {
       proposing = a2.step(proposing.state, from('a1', message));
       return proposing.effects.flatMap((effect) => {
-        if (effect.type === 'action') begun.push(effect.sent.bal);
+        if (effect.type === 'action') started.push(effect.sent.bal);
         return effect.type === 'send' ? [effect.message] : [];
       });
     });
   }
   expect(promising.maxBal).toBe(ballot);
   expect([...(proposing.state.phase as Phase & { type: 'preparing' }).promises.keys()]).toEqual(['a1']);
-  // The proposer owns all of these ballots, and the acceptor believes each of them.
-  expect(begun).toHaveLength(5);
-  expect(begun.every((bal) => bal % 3 === 1)).toBe(true);
+  // The proposer owns all of these ballots, and the acceptor promises each of them.
+  expect(started).toHaveLength(5);
+  expect(started.every((bal) => bal % 3 === 1)).toBe(true);
 });
 
-describe('a proposer whose time is up', () => {
-  it('asks those again who have not answered', () => {
-    const { effects } = play(a2, propose('A'), promise('a1', 1), timeUp('proposer', 1));
-    expect(told(effects)).toEqual(['to a2: 1a 1', 'to a3: 1a 1', 'timer proposer 2 in 200']);
+describe('a proposer whose timer fires', () => {
+  it('retransmits 1a to the acceptors that have not replied', () => {
+    const { effects } = runInputs(a2, propose('A'), promise('a1', 1), timeout('proposer', 1));
+    expect(formatEffects(effects)).toEqual(['to a2: 1a 1', 'to a3: 1a 1', 'timer proposer 2 in 200']);
   });
 
-  it('asks all for votes again', () => {
-    const asked = [propose('A'), promise('a1', 1), promise('a3', 1)];
-    const { effects } = play(a2, ...asked, timeUp('proposer', 2));
-    expect(told(effects)).toEqual([
+  it('retransmits 2a to all acceptors', () => {
+    const inputs = [propose('A'), promise('a1', 1), promise('a3', 1)];
+    const { effects } = runInputs(a2, ...inputs, timeout('proposer', 2));
+    expect(formatEffects(effects)).toEqual([
       'to a1: 2a 1 A',
       'to a2: 2a 1 A',
       'to a3: 2a 1 A',
@@ -205,65 +210,65 @@ describe('a proposer whose time is up', () => {
     ]);
   });
 
-  it('gives the ballot up when it has asked often enough', () => {
-    const { state } = play(a2, propose('A'), timeUp('proposer', 1), timeUp('proposer', 2));
+  it('abandons the ballot after too many attempts', () => {
+    const { state } = runInputs(a2, propose('A'), timeout('proposer', 1), timeout('proposer', 2));
     expect(state.phase.type).toBe('waiting');
   });
 
   it.each([
-    ['of another purpose', timeUp('proposer', 1)],
-    ['of the learner', timeUp('learner', 2)],
-  ])('does nothing if it is a timer %s', (_, stale) => {
-    const { effects } = play(a2, propose('A'), rejected(1, 5), stale);
+    ['that has been superseded', timeout('proposer', 1)],
+    ['of the learner', timeout('learner', 2)],
+  ])('ignores a timer %s', (_, stale) => {
+    const { effects } = runInputs(a2, propose('A'), rejected(1, 5), stale);
     expect(effects).toEqual([]);
   });
 });
 
-describe('a proposer that is to find out', () => {
-  it('proposes again what was reported', () => {
-    const { effects } = play(a2, finish('l'), promise('a1', 1, 0, 'K'), promise('a3', 1));
-    expect(told(effects)[0]).toBe('Phase2a(1, K)');
+describe('a proposer that a learner asks to finish', () => {
+  it('proposes the reported value again', () => {
+    const { effects } = runInputs(a2, finish('l'), promise('a1', 1, 0, 'K'), promise('a3', 1));
+    expect(formatEffects(effects)[0]).toBe('Phase2a(1, K)');
   });
 
-  it('says to all who asked, once, that there is nothing', () => {
-    const asked = [finish('l'), finish('m'), finish('l'), promise('a1', 1), promise('a3', 1)];
-    const { state, effects } = play(a2, ...asked);
+  it('notifies each such learner once if nothing was chosen', () => {
+    const inputs = [finish('l'), finish('m'), finish('l'), promise('a1', 1), promise('a3', 1)];
+    const { state, effects } = runInputs(a2, ...inputs);
     expect(state).toMatchObject({ phase: { type: 'idle' }, askers: [] });
-    expect(told(effects)).toEqual(['to l: nothing 1', 'to m: nothing 1']);
-    expect(play(a2, ...asked, timeUp('proposer', 1)).effects).toEqual([]);
+    expect(formatEffects(effects)).toEqual(['to l: nothing 1', 'to m: nothing 1']);
+    expect(runInputs(a2, ...inputs, timeout('proposer', 1)).effects).toEqual([]);
   });
 
-  it('proposes the value of a client who came meanwhile', () => {
-    const { effects } = play(a2, finish('l'), promise('a1', 1), propose('M'), promise('a3', 1));
-    expect(told(effects)[0]).toBe('Phase2a(1, M)');
+  it("proposes a client's value that arrives in the meantime", () => {
+    const { effects } = runInputs(a2, finish('l'), promise('a1', 1), propose('M'), promise('a3', 1));
+    expect(formatEffects(effects)[0]).toBe('Phase2a(1, M)');
   });
 
-  it('does nothing when it knows: its learner answers', () => {
-    expect(play(a2, decided, finish('l'))).toEqual({ state: play(a2, decided).state, effects: [] });
+  it('leaves the reply to its learner once it knows the chosen value', () => {
+    expect(runInputs(a2, decided, finish('l'))).toEqual({ state: runInputs(a2, decided).state, effects: [] });
   });
 });
 
-describe('a proposer that knows what was chosen', () => {
+describe('a proposer that knows the chosen value', () => {
   it.each([
-    ['a client who wants something', propose('M')],
-    ['a timer', timeUp('proposer', 1)],
-    ['the timer after it', timeUp('proposer', 2)],
+    ['a client request', propose('M')],
+    ['a timer', timeout('proposer', 1)],
+    ['the timer after it', timeout('proposer', 2)],
     ['a promise', promise('a3', 1)],
     ['a rejection', rejected(1, 5)],
-  ])('does nothing for %s', (_, input) => {
-    const { state, effects } = play(a2, propose('A'), promise('a1', 1), decided, input);
+  ])('ignores %s', (_, input) => {
+    const { state, effects } = runInputs(a2, propose('A'), promise('a1', 1), decided, input);
     expect(state.phase).toEqual({ type: 'decided', val: 'K' });
     expect(effects).toEqual([]);
   });
 });
 
-describe('a proposer that starts again', () => {
-  it('has begun the highest ballot of its ledger, wherever that stands', () => {
+describe('a restarted proposer', () => {
+  it('recovers the highest ballot in its ledger, in any record order', () => {
     const records = [4, 7, 1].map((bal) => ({ type: 'ballot', bal }) as const);
     expect(records.reduce((state, record) => a2.restore(state, record), a2.initial).ballot).toBe(7);
   });
 
-  it('begins no ballot that it has begun, and goes on with none', () => {
+  it('neither reuses nor resumes an earlier ballot', () => {
     const restored = a2.restore(a2.restore(a2.initial, { type: 'ballot', bal: 4 }), {
       type: 'vote',
       bal: 9,
@@ -271,6 +276,6 @@ describe('a proposer that starts again', () => {
     });
     expect(restored).toEqual({ ...a2.initial, ballot: 4 });
     expect(a2.step(restored, promise('a1', 4)).effects).toEqual([]);
-    expect(told(a2.step(restored, propose('A')).effects)[0]).toBe('persist ballot 7');
+    expect(formatEffects(a2.step(restored, propose('A')).effects)[0]).toBe('persist ballot 7');
   });
 });

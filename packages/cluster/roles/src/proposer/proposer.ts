@@ -1,18 +1,18 @@
-import type { Cluster } from '../paxos-cluster.js';
-import type { Message, Message1b, Message2a, NodeId } from '../paxos-message.js';
-import { quorumAmong, quorumSystem } from '../quorum/quorums.js';
-import { type Effect, type Input, type Role, type Step, sendTo, waiting } from '../role.js';
-import { begin, tryAgain, yieldTo } from './ballots.js';
-import { newProposer, type ProposerContext, type ProposerState, type Reported } from './proposer-state.js';
+import type { Cluster } from '../cluster.js';
+import type { Message, Message1b, Message2a, NodeId } from '../message.js';
+import { quorumAmong, quorumSystem } from '../quorums.js';
+import { type Effect, type Input, type Role, type Step, sendTo, withTimer } from '../role.js';
+import { handleRejection, handleTimeout, startBallot } from './ballots.js';
+import { newProposer, type ProposerContext, type ProposerState, type Reported } from './state.js';
 
-/** The role of a proposer: it begins ballots and proposes values in them (Paxos!Phase1a and Phase2a). */
+/** The proposer role: it starts ballots and proposes values in them (Paxos!Phase1a and Phase2a). */
 export function proposer(id: NodeId, cluster: Cluster): Role<ProposerState> {
   const context: ProposerContext = { id, cluster, quorums: quorumSystem(cluster.quorums, cluster.acceptors) };
   return {
     initial: newProposer,
     step: (state, input) => step(context, state, input),
-    // The proposer may have sent a value in a ballot, so it never begins that ballot again. Records may come
-    // in any order.
+    // The proposer may have proposed a value in a persisted ballot, so it never reuses one. Records may come in any
+    // order.
     restore: (state, record) =>
       record.type === 'ballot' ? { ...state, ballot: Math.max(state.ballot, record.bal) } : state,
   };
@@ -21,13 +21,13 @@ export function proposer(id: NodeId, cluster: Cluster): Role<ProposerState> {
 function step(context: ProposerContext, state: ProposerState, input: Input): Step<ProposerState> {
   switch (input.type) {
     case 'propose':
-      // The first value stays: the proposer proposes no other one in a later ballot.
-      return want(context, { ...state, value: state.value ?? input.value });
+      // The proposer keeps the first value, even in later ballots.
+      return startIfIdle(context, { ...state, value: state.value ?? input.value });
     case 'decided':
-      return decided(state, input.val);
+      return handleDecided(state, input.val);
     case 'timeout':
       return input.timer.of === 'proposer' && input.timer.id === state.timer
-        ? tryAgain(context, state, input.chance)
+        ? handleTimeout(context, state, input.chance)
         : { state, effects: [] };
     case 'message':
       return receive(context, state, input.from, input.message, input.chance);
@@ -41,23 +41,23 @@ function receive(
   state: ProposerState,
   from: NodeId,
   message: Message,
-  chance: number,
+  random: number,
 ): Step<ProposerState> {
-  if (message.type === '1b') return hear(context, state, message);
-  if (message.type === 'rejected') return yieldTo(context, state, from, message, chance);
-  // A proposer that knows the chosen value leaves the answer to the learner of its node, which knows it too.
+  if (message.type === '1b') return handlePromise(context, state, message);
+  if (message.type === 'rejected') return handleRejection(context, state, from, message, random);
+  // Once the value is chosen, the node's learner knows it too, and sends the reply.
   if (message.type === 'finish' && state.phase.type !== 'decided') {
-    return want(context, { ...state, askers: [...new Set([...state.askers, from])] });
+    return startIfIdle(context, { ...state, askers: [...new Set([...state.askers, from])] });
   }
   return { state, effects: [] };
 }
 
-function want(context: ProposerContext, state: ProposerState): Step<ProposerState> {
-  return state.phase.type === 'idle' ? begin(context, state) : { state, effects: [] };
+function startIfIdle(context: ProposerContext, state: ProposerState): Step<ProposerState> {
+  return state.phase.type === 'idle' ? startBallot(context, state) : { state, effects: [] };
 }
 
-function decided(state: ProposerState, val: string): Step<ProposerState> {
-  // Learners that asked are told by another learner, or ask again.
+function handleDecided(state: ProposerState, val: string): Step<ProposerState> {
+  // Waiting learners are notified by another learner, or query again.
   return {
     state: { ...state, phase: { type: 'decided', val }, askers: [], timer: state.timer + 1 },
     effects: [],
@@ -65,27 +65,31 @@ function decided(state: ProposerState, val: string): Step<ProposerState> {
 }
 
 /**
- * Counts a promise. Once a quorum has promised, the proposer asks for votes.
+ * Counts a promise, and starts phase 2 once a quorum has promised.
  *
  * @spec Paxos!Phase2a (Q1b)
  */
-function hear(context: ProposerContext, state: ProposerState, message: Message1b): Step<ProposerState> {
+function handlePromise(
+  context: ProposerContext,
+  state: ProposerState,
+  message: Message1b,
+): Step<ProposerState> {
   const { phase } = state;
   if (phase.type !== 'preparing' || message.bal !== state.ballot) return { state, effects: [] }; // m.bal = b}
-  // No acceptor promises a ballot after it has voted in it or above.
+  // No correct acceptor promises a ballot after voting in it or in a higher one.
   if (message.mbal >= message.bal) return { state, effects: [] };
   const promises = new Map(phase.promises).set(message.acc, { mbal: message.mbal, mval: message.mval });
-  const heard: ProposerState = { ...state, phase: { ...phase, promises } };
+  const updated: ProposerState = { ...state, phase: { ...phase, promises } };
   const quorum = quorumAmong(context.quorums, promises.keys());
-  if (quorum === undefined) return { state: heard, effects: [] }; // \A a \in Q : \E m \in Q1b : m.acc = a
+  if (quorum === undefined) return { state: updated, effects: [] }; // \A a \in Q : \E m \in Q1b : m.acc = a
   const reported = [...promises].filter(([acceptor]) => quorum.has(acceptor)).map(([, vote]) => vote);
   const val = safeValue(reported, state.value);
-  return val === undefined ? nothingChosen(heard) : propose(context, heard, val);
+  return val === undefined ? nothingChosen(updated) : propose(context, updated, val);
 }
 
 /**
- * Answers learners that asked whether a value was chosen: none was, and none will be below this ballot. The
- * proposer has no value of its own to propose.
+ * Notifies the waiting learners that no value was or will be chosen below this ballot. The proposer has no value of its
+ * own to propose.
  */
 function nothingChosen(state: ProposerState): Step<ProposerState> {
   const message = { type: 'nothing', bal: state.ballot } as const;
@@ -96,11 +100,11 @@ function nothingChosen(state: ProposerState): Step<ProposerState> {
 }
 
 /**
- * The value that may be proposed after a quorum has reported its last votes. It is the value of the highest
- * ballot among them, since that may have been chosen; if there is none, any value will do. The number of
- * votes for a value does not matter.
+ * The value that is safe to propose after a quorum has reported its last votes. It is the value of the highest ballot
+ * among them, because that value may have been chosen. If there is no vote, any value is safe. The number of votes for
+ * a value does not matter.
  *
- * @param own the value that the proposer proposes if it is free to choose
+ * @param own the value to propose if any value is safe
  * @spec Paxos!Phase2a (Q1bv)
  */
 export function safeValue(reported: readonly Reported[], own: string | undefined): string | undefined {
@@ -112,7 +116,7 @@ export function safeValue(reported: readonly Reported[], own: string | undefined
 }
 
 /**
- * Asks for votes, once in each ballot.
+ * Proposes a value, once per ballot.
  *
  * @spec Paxos!Phase2a
  */
@@ -123,5 +127,5 @@ function propose({ cluster }: ProposerContext, state: ProposerState, val: string
     ...sendTo(cluster.acceptors, message),
   ];
   const phase = { type: 'proposing', val, asked: 1 } as const;
-  return waiting('proposer', { ...state, phase }, effects, cluster.timing.retry);
+  return withTimer('proposer', { ...state, phase }, effects, cluster.timing.retry);
 }

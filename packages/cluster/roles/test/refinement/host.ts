@@ -22,47 +22,49 @@ export interface Host {
   readonly role: Role<NodeState>;
   /** Undefined while the node is down. */
   state: NodeState | undefined;
-  /** The records that the node has written. `durable` is the number that survives a crash. */
+  /** The records that the node has written. The first `durable` of them survive a crash. */
   records: LedgerRecord[];
   durable: number;
   /** The number of records that were durable when the node started. */
-  kept: number;
-  /** The steps that the durable records tell of. */
+  durableAtStart: number;
+  /** The summary of the actions that the durable records represent. */
   traced: Traced;
   readonly timers: Map<Timer['of'], Timer>;
   queue: EffectQueue<undefined>;
 }
 
-export function hostOf(id: NodeId, role: Role<NodeState>): Host {
+export function createHost(id: NodeId, role: Role<NodeState>): Host {
   const records: LedgerRecord[] = [];
-  const queue = queueOf(records);
+  const queue = createQueue(records);
   return {
     id,
     role,
     state: role.initial,
     records,
     durable: 0,
-    kept: 0,
+    durableAtStart: 0,
     traced: nothingTraced,
     timers: new Map(),
     queue,
   };
 }
 
-/** Gives a node an input. The effects wait in its queue. */
-export function give(host: Host, input: Input): void {
+/** Passes an input to a node, and queues the effects. */
+export function stepHost(host: Host, input: Input): void {
   if (host.state === undefined) return;
   const { state, effects } = host.role.step(host.state, input);
   host.state = state;
   host.queue.push(undefined, effects);
 }
 
-/** The effects that may take place now. */
+/** The effects that are ready to run. */
 export function released(host: Host): readonly Exclude<Effect, { type: 'persist' }>[] {
-  return host.queue.release(host.durable - host.kept).map(({ effect }: Released<undefined>) => effect);
+  return host.queue
+    .release(host.durable - host.durableAtStart)
+    .map(({ effect }: Released<undefined>) => effect);
 }
 
-/** Takes from a node its memory and the records that are not durable. */
+/** Discards a node's memory and its non-durable records. */
 export function crash(host: Host): void {
   host.state = undefined;
   host.records = host.records.slice(0, host.durable);
@@ -71,16 +73,16 @@ export function crash(host: Host): void {
 
 export function restart(host: Host): void {
   host.state = host.records.reduce((state, record) => host.role.restore(state, record), host.role.initial);
-  host.kept = host.durable;
-  host.queue = queueOf(host.records);
+  host.durableAtStart = host.durable;
+  host.queue = createQueue(host.records);
 }
 
-/** The state of an acceptor in its durable records. */
+/** The acceptor state that the durable records represent. */
 export function durableState({ id, records, durable }: Host, cluster: Cluster): AcceptorState {
   const role = acceptor(id, cluster);
   return records.slice(0, durable).reduce((state, record) => role.restore(state, record), role.initial);
 }
 
-function queueOf(records: LedgerRecord[]): EffectQueue<undefined> {
+function createQueue(records: LedgerRecord[]): EffectQueue<undefined> {
   return effectQueue((_, record) => void records.push(record));
 }

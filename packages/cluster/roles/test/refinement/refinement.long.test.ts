@@ -21,7 +21,7 @@ const lastBallot = 11;
 const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
   ['three nodes, a majority chooses', clusterOf(three, { lastBallot })],
   [
-    'one distinguished learner',
+    'acceptor distinguished learner',
     clusterOf(three, { lastBallot, learning: { type: 'distinguished', learner: 'a1' } }),
   ],
   [
@@ -53,7 +53,7 @@ const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
   ],
 ];
 
-describe('after every step the roles are in a state of Paxos.tla, one step on or where they were', () => {
+describe('every step of the roles is a step of Paxos.tla or a stuttering step', () => {
   it.each(clusters)('%s', (_, cluster) => {
     expect(clusterProblems(cluster)).toEqual([]);
     const happened = new Set<string>();
@@ -63,14 +63,14 @@ describe('after every step the roles are in a state of Paxos.tla, one step on or
       }),
       { seed: 6, numRuns: runs(25), endOnFailure: true },
     );
-    // The happenings that a run must have at least.
-    const enough = ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b', 'learned', 'rejected', 'ask', 'finish'];
-    expect([...happened]).toEqual(expect.arrayContaining([...enough, 'crashed', 'restarted', 'duplicate']));
+    // The runs must cover at least these events.
+    const required = ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b', 'learned', 'rejected', 'ask', 'finish'];
+    expect([...happened]).toEqual(expect.arrayContaining([...required, 'crashed', 'restarted', 'duplicate']));
   });
 });
 
-/** A node with another `step` or `restore`. */
-function wrong(
+/** A node with a seeded bug in `step` or `restore`. */
+function mutant(
   change: (role: Role<NodeState>, id: string, cluster: Cluster) => Partial<Role<NodeState>>,
 ): MakeNode {
   return (id, cluster) => {
@@ -79,79 +79,84 @@ function wrong(
   };
 }
 
-const hears = (input: Input, type: string): boolean =>
+const isMessage = (input: Input, type: string): boolean =>
   input.type === 'message' && input.message.type === type;
 
 const forgets = (type: 'promise' | 'ballot'): MakeNode =>
-  wrong((role) => ({
+  mutant((role) => ({
     restore: (state, record) => (record.type === type ? state : role.restore(state, record)),
   }));
 
-const answersFirst = wrong((role) => ({
+const repliesBeforePersisting = mutant((role) => ({
   step(state, input) {
     const { state: next, effects } = role.step(state, input);
     return { state: next, effects: effects.toReversed() };
   },
 }));
 
-const votesBelowItsPromise = wrong((role) => ({
+const votesBelowItsPromise = mutant((role) => ({
   step(state, input) {
     const { acceptor } = state;
-    const free = hears(input, '2a') && acceptor ? { ...state, acceptor: { ...acceptor, maxBal: -1 } } : state;
+    const free =
+      isMessage(input, '2a') && acceptor ? { ...state, acceptor: { ...acceptor, maxBal: -1 } } : state;
     return role.step(free, input);
   },
 }));
 
-const ignoresVotes = wrong((role) => ({
+const ignoresVotes = mutant((role) => ({
   step: (state, input) =>
     input.type === 'message' && input.message.type === '1b'
       ? role.step(state, { ...input, message: { ...input.message, mbal: -1, mval: undefined } })
       : role.step(state, input),
 }));
 
-const believesOneVote = wrong((role, id, cluster) => {
-  const quorums = { type: 'explicit', quorums: cluster.acceptors.map((one) => [one]) } as const;
-  const credulous = learner(id, { ...cluster, quorums });
+const learnsFromOneVote = mutant((role, id, cluster) => {
+  const quorums = { type: 'explicit', quorums: cluster.acceptors.map((acceptor) => [acceptor]) } as const;
+  const eager = learner(id, { ...cluster, quorums });
   return {
     step(state, input) {
-      if (!hears(input, '2b') || state.learner === undefined) return role.step(state, input);
-      const { state: next, effects } = credulous.step(state.learner, input);
+      if (!isMessage(input, '2b') || state.learner === undefined) return role.step(state, input);
+      const { state: next, effects } = eager.step(state.learner, input);
       return { state: { ...state, learner: next }, effects };
     },
   };
 });
 
-const believesProposals = wrong((role) => ({
+const learnsFromProposals = mutant((role) => ({
   step: (state, input) =>
     input.type === 'message' && input.message.type === '2a'
       ? role.step(role.step(state, input).state, { ...input, message: { ...input.message, type: 'chosen' } })
       : role.step(state, input),
 }));
 
-const givesUpTooSoon = wrong((role) => ({
+const givesUpTooSoon = mutant((role) => ({
   step: (state, input) =>
-    hears(input, '2b') && input.type === 'message'
+    isMessage(input, '2b') && input.type === 'message'
       ? role.step(state, { ...input, message: { type: 'nothing', bal: 99 } })
       : role.step(state, input),
 }));
 
-describe('the comparison finds', () => {
+describe('the refinement check detects', () => {
   it.each<[string, MakeNode, RegExp]>([
     [
       'a promise that is forgotten',
       forgets('promise'),
       /knows what its ledger does not|is not a step of Paxos.tla/,
     ],
-    ['a ballot that is begun again', forgets('ballot'), /is not one step|is not a step of Paxos.tla/],
-    ['an answer that comes before its record', answersFirst, /which nobody sent|and no record says so/],
+    ['a reused ballot', forgets('ballot'), /is not acceptor step|is not a step of Paxos.tla/],
+    [
+      'a reply sent before its record is durable',
+      repliesBeforePersisting,
+      /which nobody sent|and no record says so/,
+    ],
     [
       'a vote below a promise',
       votesBelowItsPromise,
       /knows what its ledger does not|is not a step of Paxos.tla/,
     ],
     ['a value that is not safe', ignoresVotes, /"action":"Phase2a".* is not a step of Paxos.tla/],
-    ['a learner to whom one vote is enough', believesOneVote, /believes that \w is chosen/],
-    ['a learner that believes what is proposed', believesProposals, /believes that \w is chosen/],
+    ['a learner that accepts a single vote', learnsFromOneVote, /believes that \w is chosen/],
+    ['a learner that treats a proposal as chosen', learnsFromProposals, /believes that \w is chosen/],
     ['a learner that gives up too soon', givesUpTooSoon, /believes that nothing is chosen below 99/],
   ])('%s', (_, make, message) => {
     const property = fc.property(choices, (all) => void run(clusterOf(three, { lastBallot }), all, make));

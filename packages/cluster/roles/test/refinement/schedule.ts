@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import type { Cluster } from '../../src/index.js';
-import { crash, give, type Host, restart } from './host.js';
-import { type Letter, type MakeNode, mapped, openWorld, release, sync, type World } from './world.js';
+import { crash, type Host, restart, stepHost } from './host.js';
+import { type MakeNode, mapped, openWorld, type Packet, release, sync, type World } from './world.js';
 
-/** A random happening: its kind, its node, and the number that the role draws. */
+/** A random event: its kind, its target, and the role's random number. */
 interface Choice {
   readonly kind: number;
   readonly which: number;
@@ -23,9 +23,9 @@ export const choices: fc.Arbitrary<readonly Choice[]> = fc.array(
 const values: readonly string[] = ['A', 'K', 'M'];
 
 /**
- * Lets random things happen to a cluster, and compares it with the specification after each.
+ * Applies random events to a cluster, and checks it against the specification after each.
  *
- * @returns the kinds of things that happened
+ * @returns the kinds of events that occurred
  */
 export function run(cluster: Cluster, all: readonly Choice[], make?: MakeNode): ReadonlySet<string> {
   const world = openWorld(cluster, values, make);
@@ -34,9 +34,9 @@ export function run(cluster: Cluster, all: readonly Choice[], make?: MakeNode): 
     const { happened, msgs } = world;
     const move = moveOf(choice.kind);
     move(world, choice);
-    // Durable records and 2a messages were compared when they were made.
-    const stays = move !== durable && world.msgs === msgs;
-    if (stays)
+    // Durable records and 2a messages were checked when they occurred.
+    const isStuttering = move !== durable && world.msgs === msgs;
+    if (isStuttering)
       assert.equal(JSON.stringify(mapped(world)), before, 'a step that names no action changes nothing');
     happened.add(move.name);
   }
@@ -49,7 +49,7 @@ type Move = (world: World, choice: Choice) => void;
 function moveOf(kind: number): Move {
   if (kind < 40) return deliver;
   if (kind < 60) return durable;
-  if (kind < 80) return goOn;
+  if (kind < 80) return runEffects;
   if (kind < 84) return lose;
   if (kind < 88) return duplicate;
   if (kind < 93) return timeout;
@@ -59,58 +59,60 @@ function moveOf(kind: number): Move {
 }
 
 function deliver(world: World, { which, chance }: Choice): void {
-  const letter = pick(world.letters, which);
-  if (letter === undefined) return;
-  world.letters = world.letters.filter((other) => other !== letter);
-  const { from, message } = letter;
+  const packet = pick(world.packets, which);
+  if (packet === undefined) return;
+  world.packets = world.packets.filter((other) => other !== packet);
+  const { from, message } = packet;
   for (const host of world.hosts) {
-    if (host.id === letter.to) give(host, { type: 'message', from, message, chance });
+    if (host.id === packet.to) stepHost(host, { type: 'message', from, message, chance });
   }
 }
 
 function durable(world: World, { which }: Choice): void {
   const host = pick(
-    world.hosts.filter((one) => one.durable < one.records.length && one.state !== undefined),
+    world.hosts.filter(
+      (candidate) => candidate.durable < candidate.records.length && candidate.state !== undefined,
+    ),
     which,
   );
   if (host !== undefined) sync(world, host);
 }
 
-function goOn(world: World, { which }: Choice): void {
+function runEffects(world: World, { which }: Choice): void {
   const host = pick(
-    world.hosts.filter((one) => one.state !== undefined && one.queue.size > 0),
+    world.hosts.filter((candidate) => candidate.state !== undefined && candidate.queue.size > 0),
     which,
   );
   if (host !== undefined) release(world, host);
 }
 
 function lose(world: World, { which }: Choice): void {
-  const letter = pick(world.letters, which);
-  world.letters = world.letters.filter((other) => other !== letter);
+  const packet = pick(world.packets, which);
+  world.packets = world.packets.filter((other) => other !== packet);
 }
 
 function duplicate(world: World, { which }: Choice): void {
-  const letter: Letter | undefined = pick(world.letters, which);
-  if (letter !== undefined) world.letters.push({ ...letter });
+  const packet: Packet | undefined = pick(world.packets, which);
+  if (packet !== undefined) world.packets.push({ ...packet });
 }
 
 function timeout(world: World, { which, chance }: Choice): void {
   const waiting = world.hosts.flatMap((host) => [...host.timers.values()].map((timer) => ({ host, timer })));
-  const one = pick(waiting, which);
-  if (one === undefined) return;
-  one.host.timers.delete(one.timer.of);
-  give(one.host, { type: 'timeout', timer: one.timer, chance });
+  const due = pick(waiting, which);
+  if (due === undefined) return;
+  due.host.timers.delete(due.timer.of);
+  stepHost(due.host, { type: 'timeout', timer: due.timer, chance });
 }
 
 function propose(world: World, { which, chance }: Choice): void {
   const host = world.hosts.find(({ id }) => id === pick(world.cluster.proposers, which));
   const value = pick(values, which) ?? '';
-  if (host !== undefined) give(host, { type: 'propose', value, chance });
+  if (host !== undefined) stepHost(host, { type: 'propose', value, chance });
 }
 
 function query(world: World, { which, chance }: Choice): void {
   const host = world.hosts.find(({ id }) => id === pick(world.cluster.learners, which));
-  if (host !== undefined) give(host, { type: 'query', chance });
+  if (host !== undefined) stepHost(host, { type: 'query', chance });
 }
 
 function crashed(world: World, { which }: Choice): void {

@@ -5,7 +5,7 @@ import { fromJson, key, set, type TlaValue } from '@synod/tla';
 import type { Action, Cluster, PaxosState } from '../../src/index.js';
 import { quorumSystem } from '../../src/index.js';
 
-/** Asks the specification in TypeScript about states of a cluster. */
+/** Evaluates the TypeScript specification on states of a cluster. */
 export interface Specification {
   /** Whether the action leads from one state to the other. */
   allows(before: PaxosState, action: Action, after: PaxosState): boolean;
@@ -34,9 +34,9 @@ export function specificationOf(cluster: Cluster, values: readonly string[]): Sp
     Object.fromEntries(Object.entries(state).map(([name, value]) => [name, tla(value)]));
   return {
     allows(before, { action, params }, after) {
-      const wanted = text(system, read(after));
+      const expected = text(system, read(after));
       const steps = system.perform(read(before), action, Object.values(params).map(tla));
-      return Array.from(steps).some((state) => text(system, state) === wanted);
+      return Array.from(steps).some((state) => text(system, state) === expected);
     },
     chosen(state) {
       const [voting] = system.refinements;

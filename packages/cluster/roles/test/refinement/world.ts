@@ -16,24 +16,24 @@ import {
   sent,
   traced,
 } from '../../src/index.js';
-import { durableState, type Host, hostOf, released } from './host.js';
+import { createHost, durableState, type Host, released } from './host.js';
 import { type Specification, specificationOf } from './specification.js';
 
-export interface Letter {
+export interface Packet {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
 }
 
-/** A cluster. Every step of it is compared with the specification. */
+/** A cluster whose every step is checked against the specification. */
 export interface World {
   readonly cluster: Cluster;
   readonly hosts: readonly Host[];
   readonly specification: Specification;
-  /** The messages on their way. */
-  letters: Letter[];
+  /** The messages in flight. */
+  packets: Packet[];
   msgs: Ghost;
-  /** The kinds of things that happened. Tests check that enough did. */
+  /** The kinds of events that occurred, so that tests can check their coverage. */
   readonly happened: Set<string>;
 }
 
@@ -44,18 +44,15 @@ export function openWorld(cluster: Cluster, values: readonly string[], make: Mak
   const ids = [...new Set([...acceptors, ...proposers, ...learners])];
   return {
     cluster,
-    hosts: ids.map((id) => hostOf(id, make(id, cluster))),
+    hosts: ids.map((id) => createHost(id, make(id, cluster))),
     specification: specificationOf(cluster, values),
-    letters: [],
+    packets: [],
     msgs: noMessages,
     happened: new Set(),
   };
 }
 
-/**
- * The state of Paxos.tla: acceptors with their durable records, and the messages that durable records tell
- * of.
- */
+/** The state of Paxos.tla that the durable records represent. */
 export function mapped({ cluster, hosts, msgs }: World): PaxosState {
   const durable = hosts
     .filter(({ id }) => cluster.acceptors.includes(id))
@@ -63,19 +60,19 @@ export function mapped({ cluster, hosts, msgs }: World): PaxosState {
   return paxosState(new Map(durable), msgs);
 }
 
-/** Makes one more record durable, and takes the step that it stands for. */
+/** Makes one more record durable, and checks the action that it represents. */
 export function sync(world: World, host: Host): void {
   const before = mapped(world);
   host.durable += 1;
   const [action, ...others] = missingActions(host.id, host.records.slice(0, host.durable), host.traced);
   assert.ok(action !== undefined && others.length === 0, `a record of ${host.id} is not one step`);
   host.traced = traced(host.traced, action);
-  take(world, before, action);
+  checkAction(world, before, action);
 }
 
-/** Lets the effects of a node take place that may. */
+/** Runs the effects of a node that are ready. */
 export function release(world: World, host: Host): void {
-  for (const effect of released(host)) happen(world, host, effect);
+  for (const effect of released(host)) runEffect(world, host, effect);
   if (host.durable === host.records.length && host.state?.acceptor !== undefined) {
     const { acceptor } = host.state;
     assert.deepEqual(
@@ -86,20 +83,20 @@ export function release(world: World, host: Host): void {
   }
 }
 
-function happen(world: World, host: Host, effect: Exclude<Effect, { type: 'persist' }>): void {
+function runEffect(world: World, host: Host, effect: Exclude<Effect, { type: 'persist' }>): void {
   switch (effect.type) {
     case 'action': {
       world.happened.add(effect.action);
-      if (effect.action === 'Phase2a') take(world, mapped(world), effect);
-      // The other actions took place when their records became durable.
+      if (effect.action === 'Phase2a') checkAction(world, mapped(world), effect);
+      // The other actions were taken when their records became durable.
       else assert.ok(isSent(world, effect), `${text(effect)} is named, and no record says so`);
       return;
     }
     case 'send': {
       const { message } = effect;
-      world.letters.push({ from: host.id, to: effect.to, message });
+      world.packets.push({ from: host.id, to: effect.to, message });
       world.happened.add(message.type);
-      if (!isOfPaxos(message)) return;
+      if (!isPaxosMessage(message)) return;
       assert.ok(
         world.msgs.has(JSON.stringify(message)),
         `${host.id} says ${text(message)}, which nobody sent`,
@@ -112,14 +109,14 @@ function happen(world: World, host: Host, effect: Exclude<Effect, { type: 'persi
     case 'learned':
     case 'undecided':
       world.happened.add(effect.type);
-      believe(world, host, effect);
+      checkLearned(world, host, effect);
       return;
     case 'exhausted':
       assert.fail(`${host.id} has no ballot left`);
   }
 }
 
-function believe(world: World, { id }: Host, effect: Effect & { type: 'learned' | 'undecided' }): void {
+function checkLearned(world: World, { id }: Host, effect: Effect & { type: 'learned' | 'undecided' }): void {
   const chosen = world.specification.chosen(mapped(world));
   if (effect.type === 'learned') {
     const isTrue = chosen.some(({ bal, val }) => bal <= effect.bal && val === effect.val);
@@ -130,7 +127,7 @@ function believe(world: World, { id }: Host, effect: Effect & { type: 'learned' 
   }
 }
 
-function take(world: World, before: PaxosState, action: Action): void {
+function checkAction(world: World, before: PaxosState, action: Action): void {
   world.msgs = sent(world.msgs, action);
   const isStep = world.specification.allows(before, action, mapped(world));
   assert.ok(isStep, `${text(action)} is not a step of Paxos.tla in ${JSON.stringify(before)}`);
@@ -140,7 +137,7 @@ function isSent({ msgs }: World, action: Action): boolean {
   return sent(msgs, action) === msgs;
 }
 
-function isOfPaxos({ type }: Message): boolean {
+function isPaxosMessage({ type }: Message): boolean {
   return ['1a', '1b', '2a', '2b'].includes(type);
 }
 

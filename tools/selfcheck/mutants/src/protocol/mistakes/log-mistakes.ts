@@ -6,13 +6,13 @@ export const logMistakes: readonly Mistake[] = mistakesIn(`
 
 log-acceptor/votes-below-promise (a log on three nodes): Votes for a slot in any ballot above its last vote there, whatever it has promised.
 @ acceptor.js vote
-- if (refuses(core, from, bal))
+- if (rejectBallot(core, from, bal))
 + if (bal < (state.votes.get(slot)?.bal ?? -1))
 
 log-acceptor/promise-before-disk (a log on three nodes): Sends a promise before its disk has it.
 @ acceptor.js promise
 - sendDurably(core, from,
-+ core.atOnce.push({ type: "send", to: from, message: promiseOf(core, bal, first) }); void (
++ core.atOnce.push({ type: "send", to: from, message: promiseMessage(core, bal, first) }); void (
 
 log-acceptor/vote-before-disk (a log on three nodes): Sends a vote before its disk has it.
 @ acceptor.js vote
@@ -20,124 +20,124 @@ log-acceptor/vote-before-disk (a log on three nodes): Sends a vote before its di
 + send(core, from,
 
 log-acceptor/reports-no-votes (a log on three nodes): Its promise reports no votes.
-@ acceptor.js promiseOf
-- (slot >= first ?
-+ (false ?
+@ acceptor.js promiseMessage
+- slot >= first ?
++ false ?
 
 log-acceptor/reports-one-slot (a log on three nodes): Phase 1 is for one slot, and not for all: a promise reports the first vote that was asked for.
-@ acceptor.js promiseOf
-- (slot >= first ?
-+ (slot === first ?
+@ acceptor.js promiseMessage
+- slot >= first ?
++ slot === first ?
 
 log-acceptor/forgotten-is-free (a log on three nodes that are cut off and crash): Its promise does not say which slots it has forgotten.
-@ acceptor.js promiseOf
+@ acceptor.js promiseMessage
 - base: state.base
 + base: 0
 
 log-acceptor/votes-wiped (a log on three nodes): A snapshot wipes its votes for later slots, too.
-@ execution.js forgetVotes
+@ snapshots.js compactVotes
 - if (slot <= last)
 + if (true)
 
 log-acceptor/base-not-raised (a log on three nodes): Forgets votes for slots that a snapshot covers, and does not remember that it has.
-@ execution.js forgetVotes
+@ snapshots.js compactVotes
 - state.base = last;
 
 log-restart/promise-forgotten (a log on three nodes): Starts again without its last promise.
-@ restore.js
+@ recovery.js
 - else if (record.bal > state.maxBal)
 + else if (false)
 
 log-restart/checkpoint-without-promise (a log on three nodes): Begins a new piece of its ledger without its promise, and deletes the older ones.
-@ restore.js
+@ recovery.js
 - if (maxBal >= 0)
 + if (false)
 
 log-restart/checkpoint-without-votes (a log on three nodes): Begins a new piece of its ledger without its votes, and deletes the older ones.
-@ restore.js
+@ recovery.js
 - for (const [slot, { bal, batch }] of votes)
 + for (const [slot, { bal, batch }] of [])
 
 log-restart/last-vote-is-chosen (a log on three nodes that are cut off and crash): Takes its own vote for the chosen batch when it starts again, although it had learned of another one.
-@ restore.js
+@ recovery.js
 - learned.get(known + 1) ??
 
 # Elections
 
 log-election/duelling-candidates (a log on three nodes): A candidate grants the pre-vote of its rival, and retries immediately when it is rejected.
-@ election.js consent
+@ election.js handlePreVote
 - type === 'preparing' ||
-@ election.js rejected
+@ election.js handleRejection
 - if (role.type === 'leading')
 + if (true)
 
 log-election/timeout-never-grows (a log on three nodes): Keeps its election timeout after failed ballots, although slow disks make phase 1 take longer.
-@ election.js slowness
+@ election.js electionBackoff
 - 2 **
 + 1 **
 
 # Leading, and what clients are told
 
 log-leader/first-report-wins (a log on three nodes): Names the batch of the vote that it hears of first, and not that of the highest ballot.
-@ leader.js lead
-- voted > (constrained.get(slot)?.bal ?? -1)
-+ !constrained.has(slot)
+@ leader.js becomeLeader
+- voted > (highestVotes.get(slot)?.bal ?? -1)
++ !highestVotes.has(slot)
 
 log-leader/no-op-over-vote (a log on three nodes): Fills all slots in front of the last vote with the no-op, those with a vote, too.
-@ leader.js lead
-- constrained.get(slot)?.batch ?? noop
-+ slot < ready ? noop : (constrained.get(slot)?.batch ?? noop)
+@ leader.js becomeLeader
+- highestVotes.get(slot)?.batch ?? noop
++ slot < recoveredThrough ? noop : (highestVotes.get(slot)?.batch ?? noop)
 
 log-leader/reports-ignored (a log on three nodes): Puts commands of its clients where phase 1 has reported votes.
-@ leader.js lead
-- ready = Math.max(ready, slot);
+@ leader.js becomeLeader
+- recoveredThrough = Math.max(recoveredThrough, slot);
 
 log-leader/gaps-left-open (a log on three nodes): Names nothing where a slot is free in front of a vote: what is behind is never executed.
-@ leader.js lead
-- name(core, role, slot, constrained.get(slot)?.batch ?? noop);
-+ if (constrained.has(slot)) name(core, role, slot, constrained.get(slot).batch);
+@ leader.js becomeLeader
+- propose(core, leader, slot, highestVotes.get(slot)?.batch ?? noop);
++ if (highestVotes.has(slot)) propose(core, leader, slot, highestVotes.get(slot).batch);
 
 log-leader/forgotten-is-free (a log on three nodes that are cut off and crash): Leads although others have forgotten slots that it has not executed.
-@ leader.js lead
+@ leader.js becomeLeader
 - base > state.executed
 + false
 
 log-leader/ballot-not-written (a log on three nodes): Does not write down the ballot that it begins, and may begin it again after a crash.
-@ election.js begin
-- write(core, { type: 'promise', bal });
+@ election.js startPhase1
+- persist(core, { type: 'promise', bal });
 
 log-leader/half-is-enough (a log on four nodes): Takes a batch for chosen when half of the members have voted.
-@ leader.js countVote
-- !quorums.isQuorum(flight.voters)
-+ 2 * flight.voters.size < core.cluster.acceptors.length
+@ leader.js handleVote
+- !quorums.isQuorum(proposal.voters)
++ 2 * proposal.voters.size < core.cluster.acceptors.length
 
 log-leader/own-vote-before-disk (a log on three nodes): Counts its own vote before its disk has it.
-@ leader.js name
+@ leader.js propose
 - voters: new Set()
 + voters: new Set([id])
 
 log-read/not-confirmed (a log on three nodes that are cut off and crash): Answers a read without asking whether it still leads.
-@ leader.js answerBarriers
-- confirmedRound(core, role)
+@ read-index.js completeReads
+- quorumConfirmedRound(core, leader)
 + Infinity
 
 log-read/not-caught-up (a log on three nodes): Answers a read before it has executed what phase 1 has reported.
-@ leader.js answerBarriers
--  || state.executed < role.ready
+@ read-index.js completeReads
+-  || state.executed < leader.recoveredThrough
 
 log-client/executed-for-certain (a log on three nodes): Tells a client that its command was executed, although another batch was chosen for the slot.
-@ answers.js settle
-- isSameBatch(batch, named.batch)
+@ responses.js completeProposal
+- isSameBatch(batch, proposal.batch)
 + true
 
 log-client/not-executed-for-certain (a log on three nodes): Tells a client that its command was not executed when it only does not know.
-@ answers.js forsake
+@ responses.js abandonProposal
 - 'unknown'
 + 'not-executed'
 
 log-client/repeated-request (a log on three nodes): Takes a request that comes again for a new one.
-@ replica.js takeFrom
-- if (id <= (lives.get(life) ?? -1))
+@ requests.js handleForwardedRequest
+- if (id <= (lastIds.get(life) ?? -1))
 + if (false)
 
 # Executing, and taking over the snapshot of another member
@@ -148,11 +148,11 @@ log-execution/over-a-gap (a log on three nodes): Executes the next slot that it 
 + const slot = Math.min(...[...state.decided.keys()].filter((at) => at > state.executed));
 
 log-execution/any-vote-is-chosen (a log on three nodes): When a leader says how far the log is chosen, takes votes of older ballots for it, too.
-@ execution.js heardChosen
+@ catch-up.js advanceChosen
 - vote?.bal !== bal
 + vote === undefined
 
 log-snapshot/without-index (a log on three nodes): Takes over the state of a snapshot, and not the index that belongs to it.
-@ execution.js install
+@ snapshots.js installSnapshot
 - state.index = index;
 `);

@@ -49,7 +49,7 @@ proposer/value-of-nobody (three nodes with slow disks): Asked only whether anyth
 proposer/counts-messages (three nodes): Counts promises and not acceptors: one that comes twice counts twice.
 @ proposer/proposer.js
 - quorumAmong(context.quorums, promises.keys())
-+ 2 * heard.phase.heard > context.cluster.acceptors.length ? new Set(promises.keys()) : undefined
++ 2 * updated.phase.heard > context.cluster.acceptors.length ? new Set(promises.keys()) : undefined
 @ proposer/proposer.js
 - phase: { ...phase, promises }
 + phase: { ...phase, promises, heard: (phase.heard ?? 0) + 1 }
@@ -63,19 +63,19 @@ proposer/mixes-ballots (five nodes that duel): Keeps the promises of its last ba
 @ proposer/ballots.js
 - phase: { type: 'waiting' }
 + phase: { type: 'waiting', promises: state.phase.promises }
-@ proposer/ballots.js begin
+@ proposer/ballots.js startBallot
 - promises: new Map()
 + promises: new Map(state.phase.promises)
 
 proposer/own-promise (three nodes with slow disks): Counts the promise of its own acceptor without asking it.
-@ proposer/ballots.js begin
+@ proposer/ballots.js startBallot
 - promises: new Map()
 + promises: new Map([[id, { mbal: -1, mval: undefined }]])
 
 proposer/rejection-is-promise (three nodes): Takes any answer for a promise, a rejection too.
 @ proposer/proposer.js
-- return yieldTo(context, state, from, message, chance)
-+ return hear(context, state, { type: '1b', acc: from, bal: message.bal, mbal: -1, mval: undefined })
+- return handleRejection(context, state, from, message, random)
++ return handlePromise(context, state, { type: '1b', acc: from, bal: message.bal, mbal: -1, mval: undefined })
 
 # Votes that are asked for too early, too often, or for two values
 
@@ -86,8 +86,8 @@ proposer/first-promise-is-enough (three nodes): Asks for votes as soon as one ac
 
 proposer/no-first-phase (three nodes): Asks for votes without asking for promises.
 @ proposer/proposer.js
-- state.phase.type === 'idle' ? begin(context, state)
-+ state.phase.type === 'idle' ? ((begun) => state.value === undefined || begun.state.phase.type !== 'preparing' ? begun : ((asked) => ({ state: asked.state, effects: [...begun.effects, ...asked.effects] }))(propose(context, begun.state, state.value)))(begin(context, state))
+- state.phase.type === 'idle' ? startBallot(context, state)
++ state.phase.type === 'idle' ? ((begun) => state.value === undefined || begun.state.phase.type !== 'preparing' ? begun : ((asked) => ({ state: asked.state, effects: [...begun.effects, ...asked.effects] }))(propose(context, begun.state, state.value)))(startBallot(context, state))
 
 proposer/proposes-again (five nodes): Proposes again in the same ballot, with the votes reported so far, whenever one more promise comes.
 @ proposer/proposer.js
@@ -118,43 +118,43 @@ ballot/shared-slice (three nodes): The first two proposers have the same ballots
 
 ballot/next-number (three nodes): Takes the next number above all it has heard of, whoever has that ballot.
 @ ballot.js
-- slice + turns * proposers.length
-+ Math.max(slice, above + 1)
+- offset + rounds * proposers.length
++ Math.max(offset, above + 1)
 
 ballot/begun-again (three nodes): Begins the next ballot above what others have, and so its own last one again.
-@ proposer/ballots.js begin
+@ proposer/ballots.js startBallot
 - Math.max(state.ballot, state.highest)
 + state.highest
 
 # Sets that are too small
 
 quorum/exactly-half (four nodes): Exactly half of the acceptors are a quorum.
-@ quorum/quorums.js
+@ quorums.js
 - > acceptors.length
 + >= acceptors.length
 
 quorum/half-of-the-weight (weights 2, 1, 1): Exactly half of the weight is a quorum.
-@ quorum/quorums.js
+@ quorums.js
 - > all
 + >= all
 
 quorum/weights-ignored (weights 2, 1, 1): Every acceptor weighs the same, whatever the configuration says.
-@ quorum/quorums.js
+@ quorums.js
 - quorums.weights[acceptor] ?? 0
 + 1
 
 quorum/row-or-column (a grid of 2 by 2): A row or a column of the grid is a quorum: two rows do not meet.
-@ quorum/quorums.js
-- someWhole(rows, among) && someWhole(columns, among)
-+ someWhole(rows, among) || someWhole(columns, among)
+@ quorums.js
+- containsOneOf(rows, among) && containsOneOf(columns, among)
++ containsOneOf(rows, among) || containsOneOf(columns, among)
 
 quorum/one-of-a-set (explicit quorums): One acceptor of an explicit quorum stands for all of it.
-@ quorum/quorums.js
+@ quorums.js
 - set.every(
 + set.some(
 
 quorum/one-less (three nodes): One acceptor less than a majority is a quorum: minorities, which need not meet.
-@ quorum/quorums.js
+@ quorums.js
 - return (among) => 2 * count(acceptors, among) > acceptors.length
 + return (among) => 2 * (count(acceptors, among) + 1) > acceptors.length
 `);

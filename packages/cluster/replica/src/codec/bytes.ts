@@ -1,0 +1,138 @@
+/**
+ * Thrown for bytes that are not a valid record or message. `unknown-kind`: the tag is unknown, so a newer version may
+ * have written them. `malformed`: the encoding is invalid.
+ */
+export class CodecError extends Error {
+  override readonly name = 'CodecError';
+  readonly code: 'unknown-kind' | 'malformed';
+
+  constructor(code: CodecError['code'], message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/**
+ * Added to the tag if a batch ends the log; every batch then carries an end flag. Older versions reject such a tag, so
+ * they never mistake that batch for application commands.
+ */
+const endTagOffset = 64;
+
+/** An output buffer and the offset of the next byte. */
+export interface Writer {
+  readonly bytes: Uint8Array;
+  offset: number;
+  /** Whether each batch carries an end flag. */
+  readonly hasEndFlags: boolean;
+}
+
+/** The maximum size of a varint, and of all numbers outside batches and commands. */
+export const maxVarintBytes = 8;
+const maxHeaderBytes = 8 * maxVarintBytes;
+
+/**
+ * Starts encoding a record or a message.
+ *
+ * @param capacity enough bytes for its batches and commands
+ * @param hasEndFlags whether one of its batches ends the log
+ */
+export function createWriter(kind: number, capacity = 0, hasEndFlags = false): Writer {
+  const bytes = new Uint8Array(1 + maxHeaderBytes + capacity);
+  bytes[0] = hasEndFlags ? kind + endTagOffset : kind;
+  return { bytes, offset: 1, hasEndFlags };
+}
+
+/** Writes an integer from 0 to 2^53-1 as a varint (unsigned LEB128). */
+export function writeVarint(to: Writer, value: number): void {
+  if (!Number.isSafeInteger(value) || value < 0)
+    throw new RangeError(`${value} is no whole number from 0 up`);
+  let rest = value;
+  for (; rest > 0x7fffffff; rest = Math.floor(rest / 128)) to.bytes[to.offset++] = (rest % 128) | 128;
+  for (; rest > 127; rest >>>= 7) to.bytes[to.offset++] = (rest & 127) | 128;
+  to.bytes[to.offset++] = rest;
+}
+
+/** Writes length-prefixed bytes. */
+export function writeBytes(to: Writer, bytes: Uint8Array): void {
+  writeVarint(to, bytes.length);
+  to.bytes.set(bytes, to.offset);
+  to.offset += bytes.length;
+}
+
+export function finishWriting({ bytes, offset }: Writer): Uint8Array {
+  return bytes.subarray(0, offset);
+}
+
+/** An input buffer and the offset of the next byte. */
+export interface Reader {
+  readonly bytes: Uint8Array;
+  offset: number;
+  /** Whether each batch carries an end flag, and whether one of the flags was set. */
+  readonly hasEndFlags: boolean;
+  sawEnd: boolean;
+}
+
+export function malformed({ offset }: Pick<Reader, 'offset'>, reason: string): CodecError {
+  return new CodecError('malformed', `${reason} (byte ${offset})`);
+}
+
+export function readVarint(from: Reader): number {
+  const { bytes } = from;
+  let value = 0;
+  for (let scale = 1, length = 1; ; scale *= 128, length += 1) {
+    const byte = bytes[from.offset];
+    if (byte === undefined) throw malformed(from, 'it ends within a number');
+    value += (byte & 127) * scale;
+    if (byte < 128) {
+      // Only the shortest encoding is valid, so two values are equal exactly if their bytes are.
+      if (byte === 0 && length > 1) throw malformed(from, 'a number is longer than it needs to be');
+      if (value > Number.MAX_SAFE_INTEGER) throw malformed(from, 'a number is 2^53 or more');
+      from.offset += 1;
+      return value;
+    }
+    if (length === maxVarintBytes) throw malformed(from, 'a number is 2^53 or more');
+    from.offset += 1;
+  }
+}
+
+/** Reads length-prefixed bytes without copying them. */
+export function readBytes(from: Reader): Uint8Array {
+  const length = readVarint(from);
+  const end = from.offset + length;
+  if (end > from.bytes.length) throw malformed(from, `it ends before the ${length} bytes that it announces`);
+  const view = from.bytes.subarray(from.offset, end);
+  from.offset = end;
+  return view;
+}
+
+/**
+ * Reads a length-prefixed list. Every item takes at least one byte, so a corrupt length cannot cause a large
+ * allocation.
+ */
+export function readList<T>(from: Reader, item: (from: Reader) => T): readonly T[] {
+  const count = readVarint(from);
+  if (count > from.bytes.length - from.offset)
+    throw malformed(from, `it is too short for a list of ${count}`);
+  const items: T[] = [];
+  while (items.length < count) items.push(item(from));
+  return items;
+}
+
+/** Decodes exactly one record or message, and rejects trailing bytes. */
+export function decodeExactly<T>(
+  bytes: Uint8Array,
+  label: string,
+  read: (kind: number, from: Reader) => T | undefined,
+): T {
+  const [kind] = bytes;
+  if (kind === undefined) throw new CodecError('malformed', `a ${label} has no bytes`);
+  // Sockets and files yield Node Buffers. Convert, so that the application always gets commands as plain Uint8Arrays.
+  const all = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
+  const hasEndFlags = kind > endTagOffset && kind < 2 * endTagOffset;
+  const from: Reader = { bytes: all, offset: 1, hasEndFlags, sawEnd: false };
+  const value = read(hasEndFlags ? kind - endTagOffset : kind, from);
+  if (value === undefined) throw new CodecError('unknown-kind', `a ${label} is of the unknown kind ${kind}`);
+  if (hasEndFlags && !from.sawEnd) throw malformed(from, 'no batch ends the log');
+  if (from.offset < bytes.length) throw malformed(from, `a ${label} goes on after its end`);
+  return value;
+}

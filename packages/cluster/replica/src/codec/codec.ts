@@ -1,0 +1,211 @@
+import type { Batch, LogMessage, Outcome, Vote } from '../message.js';
+import type { LogRecord } from '../step.js';
+import {
+  createWriter,
+  decodeExactly,
+  finishWriting,
+  malformed,
+  maxVarintBytes,
+  type Reader,
+  readBytes,
+  readList,
+  readVarint,
+  type Writer,
+  writeBytes,
+  writeVarint,
+} from './bytes.js';
+
+/** Encodes and decodes one type of value. */
+interface FieldCodec<T> {
+  write(to: Writer, value: T): void;
+  readonly read: (from: Reader) => T;
+}
+
+const number: FieldCodec<number> = { write: writeVarint, read: readVarint };
+
+/** A member's `maxBal`, which is -1 before its first promise. */
+const ballot: FieldCodec<number> = {
+  write: (to, bal) => writeVarint(to, bal + 1),
+  read: (from) => readVarint(from) - 1,
+};
+
+const boolean: FieldCodec<boolean> = {
+  write: (to, value) => writeVarint(to, value ? 1 : 0),
+  read(from) {
+    const value = readVarint(from);
+    if (value > 1) throw malformed(from, `${value} stands where 0 or 1 must`);
+    return value === 1;
+  },
+};
+
+/** The command of a request. A read barrier has none. */
+const command: FieldCodec<Uint8Array | undefined> = {
+  write(to, value) {
+    boolean.write(to, value !== undefined);
+    if (value !== undefined) writeBytes(to, value);
+  },
+  read: (from) => (boolean.read(from) ? readBytes(from) : undefined),
+};
+
+/** 0 is `not-executed`, 1 is `unknown`, and n + 2 is `executed` with index n. */
+const outcome: FieldCodec<Outcome> = {
+  write(to, value) {
+    if (value.type === 'executed') writeVarint(to, value.index + 2);
+    else writeVarint(to, value.type === 'unknown' ? 1 : 0);
+  },
+  read(from) {
+    const value = readVarint(from);
+    if (value < 2) return { type: value === 1 ? 'unknown' : 'not-executed' };
+    return { type: 'executed', index: value - 2 };
+  },
+};
+
+const batch: FieldCodec<Batch> = {
+  write(to, { bal, slot, commands, ends }) {
+    writeVarint(to, bal);
+    writeVarint(to, slot);
+    writeVarint(to, commands.length);
+    for (const bytes of commands) writeBytes(to, bytes);
+    if (to.hasEndFlags) boolean.write(to, ends === true);
+  },
+  read(from) {
+    const [bal, slot] = [readVarint(from), readVarint(from)];
+    const commands = readList(from, readBytes);
+    if (slot === 0 && (bal > 0 || commands.length > 0))
+      throw malformed(from, 'a no-op has a ballot or commands');
+    if (!from.hasEndFlags || !boolean.read(from)) return { bal, slot, commands };
+    if (commands.length !== 1) throw malformed(from, `a batch of ${commands.length} commands ends the log`);
+    from.sawEnd = true;
+    return { bal, slot, commands, ends: true };
+  },
+};
+
+function list<T>(item: FieldCodec<T>): FieldCodec<readonly T[]> {
+  return {
+    write(to, values) {
+      writeVarint(to, values.length);
+      for (const value of values) item.write(to, value);
+    },
+    read: (from) => readList(from, item.read),
+  };
+}
+
+/** The fields of an object, in encoding order. */
+type Fields<T> = { readonly [Name in keyof T]-?: FieldCodec<T[Name] | undefined> };
+
+/** @param type the discriminant, which is added to decoded objects but not encoded */
+function object<T extends object>(fields: Fields<T>, type?: string): FieldCodec<T> {
+  const entries = Object.entries<FieldCodec<unknown>>(fields).map(([name, field]) => ({ name, form: field }));
+  return {
+    write(to, value) {
+      for (const { name, form: field } of entries) field.write(to, value[name as keyof T]);
+    },
+    read(from) {
+      const decoded: Record<string, unknown> = type === undefined ? {} : { type };
+      for (const { name, form: field } of entries) {
+        const value = field.read(from);
+        if (value !== undefined) decoded[name] = value;
+      }
+      return decoded as T;
+    },
+  };
+}
+
+interface Codec<T> {
+  readonly encode: (value: T) => Uint8Array;
+  readonly decode: (bytes: Uint8Array) => T;
+}
+
+/** @param kinds for each type, its tag (the first byte) and its fields */
+function createCodec<T extends LogMessage | LogRecord>(
+  label: string,
+  kinds: {
+    readonly [Type in T['type']]: readonly [number, Fields<Omit<Extract<T, { type: Type }>, 'type'>>];
+  },
+): Codec<T> {
+  const codecs: FieldCodec<T>[] = [];
+  for (const [type, [kind, fields]] of Object.entries<readonly [number, Fields<object>]>(kinds))
+    codecs[kind] = object<object>(fields, type) as FieldCodec<T>;
+  return {
+    encode(value) {
+      const [kind] = kinds[value.type as T['type']];
+      let capacity = 'command' in value ? value.command.length : 0;
+      let hasEndFlags = false;
+      for (const item of batchesIn(value)) {
+        capacity += maxEncodedBytes(item);
+        hasEndFlags ||= item.ends === true;
+      }
+      const to = createWriter(kind, capacity, hasEndFlags);
+      codecs[kind]?.write(to, value);
+      return finishWriting(to);
+    },
+    decode: (bytes) => decodeExactly(bytes, label, (kind, from) => codecs[kind]?.read(from)),
+  };
+}
+
+function batchesIn(value: LogMessage | LogRecord): readonly Batch[] {
+  if ('batch' in value) return [value.batch];
+  if ('batches' in value) return value.batches;
+  return 'votes' in value ? value.votes.map((vote) => vote.batch) : [];
+}
+
+/** An upper bound on the encoded size of a batch, including the two extra numbers of a vote. */
+function maxEncodedBytes({ commands }: Batch): number {
+  let capacity = (6 + commands.length) * maxVarintBytes;
+  for (const { length } of commands) capacity += length;
+  return capacity;
+}
+
+/**
+ * The tag and fields of a kind never change. A modified message gets a new tag, which older versions reject as unknown.
+ */
+const messages = createCodec<LogMessage>('message', {
+  '1a': [1, { bal: number, from: number }],
+  '1b': [
+    2,
+    {
+      bal: number,
+      base: number,
+      votes: list(object<Vote & { readonly slot: number }>({ slot: number, bal: number, batch })),
+    },
+  ],
+  '2a': [3, { bal: number, slot: number, chosen: number, batch }],
+  '2b': [4, { bal: number, slot: number }],
+  rejected: [5, { bal: number, maxBal: ballot }],
+  heartbeat: [6, { bal: number, chosen: number, round: number }],
+  alive: [7, { bal: number, round: number, executed: number }],
+  ask: [8, {}],
+  consent: [9, { yes: boolean, maxBal: ballot, executed: number }],
+  fetch: [10, { from: number }],
+  chosen: [11, { from: number, batches: list(batch) }],
+  request: [12, { bal: number, life: number, id: number, command }],
+  answer: [13, { life: number, id: number, outcome }],
+  lead: [14, { bal: number }],
+});
+
+/** The same rule applies to records. */
+const records = createCodec<LogRecord>('record', {
+  promise: [1, { bal: ballot }],
+  vote: [2, { slot: number, bal: number, chosen: number, batch }],
+  learned: [3, { slot: number, batch }],
+});
+
+/**
+ * Encodes a message.
+ *
+ * @throws RangeError if a numeric field is not a non-negative safe integer
+ */
+export const encodeMessage: (message: LogMessage) => Uint8Array = messages.encode;
+
+/** Encodes a WAL record. Throws like {@link encodeMessage}. */
+export const encodeRecord: (record: LogRecord) => Uint8Array = records.encode;
+
+/**
+ * Decodes a message. Its commands are views of `bytes`, which must not be modified afterwards.
+ *
+ * @throws CodecError `unknown-kind`, `malformed`
+ */
+export const decodeMessage: (bytes: Uint8Array) => LogMessage = messages.decode;
+
+/** Decodes a WAL record. Shares memory and throws like {@link decodeMessage}. */
+export const decodeRecord: (bytes: Uint8Array) => LogRecord = records.decode;

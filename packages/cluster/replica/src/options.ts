@@ -1,0 +1,97 @@
+import type { Cluster } from '@synod/roles';
+import type { NodeId } from './message.js';
+import type { LogRecord } from './step.js';
+
+/** Intervals and timeouts, in ticks. */
+export interface ReplicaTiming {
+  /** The heartbeat interval. */
+  readonly heartbeat: number;
+  /**
+   * The election timeout, drawn at random from this range. A follower starts a pre-vote when it expires. A member that
+   * has heard from a leader within the last `least` ticks rejects the pre-vote.
+   */
+  readonly patience: { readonly least: number; readonly most: number };
+  /**
+   * The minimum election timeout until the member first hears from a leader or candidate (default: `patience`).
+   * It lets a cluster with a long timeout start quickly.
+   */
+  readonly startup?: number;
+  /** The retransmission interval for unacknowledged messages. */
+  readonly resend: number;
+  /** The request timeout. After it, a proposed command is reported as `unknown`. */
+  readonly outcome: number;
+}
+
+/** Limits on batching, pipelining and memory. */
+export interface ReplicaLimits {
+  /** The maximum number of slots in flight. At the limit, commands queue up and go into one batch. */
+  readonly inFlight: number;
+  /**
+   * The number of followers that receive a proposal in addition to a quorum. More of them hide a slow follower, but
+   * make each command more expensive.
+   */
+  readonly spare: number;
+  /** The maximum command bytes in a batch, and in a response to `fetch`. A single command may exceed it. */
+  readonly batchBytes: number;
+  /** The maximum bytes of queued commands. Further commands are rejected as `not-executed`. */
+  readonly waitingBytes: number;
+  /**
+   * The maximum number and total size of batches retained before the last snapshot, so that slightly lagging members
+   * need no snapshot.
+   */
+  readonly kept: number;
+  readonly keptBytes: number;
+  /**
+   * The maximum backlog in bytes: of records that are not yet durable, and of votes that cannot be executed yet. Beyond
+   * it, the member neither proposes nor accepts batches, and steps down if its disk has stalled.
+   */
+  readonly behindBytes: number;
+}
+
+export const defaultReplicaTiming: ReplicaTiming = {
+  heartbeat: 1,
+  patience: { least: 6, most: 12 },
+  resend: 4,
+  outcome: 100,
+};
+
+export const defaultReplicaLimits: ReplicaLimits = {
+  inFlight: 3,
+  spare: 2,
+  batchBytes: 1_048_576,
+  waitingBytes: 67_108_864,
+  kept: 1000,
+  keptBytes: 67_108_864,
+  behindBytes: 67_108_864,
+};
+
+export interface ReplicaOptions {
+  readonly id: NodeId;
+  /** The members, each of which is proposer, acceptor and learner: `clusterOf(members)`. */
+  readonly cluster: Cluster;
+  /**
+   * The incarnation: a number that differs after every restart, to distinguish this process's requests from earlier
+   * ones.
+   */
+  readonly life: number;
+  readonly timing?: Partial<ReplicaTiming>;
+  readonly limits?: Partial<ReplicaLimits>;
+  /** Whether this log continues an earlier configuration. If so, its first leader proposes an empty batch. */
+  readonly isLater?: boolean;
+}
+
+/** The state that a member recovered from disk at startup. */
+export interface Recovered {
+  /** The latest snapshot: the last slot and the last command index that it covers. */
+  readonly snapshot?: { readonly slot: number; readonly index: number } | undefined;
+  /**
+   * The number of commands in earlier configurations, if the log continues one. Undefined means that their state is
+   * missing, and the member must install a snapshot before it receives any other input.
+   */
+  readonly before?: number | undefined;
+  readonly records: readonly LogRecord[];
+  /** The last slot whose execution is already in the trace. */
+  readonly traced?: number | undefined;
+  /** The slot of the last `Snapshot` or `Install` in the trace. */
+  readonly tracedBase?: number | undefined;
+}

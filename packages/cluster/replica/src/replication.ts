@@ -1,0 +1,57 @@
+import { type Batch, bytesOf, type LogMessage, type NodeId } from './message.js';
+import { type Core, type Progress, send } from './state.js';
+
+/** A follower, with the leader's record of its progress. */
+export type Follower = readonly [id: NodeId, member: Progress];
+
+/** Sends followers a 2a or a heartbeat, preceded by any earlier chosen batches that they lack. */
+export function sendToFollowers(
+  core: Core,
+  followers: Iterable<Follower>,
+  message: LogMessage & { type: '2a' | 'heartbeat' },
+): void {
+  for (const [id, progress] of followers) {
+    sendMissingChosen(core, id, progress);
+    progress.sentChosen = message.chosen;
+    if (message.type === '2a') progress.sentSlot = Math.max(progress.sentSlot, message.slot);
+    send(core, id, message);
+  }
+}
+
+/** Sends a follower the chosen batches that it was not asked to vote on. This saves it a `fetch`. */
+function sendMissingChosen(core: Core, to: NodeId, progress: Progress): void {
+  const { state, timing } = core;
+  const from = Math.max(progress.sentSlot, progress.executed) + 1;
+  progress.sentSlot = Math.max(progress.sentSlot, state.executed);
+  if (from > state.executed || progress.ticksSinceContact >= timing.patience.least) return;
+  const batches = chosenFrom(core, from);
+  if (batches.length > 0) send(core, to, { type: 'chosen', from, batches });
+}
+
+/** The retained chosen batches starting at slot `from`, as many as fit in one message. */
+export function chosenFrom({ state, limits }: Core, from: number): readonly Batch[] {
+  const batches: Batch[] = [];
+  let bytes = 0;
+  for (let slot = from; slot <= state.executed && bytes < limits.batchBytes; slot += 1) {
+    const batch = state.decided.get(slot);
+    if (batch === undefined) break;
+    batches.push(batch);
+    bytes += bytesOf(batch);
+  }
+  return batches;
+}
+
+const mebibyte = 1_048_576;
+
+/** A throttled follower drops batches, and they must be retransmitted well before their clients time out. */
+const maxResendFactor = 8;
+
+/**
+ * The number of resend intervals to wait for these batches: one for each MiB of those with 2 MiB or more. Retransmitting a
+ * large batch while it is still in transit would delay it further.
+ */
+export function resendFactor(batches: readonly Batch[]): number {
+  const sizes = batches.map((batch) => Math.floor(bytesOf(batch) / mebibyte)).filter((size) => size >= 2);
+  const total = sizes.reduce((sum, size) => sum + size, 0);
+  return Math.min(Math.max(1, total), maxResendFactor);
+}

@@ -1,0 +1,60 @@
+import { execute } from './execution.js';
+import { stepDown } from './follower.js';
+import { bytesOf } from './message.js';
+import { abandonProposal } from './responses.js';
+import type { Core } from './state.js';
+
+/** Compacts votes and old batches once a local snapshot through `slot` is durable. */
+export function compact(core: Core, slot: number): void {
+  const { state, limits } = core;
+  if (slot <= state.base || slot > state.executed) return;
+  traceSnapshot(core, slot);
+  compactVotes(core, slot);
+  let bytes = 0;
+  let last = slot;
+  for (; last > state.compactedThrough && slot - last < limits.kept; last -= 1) {
+    const batch = state.decided.get(last);
+    bytes += batch === undefined ? 0 : bytesOf(batch);
+    if (bytes > limits.keptBytes) break;
+  }
+  compactBatches(core, last);
+}
+
+/** Installs a durable snapshot received from another member, if it is ahead of this member. */
+export function installSnapshot(core: Core, slot: number, index: number): void {
+  const { state } = core;
+  state.fetching = undefined;
+  if (slot <= state.executed) return compact(core, slot);
+  traceSnapshot(core, slot);
+  core.atOnce.push({ type: 'restore', slot, index });
+  // A snapshot does not reveal which commands it contains, or in which ballots they were chosen.
+  stepDown(core);
+  for (const other of state.proposals.keys()) if (other <= slot) abandonProposal(core, other);
+  for (const [other, { batch }] of state.votes)
+    if (other > state.executed && other <= slot) state.unexecutedBytes -= bytesOf(batch);
+  state.executed = slot;
+  state.index = index;
+  compactVotes(core, slot);
+  compactBatches(core, slot);
+  return execute(core);
+}
+
+/** Emits the `Snapshot` or `Install` action, unless it was already traced before a crash. */
+export function traceSnapshot({ id, state, atOnce }: Core, slot: number): void {
+  if (slot <= state.tracedBase) return;
+  // After a crash, the trace may show more executed slots than the member has recovered.
+  const action = slot > state.traced ? 'Install' : 'Snapshot';
+  atOnce.push({ type: 'action', action, params: { a: id, s: slot } });
+  state.tracedBase = slot;
+  state.traced = Math.max(state.traced, slot);
+}
+
+function compactVotes({ state }: Core, last: number): void {
+  for (const slot of state.votes.keys()) if (slot <= last) state.votes.delete(slot);
+  state.base = last;
+}
+
+function compactBatches({ state }: Core, last: number): void {
+  for (const slot of state.decided.keys()) if (slot <= last) state.decided.delete(slot);
+  state.compactedThrough = Math.max(state.compactedThrough, last);
+}

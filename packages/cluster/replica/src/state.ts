@@ -1,0 +1,213 @@
+import { type Cluster, type QuorumSystem, quorumSystem } from '@synod/roles';
+import { type Batch, bytesOf, type LogMessage, type NodeId, type Vote } from './message.js';
+import {
+  defaultReplicaLimits,
+  defaultReplicaTiming,
+  type ReplicaLimits,
+  type ReplicaOptions,
+  type ReplicaTiming,
+} from './options.js';
+import type { LogEffect, LogRecord } from './step.js';
+
+/** A client's command, or a read barrier if there is no command. `origin` is the member that forwarded it. */
+export interface Request {
+  readonly id: number;
+  readonly command: Uint8Array | undefined;
+  readonly origin?: { readonly node: NodeId; readonly life: number } | undefined;
+  /** Whether the command ends the log. */
+  readonly ends?: true | undefined;
+}
+
+/** A slot for which the leader is collecting votes. */
+export interface InflightSlot {
+  readonly batch: Batch;
+  readonly voters: Set<NodeId>;
+  /** Ticks since the batch was proposed. */
+  age: number;
+  /** The value of `slowPeerChecks` when it was proposed. */
+  readonly proposedAtCheck: number;
+}
+
+export type Role =
+  | { readonly type: 'follower' }
+  /** Pre-candidate. `preVotes` maps each member that granted the pre-vote to its last executed slot. */
+  | {
+      readonly type: 'asking';
+      readonly preVotes: Map<NodeId, number>;
+      highestBallot: number;
+      elapsed: number;
+    }
+  /** Candidate: has started phase 1 and is collecting promises. */
+  | {
+      readonly type: 'preparing';
+      readonly bal: number;
+      readonly promises: Map<NodeId, LogMessage & { type: '1b' }>;
+      elapsed: number;
+      /** Set on a leadership transfer. That member's promise reports the proposals that its clients are waiting for. */
+      readonly previousLeader: NodeId | undefined;
+    }
+  | LeaderState;
+
+/** The leader's view of one follower. */
+export interface Progress {
+  ticksSinceContact: number;
+  /** The latest heartbeat round that the follower has acknowledged. */
+  confirmedRound: number;
+  executed: number;
+  /** The highest `chosen` that it has been sent. */
+  sentChosen: number;
+  /** The last slot whose batch it has been sent. */
+  sentSlot: number;
+}
+
+export interface LeaderState {
+  readonly type: 'leading';
+  readonly bal: number;
+  /** The last slot for which phase 1 reported a vote. Reads wait until it is executed. */
+  readonly recoveredThrough: number;
+  nextSlot: number;
+  readonly inflight: Map<number, InflightSlot>;
+  readonly progress: ReadonlyMap<NodeId, Progress>;
+  /** The members that receive proposals and read confirmations, or undefined for all. See `phase2Targets`. */
+  preferredQuorum: ReadonlySet<NodeId> | undefined;
+  /** How often the slow-peer timer has fired, and the tick at which the pending timer was armed. */
+  slowPeerChecks: number;
+  timerArmedAt: number;
+  /** The bytes of batches chosen since the last heartbeat to all followers. */
+  unannouncedBytes: number;
+  /** The latest heartbeat round, and the value of `slowPeerChecks` when reads last started one. */
+  round: number;
+  roundStartedAtCheck: number;
+  /** Pending reads in arrival order, each with the heartbeat round that a quorum must acknowledge. */
+  pendingReads: { readonly request: Request; readonly round: number; readonly since: number }[];
+  /**
+   * Whether a batch that ends the log has been proposed. Reads are then withheld: the next configuration may already
+   * accept writes.
+   */
+  isEnding: boolean;
+  /** The tick of the last leadership transfer. */
+  transferStartedAt: number;
+  /** The last request ID accepted in this ballot, by forwarding member and incarnation. */
+  readonly lastRequestIds: Map<NodeId, Map<number, number>>;
+}
+
+export class ReplicaState {
+  maxBal = -1;
+  /** The ballot of the last promise, or -1 if the member has voted since. */
+  promised = -1;
+  /** The last vote for each slot above `base`. */
+  readonly votes: Map<number, Vote> = new Map();
+  base = 0;
+  /** The bytes of votes for slots that have not been executed. */
+  unexecutedBytes = 0;
+  /** Chosen batches: those still to be executed, and executed ones above `compactedThrough`. */
+  readonly decided: Map<number, Batch> = new Map();
+  compactedThrough = 0;
+  /** The last executed slot (Raft's applied index), and the number of executed commands. */
+  executed = 0;
+  index = 0;
+  /** Whether the batch that ends the log has been executed. */
+  hasEnded = false;
+  /** The last slot whose execution is in the trace. */
+  traced = 0;
+  /** The slot of the last `Snapshot` or `Install` in the trace. */
+  tracedBase = 0;
+  role: Role = { type: 'follower' };
+  /** The established leader, if this member knows of one. */
+  leader: { readonly id: NodeId; readonly bal: number } | undefined;
+  /** The most recently seen leader or candidate. */
+  contender: { readonly id: NodeId; readonly bal: number } | undefined;
+  /** Ticks since the last contact with it, and the randomized timeout, which is drawn at the next tick if undefined. */
+  electionElapsed = 0;
+  electionTimeout: number | undefined;
+  /** The number of ballots promised since this member last knew of an established leader. */
+  failedElections = 0;
+  /** The `fetch` in flight: its recipient, its first slot, and the ticks since it was sent. */
+  fetching: { readonly from: NodeId; readonly first: number; elapsed: number } | undefined;
+  /** The last large response to each member's `fetch`, and the tick until which it is not sent again. */
+  readonly largeResponses: Map<NodeId, { readonly from: number; readonly until: number }> = new Map();
+  /** Requests that are waiting for a slot or a leader, and their total size. */
+  queue: { readonly request: Request; readonly since: number }[] = [];
+  queuedBytes = 0;
+  /** The batches that this member has proposed for clients, by slot. */
+  readonly proposals: Map<
+    number,
+    { readonly batch: Batch; readonly requests: readonly Request[]; readonly since: number }
+  > = new Map();
+  /** Requests forwarded to the leader, by ID. */
+  readonly forwarded: Map<number, { readonly to: NodeId; readonly isRead: boolean; readonly since: number }> =
+    new Map();
+  /** Record bytes since startup: in total, as of the last disk probe, and known to be durable. */
+  writtenBytes = 0;
+  probedBytes = 0;
+  syncedBytes = 0;
+  /** The tick of the last disk probe. */
+  probedAt = 0;
+  /** The tick at which the host last confirmed that it throttles this member, if it does. */
+  throttledAt: number | undefined;
+  /** Ticks since startup. */
+  now = 0;
+}
+
+/** A member's configuration and state, and the output collected during the current step. */
+export interface Core {
+  readonly id: NodeId;
+  readonly incarnation: number;
+  readonly cluster: Cluster;
+  readonly peers: readonly NodeId[];
+  readonly quorums: QuorumSystem;
+  readonly timing: ReplicaTiming;
+  readonly limits: ReplicaLimits;
+  readonly hasPredecessor: boolean;
+  readonly state: ReplicaState;
+  atOnce: LogEffect[];
+  records: LogRecord[];
+  afterSync: LogEffect[];
+  /** Responses to forwarded requests. `flushResponses` sends them at the end of the step. */
+  responses: { readonly to: NodeId; readonly message: LogMessage & { readonly type: 'answer' } }[];
+}
+
+export function createCore({ id, life, cluster, timing, limits, isLater = false }: ReplicaOptions): Core {
+  return {
+    id,
+    incarnation: life,
+    cluster,
+    peers: cluster.acceptors.filter((other) => other !== id),
+    quorums: quorumSystem(cluster.quorums, cluster.acceptors),
+    timing: { ...defaultReplicaTiming, ...timing },
+    limits: { ...defaultReplicaLimits, ...limits },
+    hasPredecessor: isLater,
+    state: new ReplicaState(),
+    atOnce: [],
+    records: [],
+    afterSync: [],
+    responses: [],
+  };
+}
+
+/** Sends a message immediately. It must not depend on state that a crash could lose. */
+export function send(core: Core, to: NodeId, message: LogMessage): void {
+  core.atOnce.push({ type: 'send', to, message });
+}
+
+/** Sends a message once all records written so far are durable. */
+export function sendDurably(core: Core, to: NodeId, message: LogMessage): void {
+  core.afterSync.push({ type: 'send', to, message });
+}
+
+export function persist(core: Core, record: LogRecord): void {
+  core.records.push(record);
+  core.state.writtenBytes += record.type === 'promise' ? 1 : bytesOf(record.batch);
+}
+
+/** Records a vote, which also counts as a promise. */
+export function setVote(state: ReplicaState, slot: number, vote: Vote): void {
+  if (slot > state.executed) {
+    const previous = state.votes.get(slot);
+    state.unexecutedBytes += bytesOf(vote.batch) - (previous === undefined ? 0 : bytesOf(previous.batch));
+  }
+  state.votes.set(slot, vote);
+  state.maxBal = Math.max(state.maxBal, vote.bal);
+  // A vote can be below the last promise only during WAL replay.
+  if (vote.bal >= state.promised) state.promised = -1;
+}

@@ -1,0 +1,90 @@
+import type { Cluster } from '@synod/roles';
+import { batchName, type NodeId } from './message.js';
+import type { LogAction, LogRecord } from './step.js';
+
+/**
+ * A summary of a member's trace: the state that the recorded actions imply, and that other members may have observed.
+ */
+export interface LogTrail {
+  /** The last executed slot, and the last compacted one. */
+  executed: number;
+  base: number;
+  /** The member's ballot, and its last vote for each slot above `base`. */
+  maxBal: number;
+  readonly votes: Map<number, { readonly bal: number; readonly v: string }>;
+}
+
+export function newLogTrail(): LogTrail {
+  return { executed: 0, base: 0, maxBal: -1, votes: new Map() };
+}
+
+/** Updates the summary with the next action of the trace. */
+export function followLogTrail(summary: LogTrail, step: LogAction): void {
+  switch (step.action) {
+    case 'Phase1b':
+      summary.maxBal = step.params.b;
+      return;
+    case 'Phase2b': {
+      const { b: bal, s, v } = step.params;
+      summary.maxBal = bal;
+      summary.votes.set(s, { bal, v });
+      return;
+    }
+    case 'Execute':
+      summary.executed = step.params.s;
+      return;
+    case 'Snapshot':
+    case 'Install': {
+      const { s } = step.params;
+      summary.base = s;
+      summary.executed = Math.max(summary.executed, s);
+      for (const slot of summary.votes.keys()) if (slot <= s) summary.votes.delete(slot);
+      return;
+    }
+    case 'Phase1a':
+    case 'Phase2a':
+  }
+}
+
+/**
+ * Returns the actions that are in the WAL but not in the trace, because the process crashed between the two writes.
+ * Append them to the trace before the member restarts.
+ *
+ * @param records the WAL records, in order
+ */
+export function swallowedActions(
+  summary: LogTrail,
+  records: readonly LogRecord[],
+  id: NodeId,
+  cluster: Cluster,
+): readonly LogAction[] {
+  const current = { ...summary, votes: new Map(summary.votes) };
+  return records.flatMap((record) => {
+    if (record.type === 'learned' || !isUntraced(current, record)) return [];
+    const steps = actionsOf(record, id, cluster);
+    for (const step of steps) followLogTrail(current, step);
+    return steps;
+  });
+}
+
+function isUntraced(
+  { maxBal, base, votes }: LogTrail,
+  record: LogRecord & { type: 'promise' | 'vote' },
+): boolean {
+  const { bal } = record;
+  if (record.type === 'promise') return bal > maxBal;
+  return bal >= maxBal && record.slot > base && bal > (votes.get(record.slot)?.bal ?? -1);
+}
+
+/** The actions of the specification that a record represents. */
+export function actionsOf(record: LogRecord, a: NodeId, { proposers }: Cluster): readonly LogAction[] {
+  if (record.type === 'learned') return [];
+  const { bal: b } = record;
+  if (record.type === 'vote')
+    return [{ action: 'Phase2b', params: { a, b, s: record.slot, v: batchName(record.batch) } }];
+  const ownsBallot = proposers[b % proposers.length] === a;
+  return [
+    ...(ownsBallot ? [{ action: 'Phase1a', params: { b } } as const] : []),
+    { action: 'Phase1b', params: { a, b } },
+  ];
+}

@@ -1,0 +1,141 @@
+import type { NodeId } from '../message.js';
+
+/** A durable fact of the identity handshake. Records are never retracted. */
+export type AcquaintanceRecord =
+  /** The first ledger identity seen for another node. No other identity is accepted for that node. */
+  | { readonly type: 'known'; readonly node: NodeId; readonly identity: string }
+  /**
+   * The handshake is complete: this node and all other acceptors have recorded each other's identities, so it may vote.
+   * `assumed`: its ledger predates identities, and may contain any promise.
+   */
+  | { readonly type: 'met'; readonly assumed?: true }
+  /** Another node's ledger had at least this many entries. */
+  | { readonly type: 'heard'; readonly node: NodeId; readonly position: number };
+
+/** A node's state in the identity handshake. */
+export interface AcquaintanceState {
+  /** The identity of this node's ledger. */
+  readonly identity: string;
+  /** Set once the handshake is complete and that fact is durable. `assumed`: the ledger predates identities. */
+  readonly met: 'met' | 'assumed' | undefined;
+  /** Whether the `met` record is being written. */
+  readonly meeting: boolean;
+  /** The first identity seen for each node. `written` holds the nodes whose identity is durable. */
+  readonly known: ReadonlyMap<NodeId, string>;
+  readonly written: ReadonlySet<NodeId>;
+  /**
+   * The highest known ledger position of each other node. `noted` holds the positions that are durable or being
+   * written.
+   */
+  readonly heard: ReadonlyMap<NodeId, number>;
+  readonly noted: ReadonlyMap<NodeId, number>;
+  /** The identity that each node last presented: undefined if it runs an older version. */
+  readonly present: ReadonlyMap<NodeId, string | undefined>;
+  /** The nodes that have durably recorded this node's identity. */
+  readonly confirmedBy: ReadonlySet<NodeId>;
+}
+
+export function isAdmitted({ met }: AcquaintanceState): boolean {
+  return met !== undefined;
+}
+
+/** Restores the handshake state from the records of a ledger. */
+export function restoreHandshake(
+  identity: string,
+  records: readonly AcquaintanceRecord[],
+): AcquaintanceState {
+  const known = new Map<NodeId, string>();
+  const heard = new Map<NodeId, number>();
+  let met: AcquaintanceState['met'];
+  for (const record of records) {
+    if (record.type === 'known') known.set(record.node, known.get(record.node) ?? record.identity);
+    else if (record.type === 'met') met = record.assumed === true ? 'assumed' : 'met';
+    else heard.set(record.node, Math.max(record.position, heard.get(record.node) ?? 0));
+  }
+  return {
+    identity,
+    met,
+    meeting: false,
+    known,
+    written: new Set(known.keys()),
+    heard,
+    noted: heard,
+    present: new Map(),
+    confirmedBy: new Set(),
+  };
+}
+
+/**
+ * The placeholder identity of a node with custom storage. Other nodes cannot detect the loss of such a ledger, so the
+ * application must prevent it.
+ */
+export const ownLedger = 'own';
+
+/** The handshake message: what a node knows about its own ledger and about the receiver's. */
+export interface Greeting {
+  /** The identity of the sender's ledger. */
+  readonly identity: string;
+  /** Whether the sender has completed the handshake. */
+  readonly met: boolean;
+  /** The number of entries ever written to the sender's ledger. All its messages so far depend on them. */
+  readonly position: number;
+  /** The receiver's identity, if the sender has durably recorded it. */
+  readonly confirms?: string;
+  /** An identity of the receiver that the sender rejects, which means that the receiver has lost its ledger. */
+  readonly refuses?: string;
+  /** The highest position of the receiver's ledger that the sender knows of. */
+  readonly heard?: number;
+  /** Requests a greeting in return: the sender has received none since it started, or has not been confirmed. */
+  readonly asks?: true;
+}
+
+/**
+ * Whether two greetings are equivalent. `heard` is ignored, because it only matters to a receiver that has just
+ * started.
+ */
+export function saysTheSame(a: Greeting | undefined, b: Greeting | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return (
+    a.identity === b.identity &&
+    a.met === b.met &&
+    a.position === b.position &&
+    a.confirms === b.confirms &&
+    a.refuses === b.refuses &&
+    a.asks === b.asks
+  );
+}
+
+/** Evidence that this node has lost durable state and must stop. */
+export type Outcast =
+  /** Another node knows this node by a different identity: the ledger was lost. */
+  | { readonly type: 'lost-ledger'; readonly by: NodeId }
+  /** Another node knows of entries that this ledger lacks: the ledger is a stale copy. */
+  | { readonly type: 'old-ledger'; readonly by: NodeId; readonly heard: number; readonly position: number };
+
+/**
+ * Builds the greeting for another node.
+ *
+ * @param position the number of durable entries in the sender's ledger
+ * @param latestPosition the receiver's ledger position, if the host knows a higher one than `state` does
+ */
+export function createGreeting(
+  state: AcquaintanceState,
+  to: NodeId,
+  position: number,
+  latestPosition: number = 0,
+): Greeting {
+  const { identity, known, written, present, confirmedBy } = state;
+  const heard = Math.max(latestPosition, state.heard.get(to) ?? 0);
+  const recorded = known.get(to);
+  const presented = present.get(to);
+  const met = isAdmitted(state);
+  const isRefused = presented !== undefined && presented !== recorded;
+  return {
+    identity,
+    met,
+    position,
+    ...(recorded !== undefined && written.has(to) ? { confirms: recorded, heard } : {}),
+    ...(isRefused ? { refuses: presented } : {}),
+    ...(present.has(to) && (met || confirmedBy.has(to)) ? {} : { asks: true }),
+  };
+}

@@ -1,0 +1,161 @@
+import { describe, expect, test } from 'vitest';
+import { crc32c } from './crc32c.js';
+import { frame } from './frame.js';
+import { readLedger } from './read.js';
+import { encodeEntry, encodeHead, type StoredEntry } from './records.js';
+import { mendLedger } from './rewrite.js';
+
+const header = encodeHead('synod', 'a1');
+
+/** Promises, votes and ballots of two instances, with varying lengths. */
+function sampleEntries(count: number): readonly StoredEntry[] {
+  return Array.from({ length: count }, (_, bal): StoredEntry => {
+    const instance = bal % 2 === 0 ? 'one' : 'two';
+    if (bal % 3 === 0) return { instance, record: { type: 'promise', bal } };
+    if (bal % 3 === 1) return { instance, record: { type: 'vote', bal, val: 'ü'.repeat(bal % 7) } };
+    return { record: { type: 'ballot', bal } };
+  });
+}
+
+function join(parts: readonly Uint8Array[]): Uint8Array {
+  return Uint8Array.from(parts.flatMap((part) => [...part]));
+}
+
+function ledger(entries: readonly StoredEntry[]): Uint8Array {
+  return join([header, ...entries.map(encodeEntry)]);
+}
+
+/** The end offsets of the header and of each entry. */
+function ends(entries: readonly StoredEntry[]): readonly number[] {
+  const found = [header.length];
+  for (const entry of entries) found.push((found.at(-1) as number) + encodeEntry(entry).length);
+  return found;
+}
+
+const text = (entries: readonly StoredEntry[]): string => JSON.stringify(entries);
+
+describe('readLedger', () => {
+  test('returns exactly what was written', () => {
+    const entries = sampleEntries(20);
+    const bytes = ledger(entries);
+    expect(readLedger(bytes)).toEqual({
+      head: { ledger: 1, cluster: 'synod', node: 'a1' },
+      entries,
+      end: bytes.length,
+      rest: 'whole',
+      at: bytes.length,
+    });
+  });
+
+  test.each(['', '\n', '\0', '\ud800', '"', '𝕂', 'x'.repeat(100_000)])('a vote for %j', (val) => {
+    const entries: readonly StoredEntry[] = [{ instance: val, record: { type: 'vote', bal: 7, val } }];
+    expect(readLedger(ledger(entries))).toMatchObject({ entries, rest: 'whole' });
+  });
+
+  test('encodeEntry rejects oversized entries and invalid ballots', () => {
+    const big = { record: { type: 'vote', bal: 0, val: 'x'.repeat(16 * 1024 * 1024) } } as const;
+    expect(() => encodeEntry(big)).toThrow('at most 16777216 go into a ledger');
+    for (const bal of [-1, 0.5, Number.NaN, 2 ** 60]) {
+      expect(() => encodeEntry({ record: { type: 'promise', bal } })).toThrow('a record of ballot');
+    }
+  });
+
+  const payload = (value: string): Uint8Array => frame(new TextEncoder().encode(value));
+  test.each([
+    ['another kind of file', new TextEncoder().encode('{"trace":1,"spec":"Paxos"}\n'), 0, 'checksum'],
+    ['a missing header', encodeEntry({ record: { type: 'promise', bal: 1 } }), 0, 'whose ledger'],
+    ['another version', payload('{"ledger":2,"cluster":"c","node":"n"}'), 0, 'has version 2'],
+    ['invalid JSON', join([header, payload('{')]), header.length, 'neither promise'],
+    ['null', join([header, payload('null')]), header.length, 'neither promise'],
+    [
+      'an unknown record type',
+      join([header, payload('{"record":{"type":"x","bal":1}}')]),
+      header.length,
+      'neither',
+    ],
+    [
+      'a vote without a value',
+      join([header, payload('{"record":{"type":"vote","bal":1}}')]),
+      header.length,
+      'neither',
+    ],
+    [
+      'a ballot below 0',
+      join([header, payload('{"record":{"type":"ballot","bal":-1}}')]),
+      header.length,
+      'neither',
+    ],
+    ['invalid UTF-8', join([header, frame(Uint8Array.of(0xff, 0xfe))]), header.length, 'neither'],
+  ])('%s is reported as corrupt', (_, bytes, at, reason) => {
+    const reading = readLedger(bytes);
+    expect(reading).toMatchObject({ rest: 'damaged', at, entries: [] });
+    expect(reading.reason).toContain(reason);
+  });
+
+  test('rejects a valid header that announces a 2 GB record', () => {
+    const bytes = frame(Uint8Array.of(1));
+    const header = new DataView(bytes.buffer);
+    header.setUint32(0, 2 ** 31, true);
+    header.setUint32(8, crc32c(bytes.subarray(0, 8)), true);
+    const reason = 'a record announces 2147483648 bytes';
+    expect(readLedger(bytes)).toMatchObject({ rest: 'damaged', at: 0, reason });
+  });
+});
+
+describe('a crash', () => {
+  const entries = sampleEntries(12);
+  const bytes = ledger(entries);
+  const recordEnds = ends(entries);
+
+  test.each([0, 1, 2, 12, 13, 4096])(
+    'at any byte, followed by %i zeros, keeps the complete records and drops the torn one',
+    (zeros) => {
+      const wrong: number[] = [];
+      for (let kept = 0; kept <= bytes.length; kept += 1) {
+        const survived = new Uint8Array(kept + zeros);
+        survived.set(bytes.subarray(0, kept));
+        const reading = readLedger(survived);
+        // A record that lacks only its line feed counts.
+        const records = recordEnds.filter((end) => end - 1 <= kept).length;
+        const rest = zeros === 0 && recordEnds.includes(kept) ? 'whole' : 'torn';
+        const repaired = bytes.subarray(0, recordEnds[records - 1] ?? 0);
+        const right =
+          reading.rest === rest &&
+          text(reading.entries) === text(entries.slice(0, Math.max(0, records - 1))) &&
+          Buffer.compare(mendLedger(survived, reading), repaired) === 0;
+        if (!right) wrong.push(kept);
+      }
+      expect(wrong).toEqual([]);
+    },
+  );
+});
+
+describe('one corrupt byte', () => {
+  const entries = sampleEntries(21);
+  const bytes = ledger(entries);
+  const all = text(entries);
+
+  test.each([0, 1, 30])('at any offset, with %i trailing zeros, never loses a record silently', (zeros) => {
+    const damaged = new Uint8Array(bytes.length + zeros);
+    damaged.set(bytes);
+    const undetected: string[] = [];
+    let detected = 0;
+    for (let at = 0; at < damaged.length; at += 1) {
+      const right = damaged[at] as number;
+      const last = at >= bytes.length - encodeEntry(entries.at(-1) as StoredEntry).length;
+      for (const wrong of last && zeros === 0 ? everyByte : [at % 2 === 0 ? 0 : right ^ 1]) {
+        if (wrong === right) continue;
+        damaged[at] = wrong;
+        const reading = readLedger(damaged);
+        if (reading.rest === 'damaged') detected += 1;
+        // A ledger that is not reported as corrupt must contain all entries.
+        else if (text(reading.entries) !== all) undetected.push(`byte ${at} is ${wrong}`);
+      }
+      damaged[at] = right;
+    }
+    expect(undetected).toEqual([]);
+    expect(detected).toBeGreaterThan(bytes.length * 0.9);
+  });
+
+  const everyByte = Array.from({ length: 256 }, (_, byte) => byte);
+});

@@ -1,0 +1,132 @@
+import type { AcquaintanceRecord } from '../identity/state.js';
+import type { NodeId } from '../message.js';
+import type { LedgerRecord } from '../role.js';
+import { frame } from './frame.js';
+
+/** The current format version. Version 1 has no identity and no handshake records, and is still readable. */
+export const ledgerVersion = 2;
+
+/** The header: the first record of a ledger, which identifies its owner. */
+export interface LedgerHead {
+  /** The format version. */
+  readonly ledger: number;
+  /** The cluster's name. */
+  readonly cluster: string;
+  readonly node: NodeId;
+  /**
+   * A digest of the cluster configuration, if one was given. Under another configuration, the node's ballots could
+   * belong to other nodes.
+   */
+  readonly configuration?: string;
+  /** The unique identity of this ledger (since version 2). */
+  readonly identity?: string;
+  /** The number of entries removed by compaction (default: 0). */
+  readonly base?: number;
+}
+
+/** The header fields added in version 2. */
+export type LedgerLife = Required<Pick<LedgerHead, 'identity' | 'base'>>;
+
+/** A record after the header, with the name of its Paxos instance if the node runs several. */
+export interface StoredEntry {
+  readonly instance?: string;
+  readonly record: LedgerRecord;
+}
+
+/** Encodes a ledger header: version 2 if `life` provides an identity, otherwise version 1. */
+export function encodeHead(
+  cluster: string,
+  node: NodeId,
+  configuration?: string,
+  life?: LedgerLife,
+): Uint8Array {
+  return encode(createHeader(life === undefined ? 1 : ledgerVersion, cluster, node, configuration, life));
+}
+
+/** Encodes a handshake record, to append to a version 2 ledger. */
+export function encodeAcquaintance(acquaintance: AcquaintanceRecord): Uint8Array {
+  return encode({ acquaintance });
+}
+
+/**
+ * Encodes an entry, to append to a ledger.
+ *
+ * @throws RangeError if the entry exceeds 16 MiB, or its ballot is not a non-negative integer
+ */
+export function encodeEntry(entry: StoredEntry): Uint8Array {
+  const { record } = entry;
+  if (!isCount(record.bal)) throw new RangeError(`a record of ballot ${String(record.bal)}`);
+  return encode(entry);
+}
+
+function encode(value: LedgerHead | StoredEntry | { readonly acquaintance: AcquaintanceRecord }): Uint8Array {
+  return frame(new TextEncoder().encode(JSON.stringify(value)));
+}
+
+/** Parses a ledger header. Returns undefined if the payload is not one. */
+export function parseHeader(payload: Uint8Array): LedgerHead | undefined {
+  const { ledger, cluster, node, configuration, identity, base = 0 } = parse(payload);
+  if (typeof ledger !== 'number' || typeof cluster !== 'string' || typeof node !== 'string') return undefined;
+  if (configuration !== undefined && typeof configuration !== 'string') return undefined;
+  const life = typeof identity === 'string' && isCount(base) ? { identity, base } : undefined;
+  return createHeader(ledger, cluster, node, configuration, life);
+}
+
+/** Whether this release can read the records after a header. */
+export function isKnownVersion({ ledger, identity }: LedgerHead): boolean {
+  return ledger === (identity === undefined ? 1 : ledgerVersion);
+}
+
+function createHeader(
+  ledger: number,
+  cluster: string,
+  node: NodeId,
+  configuration: string | undefined,
+  life: LedgerLife | undefined,
+): LedgerHead {
+  return { ledger, cluster, node, ...(configuration === undefined ? {} : { configuration }), ...life };
+}
+
+/** Parses an entry. Returns undefined if the payload is not one. */
+export function parseEntry(payload: Uint8Array): StoredEntry | undefined {
+  const { instance, record } = parse(payload);
+  const parsed = parseRecord(fields(record));
+  if (parsed === undefined) return undefined;
+  if (instance === undefined) return { record: parsed };
+  return typeof instance === 'string' ? { instance, record: parsed } : undefined;
+}
+
+/** Parses a handshake record. Returns undefined if the payload is not one. */
+export function parseAcquaintance(payload: Uint8Array): AcquaintanceRecord | undefined {
+  const { type, node, identity, position, assumed } = fields(parse(payload)['acquaintance']);
+  if (type === 'met') return assumed === true ? { type, assumed } : { type };
+  if (typeof node !== 'string') return undefined;
+  if (type === 'known' && typeof identity === 'string') return { type, node, identity };
+  return type === 'heard' && isCount(position) ? { type, node, position } : undefined;
+}
+
+function parseRecord({ type, bal, val }: Fields): LedgerRecord | undefined {
+  if (!isCount(bal)) return undefined;
+  if (type === 'promise' || type === 'ballot') return { type, bal };
+  return type === 'vote' && typeof val === 'string' ? { type, bal, val } : undefined;
+}
+
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function parse(payload: Uint8Array): Fields {
+  try {
+    return fields(JSON.parse(decoder.decode(payload)));
+  } catch {
+    return {};
+  }
+}
+
+function fields(value: unknown): Fields {
+  return typeof value === 'object' && value !== null ? (value as Fields) : {};
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}

@@ -1,0 +1,83 @@
+import type { AcquaintanceRecord } from '../identity/state.js';
+import { type LedgerReading, ledgerPosition } from './read.js';
+import { encodeAcquaintance, encodeEntry, encodeHead, type StoredEntry } from './records.js';
+
+/** Returns a copy of a ledger without its torn tail, ready for appending. */
+export function mendLedger(bytes: Uint8Array, { end }: LedgerReading): Uint8Array {
+  const repaired = new Uint8Array(end);
+  repaired.set(bytes.subarray(0, end));
+  // A crash may have lost the last line feed.
+  if (end > 0) repaired[end - 1] = 10;
+  return repaired;
+}
+
+/** A step in atomically replacing a ledger. */
+export type ReplaceStep = 'write' | 'sync' | 'rename' | 'sync-folder';
+
+/**
+ * The steps that replace a ledger atomically: write a new file, sync it, rename it over the ledger, and sync the
+ * directory. A crash at any point leaves either the old or the new ledger intact.
+ *
+ * A starting node rewrites its ledger this way before it relies on any record. After a failed fsync, Linux marks the
+ * lost pages as clean: reads still return them, and the next fsync succeeds without writing them.
+ */
+export const replaceSteps: readonly ReplaceStep[] = ['write', 'sync', 'rename', 'sync-folder'];
+
+/**
+ * Returns, in order, the entries needed to restore the same state as all entries. For each instance these are the vote
+ * in the highest ballot, the highest promise if it is above that vote, and the highest ballot started.
+ */
+export function compactEntries(entries: readonly StoredEntry[]): readonly StoredEntry[] {
+  const last = {
+    promise: new Map<Instance, number>(),
+    vote: new Map<Instance, number>(),
+    ballot: new Map<Instance, number>(),
+  };
+  const ballotOf = (index: number | undefined): number =>
+    index === undefined ? -1 : (entries[index]?.record.bal ?? -1);
+  for (const [index, { instance, record }] of entries.entries()) {
+    const before = last[record.type].get(instance);
+    if (record.bal > ballotOf(before)) last[record.type].set(instance, index);
+  }
+  return entries.filter(({ instance, record }, index) => {
+    if (last[record.type].get(instance) !== index) return false;
+    // A vote also counts as a promise.
+    return record.type !== 'promise' || record.bal > ballotOf(last.vote.get(instance));
+  });
+}
+
+type Instance = string | undefined;
+
+/**
+ * Encodes a compacted ledger, one chunk per record. New records can be appended to it.
+ *
+ * @throws RangeError if the reading has no header
+ */
+export function compactLedger(
+  reading: Pick<LedgerReading, 'head' | 'entries' | 'acquaintances'>,
+): readonly Uint8Array[] {
+  const { head, entries, acquaintances = [] } = reading;
+  if (head === undefined) throw new RangeError('a ledger without a head cannot be written anew');
+  const { cluster, node, configuration, identity } = head;
+  const needed = compactEntries(entries);
+  const life =
+    identity === undefined ? undefined : { identity, base: ledgerPosition(reading) - needed.length };
+  return [
+    encodeHead(cluster, node, configuration, life),
+    ...compactHandshakeRecords(acquaintances).map(encodeAcquaintance),
+    ...needed.map(encodeEntry),
+  ];
+}
+
+/** Keeps only the highest position of each node's ledger. */
+function compactHandshakeRecords(records: readonly AcquaintanceRecord[]): readonly AcquaintanceRecord[] {
+  const highest = new Map<string, number>();
+  for (const record of records) {
+    if (record.type !== 'heard') continue;
+    highest.set(record.node, Math.max(record.position, highest.get(record.node) ?? 0));
+  }
+  return [
+    ...records.filter(({ type }) => type !== 'heard'),
+    ...Array.from(highest, ([node, position]) => ({ type: 'heard', node, position }) as const),
+  ];
+}

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { safeValue } from './proposer.js';
+import type { Reported } from './state.js';
+
+const none: Reported = { mbal: -1, mval: undefined };
+
+it.each<[string, readonly Reported[], string | undefined]>([
+  ['is the own value if no acceptor has voted', [none, none], 'M'],
+  ['is the only value reported', [none, { mbal: 0, mval: 'A' }], 'A'],
+  [
+    'is the value of the highest ballot, reported last',
+    [
+      { mbal: 1, mval: 'A' },
+      { mbal: 2, mval: 'K' },
+    ],
+    'K',
+  ],
+  [
+    'is the value of the highest ballot, reported first',
+    [
+      { mbal: 2, mval: 'K' },
+      { mbal: 1, mval: 'A' },
+    ],
+    'K',
+  ],
+  [
+    'is not the most frequent value',
+    [
+      { mbal: 1, mval: 'A' },
+      { mbal: 1, mval: 'A' },
+      { mbal: 2, mval: 'K' },
+    ],
+    'K',
+  ],
+])('the safe value %s', (_, reported, value) => {
+  expect(safeValue(reported, 'M')).toBe(value);
+});
+
+it('the safe value is undefined if there is no vote and no own value', () => {
+  expect(safeValue([none], undefined)).toBeUndefined();
+});

@@ -1,0 +1,103 @@
+import type { NodeId } from './message.js';
+
+/** The configured rule for which sets of acceptors are quorums. */
+export type Quorums =
+  /** A quorum has more than half of the acceptors. */
+  | { readonly type: 'majority' }
+  /** A quorum has more than half of the weight. */
+  | { readonly type: 'weighted'; readonly weights: Readonly<Record<NodeId, number>> }
+  /** The acceptors form a grid. A quorum contains a full row and a full column. */
+  | { readonly type: 'grid'; readonly rows: readonly (readonly NodeId[])[] }
+  /** A quorum contains one of these sets, any two of which must intersect. */
+  | { readonly type: 'explicit'; readonly quorums: readonly (readonly NodeId[])[] };
+
+/** Decides which sets of acceptors are quorums. */
+export interface QuorumSystem {
+  /** Whether these acceptors include a quorum. */
+  isQuorum(acceptors: ReadonlySet<NodeId>): boolean;
+  /**
+   * All minimal quorums: the constant `Quorum` of Paxos.tla. Their number can be exponential in the number of
+   * acceptors, so use this only for clusters small enough to model.
+   */
+  smallest(): readonly (readonly NodeId[])[];
+}
+
+/** Creates the quorum system of a configuration, which must have passed `clusterProblems`. */
+export function quorumSystem(quorums: Quorums, acceptors: readonly NodeId[]): QuorumSystem {
+  const isQuorum = createQuorumPredicate(quorums, acceptors);
+  return { isQuorum, smallest: () => minimalSets(acceptors, isQuorum) };
+}
+
+function createQuorumPredicate(quorums: Quorums, acceptors: readonly NodeId[]): QuorumSystem['isQuorum'] {
+  switch (quorums.type) {
+    case 'majority':
+      return (among) => 2 * count(acceptors, among) > acceptors.length;
+    case 'weighted': {
+      const weight = (of: readonly NodeId[]) => sum(of.map((acceptor) => quorums.weights[acceptor] ?? 0));
+      const all = weight(acceptors);
+      return (among) => 2 * weight(acceptors.filter((acceptor) => among.has(acceptor))) > all;
+    }
+    case 'grid': {
+      const { rows } = quorums;
+      const columns = (rows[0] ?? []).map((_, column) => rows.map((row) => row[column] ?? ''));
+      return (among) => containsOneOf(rows, among) && containsOneOf(columns, among);
+    }
+    case 'explicit':
+      return (among) => containsOneOf(quorums.quorums, among);
+  }
+}
+
+function count(acceptors: readonly NodeId[], among: ReadonlySet<NodeId>): number {
+  return sum(acceptors.map((acceptor) => (among.has(acceptor) ? 1 : 0)));
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0);
+}
+
+function containsOneOf(sets: readonly (readonly NodeId[])[], among: ReadonlySet<NodeId>): boolean {
+  return sets.some((set) => set.every((acceptor) => among.has(acceptor)));
+}
+
+/**
+ * A minimal quorum among these acceptors, if there is one. The specification uses the reports of exactly one quorum, so
+ * those of further acceptors must not count.
+ */
+export function quorumAmong(
+  quorums: QuorumSystem,
+  acceptors: Iterable<NodeId>,
+): ReadonlySet<NodeId> | undefined {
+  const quorum = new Set(acceptors);
+  if (!quorums.isQuorum(quorum)) return undefined;
+  const needed = new Set(quorum);
+  for (const acceptor of quorum) {
+    needed.delete(acceptor);
+    if (!quorums.isQuorum(needed)) needed.add(acceptor);
+  }
+  return needed;
+}
+
+/**
+ * The minimal sets that satisfy a predicate, ordered by size. The predicate must be monotonic: it must also hold for
+ * every superset.
+ */
+function minimalSets(
+  all: readonly NodeId[],
+  predicate: (set: ReadonlySet<NodeId>) => boolean,
+): readonly (readonly NodeId[])[] {
+  const found: NodeId[][] = [];
+  for (const set of subsets(all)) {
+    const satisfies = predicate(new Set(set));
+    const isReducible =
+      satisfies && set.some((one) => predicate(new Set(set.filter((other) => other !== one))));
+    if (satisfies && !isReducible) found.push(set);
+  }
+  return found.toSorted((one, other) => one.length - other.length);
+}
+
+function* subsets(all: readonly NodeId[]): Iterable<NodeId[]> {
+  const [first, ...rest] = all;
+  if (first === undefined) return yield [];
+  for (const set of subsets(rest)) yield [first, ...set];
+  yield* subsets(rest);
+}

@@ -1,0 +1,103 @@
+import type { Cluster, Timing } from './cluster.js';
+import type { NodeId } from './message.js';
+import { type Quorums, quorumSystem } from './quorums.js';
+
+/** A trace header lists all quorums, and their number can be exponential in the number of acceptors. */
+const maxAcceptors = 16;
+
+/**
+ * Validates a configuration, and returns one message per problem. If quorums did not intersect, or two proposers shared
+ * a ballot, two values could be chosen.
+ */
+export function clusterProblems(cluster: Cluster): readonly string[] {
+  const { acceptors, proposers, learners, quorums, learning, timing } = cluster;
+  const problems: string[] = [];
+  const reportIf = (isInvalid: boolean, message: string): void => {
+    if (isInvalid) problems.push(message);
+  };
+  for (const [name, nodes] of Object.entries({ acceptors, proposers, learners })) {
+    reportIf(nodes.length === 0, `there are no ${name}.`);
+    const duplicate = nodes.find((node, i) => nodes.indexOf(node) !== i);
+    reportIf(duplicate !== undefined, `${duplicate} is twice among the ${name}.`);
+  }
+  const nonLearner = proposers.find((node) => !learners.includes(node));
+  reportIf(
+    nonLearner !== undefined,
+    `the proposer ${nonLearner} is not a learner: it would never know when to stop.`,
+  );
+  const recipients =
+    learning.type === 'all' ? [] : learning.type === 'set' ? learning.learners : [learning.learner];
+  const unknown = recipients.find((node) => !learners.includes(node));
+  reportIf(unknown !== undefined, `${unknown} is to be told of votes, and is not a learner.`);
+  reportIf(learning.type === 'set' && recipients.length === 0, 'no learner is to be told of votes.');
+  reportIf(
+    acceptors.length > maxAcceptors,
+    `there are more than ${maxAcceptors} acceptors: a trace could not name their quorums.`,
+  );
+  return [...problems, ...validateTiming(timing), ...validateQuorums(quorums, acceptors)];
+}
+
+function validateTiming({ retry, tries, backoff: { least, most } }: Timing): readonly string[] {
+  const invalid = Object.entries({ retry, tries, least, most }).find(
+    ([, number]) => !Number.isFinite(number) || number <= 0,
+  );
+  if (invalid !== undefined) return [`in the timing, ${invalid[0]} is not a number above 0.`];
+  return most < least ? ['in the timing, the longest back-off is shorter than the shortest.'] : [];
+}
+
+/** Validates a quorum system, and returns at most one message. If it is valid, any two quorums intersect. */
+export function validateQuorums(quorums: Quorums, acceptors: readonly NodeId[]): readonly string[] {
+  switch (quorums.type) {
+    case 'majority':
+      return [];
+    case 'weighted':
+      return validateWeights(quorums.weights, acceptors);
+    case 'grid':
+      return validateGrid(quorums.rows, acceptors);
+    case 'explicit':
+      return validateExplicitQuorums(quorums.quorums, acceptors);
+  }
+}
+
+function validateWeights(
+  weights: Readonly<Record<NodeId, number>>,
+  acceptors: readonly NodeId[],
+): readonly string[] {
+  const unknown = Object.keys(weights).find((node) => !acceptors.includes(node));
+  if (unknown !== undefined) return [`${unknown} has a weight, and is not an acceptor.`];
+  const invalid = acceptors.find((node) => !Number.isInteger(weights[node]) || (weights[node] ?? -1) < 0);
+  if (invalid !== undefined) return [`the weight of ${invalid} is not a whole number from 0 on.`];
+  // The sum must be exact: with rounding, two halves could each exceed half of the total.
+  const sum = Object.values(weights).reduce((total, weight) => total + weight, 0);
+  if (!Number.isSafeInteger(2 * sum)) return ['the weights are too large to be added.'];
+  const all = quorumSystem({ type: 'weighted', weights }, acceptors);
+  return all.isQuorum(new Set(acceptors)) ? [] : ['no acceptor has any weight.'];
+}
+
+function validateGrid(rows: readonly (readonly NodeId[])[], acceptors: readonly NodeId[]): readonly string[] {
+  const all = rows.flat();
+  if (rows.some((row) => row.length !== rows[0]?.length))
+    return ['the rows of the grid are not equally long.'];
+  const outside = all.find((node) => !acceptors.includes(node));
+  if (outside !== undefined) return [`${outside} is in the grid, and is not an acceptor.`];
+  const missing = acceptors.find((node) => all.filter((other) => other === node).length !== 1);
+  return missing === undefined ? [] : [`${missing} is not in exactly one place of the grid.`];
+}
+
+function validateExplicitQuorums(
+  family: readonly (readonly NodeId[])[],
+  acceptors: readonly NodeId[],
+): readonly string[] {
+  if (family.length === 0) return ['there are no quorums.'];
+  const outside = family.flat().find((node) => !acceptors.includes(node));
+  if (outside !== undefined) return [`${outside} is in a quorum, and is not an acceptor.`];
+  for (const [i, quorum] of family.entries()) {
+    const disjoint = family.slice(i).find((other) => !other.some((node) => quorum.includes(node)));
+    if (disjoint !== undefined) {
+      return [
+        `the quorums {${quorum.join(', ')}} and {${disjoint.join(', ')}} do not intersect: each could choose a value of its own.`,
+      ];
+    }
+  }
+  return [];
+}

@@ -1,0 +1,136 @@
+import {
+  type Acquaintance,
+  type AcquaintanceInput,
+  type AcquaintanceRecord,
+  type AcquaintanceState,
+  acquaintance,
+  type Cluster,
+  type Greeting,
+  type NodeId,
+  type Outcast,
+} from '../../src/index.js';
+
+interface Member {
+  readonly id: NodeId;
+  readonly machine: Acquaintance;
+  identity: string;
+  /** The durable records, and those being written. */
+  disk: AcquaintanceRecord[];
+  writing: AcquaintanceRecord[];
+  /** The number of promises, votes and ballots in the ledger. */
+  position: number;
+  state: AcquaintanceState;
+  up: boolean;
+  outcast?: Outcast;
+}
+
+export interface Packet {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly greeting: Greeting | undefined;
+}
+
+/** Nodes that run the handshake with slow or lost disks. Packets wait until the test delivers them. */
+export interface HandshakeWorld {
+  readonly packets: Packet[];
+  /** The identities under which each node has participated. */
+  readonly participated: ReadonlyMap<NodeId, ReadonlySet<string>>;
+  member(id: NodeId): Member;
+  step(id: NodeId, input: AcquaintanceInput): void;
+  deliver(packet: Packet): void;
+  /** Makes the first pending record durable. */
+  sync(id: NodeId): void;
+  /** Crashes a node. The first `kept` pending records reach the disk. */
+  crash(id: NodeId, kept: number): void;
+  restart(id: NodeId): void;
+  /** The node will find an empty data directory when it restarts. */
+  loseDisk(id: NodeId): void;
+  /** Delivers packets and syncs records until none are pending. */
+  settle(): void;
+}
+
+/** @param legacy whether the ledgers predate identities */
+export function createWorld(cluster: Cluster, legacy = false): HandshakeWorld {
+  const packets: Packet[] = [];
+  const participated = new Map<NodeId, Set<string>>();
+  const members = new Map<NodeId, Member>();
+  let ledgers = 0;
+  const newLedger = (id: NodeId): Pick<Member, 'identity' | 'disk' | 'writing' | 'position'> => {
+    ledgers += 1;
+    return { identity: `${id}/${ledgers}`, disk: [], writing: [], position: 0 };
+  };
+  const recordParticipation = ({ id, machine, state }: Member): void => {
+    if (machine.takesPart(state)) participated.get(id)?.add(state.identity);
+  };
+  const member = (id: NodeId): Member => members.get(id) as Member;
+  const step = (id: NodeId, input: AcquaintanceInput): void => {
+    const to = member(id);
+    if (!to.up) return;
+    const { state, effects } = to.machine.step(to.state, input);
+    to.state = state;
+    for (const effect of effects) {
+      if (effect.type === 'persist') to.writing.push(effect.record);
+      if (effect.type === 'greet') {
+        const greeting = to.machine.greeting(state, effect.to, to.position);
+        packets.push({ from: id, to: effect.to, greeting });
+      }
+      if (effect.type === 'outcast') Object.assign(to, { up: false, outcast: effect.why });
+    }
+    recordParticipation(to);
+  };
+  const world: HandshakeWorld = {
+    packets,
+    participated,
+    member,
+    step,
+    deliver: ({ from, to, greeting }) =>
+      step(to, { type: 'greeting', from, greeting, position: member(to).position }),
+    sync(id) {
+      const record = member(id).up ? member(id).writing.shift() : undefined;
+      if (record === undefined) return;
+      member(id).disk.push(record);
+      step(id, { type: 'written', record });
+    },
+    crash(id, kept) {
+      const node = member(id);
+      node.disk.push(...node.writing.slice(0, kept));
+      node.writing = [];
+      node.up = false;
+    },
+    restart(id) {
+      const node = member(id);
+      if (node.up) return;
+      node.up = true;
+      node.state = node.machine.restored(node.identity, node.disk);
+      recordParticipation(node);
+      step(id, { type: 'start' });
+    },
+    loseDisk(id) {
+      world.crash(id, 0);
+      Object.assign(member(id), newLedger(id));
+    },
+    settle() {
+      for (;;) {
+        const packet = packets.shift();
+        const writer = [...members.values()].find(({ up, writing }) => up && writing.length > 0);
+        if (packet !== undefined) world.deliver(packet);
+        if (writer !== undefined) world.sync(writer.id);
+        if (packet === undefined && writer === undefined) return;
+      }
+    },
+  };
+  for (const id of new Set([...cluster.acceptors, ...cluster.proposers])) {
+    const machine = acquaintance(id, cluster);
+    const ledger = newLedger(id);
+    if (legacy) ledger.disk.push({ type: 'met', assumed: true });
+    participated.set(id, new Set());
+    members.set(id, {
+      id,
+      machine,
+      ...ledger,
+      state: machine.restored(ledger.identity, ledger.disk),
+      up: false,
+    });
+  }
+  return world;
+}
