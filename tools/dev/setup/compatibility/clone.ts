@@ -1,14 +1,108 @@
 // Access to a built clone, either this one or that of a release, through its public entry points only.
-import { readFileSync } from 'node:fs';
+
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { format } from 'node:util';
+import type * as Log from '@synod/log';
+import type * as Runtime from '@synod/runtime';
+import type * as Services from '@synod/services';
+import type * as Trace from '@synod/trace';
 import { packageFolder } from '../packages.mjs';
 
 export const thisClone: string = resolve(import.meta.dirname, '../../../..');
 
-/** Imports the main entry point of `@synod/NAME`. */
-export function importPackage<Module>(root: string, name: string): Promise<Module> {
+interface Packages {
+  readonly log: typeof Log;
+  readonly runtime: typeof Runtime;
+  readonly services: typeof Services;
+  readonly trace: typeof Trace;
+}
+
+function manifestOf(root: string, name: string): { folder: string; main: string; bin: string } {
   const folder = join(root, packageFolder(root, name));
-  const { exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  return import(pathToFileURL(join(folder, exports['.'].default)).href);
+  const { exports, bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  return { folder, main: exports['.'].default, bin: bin?.synod };
+}
+
+/** Imports the main entry point of `@synod/NAME`. */
+export function importPackage<Name extends keyof Packages>(
+  root: string,
+  name: Name,
+): Promise<Packages[Name]> {
+  const { folder, main } = manifestOf(root, name);
+  return import(pathToFileURL(join(folder, main)).href);
+}
+
+/** The path of the `synod` executable. */
+export function executable(root: string): string {
+  const { folder, bin } = manifestOf(root, 'trace');
+  return join(folder, bin);
+}
+
+/** Runs a command in this process, which is much cheaper than starting another. Calls must not overlap. */
+export async function runCommand(
+  root: string,
+  args: readonly string[],
+): Promise<{ exitCode: number; stdout: string }> {
+  const { program } = await importPackage(root, 'trace');
+  const result = { exitCode: -1, stdout: '' };
+  const { stdout } = process;
+  const [write, log] = [stdout.write.bind(stdout), console.log.bind(console)];
+  stdout.write = (chunk: string | Uint8Array, ...rest: unknown[]): boolean => {
+    result.stdout += Buffer.from(chunk).toString();
+    for (const callback of rest) if (typeof callback === 'function') callback();
+    return true;
+  };
+  console.log = (...values: unknown[]): void => {
+    result.stdout += `${format(...values)}\n`;
+  };
+  try {
+    await program((exitCode) => (result.exitCode = exitCode)).parseAsync(['node', 'synod', ...args]);
+    return result;
+  } finally {
+    stdout.write = write;
+    console.log = log;
+  }
+}
+
+/** A temporary folder, and a way to register cleanup actions, which run in reverse order before it is removed. */
+export interface Scratch {
+  readonly folder: string;
+  readonly defer: (cleanup: () => unknown) => void;
+}
+
+export async function withScratch<Result>(work: (scratch: Scratch) => Promise<Result>): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-compatibility-'));
+  const cleanups: (() => unknown)[] = [];
+  try {
+    return await work({ folder, defer: (cleanup) => void cleanups.unshift(cleanup) });
+  } finally {
+    for (const cleanup of cleanups) await cleanup();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Returns a distinct, currently free loopback address for each name. */
+export async function freeAddresses<Name extends string>(...names: Name[]): Promise<Record<Name, string>> {
+  const servers = names.map(() => createServer().listen(0, '127.0.0.1'));
+  await Promise.all(servers.map((server) => once(server, 'listening')));
+  const addresses = servers.map((server, index) => [
+    names[index],
+    `127.0.0.1:${(server.address() as AddressInfo).port}`,
+  ]);
+  await Promise.all(servers.map((server) => once(server.close(), 'close')));
+  return Object.fromEntries(addresses);
+}
+
+/** Polls until a condition holds. The deadline only ends a hang. */
+export async function until(what: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+  const deadline = Date.now() + 120_000;
+  while (!(await condition())) {
+    if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
+    await new Promise((wake) => setTimeout(wake, 20));
+  }
 }

@@ -7,7 +7,7 @@ type Command = ReturnType<typeof Trace.program>;
 
 /** Describes each command, under its full name and its aliases, by what it accepts. */
 export async function readCommands(root: string): Promise<Names> {
-  const { program } = await importPackage<typeof Trace>(root, 'trace');
+  const { program } = await importPackage(root, 'trace');
   const visit = (command: Command, prefix: string): readonly (readonly [string, readonly string[]])[] =>
     [command.name(), ...command.aliases()].flatMap((name) => [
       [prefix + name, sortedSet([...optionsOf(command), ...argumentsOf(command)])] as const,

@@ -5,22 +5,33 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { thisClone } from './clone.js';
 import { readCommands } from './commands.js';
+import { readConfigurationFields } from './configuration.js';
+import { readErrorCodes } from './error-codes.js';
+import { readStandaloneFields } from './json-fields.js';
 import { readApi } from './read-api.js';
 import { releasesFolder } from './releases.js';
+import { observeServers } from './servers.js';
+import { writeMemberSample } from './stored-data.js';
 
 /** The files of a record: how to produce each, and how many levels of it get a line per entry. */
 const files: Readonly<Record<string, readonly [read: (root: string) => unknown, levels: number]>> = {
   'api.json': [readApi, 2],
   'commands.json': [readCommands, 1],
+  'error-codes.json': [readErrorCodes, 1],
+  'configuration.json': [readConfigurationFields, 1],
+  'member.json': [writeMemberSample, 3],
+  'servers.json': [observeServers, 2],
+  'json-fields.json': [readStandaloneFields, 1],
 };
 
 function format(value: unknown, levels: number, indent = ''): string {
-  if (levels === 0) return JSON.stringify(value);
-  const lines = Object.entries(value as object).map(([key, inner]) => {
+  if (levels === 0 || typeof value !== 'object' || Array.isArray(value)) return JSON.stringify(value);
+  const lines = Object.entries(value ?? {}).map(([key, inner]) => {
     // The exports of the API are grouped once more, by entry point.
     const innerLevels = indent === '' && key === 'exports' ? levels : levels - 1;
     return `${indent} ${JSON.stringify(key)}: ${format(inner, innerLevels, `${indent} `)}`;
   });
+  if (lines.length === 0) return '{}';
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }
 

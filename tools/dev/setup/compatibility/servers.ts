@@ -1,0 +1,210 @@
+// Runs a store and a single-decree node, and observes their commands' JSON, their metrics and their HTTP routes.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeLog } from '@synod/runtime';
+import type { ServedStore } from '@synod/services';
+import { executable, freeAddresses, importPackage, type Scratch, until, withScratch } from './clone.js';
+import { etcdRoutes, getRoutes, memberRoutes, scrapeMetrics } from './http.js';
+import { printedFields } from './json-fields.js';
+import type { Names } from './releases.js';
+
+export interface ServerRecord {
+  /** The fields that each command line prints. */
+  readonly json: Names;
+  readonly metrics: Names;
+  readonly routes: Names;
+}
+
+interface Observer extends Scratch {
+  readonly root: string;
+  readonly record: Record<keyof ServerRecord, Record<string, readonly string[]>>;
+}
+
+/** In this order, on an empty store in which a client holds the lock `shop` and another waits for it. */
+const clientCases = [
+  'kv put pears 12',
+  'kv put pears 11',
+  'kv get pears',
+  'kv get absent',
+  'kv range p',
+  'kv put plums 3',
+  'kv txn inputs/txn.json',
+  'kv delete pears',
+  'kv watch plums --revision 1 --once',
+  'kv watch pears --revision 5 --once --prev-kv',
+  'kv quota',
+  'kv quota 100000000 --history 1000000',
+  'kv compact 2',
+  'var set color blue',
+  'var get color',
+  'var compare-and-set color blue green',
+  'var propose captain ann',
+  'var query captain',
+  'locks list',
+  'locks leader shop',
+  'locks break shop',
+  'backup scratch/shop.backup',
+];
+
+export function observeServers(root: string): Promise<ServerRecord> {
+  return withScratch(async (scratch) => {
+    const observer: Observer = { ...scratch, root, record: { json: {}, metrics: {}, routes: {} } };
+    await observeStore(observer);
+    await observeLeaderless(observer);
+    await observeNode(observer);
+    return observer.record;
+  });
+}
+
+/** Runs a command line, and records its fields. `extra` has the arguments that differ between runs. */
+async function run({ root, folder, record }: Observer, line: string, ...extra: string[]): Promise<void> {
+  const args = line
+    .split(' ')
+    .map((word) =>
+      word.replace(/^scratch\//, `${folder}/`).replace(/^inputs\//, `${import.meta.dirname}/$&`),
+    );
+  record.json[line] = await printedFields(root, [...args, ...extra]);
+}
+
+/** On an overloaded machine, a member can look unhealthy for a moment, and a membership change is then refused. */
+function runUntilSuccess(observer: Observer, line: string, ...extra: string[]): Promise<void> {
+  return until(`synod ${line} to succeed`, async () => {
+    await run(observer, line, ...extra);
+    return observer.record.json[line]?.includes('exit code 0') === true;
+  });
+}
+
+function writeConfiguration({ folder }: Observer, name: string, members: object): string {
+  const file = join(folder, `${name}.json`);
+  writeFileSync(file, JSON.stringify({ cluster: 'shop', members, data: `${name}/{id}` }));
+  return file;
+}
+
+interface ServerOptions {
+  readonly config: string;
+  readonly id: string;
+  readonly http: string;
+  readonly etcd?: string;
+}
+
+async function serve(
+  { root, defer }: Observer,
+  { config, ...options }: ServerOptions,
+  log: NodeLog = () => {},
+): Promise<ServedStore> {
+  const services = await importPackage(root, 'services');
+  const configuration = services.memberConfiguration(services.readServerConfiguration(config), options.id);
+  const member = await services.serveStore({ ...configuration, ...options, program: '1.0.0' }, log);
+  // A member that was removed has already stopped, with an error.
+  defer(() => member.stop().catch(() => {}));
+  return member;
+}
+
+async function observeStore(observer: Observer): Promise<void> {
+  const { root, defer, record } = observer;
+  const at = await freeAddresses('a1', 'http', 'etcd');
+  const config = writeConfiguration(observer, 'single', { a1: at.a1 });
+  const client = ['--config', config, '--timeout', '120'];
+  const a1 = await serve(observer, { config, id: 'a1', http: at.http, etcd: at.etcd });
+
+  const store = await (await importPackage(root, 'services')).connectStore([at.a1], { wait: 120_000 });
+  defer(() => store.close());
+  await store.lock('shop', { ttl: 600_000 });
+  store.lock('shop', { ttl: 600_000 }).catch(() => {});
+  await until('the second client to queue', async () => (await a1.read({ type: 'status' })).revision === 3);
+  for (const line of clientCases) await run(observer, line, ...client);
+  await store.close();
+
+  await until('the disk to be measured', () => a1.status().space !== undefined);
+  await runUntilSuccess(observer, 'status', ...client);
+  await runUntilSuccess(observer, 'member list', ...client);
+  record.routes['serve: http'] = await memberRoutes(at.http);
+  record.routes['serve: etcd'] = await etcdRoutes(at.etcd);
+  record.metrics['serve'] = await scrapeMetrics(at.http);
+
+  await observeMembership(observer, at.a1, client);
+  await a1.stop();
+  await run(observer, 'member force --id a1 --yes', '--config', config);
+  const restored = writeConfiguration(observer, 'restored', { a1: at.a1 });
+  await run(observer, 'restore scratch/shop.backup --id a1', '--config', restored);
+}
+
+async function observeMembership(observer: Observer, a1: string, client: readonly string[]): Promise<void> {
+  const at = await freeAddresses('a2', 'a3', 'http2', 'http3');
+  const config = writeConfiguration(observer, 'grown', { a1, a2: at.a2, a3: at.a3 });
+  /** Starts an empty server and runs the command that admits it. Only then does the server finish starting. */
+  const admit = async (id: string, http: string, line: string, ...extra: string[]): Promise<ServedStore> => {
+    let isWaiting = false;
+    const starting = serve(
+      observer,
+      { config, id, http },
+      ({ event }) => void (isWaiting ||= event === 'joining'),
+    );
+    await Promise.race([starting, until(`${id} to wait for admission`, () => isWaiting)]);
+    await runUntilSuccess(observer, line, ...extra, ...client);
+    return starting;
+  };
+  await admit('a2', at.http2, 'member add a2', at.a2);
+  await (await admit('a3', at.http3, 'member add a3', at.a3)).stop();
+  rmSync(join(observer.folder, 'grown/a3'), { recursive: true });
+  await admit('a3', at.http3, 'member replace a3');
+  await runUntilSuccess(observer, 'member remove a3', ...client);
+  await run(observer, 'member remove absent', ...client);
+}
+
+/** Some metrics appear only after a failed request, or with a certificate. */
+async function observeLeaderless({ root, folder, defer, record }: Observer): Promise<void> {
+  const [{ replicate, store }, { memoryNetwork }] = [
+    await importPackage(root, 'services'),
+    await importPackage(root, 'log'),
+  ];
+  const { http } = await freeAddresses('http');
+  const members = ['a1', 'a2'];
+  const transport = memoryNetwork(members).transport('a1');
+  // The transport is in memory, so the certificate files are not needed.
+  const tls = { ca: join(folder, 'ca.pem'), cert: join(folder, 'a1.pem'), key: join(folder, 'a1.key') };
+  const options = {
+    id: 'a1',
+    members,
+    data: join(folder, 'leaderless'),
+    transport,
+    http,
+    tls,
+    tick: 1,
+    log: () => {},
+  };
+  const member = await replicate(store, options);
+  defer(() => member.stop());
+  member.read({ type: 'status' }).catch(() => {});
+  await until('a read to fail', async () => {
+    const metrics = await scrapeMetrics(http);
+    record.metrics['replicate, without a leader'] = metrics.filter((line) =>
+      /^synod_(?:failed|certificate)/.test(line),
+    );
+    return metrics.some((line) => line.endsWith('{outcome}'));
+  });
+}
+
+async function observeNode(observer: Observer): Promise<void> {
+  const { root, folder, defer, record } = observer;
+  const at = await freeAddresses('n1', 'metrics');
+  const config = join(folder, 'cluster.json');
+  writeFileSync(config, JSON.stringify({ cluster: 'senate', nodes: [{ id: 'n1', address: at.n1 }] }));
+  const args = ['--config', config, '--id', 'n1', '--data', join(folder, 'n1'), '--log-level', 'error'];
+  const port = at.metrics.replace(/.*:/, '');
+  const node = spawn(process.execPath, [executable(root), 'node', ...args, '--metrics', port], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const exited = once(node, 'exit');
+  defer(() => node.kill() && exited);
+  await Promise.race([once(node.stdout, 'data'), exited]);
+  if (node.exitCode !== null) throw new Error(`synod node exited with code ${node.exitCode}`);
+  const client = ['--config', config, '--timeout', '120'];
+  await run(observer, 'query --instance undecided', ...client);
+  await run(observer, 'propose blue', ...client);
+  await run(observer, 'query', ...client);
+  record.routes['node'] = await getRoutes(at.metrics, ['/metrics']);
+  record.metrics['node'] = await scrapeMetrics(at.metrics);
+}

@@ -1,0 +1,89 @@
+import { join } from 'node:path';
+import { clusterOf } from '@synod/roles';
+import { memoryNetwork, openLedger, startNode } from '@synod/runtime';
+import { restoreBackup, type StoreMember, store } from '@synod/services';
+import { describe, expect, it } from 'vitest';
+import { thisClone, withScratch } from '../compatibility/clone.js';
+import { recorded } from '../compatibility/releases.js';
+import {
+  type Files,
+  type MemberSample,
+  nodeSample,
+  openMember,
+  readMemberSample,
+  unpack,
+} from '../compatibility/stored-data.js';
+
+const all = { key: Buffer.from('\0'), rangeEnd: Buffer.from('\0') };
+
+async function read(member: StoreMember, revision?: number): Promise<unknown> {
+  const reply = await member.read({ type: 'range', ...all, revision });
+  return 'kvs' in reply ? reply.kvs.map(({ key, value }) => `${String(key)}=${String(value)}`) : reply;
+}
+
+describe.each(recorded<MemberSample>('member.json'))('the member sample of %s', (_, sample) => {
+  it('has a snapshot, a log, sessions, leases and etcd metadata', () => {
+    expect(Object.keys(sample.files).join()).toMatch(/segment\..*snapshot\..*backup/);
+    const { sessions, leases, notes, revisions } = sample.member;
+    expect([sessions, ...[leases, notes, revisions].map((part) => Object.keys(part).length)]).not.toContain(
+      0,
+    );
+  });
+
+  it('has the same content when its data directory is opened and its backup is restored', async () => {
+    const { member, restored } = await readMemberSample(thisClone, sample.files);
+    const { size, ...content } = sample.member;
+    expect(member).toEqual({ ...content, size: expect.objectContaining(size) });
+    // Only the latest state is compared, because 4f5dd073 discarded the history when it restored a backup.
+    const { history: _history, compacted: _compacted, ...latest } = sample.restored.size;
+    expect(restored).toEqual({
+      ...sample.restored,
+      revisions: expect.anything(),
+      size: expect.objectContaining(latest),
+    });
+  });
+});
+
+// store.json holds a backup and a data directory. The backup was taken at revision 5, after `put pears 12`, `put pears 11`,
+// `put plums 3` and `delete pears`. The directory was restored from it by the same version, which then ran `put figs 7`.
+describe.each(recorded<Files>('store.json'))('a store written by %s', (version, files) => {
+  const compacted = { code: 'compacted' };
+
+  it('is restored from its backup with its history', () =>
+    withScratch(async (scratch) => {
+      unpack(files, scratch.folder);
+      const [backup, data] = [join(scratch.folder, 'shop.backup'), join(scratch.folder, 'new')];
+      await restoreBackup(store, backup, { id: 'a1', data, address: '', cluster: 'shop' });
+      const member = await openMember(thisClone, data, scratch);
+      expect(await read(member)).toEqual(['plums=3']);
+      expect(await read(member, 2)).toEqual(['pears=12']);
+      expect(await read(member, 4)).toEqual(['pears=11', 'plums=3']);
+      await expect(read(member, 6)).rejects.toMatchObject(compacted);
+    }));
+
+  it('opens after that version restored it', () =>
+    withScratch(async (scratch) => {
+      unpack(files, scratch.folder);
+      const member = await openMember(thisClone, join(scratch.folder, 'restored'), scratch);
+      expect(await read(member)).toEqual(['figs=7', 'plums=3']);
+      expect(await member.read({ type: 'status' })).toMatchObject({ compacted: 1_000_000_005 });
+      await expect(read(member, 6)).rejects.toMatchObject(compacted);
+      // 4f5dd073 discarded the history when it restored a backup.
+      const old = await read(member, 2).catch((error: unknown) => error);
+      expect(old).toMatchObject(version === '0773d21a' ? ['pears=12'] : compacted);
+    }));
+});
+
+it('a single-decree node keeps the values that were chosen under 661145b', () =>
+  withScratch(async ({ folder, defer }) => {
+    unpack(nodeSample(), folder);
+    const cluster = clusterOf(['a1'], { name: 'promises' });
+    const ledger = await openLedger(folder, { cluster: cluster.name, node: 'a1' });
+    expect(ledger.entries).toHaveLength(6);
+    const transport = memoryNetwork(['a1']).transport('a1');
+    const node = await startNode({ id: 'a1', cluster, ledger, transport });
+    defer(() => node.stop());
+    const proposed = (instance: string) => node.ask({ type: 'propose', instance, value: 'another' });
+    expect(await proposed('law')).toEqual({ type: 'chosen', val: 'K' });
+    expect(await proposed('law.2')).toEqual({ type: 'chosen', val: 'ü, "quoted" 𝕂' });
+  }));
