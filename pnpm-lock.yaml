@@ -82,6 +82,27 @@ importers:
         specifier: workspace:*
         version: link:../tlc
 
+  packages/checker/explorer:
+    dependencies:
+      '@synod/compiler':
+        specifier: workspace:*
+        version: link:../compiler
+      '@synod/conformance':
+        specifier: workspace:*
+        version: link:../conformance
+      '@synod/liveness':
+        specifier: workspace:*
+        version: link:../liveness
+      '@synod/options':
+        specifier: workspace:*
+        version: link:../../shared/options
+      '@synod/spec':
+        specifier: workspace:*
+        version: link:../spec
+      '@synod/tla':
+        specifier: workspace:*
+        version: link:../tla
+
   packages/checker/linearizable:
     dependencies:
       '@synod/options':
@@ -378,6 +399,9 @@ importers:
       '@synod/consensus':
         specifier: workspace:*
         version: link:../../../packages/consensus
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../../../packages/checker/explorer
       '@synod/linearizable':
         specifier: workspace:*
         version: link:../../../packages/checker/linearizable
@@ -635,6 +659,9 @@ importers:
       '@synod/consensus':
         specifier: workspace:*
         version: link:../../packages/consensus
+      '@synod/explorer':
+        specifier: workspace:*
+        version: link:../../packages/checker/explorer
       '@synod/linearizable':
         specifier: workspace:*
         version: link:../../packages/checker/linearizable

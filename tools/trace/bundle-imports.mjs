@@ -1,4 +1,4 @@
-// Imports from @synod/conformance, @synod/models and @synod/tlc go directly to the files that define the names. An entry point exports
+// Imports from @synod/conformance, @synod/explorer, @synod/models and @synod/tlc go directly to the files that define the names. An entry point exports
 // everything, so a command that used it would load parts, such as zod, that only others need.
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -36,7 +36,7 @@ export function withoutEntryPoint({ onResolve, onLoad, find }) {
       (_, names, specifier) => `const {${names}} = await import('names:${split(names)} of ${specifier}')`,
     );
     const imports = text.matchAll(
-      /^import \{([^}]*)\} from '(@synod\/(?:conformance|models|tlc)(?:\/.*)?)';$/gm,
+      /^import \{([^}]*)\} from '(@synod\/(?:conformance|explorer|models|tlc)(?:\/.*)?)';$/gm,
     );
     for (const [statement, names, specifier] of imports) {
       replaced = replaced.replace(statement, await each('import', names, specifier, dirname(path)));

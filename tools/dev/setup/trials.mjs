@@ -40,7 +40,7 @@ const rows = (seed) => {
     ['mutants of the protocol', `${synod} mutants --protocol`],
     [
       'TLC and the compiler',
-      `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run packages/checker/compiler/test/differential`,
+      `SYNOD_DIFFERENTIAL=1500 SYNOD_DIFFERENTIAL_SEED=${seed} npx vitest run packages/checker/compiler/test/differential packages/checker/explorer/test/differential`,
     ],
     [
       'TLC and the engines',

@@ -62,7 +62,7 @@ type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summari
 /** Loads the options and the work of a command. A start loads those of the command that it runs, and no others. */
 export const load: Readonly<Record<Name, () => Promise<Add>>> = {
   init: async () => (await import('./checker/init/add-init.js')).addInit,
-  explore: async () => (await import('./checker/explore/add-explore.js')).addExplore,
+  explore: async () => (await import('./checker/explore/command.js')).addExplore,
   validate: async () => (await import('./checker/validate/add-validate.js')).addValidate,
   history: async () => (await import('./checker/history/add-history.js')).addHistory,
   drive: async () => (await import('./checker/drive/add-drive.js')).addDrive,
@@ -80,7 +80,7 @@ export const load: Readonly<Record<Name, () => Promise<Add>>> = {
   page: async () => (await import('./checker/page/add-page.js')).addPage,
   story: async () => (await import('./paxos/story/add-story.js')).addStory,
   study: async () => (await import('./paxos/study/add-study.js')).addStudy,
-  valence: async () => (await import('./paxos/study/add-study.js')).addValence,
+  valence: async () => (await import('./paxos/valence/command.js')).addValence,
   cluster: async () => (await import('./cluster/local/add-cluster.js')).addCluster,
   node: async () => (await import('./cluster/node/add-node.js')).addNode,
   propose: async () => (await import('./cluster/node/add-node.js')).addPropose,

@@ -1,6 +1,7 @@
 // A program in a project of its own, which has these packages from their tarballs: each is used once for what it is for.
 
 import { writeFile } from 'node:fs/promises';
+import { checkModel } from '@synod/explorer';
 import { catalogue } from '@synod/mutants';
 import { memorySink, recorder } from '@synod/recorder';
 import { clusterOf } from '@synod/roles';
@@ -28,6 +29,7 @@ console.log(`paxos: ${paxos()}`);
 console.log(`voting: ${voting()}`);
 console.log(`liveness: ${liveness()}`);
 console.log(`compiler: ${await compiler()}`);
+console.log(`explorer: ${await explorer()}`);
 console.log(`conformance: ${await conformance()}`);
 console.log(`roles: ${roles()}`);
 console.log(`simulator: ${simulator()}`);
@@ -44,6 +46,22 @@ async function dump(): Promise<string> {
   const states: string[] = [];
   await readDump(readBytes('states.dump'), { state: (text) => states.push(text) });
   return `${states.length} states`;
+}
+
+/** Uses enough states to start a worker thread, and a liveness violation to load the code that is imported on demand. */
+async function explorer(): Promise<string> {
+  const module = [
+    '---- MODULE Ring ----',
+    'EXTENDS Naturals',
+    'VARIABLE x',
+    "Spec == x = 0 /\\ [][x' = (x + 1) % 400]_x",
+    'Passes == <>(x = 1)',
+    '====',
+  ];
+  await writeFile('Ring.tla', module.join('\n'));
+  await writeFile('Ring.cfg', 'SPECIFICATION Spec PROPERTY Passes');
+  const { violation, stats } = await checkModel('Ring.tla', { workers: 2 });
+  return `${violation?.kind} ${violation?.name}, ${stats.states} states, ${stats.workers} workers`;
 }
 
 function messages(output: string): string {

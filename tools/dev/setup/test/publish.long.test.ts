@@ -108,6 +108,7 @@ describe('in an empty project', () => {
       'voting: {v1}',
       'liveness: holds, refuted',
       "compiler: x' = 1 - x; 2 states of 3 generated",
+      'explorer: liveness Passes, 400 states, 2 workers',
       'conformance: true, step step',
       'roles: persist, action, send',
       'simulator: 1 value chosen, 0 violations',

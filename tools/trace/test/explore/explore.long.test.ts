@@ -3,7 +3,7 @@ import { closeSync, existsSync, openSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { openProject } from '@synod/models/internal';
 import { describe, expect, it, vi } from 'vitest';
-import { exploreCommand } from '../../src/checker/explore/explore-command.js';
+import { exploreCommand } from '../../src/checker/explore/handler.js';
 import { main, root, synod } from '../synod.js';
 import { lift, liftFile } from './lift.js';
 

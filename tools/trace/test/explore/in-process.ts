@@ -2,15 +2,15 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { exploreCommand } from '../../src/checker/explore/explore-command.js';
-import type { ExploreOptions } from '../../src/checker/explore/explore-result.js';
+import type { ExploreFlags } from '../../src/checker/explore/flags.js';
+import { exploreCommand } from '../../src/checker/explore/handler.js';
 import type { Run } from '../synod.js';
 
 /** Explores a module with these units, and x for its variable, in this process: what it prints, and its exit code. */
 export async function explored(
   units: string,
   cfg: string,
-  options: Partial<ExploreOptions> = {},
+  options: Partial<ExploreFlags> = {},
 ): Promise<Run> {
   const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explore-'));
   const file = join(folder, 'M.tla');

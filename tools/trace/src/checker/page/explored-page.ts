@@ -1,21 +1,21 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Modules } from '@synod/compiler';
+import type { TraceStep } from '@synod/explorer';
+import type { CheckRun } from '@synod/explorer/internal';
 import { type ModelSource, pageText } from '@synod/page';
 import { decodeText, key } from '@synod/tla';
-import type { PathStep } from '../explore/counterexample.js';
-import type { Explored } from '../explore/explore-result.js';
 
 /** Writes a page with a specification, and the way to what is wrong in it. @param says how its exploration ended */
 export function writeExploredPage(
   file: string,
-  { modules, root, cfg }: Explored['opened'],
-  steps: readonly PathStep[],
+  { modules, root, cfg }: CheckRun['source'],
+  steps: readonly TraceStep[],
   says: string,
 ): void {
   const states = steps.map(({ state }) =>
     Object.fromEntries(Object.entries(state).map(([name, value]) => [name, key(value)])),
   );
-  const path = steps.map(({ label = '' }) => label);
+  const path = steps.map(({ action = '' }) => action);
   const specification = {
     source: modelSource(modules, root, cfg),
     path,

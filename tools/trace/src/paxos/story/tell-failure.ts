@@ -3,10 +3,10 @@ import { stripVTControlCharacters } from 'node:util';
 import { evaluator, exploreEngine, type Modules, type PathState } from '@synod/compiler';
 import { named, openEngine, type StateValues } from '@synod/conformance/internal';
 import { conjunctText } from '@synod/conformance/text';
+import { findAction, toFalseConditions } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { difference, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { labelOf, toldConjuncts } from '../../checker/explore/counterexample.js';
 import { type Colours, fitted } from '../../terminal/terminal.js';
 import { type Failure, judgeAlgorithm, type Question, questions } from '../study/judge-algorithm.js';
 import type { Algorithm, StoryModel } from '../study/study-algorithms.js';
@@ -57,7 +57,7 @@ export async function tellModel({ specs }: Project, model: StoryModel, colours: 
   const states = path.map((state) => named(engine.variables, state));
   const steps = path.slice(1).map(
     (state, index): RunStep => ({
-      label: labelOf(engine, path[index] as PathState, state) as Label,
+      label: findAction(engine, path[index] as PathState, state) as Label,
       state: states[index + 1] as RunStep['state'],
     }),
   );
@@ -131,7 +131,7 @@ function falseText(
     colours.red(
       `${name} is false now${place === '' ? '' : ` (${place})`}:${sentence === '' ? '' : ` ${sentence}`}`,
     ),
-    ...toldConjuncts(text.explainValue(name, state).conjuncts).map(
+    ...toFalseConditions(text.explainValue(name, state).conjuncts).map(
       (one) => `  ${conjunctText({ ...one, file: basename(one.file) })}`,
     ),
   ];

@@ -1,0 +1,96 @@
+import { type CompiledModel, compileModel, type Ending, inTime } from '@synod/compiler/explore';
+import { named, operatorColumn, stepGraphOf } from '@synod/conformance/internal';
+import { findDeadEnd } from '@synod/liveness';
+import type { Label } from '@synod/spec';
+import { InputError } from '@synod/tla';
+import type { Job } from './job.js';
+import type { CheckModelOptions } from './options.js';
+import type { AlwaysPossibleResult } from './result.js';
+import type { State } from './trace.js';
+
+type Goal = Pick<AlwaysPossibleResult, 'name' | 'without'>;
+
+const incomplete = 'not all states were explored';
+
+/**
+ * Prepares the search for dead ends: states from which the goal is unreachable.
+ *
+ * @returns a function that runs it, given how the main search ended. A violation there does not prevent it.
+ * @throws InputError if the definition or an action does not exist, or the cfg file has a VIEW or SYMMETRY
+ */
+export function prepareAlwaysPossible(
+  job: Job,
+  { name, without = [] }: NonNullable<CheckModelOptions['alwaysPossible']>,
+): (ending: Ending) => AlwaysPossibleResult {
+  const { modules, root, config } = job.source;
+  const goal = { name, without };
+  const withoutChecks = { ...config, invariants: [], properties: [] };
+  const model = compileModel({
+    modules,
+    root,
+    config: withoutChecks,
+    labels: true,
+    memo: job.options.memoize,
+  });
+  requireActions(without, model);
+  // Evaluating the goal on a minimal graph raises the same input errors as on the whole one.
+  const sample = operatorColumn(model, stepGraphOf(model.engine, { limit: 0 }).states, name);
+  for (const value of sample.texts) isSatisfied(job, name, value);
+  return ({ type }) => {
+    if (['limit', 'memory', 'cancelled', 'error'].includes(type)) return inconclusive(goal, incomplete);
+    const done = inTime({ deadline: job.deadline })(() => searchDeadEnds(job, model, goal));
+    return done?.value ?? inconclusive(goal, 'the time was over');
+  };
+}
+
+function searchDeadEnds(job: Job, model: CompiledModel, goal: Goal): AlwaysPossibleResult {
+  const { maxStates: limit = Number.POSITIVE_INFINITY } = job.options;
+  const { graph, states, isCut, expanded } = stepGraphOf(model.engine, { limit });
+  if (expanded < graph.size) return inconclusive(goal, incomplete);
+  if (graph.initial.length === 0) return inconclusive(goal, 'there is no initial state');
+  const { texts, numbers } = operatorColumn(model, states, goal.name);
+  const satisfied = texts.map((value) => isSatisfied(job, goal.name, value));
+  const allowedLabels = graph.labels.map(({ action }) => !goal.without.includes(action));
+  const isGoal = (state: number): boolean => satisfied[numbers[state] as number] === true;
+  const allowed = (step: number): boolean => allowedLabels[graph.stepLabels[step] as number] === true;
+  if (findDeadEnd({ graph, goal: isGoal, allowed }).holds) return { ...goal, verdict: 'holds', deadEnds: 0 };
+  // A step that a constraint removed might have led to the goal, so a state with such a step is not a certain dead end.
+  const certain = findDeadEnd({ graph, goal: (state) => isGoal(state) || isCut(state), allowed });
+  if (certain.holds)
+    return inconclusive(goal, 'the constraints of the cfg file cut off steps that may lead there');
+  const stateAt = (state: number): State => named(graph.variables, graph.values(state));
+  const steps = [
+    { action: undefined, state: stateAt(certain.start) },
+    ...certain.steps.map((step) => ({
+      action: (graph.labels[graph.stepLabels[step] as number] as Label).key,
+      state: stateAt(graph.targets[step] as number),
+    })),
+  ];
+  return {
+    ...goal,
+    verdict: 'violated',
+    deadEnds: certain.deadEnds,
+    counterexample: { steps, falseConditions: [] },
+  };
+}
+
+function inconclusive(goal: Goal, reason: string): AlwaysPossibleResult {
+  return { ...goal, verdict: 'inconclusive', reason, deadEnds: 0 };
+}
+
+/** Whether a value of the goal, given as TLA+ text, is TRUE or a non-empty set. */
+function isSatisfied({ host }: Job, name: string, value: string): boolean {
+  if (value === 'TRUE' || value === 'FALSE') return value === 'TRUE';
+  if (value.startsWith('{')) return value !== '{}';
+  throw new InputError(
+    'always-possible',
+    `${host.spell('alwaysPossible')} takes a definition that is TRUE or FALSE, or a set. ${name} can be ${value}.`,
+  );
+}
+
+function requireActions(names: readonly string[], { engine }: CompiledModel): void {
+  const actions = engine.actions.map(({ name }) => name);
+  const unknown = names.find((name) => !actions.includes(name));
+  if (unknown === undefined) return;
+  throw new InputError('without', `there is no action ${unknown}: there are ${actions.join(', ')}`);
+}

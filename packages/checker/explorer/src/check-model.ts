@@ -1,0 +1,75 @@
+import { listChecks } from './checks.js';
+import { type Findings, runPhases } from './findings.js';
+import { compile, type Request } from './job.js';
+import { loadModel, type ModelSource } from './load.js';
+import { type CheckModelOptions, type Host, validateOptions } from './options.js';
+import type { Check, CheckResult } from './result.js';
+import { compileTimeoutResult, toResult } from './verdict.js';
+
+/**
+ * Model-checks a TLA+ specification against its cfg file, as `synod explore` does. It explores all reachable states, and checks
+ * assumptions, invariants, deadlock, action properties and refinement, liveness under the specification's fairness, and postconditions.
+ *
+ * A violation, a timeout or an abort is a result, not an exception. **Test for `verdict === 'holds'`**: an incomplete check has no
+ * violation either, but its verdict is `inconclusive`.
+ *
+ * The function prints nothing and installs no signal handlers, and its worker threads have exited when the promise settles.
+ *
+ * @remarks
+ * Use this function to check a `.tla` file. `exploreEngine` in `synod/compiler` is only its state search, and checks neither liveness nor
+ * postconditions. `explore` in `synod/spec` enumerates the states of a specification written in TypeScript, and `checkLiveness` in
+ * `synod/liveness` checks a claim about a state graph that you already have.
+ *
+ * @example
+ * ```ts
+ * import { checkModel } from 'synod/explorer';
+ *
+ * const result = await checkModel('specs/Door.tla', { timeoutMs: 60_000 });
+ * if (result.verdict !== 'holds') throw new Error(result.message);
+ * ```
+ *
+ * @param spec - the root module, as a path or a `file:` URL that ends in `.tla`
+ * @throws `InputError` (from `synod/tla`) if a file is missing, invalid or unsupported, or an option is unknown or invalid. It has a
+ * `code`, and a `place` with the file, line and column where they are known.
+ */
+export async function checkModel(spec: string | URL, options: CheckModelOptions = {}): Promise<CheckResult> {
+  return (await runCheck(spec, options, libraryHost)).result;
+}
+
+const libraryHost: Host = { spell: (option) => option, aroundSearch: (search) => search() };
+
+/** The result of a check, with the additional details that the command line prints. */
+export interface CheckRun {
+  readonly result: CheckResult;
+  readonly source: ModelSource;
+  /** The cfg file's checks that the options left enabled. */
+  readonly enabled: readonly Check[];
+  /** Undefined if the deadline passed during compilation. */
+  readonly search:
+    | (Pick<Findings['search'], 'generated' | 'left' | 'uncounted'> &
+        Pick<Findings, 'ending'> & { readonly hasVariables: boolean })
+    | undefined;
+}
+
+/** The implementation of both `checkModel` and `synod explore`. */
+export async function runCheck(
+  spec: string | URL,
+  options: CheckModelOptions,
+  host: Host,
+): Promise<CheckRun> {
+  const startTime = performance.now();
+  validateOptions(options, host);
+  const deadline = options.timeoutMs === undefined ? undefined : startTime + options.timeoutMs;
+  const source = await loadModel(spec, options);
+  const request: Request = { source, options, host, startTime, deadline };
+  const job = compile(request);
+  if (job === undefined)
+    return { result: compileTimeoutResult(request), source, enabled: [], search: undefined };
+  const findings = await runPhases(job);
+  const search = {
+    ...findings.search,
+    ending: findings.ending,
+    hasVariables: job.model.lowered.variables.length > 0,
+  };
+  return { result: await toResult(job, findings), source, enabled: listChecks(job.config), search };
+}

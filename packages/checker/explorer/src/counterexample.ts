@@ -1,0 +1,232 @@
+// Turns a path of raw states into a trace: names its actions, applies ALIAS and finds the false conditions.
+import {
+  type Conjunct,
+  compileModel,
+  type Engine,
+  type Evaluator,
+  evaluator,
+  inTime,
+  type PathState,
+  type Property,
+} from '@synod/compiler';
+import type { Label } from '@synod/spec';
+import {
+  describe,
+  EvaluationError,
+  InputError,
+  key,
+  SynodError,
+  TlaFunction,
+  type TlaValue,
+} from '@synod/tla';
+import { type Findings, falsePostcondition } from './findings.js';
+import type { Job } from './job.js';
+import type { LivenessViolation } from './liveness/check.js';
+import { toState } from './state.js';
+import type { Alias, FalseCondition, Loop, State, Trace, TraceStep } from './trace.js';
+import { findUnmatchedLine } from './unmatched-line.js';
+
+/** The minimum time allowed for explaining a trace, even if the deadline has passed. */
+const graceMs = 1000;
+
+/** More conditions than this would hide the one that matters. */
+const maxFalseConditions = 4;
+
+/** The trace for a violation, a witness or an evaluation error. If time runs out, it has only the states. */
+export function explainEnding(job: Job, findings: Findings): Trace {
+  const { ending } = findings;
+  const path = 'path' in ending ? ending.path : [];
+  const deadline =
+    job.deadline === undefined ? undefined : Math.max(job.deadline, performance.now() + graceMs);
+  return (
+    inTime({ deadline })(() => explain(job, findings, path))?.value ?? {
+      steps: path.map((values) => ({ action: undefined, state: toState(job.model, values) })),
+      ...(ending.type === 'liveness' ? { loop: loopOf(ending, undefined) } : {}),
+      falseConditions: [],
+    }
+  );
+}
+
+function explain(job: Job, findings: Findings, path: readonly PathState[]): Trace {
+  const { ending, search } = findings;
+  if (ending.type === 'liveness') {
+    const trace = lassoTrace(job, ending);
+    return { ...trace, steps: withAliases(job, trace.steps) };
+  }
+  const postcondition = falsePostcondition(findings);
+  // After `TLCSet("exit", TRUE)`, the next line may be unmatched only because the search stopped.
+  const mayBeStuckInLog =
+    postcondition === undefined
+      ? 'name' in ending && search.judged?.includes(ending.name) === true
+      : (search.left ?? 0) === 0;
+  const mismatch = mayBeStuckInLog ? findUnmatchedLine(job, search) : undefined;
+  const steps = labelSteps(job, mismatch?.path ?? path);
+  const cause = mismatch ?? postcondition;
+  const falseConditions =
+    cause === undefined ? findFalseConditions(job, ending, steps) : toFalseConditions(cause.conjuncts);
+  return {
+    steps: withAliases(job, steps),
+    falseConditions,
+    ...(mismatch && { unmatched: mismatch.unmatched }),
+  };
+}
+
+/** The trace of an infinite behavior, including the action that closes its loop. */
+export function lassoTrace(job: Job, lasso: LivenessViolation): Trace {
+  const { path, loopStart } = lasso;
+  const closingState = loopStart === undefined ? [] : path.slice(loopStart, loopStart + 1);
+  const steps = labelSteps(job, [...path, ...closingState]);
+  return {
+    steps: steps.slice(0, path.length),
+    loop: loopOf(lasso, steps[path.length]?.action),
+    falseConditions: [],
+  };
+}
+
+function loopOf({ path, loopStart, reasons }: LivenessViolation, action: string | undefined): Loop {
+  return { start: loopStart ?? path.length - 1, stuttering: loopStart === undefined, action, reasons };
+}
+
+function labelSteps(
+  { source: { modules, root, config }, model }: Job,
+  path: readonly PathState[],
+): readonly TraceStep[] {
+  // The search runs without action labels because that is faster, so compile the model again with them.
+  const { engine } = compileModel({ modules, root, config, labels: true });
+  return path.map((values, index) => {
+    const previous = path[index - 1];
+    return { action: previous && findAction(engine, previous, values)?.key, state: toState(model, values) };
+  });
+}
+
+/** The first action that leads from one state to another. Evaluation errors in later actions are ignored. */
+export function findAction(engine: Engine, from: PathState, to: PathState): Label | undefined {
+  if (!engine.encode(to)) return undefined;
+  const target = engine.successor.slice();
+  if (!engine.encode(from)) return undefined;
+  let label: Label | undefined;
+  try {
+    engine.next(engine.successor.slice(), 0, (labelId) => {
+      if (label !== undefined || labelId < 0) return;
+      if (engine.successor.every((word, index) => word === target[index])) label = engine.label(labelId);
+    });
+  } catch (error) {
+    // An action that reads `TLCGet("level")` cannot be evaluated after the search, so its step stays unlabeled.
+    const isUnsupported = error instanceof InputError && error.code === 'tla-unsupported';
+    if (!(isUnsupported || error instanceof EvaluationError || error instanceof RangeError)) throw error;
+  }
+  return label;
+}
+
+/** Evaluates ALIAS on each state and its successor. The last state is its own successor. */
+function withAliases(
+  { source: { modules, root, config } }: Job,
+  steps: readonly TraceStep[],
+): readonly TraceStep[] {
+  const { alias } = config;
+  if (alias === undefined) return steps;
+  const spec = evaluator(modules, root, config.constants, config);
+  return steps.map((step, index) => ({
+    ...step,
+    alias: evaluateAlias(spec, alias, step.state, (steps[index + 1] ?? step).state),
+  }));
+}
+
+function evaluateAlias(spec: Evaluator, alias: string, state: State, next: State): Alias {
+  try {
+    return { state: recordFields(spec.evaluate(alias, state, [], next)) ?? state };
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError)
+      return { state, error: describe(error) };
+    throw error;
+  }
+}
+
+function recordFields(value: TlaValue): State | undefined {
+  if (value instanceof TlaFunction) {
+    const names = value.domain.filter((name): name is string => typeof name === 'string');
+    if (names.length < value.domain.length) return undefined;
+    return Object.fromEntries(names.map((name, index) => [name, value.valueAt(index)]));
+  }
+  const isRecord =
+    typeof value === 'object' && !Array.isArray(value) && Object.getPrototypeOf(value) === Object.prototype;
+  return isRecord ? (value as State) : undefined;
+}
+
+/** The conditions that are false at the end of a path. Empty if the interpreter cannot evaluate them. */
+function findFalseConditions(
+  { source: { modules, root, config }, model }: Job,
+  ending: Findings['ending'],
+  steps: readonly TraceStep[],
+): readonly FalseCondition[] {
+  if (ending.type === 'error' && ending.assertion !== undefined) {
+    const { file = '', line = 1 } = ending.error.place;
+    return [{ text: 'Assert', file, line, bindings: {} }];
+  }
+  const [previous, last] = [steps.at(-2)?.state, steps.at(-1)?.state];
+  if (last === undefined) return [];
+  try {
+    const spec = evaluator(modules, root, config.constants, config);
+    if (ending.type === 'invariant') return toFalseConditions(falseConjuncts(spec, ending.name, last));
+    if (ending.type !== 'property') return [];
+    const property = model.lowered.properties.find(({ name }) => name === ending.name);
+    if (property === undefined) return [];
+    return toFalseConditions(falsePropertyConjuncts(spec, property, ending.part, previous, last));
+  } catch (error) {
+    if (error instanceof SynodError) return [];
+    throw error;
+  }
+}
+
+/** Empty if the definition is TRUE, because `explainValue` then returns the true conjuncts. */
+function falseConjuncts(spec: Evaluator, name: string, state: State): readonly Conjunct[] {
+  const { holds, conjuncts } = spec.explainValue(name, state);
+  return holds ? [] : conjuncts;
+}
+
+function falsePropertyConjuncts(
+  spec: Evaluator,
+  { initial, always, steps }: Property,
+  part: 'initial' | 'always' | 'step',
+  previous: State | undefined,
+  last: State,
+): readonly Conjunct[] {
+  if (part !== 'step')
+    return definitionNames(part === 'initial' ? initial : always).flatMap((name) =>
+      falseConjuncts(spec, name, last),
+    );
+  if (previous === undefined) return [];
+  return definitionNames(steps.map(({ action }) => action)).flatMap((name) => {
+    const result = spec.explainStep(name, [], previous, last);
+    return result.holds ? [] : result.conjuncts;
+  });
+}
+
+function definitionNames(formulas: Property['initial']): readonly string[] {
+  return formulas.flatMap((formula) =>
+    formula.op === 'call' && formula.arguments.length === 0
+      ? [formula.definition.name.replace(/'$/, '')]
+      : [],
+  );
+}
+
+/** The first few distinct leaves of an explanation tree. */
+export function toFalseConditions(conjuncts: readonly Conjunct[]): readonly FalseCondition[] {
+  const conditions = leaves(conjuncts).map(
+    ({ text, place, bindings, note }): FalseCondition => ({
+      text,
+      file: place.file ?? '',
+      line: place.line ?? 1,
+      ...(note === undefined ? {} : { note }),
+      bindings: Object.fromEntries(Object.entries(bindings).map(([name, value]) => [name, key(value)])),
+    }),
+  );
+  const distinct = new Map(conditions.map((condition) => [JSON.stringify(condition), condition]));
+  return [...distinct.values()].slice(0, maxFalseConditions);
+}
+
+function leaves(conjuncts: readonly Conjunct[]): readonly Conjunct[] {
+  return conjuncts.flatMap((conjunct) =>
+    conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
+  );
+}

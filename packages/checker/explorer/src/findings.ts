@@ -1,0 +1,53 @@
+import type { Ending } from '@synod/compiler/explore';
+import type { Job } from './job.js';
+import type { LivenessResult, LivenessViolation } from './liveness/check.js';
+import type { PostconditionResult } from './postcondition.js';
+import type { AlwaysPossibleResult } from './result.js';
+import { hasTemporalProperties, type Search, searchStates } from './search.js';
+
+/** The raw results of all phases of a check. */
+export interface Findings {
+  readonly search: Search;
+  /** How the search ended, unless a liveness violation was found. */
+  readonly ending: Ending | LivenessViolation;
+  readonly liveness: LivenessResult | undefined;
+  readonly alwaysPossible: AlwaysPossibleResult | undefined;
+  readonly postconditions: readonly PostconditionResult[];
+  readonly durationMs: number;
+}
+
+/** Runs the phases of a check in order. Each optional phase is imported on demand, to keep start-up short. */
+export async function runPhases(job: Job): Promise<Findings> {
+  const goal = job.options.alwaysPossible;
+  // Prepared first, so that an invalid name is rejected before a long search.
+  const checkGoal = goal && (await import('./always-possible.js')).prepareAlwaysPossible(job, goal);
+  const search = await searchStates(job);
+  const alwaysPossible = checkGoal?.(search.ending);
+  const liveness =
+    search.liveness ??
+    (hasTemporalProperties(job.model)
+      ? (await import('./liveness/check.js')).checkTemporalProperties(job, search)
+      : undefined);
+  const ending = liveness?.violation ?? search.ending;
+  const durationMs = performance.now() - job.startTime;
+  const postconditions =
+    (job.config.postconditions ?? []).length === 0
+      ? []
+      : (await import('./postcondition.js')).checkPostconditions(
+          job,
+          ending.type === 'complete' ? search : undefined,
+          durationMs,
+        );
+  return { search, ending, liveness, alwaysPossible, postconditions, durationMs };
+}
+
+/** Whether the model has variables but no initial state. A module without variables consists of assumptions, and has no states by design. */
+export function lacksInitialState({ model }: Job, { search }: Findings): boolean {
+  if (search.ending.type === 'walked') return search.distinct === 0;
+  return search.ending.type === 'complete' && search.generated === 0 && model.lowered.variables.length > 0;
+}
+
+/** The first postcondition that is false. Later ones are not evaluated. */
+export function falsePostcondition({ postconditions }: Findings): PostconditionResult | undefined {
+  return postconditions.find(({ verdict }) => verdict === 'violated');
+}

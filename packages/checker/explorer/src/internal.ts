@@ -1,0 +1,11 @@
+// For the `synod` command. These exports can change in any release.
+
+export { type CheckRun, runCheck } from './check-model.js';
+export { findAction, toFalseConditions } from './counterexample.js';
+export type { Host, OptionName } from './options.js';
+export { analyzeValence, type ValenceOutcome, type ValenceReport } from './valence/analyze.js';
+export type { BallotBound } from './valence/ballot-bound.js';
+export type { CriticalState } from './valence/critical-state.js';
+export { findValence, type ValenceGraph, type ValenceOptions } from './valence/graph.js';
+export type { Path } from './valence/paths.js';
+export { replayWithSlowProcess, type SlowProcessRun } from './valence/slow-process.js';

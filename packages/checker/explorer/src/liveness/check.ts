@@ -1,0 +1,251 @@
+// Checks the temporal properties of a model by searching its state graph for fair lassos.
+import type { Behaviour, Temporal } from '@synod/compiler';
+import {
+  type CompiledModel,
+  type EngineExploration,
+  type FoundGraph,
+  inTime,
+  type PathState,
+} from '@synod/compiler/explore';
+import { type GraphAtoms, type Lasso, temporalChecker, trueAlong } from '@synod/liveness';
+import { describe, EvaluationError, InputError } from '@synod/tla';
+import type { Job } from '../job.js';
+import { explainViolation } from './explain.js';
+
+/** An infinite behavior that violates a property. */
+export interface LivenessViolation {
+  readonly type: 'liveness';
+  readonly name: string;
+  readonly path: readonly PathState[];
+  /** The index of the state that follows the last one. Undefined if the behavior stutters in the last state. */
+  readonly loopStart: number | undefined;
+  readonly reasons: readonly string[];
+}
+
+/** A behavior that would violate a property if fairness did not exclude it. */
+interface UnfairLasso {
+  readonly lasso: LivenessViolation;
+  readonly excludedBy: readonly string[];
+  readonly alsoNeeded: readonly string[];
+}
+
+/** The result of checking all temporal properties. */
+export interface LivenessResult {
+  readonly violation: LivenessViolation | undefined;
+  readonly undecided: readonly { readonly name: string; readonly reason: string }[];
+  /** With `explainFairness`: one for each property that holds only because of fairness. */
+  readonly unfair: readonly UnfairLasso[];
+  /** Whether a constraint removed steps, so that some behaviors were not examined. */
+  readonly isConstrained: boolean;
+}
+
+/** Checks the temporal properties after the search. Unless the graph is complete, they are reported as undecided. */
+export function checkTemporalProperties(
+  { model: { unchecked, engine }, options, deadline }: Job,
+  { ending, graph, judged: alreadyDecided = [], left }: EngineExploration,
+): LivenessResult {
+  const properties = unchecked.filter(({ name }) => !alreadyDecided.includes(name));
+  const undecided = (reason: string): LivenessResult => ({
+    violation: undefined,
+    undecided: properties.map(({ name }) => ({ name, reason })),
+    unfair: [],
+    isConstrained: false,
+  });
+  if (properties.length === 0 || ending.type !== 'complete' || left !== undefined)
+    return undecided('not all states were explored');
+  const reduction = engine.view !== undefined ? 'VIEW' : engine.representative ? 'SYMMETRY' : undefined;
+  if (graph === undefined && reduction !== undefined)
+    return undecided(
+      `with ${reduction} states stand for others, so a loop among them need not be a behaviour, and without it there are too many states`,
+    );
+  if (graph === undefined) return undecided('the steps were not kept');
+  try {
+    const done = inTime({ deadline })(() => checkGraph(graph, alreadyDecided, options.explainFairness));
+    return done?.value ?? undecided('there was no time left for it');
+  } catch (error) {
+    if (isModelError(error)) return undecided(describe(error));
+    throw error;
+  }
+}
+
+/** Checks temporal properties on random walks, one batch at a time. */
+export interface WalkChecker {
+  /** Returns whether the simulation should continue. */
+  readonly onWalks: (graph: FoundGraph) => boolean;
+  readonly result: () => LivenessResult;
+}
+
+/**
+ * A fair lasso on the walks is a behavior of the model, because ENABLED is evaluated on the model and not on the walks. If the walks
+ * contain no fair lasso, the properties were never tested, and are reported as undecided.
+ *
+ * @param depthOption how to spell the option that limits the length of a walk
+ */
+export function walkChecker({ unchecked }: CompiledModel, depthOption: string): WalkChecker {
+  let violation: LivenessViolation | undefined;
+  let reason: string | undefined =
+    `no walk contains a fair loop or may stutter forever; try a larger ${depthOption}`;
+  return {
+    onWalks(graph) {
+      try {
+        ({ violation } = checkGraph(graph, []));
+        if (reason !== undefined && (violation !== undefined || hasFairLasso(graph))) reason = undefined;
+        return violation === undefined;
+      } catch (error) {
+        if (!isModelError(error)) throw error;
+        reason = describe(error);
+        return false;
+      }
+    },
+    result: () => ({
+      violation,
+      undecided: unchecked.flatMap(({ name }) => (reason === undefined ? [] : [{ name, reason }])),
+      unfair: [],
+      isConstrained: false,
+    }),
+  };
+}
+
+/** Looks for violations while the search is still running, because it may never end. */
+export interface PartialGraphChecker {
+  /** Returns whether the search should continue. */
+  readonly onPartialGraph: (graph: FoundGraph) => boolean;
+  readonly violation: () => LivenessResult | undefined;
+}
+
+/** As on random walks, a fair lasso in a partial graph is a behavior of the model. Finding none proves nothing. */
+export function partialGraphChecker(): PartialGraphChecker {
+  let violated: LivenessResult | undefined;
+  return {
+    onPartialGraph(graph) {
+      try {
+        const result = checkGraph(graph, []);
+        if (result.violation !== undefined) violated = result;
+      } catch (error) {
+        // The check of the complete graph reports the error.
+        if (!isModelError(error)) throw error;
+      }
+      return violated === undefined;
+    },
+    violation: () => violated,
+  };
+}
+
+function isModelError(error: unknown): error is EvaluationError | InputError {
+  return error instanceof EvaluationError || error instanceof InputError;
+}
+
+function hasFairLasso(graph: FoundGraph): boolean {
+  const formulas = graph.engine.behaviour?.();
+  if (formulas === undefined) return false;
+  const check = temporalChecker(graph, bindAtoms(formulas.atoms, graph));
+  // Every fair behavior violates FALSE, the empty disjunction.
+  return !check({ given: formulas.fairness, property: { type: 'or', items: [] } }).holds;
+}
+
+/** A state graph on which temporal formulas can be evaluated. */
+interface TemporalGraph {
+  readonly graph: FoundGraph;
+  readonly atoms: GraphAtoms;
+  readonly fairness: Behaviour['fairness'];
+  readonly check: ReturnType<typeof temporalChecker>;
+}
+
+type Property = Behaviour['liveness'][number];
+
+function checkGraph(graph: FoundGraph, skip: readonly string[], explainFairness = false): LivenessResult {
+  const formulas = graph.engine.behaviour?.();
+  if (formulas === undefined)
+    throw new InputError('liveness', 'this engine has no formulas about behaviours');
+  const { fairness, liveness: properties } = formulas;
+  const atoms = bindAtoms(formulas.atoms, graph);
+  const temporal: TemporalGraph = { graph, atoms, fairness, check: temporalChecker(graph, atoms) };
+  const isConstrained = graph.offsets.subarray(1).some((_, state) => graph.isCut(state));
+  const unfair: UnfairLasso[] = [];
+  for (const property of properties) {
+    if (skip.includes(property.name)) continue;
+    const verdict = temporal.check({ given: fairness, property: property.formula });
+    if (!verdict.holds)
+      return {
+        violation: toViolation(temporal, property, verdict.lasso),
+        undecided: [],
+        unfair,
+        isConstrained,
+      };
+    const excluded = explainFairness ? findUnfairLasso(temporal, property) : undefined;
+    if (excluded !== undefined) unfair.push(excluded);
+  }
+  for (const condition of fairness) probeFairness(temporal, condition);
+  return { violation: undefined, undecided: [], unfair, isConstrained };
+}
+
+function toViolation(
+  { graph, atoms }: TemporalGraph,
+  { name, formula }: Property,
+  lasso: Lasso,
+): LivenessViolation {
+  const { start, prefix, cycle } = lasso;
+  const states = [start, ...[...prefix, ...cycle].map((step) => graph.targets[step] as number)];
+  const stutters = cycle.length === 0;
+  // The last step of a cycle returns to a state that is already on the path.
+  if (!stutters) states.pop();
+  const reasons = explainViolation(formula, trueAlong(graph, atoms, lasso), prefix.length);
+  const path = states.map((state) => graph.engine.decode(graph.words(state), graph.at(state)));
+  return { type: 'liveness', name, path, loopStart: stutters ? undefined : prefix.length, reasons };
+}
+
+const maxProbedStates = 1000;
+
+/**
+ * TLC evaluates fairness at every step, even if no loop depends on it. Evaluating it on the first states detects the same errors cheaply.
+ *
+ * @throws EvaluationError if the condition cannot be evaluated
+ */
+function probeFairness(temporal: TemporalGraph, condition: Temporal): void {
+  if ('items' in condition) for (const item of condition.items) probeFairness(temporal, item);
+  if (condition.type !== 'fair') return;
+  const { atoms, graph } = temporal;
+  const { size, offsets, targets } = graph;
+  for (let state = 0; state < Math.min(size, maxProbedStates); state++) {
+    atoms.enabled(condition.atom, state);
+    const end = offsets[state + 1] as number;
+    for (let step = offsets[state] as number; step < end; step++)
+      atoms.step(condition.atom, state, targets[step] as number, step);
+  }
+}
+
+/** Prefers a lasso that violates a single fairness condition, which is more informative than one that ignores them all. */
+function findUnfairLasso(temporal: TemporalGraph, property: Property): UnfairLasso | undefined {
+  const { graph, atoms, fairness, check } = temporal;
+  const { formula } = property;
+  const needed = fairness.flatMap((dropped) => {
+    const verdict = check({
+      given: fairness.filter((condition) => condition !== dropped),
+      property: formula,
+    });
+    return verdict.holds ? [] : [{ dropped, lasso: verdict.lasso }];
+  });
+  const withoutFairness = needed.length === 0 ? check({ given: [], property: formula }) : undefined;
+  const lasso = needed[0]?.lasso ?? (withoutFairness?.holds === false ? withoutFairness.lasso : undefined);
+  if (lasso === undefined) return undefined;
+  const truthAlong = trueAlong(graph, atoms, lasso);
+  return {
+    lasso: toViolation(temporal, property, lasso),
+    excludedBy: sourceTexts(fairness.filter((condition) => truthAlong(condition)[0] === false)),
+    alsoNeeded: sourceTexts(needed.slice(1).map(({ dropped }) => dropped)),
+  };
+}
+
+function sourceTexts(formulas: readonly Temporal[]): readonly string[] {
+  return [...new Set(formulas.map(({ span }) => span.text))];
+}
+
+/** Adapts the engine's predicates, which take encoded states, to the state numbers of a graph. */
+function bindAtoms(atoms: Behaviour['atoms'], graph: FoundGraph): GraphAtoms {
+  return {
+    state: (atom, state) => atoms.state(atom, graph.words(state), graph.at(state)),
+    enabled: (atom, state) => atoms.enabled(atom, graph.words(state), graph.at(state)),
+    step: (atom, from, to) =>
+      atoms.step(atom, graph.words(from), graph.at(from), graph.words(to), graph.at(to)),
+  };
+}

@@ -1,0 +1,79 @@
+import type { Temporal } from '@synod/compiler';
+
+/** The truth value of a formula at each position of a lasso. */
+type TruthAlong = (formula: Temporal) => readonly boolean[];
+
+const maxQuoteLength = 80;
+
+/**
+ * Explains in sentences why a formula is false on a lasso. The sentences number states from 1.
+ *
+ * @param loopStart the position that follows the last one
+ */
+export function explainViolation(
+  formula: Temporal,
+  truthAlong: TruthAlong,
+  loopStart: number,
+): readonly string[] {
+  /** Explains why `part` has the truth value `value` at `position`. */
+  const explain = (part: Temporal, value: boolean, position: number): readonly string[] => {
+    const state = `state ${position + 1}`;
+    const text = quote(part);
+    switch (part.type) {
+      case 'not':
+        return explain(part.of, !value, position);
+      case 'and':
+      case 'or': {
+        // One operand explains a true disjunction or a false conjunction. The other two cases need all operands.
+        const decisive = part.items.filter((item) => truthAlong(item)[position] === value);
+        const shown = (part.type === 'or') === value ? decisive.slice(0, 1) : decisive;
+        return shown.flatMap((item) => explain(item, value, position));
+      }
+      case 'always':
+      case 'eventually': {
+        if ((part.type === 'always') === value) return [describeSuffix(part.of, value, position)];
+        // A single position decides. For a false `[]<>P`, it is one after which P is never true again.
+        const truth = truthAlong(part.of);
+        const decisive = positionsFrom(position, loopStart, truth.length).find((at) => truth[at] === value);
+        return explain(part.of, value, decisive ?? position);
+      }
+      case 'fair': {
+        const when = part.kind === 'weak' ? 'at all times from some state on' : 'again and again';
+        return [
+          value
+            ? `${text} is kept`
+            : `${text} is not kept: a step of it is possible ${when}, and none is taken`,
+        ];
+      }
+      case 'enabled':
+        return [`a step of ${text} is ${value ? '' : 'not '}possible in ${state}`];
+      case 'state':
+      case 'step':
+        return [`${text} is ${value ? 'true' : 'false'} in ${state}`];
+    }
+  };
+  return [...new Set(explain(formula, false, 0))];
+}
+
+/** The positions that the behavior visits from `position` on, in that order. */
+function positionsFrom(position: number, loopStart: number, length: number): readonly number[] {
+  const all = Array.from({ length }, (_, index) => index);
+  return [...all.slice(position), ...all.slice(loopStart, position)];
+}
+
+/** Says that a formula has the same truth value at every position from `position` on. */
+function describeSuffix(formula: Temporal, value: boolean, position: number): string {
+  if (formula.type === 'not') return describeSuffix(formula.of, !value, position);
+  // `<>[]P` is false: P is false infinitely often.
+  if (formula.type === 'always' && !value) return `${quote(formula.of)} never stays true`;
+  if (formula.type === 'eventually' && value) return `${quote(formula.of)} becomes true again and again`;
+  const from = position === 0 ? '' : ` from state ${position + 1} on`;
+  return value ? `${quote(formula)} is always true${from}` : `${quote(formula)} never becomes true${from}`;
+}
+
+function quote({ span }: Temporal): string {
+  const line = span.text
+    .replaceAll(/\s+/g, ' ')
+    .replace(/^\((.*)\)$/, (whole, inner: string) => (/^[^()]*$/.test(inner) ? inner : whole));
+  return `\`${line.length > maxQuoteLength ? `${line.slice(0, maxQuoteLength)}…` : line}\``;
+}

@@ -1,0 +1,183 @@
+import { inspect } from 'node:util';
+import { unknownName } from '@synod/options';
+import { InputError } from '@synod/tla';
+
+/** The options of `checkModel`. Unknown options are rejected. */
+export interface CheckModelOptions {
+  /** The cfg file, as a path or a `file:` URL. Default: `NAME.cfg` next to `NAME.tla`. */
+  readonly cfg?: string | URL | undefined;
+  /** Directories or jar files to search for modules that are not next to the specification. */
+  readonly libraries?: readonly (string | URL)[] | undefined;
+  /**
+   * Set a field to false to skip the cfg file's invariants or properties. Skipping both also skips deadlock and postconditions. If a check
+   * is skipped, the best possible result is `inconclusive` with the reason `skipped`.
+   */
+  readonly check?:
+    | { readonly invariants?: boolean | undefined; readonly properties?: boolean | undefined }
+    | undefined;
+  /** Stops the search when it has found more distinct states than this. Default: no limit. */
+  readonly maxStates?: number | undefined;
+  /**
+   * Stops the check after this time, even in the middle of an evaluation. Explaining a violation may take up to one more second.
+   * Default: no limit.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * Stops the search. The promise then resolves to an `inconclusive` result; it does not reject. The search yields to the event loop about
+   * every 40 ms. Compilation, a single evaluation and the checks that follow the search do not yield, so only `timeoutMs` interrupts them.
+   */
+  readonly signal?: AbortSignal | undefined;
+  /**
+   * The number of threads, including the calling one; at most 64 are used. The verdict, counts and counterexample do not depend on it.
+   * Default: one at first, and one per processor after three seconds of CPU time.
+   */
+  readonly workers?: number | undefined;
+  /** False selects the plain, single-threaded evaluator. It is slower, and is useful for cross-checking a result. Default: true. */
+  readonly memoize?: boolean | undefined;
+  /** Treats states as equal if they differ only by a permutation of model values. `SYMMETRY` in the cfg file does not need this option. */
+  readonly symmetry?: boolean | undefined;
+  /** Reports in `unfairLoops` which fairness conditions each liveness property depends on. */
+  readonly explainFairness?: boolean | undefined;
+  /**
+   * Also checks that, from every reachable state, some path leads to a state where the definition `name` is TRUE or a non-empty set.
+   * That path may not use the actions in `without`, such as crashes.
+   */
+  readonly alwaysPossible?:
+    | { readonly name: string; readonly without?: readonly string[] | undefined }
+    | undefined;
+  /**
+   * Searches for a state where this definition is TRUE or a non-empty set, *instead of* making the cfg file's checks. The verdict is
+   * `holds`, with a `witness`, if there is such a state, and `violated` if there is none.
+   */
+  readonly until?: string | undefined;
+  /**
+   * Takes random walks instead of exploring all states: by default 1,000 `walks` of `depth` 100, with `seed` 0. A simulation can find
+   * violations in a model that is too large to explore. If it finds none, the verdict is `inconclusive`.
+   */
+  readonly simulate?:
+    | {
+        readonly walks?: number | undefined;
+        readonly depth?: number | undefined;
+        readonly seed?: number | undefined;
+      }
+    | undefined;
+  /** Called many times per second during the search. If it throws, the search stops and the promise rejects with that error. */
+  readonly onProgress?: ((progress: Progress) => void) | undefined;
+  /** Receives the output of `Print` and `PrintT`, which is otherwise discarded. */
+  readonly onPrint?: ((text: string) => void) | undefined;
+}
+
+/** The progress of a running search. */
+export interface Progress {
+  /** Distinct states found so far. In a simulation, the total length of all walks. */
+  readonly states: number;
+  /** The current breadth-first level. Absent in a simulation. */
+  readonly depth?: number;
+  /** States that have been found but not yet expanded. Absent in a simulation. */
+  readonly queued?: number;
+  /** Walks started so far. Present only in a simulation. */
+  readonly walks?: number;
+}
+
+/** The options that error messages refer to. */
+export type OptionName =
+  | 'alwaysPossible'
+  | 'maxStates'
+  | 'simulate'
+  | 'simulate.depth'
+  | 'simulate.walks'
+  | 'until'
+  | 'workers';
+
+/** The parts of a check that differ between the library and the command line. Neither can affect the verdict. */
+export interface Host {
+  /** How messages spell an option: `maxStates` or `--limit`. */
+  readonly spell: (option: OptionName) => string;
+  /** Wraps the state search. If it passes `onSigint`, SIGINT interrupts a running evaluation and calls that function. */
+  readonly aroundSearch: <T>(search: (onSigint?: () => void) => Promise<T>) => Promise<T>;
+}
+
+type Rule = readonly [expected: string, accepts: (value: unknown) => boolean];
+
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const isPath = (value: unknown): boolean => typeof value === 'string' || value instanceof URL;
+
+const boolean: Rule = ['true or false', (value) => typeof value === 'boolean'];
+const count: Rule = ['a non-negative integer', (value) => Number.isSafeInteger(value) && Number(value) >= 0];
+const callback: Rule = ['a function', (value) => typeof value === 'function'];
+const object: Rule = ['an object', isObject];
+const definition: Rule = ['a string that names a definition', (value) => typeof value === 'string'];
+
+const rules: Readonly<Record<keyof CheckModelOptions, Rule>> = {
+  cfg: ['a path or a file URL', isPath],
+  libraries: ['an array of paths or file URLs', (value) => Array.isArray(value) && value.every(isPath)],
+  check: object,
+  maxStates: count,
+  timeoutMs: ['a positive number', (value) => typeof value === 'number' && value > 0],
+  signal: ['an AbortSignal', (value) => isObject(value) && 'aborted' in value],
+  workers: count,
+  memoize: boolean,
+  symmetry: boolean,
+  explainFairness: boolean,
+  alwaysPossible: object,
+  until: definition,
+  simulate: object,
+  onProgress: callback,
+  onPrint: callback,
+};
+
+/** @throws InputError `unknown-option` for an unknown option, `options` for an invalid value or combination */
+export function validateOptions(options: CheckModelOptions, { spell }: Host): void {
+  if (!isObject(options)) rejectOptions(`the options must be an object, not ${inspect(options)}`);
+  validateFields(options, rules);
+  const { check, alwaysPossible, simulate, until, maxStates, workers } = options;
+  validateFields(check, { invariants: boolean, properties: boolean }, 'check');
+  validateFields(simulate, { walks: count, depth: count, seed: count }, 'simulate');
+  const without: Rule = [
+    'an array of action names',
+    (value) => Array.isArray(value) && value.every((name) => typeof name === 'string'),
+  ];
+  validateFields(alwaysPossible, { name: definition, without }, 'alwaysPossible');
+  const [simulation, walks, depth] = [spell('simulate'), spell('simulate.walks'), spell('simulate.depth')];
+  if (alwaysPossible !== undefined) {
+    const option = spell('alwaysPossible');
+    if (!definition[1](alwaysPossible.name)) rejectOptions('alwaysPossible.name is required');
+    if (simulate !== undefined)
+      rejectOptions(`${option} needs all states, and ${simulation} does not find them: leave one out`);
+    if (until !== undefined)
+      rejectOptions(`${option} and ${spell('until')} ask two questions: ask one at a time`);
+  }
+  if (simulate !== undefined) {
+    if (maxStates !== undefined)
+      rejectOptions(
+        `${spell('maxStates')} is for a search of all states: ${walks} and ${depth} limit ${simulation}`,
+      );
+    if (workers !== undefined)
+      rejectOptions(`${simulation} works in one thread: leave ${spell('workers')} out`);
+    if (simulate.walks === 0 || simulate.depth === 0)
+      rejectOptions(`${walks} and ${depth} must be at least 1`);
+  }
+  if (workers === 0) rejectOptions(`${spell('workers')} must be at least 1.`);
+}
+
+function validateFields<Fields extends object>(
+  fields: Fields | undefined,
+  known: Readonly<Record<keyof Fields, Rule>>,
+  parent?: string,
+): void {
+  const unknown = unknownName(fields, known, parent === undefined ? 'checkModel' : `the option ${parent}`);
+  if (unknown !== undefined) throw new InputError('unknown-option', unknown);
+  for (const [name, value] of Object.entries(fields ?? {})) {
+    if (value === undefined) continue;
+    const [expected, accepts] = known[name as keyof Fields];
+    const path = parent === undefined ? name : `${parent}.${name}`;
+    if (!accepts(value)) rejectOptions(`${path} must be ${expected}, not ${inspect(value, { depth: 0 })}`);
+  }
+}
+
+/** @throws InputError `options` */
+export function rejectOptions(message: string): never {
+  throw new InputError('options', message);
+}

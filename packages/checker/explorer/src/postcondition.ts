@@ -1,0 +1,74 @@
+import { type Conjunct, type EndedRun, type Evaluator, evaluator } from '@synod/compiler';
+import { type EngineExploration, inTime } from '@synod/compiler/explore';
+import { describe, EvaluationError, InputError } from '@synod/tla';
+import type { Job } from './job.js';
+
+/** The result of one POSTCONDITION. */
+export interface PostconditionResult {
+  readonly name: string;
+  readonly verdict: 'holds' | 'violated' | 'inconclusive';
+  /** Why the verdict is inconclusive. */
+  readonly reason?: string;
+  /** The false conjuncts, if it is violated. */
+  readonly conjuncts: readonly Conjunct[];
+}
+
+/**
+ * Evaluates the postconditions in order until one is false, as TLC does.
+ *
+ * @param search undefined if the search did not run to its end
+ */
+export function checkPostconditions(
+  job: Job,
+  search: EngineExploration | undefined,
+  durationMs: number,
+): readonly PostconditionResult[] {
+  const { postconditions: names = [] } = job.config;
+  if (search === undefined) return names.map((name) => inconclusive(name, 'not all states were explored'));
+  const { distinct, generated, uncounted, depth, registers } = search;
+  const run = {
+    distinct,
+    generated: uncounted === undefined ? generated : undefined,
+    depth,
+    registers,
+    seconds: durationMs / 1000,
+  };
+  const done = inTime({ deadline: job.deadline })(() => evaluateAll(job, names, run));
+  return done?.value ?? names.map((name) => inconclusive(name, 'there was no time left for it'));
+}
+
+function evaluateAll(
+  { source: { modules, root, config }, options }: Job,
+  names: readonly string[],
+  run: Omit<EndedRun, 'print'>,
+): readonly PostconditionResult[] {
+  let violated: string | undefined;
+  // Explaining a false postcondition evaluates it again, which must not repeat its output.
+  const print = (line: string): void => {
+    if (violated === undefined) options.onPrint?.(line);
+  };
+  const spec = evaluator(modules, root, config.constants, config, { ...run, print });
+  return names.map((name) => {
+    if (violated !== undefined) return inconclusive(name, `${violated} is false, and stands before it`);
+    const value = evaluate(spec, name);
+    if (typeof value !== 'boolean') return inconclusive(name, value);
+    if (value) return { name, verdict: 'holds', conjuncts: [] };
+    violated = name;
+    return { name, verdict: 'violated', conjuncts: spec.explainValue(name, undefined).conjuncts };
+  });
+}
+
+/** Returns the truth value, or the reason why there is none. */
+function evaluate(spec: Evaluator, name: string): boolean | string {
+  try {
+    const value = spec.evaluate(name, undefined);
+    return typeof value === 'boolean' ? value : 'it is neither TRUE nor FALSE';
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError) return describe(error);
+    throw error;
+  }
+}
+
+function inconclusive(name: string, reason: string): PostconditionResult {
+  return { name, verdict: 'inconclusive', reason, conjuncts: [] };
+}

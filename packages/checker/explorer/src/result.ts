@@ -1,0 +1,174 @@
+import type { EvaluationError } from '@synod/tla';
+import type { Trace } from './trace.js';
+
+/** The result of `checkModel`. Only the verdict `holds` is a pass. */
+export type CheckResult = HoldsResult | ViolatedResult | InconclusiveResult;
+
+/** All reachable states were explored and every check passed. With `until`, it means only that the target state is reachable. */
+export interface HoldsResult extends ResultDetails {
+  readonly verdict: 'holds';
+  /** With `until`: a path to the target state. It is a shortest path, except in a simulation. */
+  readonly witness?: Trace;
+  readonly violation?: undefined;
+  readonly counterexample?: undefined;
+  readonly reason?: undefined;
+}
+
+/** A check failed. The search stops at the first violation. */
+export interface ViolatedResult extends ResultDetails {
+  readonly verdict: 'violated';
+  readonly violation: Violation;
+  /** The behavior that shows the violation. A finite one is a shortest path, except in a simulation. */
+  readonly counterexample: Trace;
+  readonly witness?: undefined;
+  readonly reason?: undefined;
+}
+
+/** No violation was found, but the check was incomplete. `unchecked` lists the checks that remain open. */
+export interface InconclusiveResult extends ResultDetails {
+  readonly verdict: 'inconclusive';
+  readonly reason: InconclusiveReason;
+  /** With the reason `error`: the error and its location in the specification. */
+  readonly error?: EvaluationError;
+  /** With the reason `error`: the path to the state in which, or in a step from which, the error occurred. */
+  readonly errorTrace?: Trace;
+  readonly violation?: undefined;
+  readonly counterexample?: undefined;
+  readonly witness?: undefined;
+}
+
+/**
+ * Why a check was incomplete. If several reasons apply, the first in this list is reported.
+ *
+ * - `error`: an expression could not be evaluated, such as a function applied outside its domain.
+ * - `aborted`, `timeout`, `max-states`, `memory`: the signal, `timeoutMs`, `maxStates` or a lack of memory stopped the search.
+ * - `undecided`: the search ended, but a temporal property, a postcondition or `alwaysPossible` could not be decided, for example
+ *   because the time ran out in that phase.
+ * - `no-initial-state`: the model has no states, so nothing was checked.
+ * - `simulated`: random walks found no violation.
+ * - `exit`: the specification stopped the search with `TLCSet("exit", TRUE)`, and unexplored states remain.
+ * - `skipped`: every enabled check passed, but the `check` option disabled others that the cfg file lists.
+ */
+export type InconclusiveReason =
+  | 'error'
+  | 'aborted'
+  | 'timeout'
+  | 'max-states'
+  | 'memory'
+  | 'undecided'
+  | 'no-initial-state'
+  | 'simulated'
+  | 'exit'
+  | 'skipped';
+
+/** The check that failed. `name` is the name of its definition. */
+export type Violation =
+  /** An `ASSUME` is false. */
+  | { readonly kind: 'assumption'; readonly name: string }
+  /** An `INVARIANT` is false in the last state. */
+  | { readonly kind: 'invariant'; readonly name: string }
+  /** The safety part of a `PROPERTY`, such as a refinement, rejects the initial state, the last state (`always`) or the last step. */
+  | { readonly kind: 'property'; readonly name: string; readonly part: 'initial' | 'always' | 'step' }
+  /** A fair, infinite behavior violates a `PROPERTY`. The counterexample has a `loop`. */
+  | { readonly kind: 'liveness'; readonly name: string }
+  /** The last state has no successor. */
+  | { readonly kind: 'deadlock'; readonly name?: undefined }
+  /** An `Assert` failed in the last state or in a step from it. `error.place` is its location. */
+  | {
+      readonly kind: 'assertion';
+      readonly name?: undefined;
+      readonly message: string;
+      readonly error: EvaluationError;
+    }
+  /** A `POSTCONDITION` is false. */
+  | { readonly kind: 'postcondition'; readonly name: string }
+  /** With `alwaysPossible`: the goal is unreachable from the last state. */
+  | { readonly kind: 'dead-end'; readonly name: string }
+  /** With `until`: no reachable state satisfies the definition. The counterexample is empty. */
+  | { readonly kind: 'unreachable'; readonly name: string };
+
+/** The fields that every result has. */
+export interface ResultDetails {
+  /** The name of the root module. */
+  readonly model: string;
+  /** A one-line summary, suitable for a log or a failed assertion. Its wording may change. */
+  readonly message: string;
+  readonly stats: Stats;
+  /** The checks that passed on the whole model. */
+  readonly passed: readonly Check[];
+  /** The checks that were not made, or not completed. */
+  readonly unchecked: readonly IncompleteCheck[];
+  /** Likely mistakes in the specification or the cfg file. They do not affect the verdict. */
+  readonly warnings: readonly string[];
+  /** The cfg sections that have no effect here, such as `_PERIODIC`. */
+  readonly ignored: readonly string[];
+  /** The symmetry that reduced the state space, if any. `stats` then counts equivalence classes. */
+  readonly symmetry: string | undefined;
+  /** The result of the `alwaysPossible` option. It is computed even if another check fails. */
+  readonly alwaysPossible: AlwaysPossibleResult | undefined;
+  /** With `explainFairness`: one entry for each property that holds only because of fairness. */
+  readonly unfairLoops: readonly UnfairLoop[];
+}
+
+/** The size of the search. The counts equal those of TLC with one worker. */
+export interface Stats {
+  /** Distinct states. In a simulation, the total length of all walks. */
+  readonly states: number;
+  /** Generated states, including duplicates. Undefined for the few models in which TLC's count cannot be reproduced. */
+  readonly generated: number | undefined;
+  /** The number of breadth-first levels. In a simulation, the length of the longest walk. */
+  readonly depth: number;
+  /** The number of random walks. Undefined unless this was a simulation. */
+  readonly walks: number | undefined;
+  /** The number of threads that were used, including the calling one. */
+  readonly workers: number;
+  /** The memory used for the set of seen states. */
+  readonly stateBytes: number;
+  /** The time taken to load, compile and search the model. */
+  readonly durationMs: number;
+}
+
+/** A check that the cfg file or an option requests. */
+export interface Check {
+  readonly kind: 'invariant' | 'property' | 'postcondition' | 'deadlock' | 'always-possible';
+  /** The name of the definition, or `deadlock`. */
+  readonly name: string;
+}
+
+/** A check that neither passed nor failed. */
+export interface IncompleteCheck extends Check {
+  /**
+   * - `partial`: it was evaluated on only part of the model, and did not fail there.
+   * - `undecided`: it could not be evaluated, for example because it needs the complete state graph.
+   * - `skipped`: the `check` or `until` option disabled it.
+   */
+  readonly status: 'partial' | 'undecided' | 'skipped';
+  /** The cause, in words. */
+  readonly reason: string;
+}
+
+/** Whether a goal stays reachable from every reachable state. */
+export interface AlwaysPossibleResult {
+  /** The definition that is the goal. */
+  readonly name: string;
+  /** The actions that a path to the goal may not use. */
+  readonly without: readonly string[];
+  readonly verdict: 'holds' | 'violated' | 'inconclusive';
+  /** Why the verdict is inconclusive. */
+  readonly reason?: string;
+  /** The number of states from which the goal is unreachable. */
+  readonly deadEnds: number;
+  /** A shortest path to a dead end, if there is one. */
+  readonly counterexample?: Trace;
+}
+
+/** An infinite behavior that would violate a property, and the fairness conditions that exclude it. */
+export interface UnfairLoop {
+  /** The name of the property. */
+  readonly name: string;
+  readonly trace: Trace;
+  /** The fairness conditions that this behavior violates, as TLA+ text. */
+  readonly excludedBy: readonly string[];
+  /** Other fairness conditions without which the property would not hold. */
+  readonly alsoNeeded: readonly string[];
+}

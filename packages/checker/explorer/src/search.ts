@@ -1,0 +1,128 @@
+import { availableParallelism } from 'node:os';
+import {
+  type CheckOptions,
+  type CompiledModel,
+  type EngineExploration,
+  type EngineExploreOptions,
+  exploreEngine,
+  simulateEngine,
+  type ThreadOptions,
+} from '@synod/compiler/explore';
+import type { Job } from './job.js';
+import type { LivenessResult } from './liveness/check.js';
+import { rejectOptions } from './options.js';
+
+/** The result of an exhaustive search or a simulation. In a simulation, `distinct` is the total length of the walks. */
+export interface Search extends EngineExploration {
+  readonly walks?: number;
+  /** Present if the temporal properties were already decided during the search. */
+  readonly liveness?: LivenessResult | undefined;
+}
+
+type StopConditions = Pick<EngineExploreOptions, 'deadline' | 'signal' | 'onInterrupt'>;
+
+const maxWorkers = 64;
+
+/** Explores the states of the model, or simulates it, and checks assumptions, safety properties and deadlock. */
+export function searchStates(job: Job): Promise<Search> {
+  const { deadline, options, host } = job;
+  const { signal, simulate } = options;
+  return host.aroundSearch((onInterrupt) => {
+    const stop = { deadline, onInterrupt, ...(signal === undefined ? {} : { signal }) };
+    return simulate === undefined ? explore(job, stop) : walk(job, stop);
+  });
+}
+
+async function explore(job: Job, stop: StopConditions): Promise<Search> {
+  const { model, options } = job;
+  const { maxStates: limit = Number.POSITIVE_INFINITY, onProgress, onPrint } = options;
+  const keepsGraph = hasTemporalProperties(model) && !isReduced(model);
+  // `alwaysPossible` needs all states, so an early violation must not end the search.
+  const early =
+    keepsGraph && options.alwaysPossible === undefined
+      ? (await import('./liveness/check.js')).partialGraphChecker()
+      : undefined;
+  const search = await exploreEngine(model.engine, {
+    ...stop,
+    ...(onPrint === undefined ? {} : { onPrint }),
+    limit,
+    check: engineChecks(job),
+    steps: keepsGraph,
+    onPartialGraph: early?.onPartialGraph,
+    threads: threadOptions(job),
+    onProgress: ({ distinct, depth, queue }) => onProgress?.({ states: distinct, depth, queued: queue }),
+  });
+  if (!hasTemporalProperties(model) || keepsGraph || search.ending.type !== 'complete')
+    return { ...search, liveness: early?.violation() };
+  // The unreduced graph may be infinite.
+  const graph = await unreducedGraph(model, {
+    ...stop,
+    limit: Math.min(limit, 20_000 + 50 * search.distinct),
+  });
+  return graph === undefined ? search : { ...search, graph };
+}
+
+/** With VIEW or SYMMETRY, a cycle in the reduced graph need not be a behavior, so liveness needs a second search without them. */
+async function unreducedGraph(
+  { engine }: CompiledModel,
+  limits: EngineExploreOptions,
+): Promise<Search['graph']> {
+  const { graph, left } = await exploreEngine(
+    { ...engine, view: undefined, representative: undefined },
+    { ...limits, check: { invariants: false, properties: false, deadlock: false }, steps: true },
+  );
+  // TLCSet("exit", TRUE) leaves the graph incomplete.
+  return left === undefined ? graph : undefined;
+}
+
+async function walk(job: Job, stop: StopConditions): Promise<Search> {
+  const { model, host, options } = job;
+  const { simulate, onProgress, onPrint } = options;
+  requireSimulatable(job);
+  const checker = hasTemporalProperties(model)
+    ? (await import('./liveness/check.js')).walkChecker(model, host.spell('simulate.depth'))
+    : undefined;
+  const { states, ...simulation } = await simulateEngine(model.engine, {
+    ...stop,
+    ...simulate,
+    ...(onPrint === undefined ? {} : { onPrint }),
+    check: engineChecks(job),
+    onWalks: checker?.onWalks,
+    onProgress: (progress) => onProgress?.({ states: progress.states, walks: progress.walks }),
+  });
+  return { ...simulation, distinct: states, threads: 1, bytes: 0, liveness: checker?.result() };
+}
+
+/** @throws InputError `options` if the cfg file lists a check that this simulation cannot make */
+function requireSimulatable({ model, config: { postconditions = [] }, options, host: { spell } }: Job): void {
+  const cannotCheck = `${spell('simulate')} cannot check`;
+  if (postconditions.length > 0)
+    rejectOptions(
+      `${cannotCheck} POSTCONDITION ${postconditions.join(', ')}, which needs all states: remove one of the two`,
+    );
+  const actionProperty = model.engine.properties.find(({ step }) => step !== undefined);
+  if (options.simulate?.depth === 1 && actionProperty !== undefined)
+    rejectOptions(
+      `${cannotCheck} property ${actionProperty.name} with ${spell('simulate.depth')} 1, because it takes no step`,
+    );
+}
+
+/** The compiled model contains only the enabled invariants and properties. */
+function engineChecks({ config, options }: Job): CheckOptions {
+  return { invariants: true, properties: true, deadlock: config.checkDeadlock, until: options.until };
+}
+
+/** Explicitly requested workers start immediately. By default they start only if the search turns out to be long. */
+function threadOptions({ model, options: { workers } }: Job): ThreadOptions {
+  const threads = model.threads(Math.min(workers ?? availableParallelism(), maxWorkers));
+  return workers === undefined ? threads : { ...threads, worth: 0 };
+}
+
+/** Whether some property cannot be decided from single states and steps. */
+export function hasTemporalProperties(model: CompiledModel): boolean {
+  return model.unchecked.length > 0;
+}
+
+function isReduced({ engine }: CompiledModel): boolean {
+  return engine.view !== undefined || engine.representative !== undefined;
+}

@@ -1,0 +1,73 @@
+import type { TlaValue } from '@synod/tla';
+
+/**
+ * The value of each variable. Numbers, strings, booleans, records and tuples are plain JavaScript values. `key(value)` from `synod/tla`
+ * formats any value as TLA+ text.
+ */
+export type State = { readonly [variable: string]: TlaValue };
+
+/** A behavior of the model: a counterexample, a witness, or the path to an evaluation error. */
+export interface Trace {
+  /** The states in order, starting with an initial state. Empty if no state is involved, as with a false `ASSUME`. */
+  readonly steps: readonly TraceStep[];
+  /** Present if the behavior is infinite (a lasso), as in a liveness violation. */
+  readonly loop?: Loop | undefined;
+  /** Up to four subformulas that are false at the end of the trace and cause the violation. */
+  readonly falseConditions: readonly FalseCondition[];
+  /** For a specification that reads a log with `ndJsonDeserialize`: the first line that no step matches. */
+  readonly unmatched?: UnmatchedLine | undefined;
+}
+
+/** A state of a trace, and the action that led to it. */
+export interface TraceStep {
+  /** The action with its arguments, such as `Phase1a(0)`. Undefined for the initial state, and if the action could not be identified. */
+  readonly action: string | undefined;
+  readonly state: State;
+  /** Present if the cfg file has an `ALIAS`. */
+  readonly alias?: Alias | undefined;
+}
+
+/** A state as the cfg file's `ALIAS` presents it. */
+export interface Alias {
+  /** The fields of the alias, or the state itself if the alias is not a record or cannot be evaluated. */
+  readonly state: State;
+  /** The error, if the alias cannot be evaluated in this state. */
+  readonly error?: string | undefined;
+}
+
+/** How an infinite behavior continues after the last step of its trace. */
+export interface Loop {
+  /** The index into `steps` of the state that follows the last one. The steps from there on repeat forever. */
+  readonly start: number;
+  /** True if the behavior stays in its last state forever. `start` is then the last index. */
+  readonly stuttering: boolean;
+  /** The action that leads from the last state back to `start`. */
+  readonly action: string | undefined;
+  /** Why this behavior violates the property, one sentence each. The sentences number states from 1. */
+  readonly reasons: readonly string[];
+}
+
+/** A subformula that is false, and its location. */
+export interface FalseCondition {
+  /** The source text of the subformula. */
+  readonly text: string;
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+  /** The values of the bound variables for which it is false, as TLA+ text. */
+  readonly bindings: { readonly [name: string]: string };
+  /** A short additional explanation. */
+  readonly note?: string;
+}
+
+/** The first line of a log that no step of the specification matches. */
+export interface UnmatchedLine {
+  /** The name of the definition that holds the log. */
+  readonly log: string;
+  /** Counted from 1. */
+  readonly line: number;
+  /** The length of the log. */
+  readonly lines: number;
+  /** The event on that line, as TLA+ text. */
+  readonly event: string;
+}

@@ -1,0 +1,98 @@
+import {
+  type Conjunct,
+  type EngineExploration,
+  type Evaluator,
+  evaluator,
+  type PathState,
+} from '@synod/compiler';
+import { isTuple, key, SynodError, type TlaValue } from '@synod/tla';
+import type { Job } from './job.js';
+import { toState } from './state.js';
+import type { State, UnmatchedLine } from './trace.js';
+
+/** The point at which a specification that reads a log gets stuck. */
+export interface LogMismatch {
+  readonly unmatched: UnmatchedLine;
+  /** A behavior that matches the log up to that line. */
+  readonly path: readonly PathState[];
+  /** The conditions that are false in its last state, for the step that best fits the event. */
+  readonly conjuncts: readonly Conjunct[];
+}
+
+/** How a specification reads its log: `Log[l]`, or `Log[TLCGet("level")]` if there is no position variable. */
+interface LogAccess {
+  readonly name: string;
+  readonly events: readonly TlaValue[];
+  readonly position: string | undefined;
+}
+
+/** A log that leaves choices open can end in many states. Only this many are searched for the best-fitting step. */
+const maxCandidates = 100;
+
+/** Undefined if the specification reads no log, or if all of it is matched. */
+export function findUnmatchedLine(
+  { source: { modules, root, config }, model }: Job,
+  search: EngineExploration,
+): LogMismatch | undefined {
+  const text = [...modules.values()]
+    .filter(({ isBuiltIn }) => isBuiltIn !== true)
+    .map(({ lines }) => lines.join('\n'))
+    .join('\n');
+  const path = search.furthest?.() ?? [];
+  const last = path.at(-1);
+  if (last === undefined || !text.includes('Deserialize(')) return undefined;
+  // The search has already printed the specification's output.
+  const run = { ...search, seconds: 0, print: (): void => {} };
+  const spec = orUndefined(() => evaluator(modules, root, config.constants, config, run));
+  const access = spec && logAccess(spec, text, toState(model, last), path.length);
+  if (spec === undefined || access === undefined) return undefined;
+  const { name, events, position } = access;
+  // Steps that consume no event can come last in the search, so the last state need not be the furthest in the log.
+  const variable = position === undefined ? -1 : model.engine.variables.indexOf(position);
+  const lineOf = (state: PathState, level: number): number =>
+    variable < 0 ? level : Number(state[variable]);
+  const candidates = search.highest?.(lineOf, maxCandidates) ?? [];
+  const [first] = candidates;
+  const line = first === undefined ? 0 : lineOf(first.state, first.level);
+  const event = events[line - 1];
+  if (event === undefined) return undefined;
+  const reader = { ...config, next: config.next ?? config.specification ?? '', position };
+  const states = candidates.map(({ state, level }) => ({ state: toState(model, state), level }));
+  const { index = 0, conjuncts = [] } = orUndefined(() => spec.explainUnmatched(reader, states)) ?? {};
+  const matched = candidates[index]?.path() ?? path;
+  return {
+    unmatched: { log: name, line, lines: events.length, event: key(event) },
+    path: matched,
+    conjuncts,
+  };
+}
+
+/** Finds the sequence of records that is indexed by an integer variable, or else by the level. */
+function logAccess(spec: Evaluator, text: string, state: State, level: number): LogAccess | undefined {
+  const uses = [...text.matchAll(/\b([A-Za-z_]\w*)\[([A-Za-z_]\w*|TLCGet\("level"\))\]/g)].toReversed();
+  const byVariable = uses.flatMap(([, name = '', position = '']) => {
+    const index = state[position];
+    return typeof index === 'number' ? [{ name, position, index }] : [];
+  });
+  const byLevel = uses.map(([, name = '']) => ({ name, position: undefined, index: level }));
+  for (const { name, position, index } of [
+    ...byVariable,
+    ...(text.includes('TLCGet("level")') ? byLevel : []),
+  ]) {
+    const events = orUndefined(() => spec.evaluate(name, undefined));
+    if (events === undefined || !isTuple(events)) continue;
+    const event = events[index - 1];
+    if (typeof event === 'object' && !isTuple(event)) return { name, events, position };
+  }
+  return undefined;
+}
+
+/** An explanation is optional: an error in it must not hide the verdict. */
+function orUndefined<T>(compute: () => T): T | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    if (error instanceof SynodError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,228 @@
+// Turns the findings of a check into its verdict and result.
+import { describe, thousands } from '@synod/tla';
+import { accountForChecks, accountForNoSearch } from './checks.js';
+import { type Findings, falsePostcondition, lacksInitialState } from './findings.js';
+import { type Job, type Request, symmetryName } from './job.js';
+import type {
+  CheckResult,
+  IncompleteCheck,
+  InconclusiveReason,
+  ResultDetails,
+  UnfairLoop,
+  Violation,
+} from './result.js';
+import type { Trace } from './trace.js';
+
+/** Builds the result, including its traces. */
+export async function toResult(job: Job, findings: Findings): Promise<CheckResult> {
+  const { ending, search } = findings;
+  const violation = violationOf(job, findings);
+  const details = await detailsOf(job, findings, violation);
+  const say = (text: string): string => `${details.model}: ${text}`;
+  if (violation !== undefined) {
+    const counterexample = await counterexampleOf(job, findings, violation);
+    return {
+      verdict: 'violated',
+      message: say(violationMessage(violation)),
+      violation,
+      counterexample,
+      ...details,
+    };
+  }
+  if (ending.type === 'reached') {
+    const witness = await traceOf(job, findings);
+    return { verdict: 'holds', message: say(`${ending.name} is reachable`), witness, ...details };
+  }
+  if (ending.type === 'error') {
+    const { error } = ending;
+    const errorTrace = await traceOf(job, findings);
+    return {
+      verdict: 'inconclusive',
+      reason: 'error',
+      message: say(describe(error)),
+      error,
+      errorTrace,
+      ...details,
+    };
+  }
+  const reason = inconclusiveReason(job, findings, details.unchecked);
+  if (reason !== undefined)
+    return {
+      verdict: 'inconclusive',
+      reason,
+      message: say(inconclusiveMessage(reason, details.unchecked)),
+      ...details,
+    };
+  return {
+    verdict: 'holds',
+    message: say(`no violation in ${thousands(search.distinct)} states`),
+    ...details,
+  };
+}
+
+/** The result when the deadline passed before the search could start. */
+export function compileTimeoutResult(request: Request): CheckResult {
+  const { root } = request.source;
+  const cause = 'timed out while compiling the model';
+  const durationMs = performance.now() - request.startTime;
+  return {
+    verdict: 'inconclusive',
+    reason: 'timeout',
+    message: `${root}: ${cause}`,
+    model: root,
+    stats: { states: 0, generated: 0, depth: 0, walks: undefined, workers: 1, stateBytes: 0, durationMs },
+    ...accountForNoSearch(request, cause),
+    warnings: [],
+    ignored: [],
+    symmetry: symmetryName(request),
+    alwaysPossible: undefined,
+    unfairLoops: [],
+  };
+}
+
+function violationOf({ options: { until } }: Job, findings: Findings): Violation | undefined {
+  const { ending, search, alwaysPossible } = findings;
+  switch (ending.type) {
+    case 'assumption':
+    case 'invariant':
+    case 'liveness':
+      return { kind: ending.type, name: ending.name };
+    case 'property':
+      return { kind: 'property', name: ending.name, part: ending.part };
+    case 'deadlock':
+      return { kind: 'deadlock' };
+    case 'error':
+      if (ending.assertion === undefined) return undefined;
+      return { kind: 'assertion', message: ending.assertion, error: ending.error };
+    case 'complete': {
+      if (until !== undefined)
+        return (search.left ?? 0) === 0 ? { kind: 'unreachable', name: until } : undefined;
+      const postcondition = falsePostcondition(findings);
+      if (postcondition !== undefined) return { kind: 'postcondition', name: postcondition.name };
+      return alwaysPossible?.verdict === 'violated'
+        ? { kind: 'dead-end', name: alwaysPossible.name }
+        : undefined;
+    }
+    case 'reached':
+    case 'walked':
+    case 'limit':
+    case 'memory':
+    case 'cancelled':
+      return undefined;
+  }
+}
+
+type StopReason = Exclude<InconclusiveReason, 'error'>;
+
+/** For a check without a violation or an error. Undefined only if the check was complete. */
+function inconclusiveReason(
+  job: Job,
+  findings: Findings,
+  unchecked: readonly IncompleteCheck[],
+): StopReason | undefined {
+  const { ending, search } = findings;
+  if (ending.type === 'cancelled') return job.options.signal?.aborted === true ? 'aborted' : 'timeout';
+  if (ending.type === 'limit') return 'max-states';
+  if (ending.type === 'memory') return 'memory';
+  if (unchecked.some(({ status }) => status === 'undecided')) return 'undecided';
+  if (lacksInitialState(job, findings)) return 'no-initial-state';
+  if (ending.type === 'walked') return 'simulated';
+  if ((search.left ?? 0) > 0) return 'exit';
+  return unchecked.length > 0 ? 'skipped' : undefined;
+}
+
+async function detailsOf(
+  job: Job,
+  findings: Findings,
+  violation: Violation | undefined,
+): Promise<Omit<ResultDetails, 'message'>> {
+  const { search, liveness, alwaysPossible, durationMs } = findings;
+  const { model, source } = job;
+  const isEmpty = search.walks === undefined && lacksInitialState(job, findings);
+  return {
+    model: source.root,
+    stats: {
+      states: search.distinct,
+      generated: search.uncounted === undefined ? search.generated : undefined,
+      depth: search.depth,
+      walks: search.walks,
+      workers: search.threads,
+      stateBytes: search.bytes,
+      durationMs,
+    },
+    ...accountForChecks(job, findings, violation),
+    warnings: [
+      ...(isEmpty ? ['there is no initial state, so that nothing was checked'] : []),
+      ...model.warnings,
+      ...(search.warnings ?? []),
+      ...(liveness?.isConstrained === true
+        ? ['what properties say of whole behaviours was checked within the constraints only']
+        : []),
+    ],
+    ignored: model.ignored,
+    symmetry: symmetryName(job),
+    alwaysPossible,
+    unfairLoops: await unfairLoopsOf(job, findings),
+  };
+}
+
+async function counterexampleOf(job: Job, findings: Findings, { kind }: Violation): Promise<Trace> {
+  if (kind === 'unreachable') return { steps: [], falseConditions: [] };
+  const deadEnd = kind === 'dead-end' ? findings.alwaysPossible?.counterexample : undefined;
+  return deadEnd ?? traceOf(job, findings);
+}
+
+/** Imported on demand: explaining a trace needs the interpreter, which a passing check does not load. */
+async function traceOf(job: Job, findings: Findings): Promise<Trace> {
+  return (await import('./counterexample.js')).explainEnding(job, findings);
+}
+
+async function unfairLoopsOf(job: Job, { liveness }: Findings): Promise<readonly UnfairLoop[]> {
+  if (liveness === undefined || liveness.unfair.length === 0) return [];
+  const { lassoTrace } = await import('./counterexample.js');
+  return liveness.unfair.map(({ lasso, excludedBy, alsoNeeded }) => ({
+    name: lasso.name,
+    trace: lassoTrace(job, lasso),
+    excludedBy,
+    alsoNeeded,
+  }));
+}
+
+function violationMessage(violation: Violation): string {
+  switch (violation.kind) {
+    case 'deadlock':
+      return 'deadlock reached';
+    case 'assertion':
+      return `assertion failed: ${violation.message}`;
+    case 'dead-end':
+      return `${violation.name} can become unreachable`;
+    case 'unreachable':
+      return `${violation.name} is unreachable`;
+    case 'liveness':
+      return `liveness property ${violation.name} is violated`;
+    case 'assumption':
+    case 'invariant':
+    case 'property':
+    case 'postcondition':
+      return `${violation.kind} ${violation.name} is violated`;
+  }
+}
+
+function inconclusiveMessage(reason: StopReason, unchecked: readonly IncompleteCheck[]): string {
+  const list = (status: IncompleteCheck['status']): string =>
+    unchecked
+      .filter((check) => check.status === status)
+      .map((check) => `${check.name} (${check.reason})`)
+      .join(', ');
+  return {
+    aborted: 'the search was aborted',
+    timeout: 'the search timed out',
+    'max-states': 'the model has more states than maxStates',
+    memory: 'the search ran out of memory',
+    undecided: `could not decide ${list('undecided')}`,
+    'no-initial-state': 'there is no initial state, so nothing was checked',
+    simulated: 'random walks found nothing, but they do not cover all states',
+    exit: 'TLCSet("exit", TRUE) stopped the search before all states were explored',
+    skipped: `did not check ${list('skipped')}`,
+  }[reason];
+}

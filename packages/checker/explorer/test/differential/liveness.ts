@@ -1,0 +1,12 @@
+import { type Live, liveModel } from '../../../compiler/test/differential/generate/temporal.js';
+import { checkModel } from '../../src/index.js';
+import { writeModel } from '../write-model.js';
+
+/** Whether `checkModel` finds that the property of a generated specification holds. */
+export async function holdsInSynod(generated: Live): Promise<boolean> {
+  const { root, texts, cfg } = liveModel([generated]);
+  const { verdict, violation, message } = await checkModel(writeModel(root, texts, cfg));
+  if (verdict === 'holds') return true;
+  if (violation?.kind === 'liveness' || violation?.kind === 'property') return false;
+  throw new Error(message);
+}

@@ -1,0 +1,13 @@
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+
+/** Writes modules and a cfg file to a directory that lasts until the test ends. Returns the path of the root module. */
+export function writeModel(root: string, modules: Readonly<Record<string, string>>, cfg: string): string {
+  const directory = mkdtempSync(join(realpathSync(tmpdir()), 'synod-explorer-'));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  for (const [name, text] of Object.entries(modules)) writeFileSync(join(directory, `${name}.tla`), text);
+  writeFileSync(join(directory, `${root}.cfg`), cfg);
+  return join(directory, `${root}.tla`);
+}

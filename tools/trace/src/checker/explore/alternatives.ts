@@ -1,0 +1,34 @@
+import { relative } from 'node:path';
+import { quoted } from '../../terminal/quoted.js';
+import type { Report } from './report.js';
+
+/** A command to try on a model that is too large to explore. The field names appear in the JSON output. */
+export interface Alternative {
+  readonly command: string;
+  readonly does: string;
+}
+
+/** Suggests other commands for the same files if the search hit the memory, time or state limit. */
+export function alternatives({ result: { reason }, source, flags }: Report): readonly Alternative[] {
+  const hitLimit = reason === 'memory' || reason === 'max-states' || reason === 'timeout';
+  if (!hitLimit || flags.simulate === true) return [];
+  const [file = '', cfg = ''] = [source.file, source.cfg].map((path) => quoted(relative('', path)));
+  const explore = `synod explore ${file}${cfg === file.replace(/\.tla$/, '.cfg') ? '' : ` --cfg ${cfg}`}`;
+  const java = 'java -cp tla2tools.jar tlc2.tool.distributed';
+  return [
+    { command: `${explore} --simulate`, does: 'looks for mistakes on random walks' },
+    {
+      command: `${explore} --until NAME`,
+      does: 'ends at the first state where a definition is TRUE',
+    },
+    {
+      command: `apalache-mc check --config=${cfg} --length=10 ${file}`,
+      does: 'checks all behaviours of up to 10 steps without listing their states, once variables and constants have type annotations',
+    },
+    {
+      command: `${java}.TLCServer -config ${cfg} ${file}`,
+      does: 'begins to explore it with TLC on several machines',
+    },
+    { command: `${java}.TLCWorker HOST`, does: 'has another machine help the one that is called HOST' },
+  ];
+}

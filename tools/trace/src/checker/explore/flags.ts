@@ -1,0 +1,65 @@
+import type { CheckModelOptions } from '@synod/explorer';
+import type { OptionName } from '@synod/explorer/internal';
+import { InputError } from '@synod/tla';
+
+/** The parsed flags of `synod explore`. */
+export interface ExploreFlags {
+  readonly config?: string;
+  readonly library?: readonly string[];
+  readonly check: { readonly invariants: boolean; readonly refinement: boolean };
+  readonly workers?: number;
+  /** False with `--no-memo`. */
+  readonly memo?: boolean;
+  readonly symmetry?: boolean;
+  readonly limit?: number;
+  /** In seconds. */
+  readonly timeout?: number;
+  readonly alwaysPossible?: string;
+  readonly without?: readonly string[];
+  readonly unfair?: boolean;
+  readonly until?: string;
+  readonly simulate?: boolean;
+  readonly seed?: number;
+  readonly walks?: number;
+  readonly depth?: number;
+  readonly json?: boolean;
+  /** The path of the HTML report to write. */
+  readonly html?: string;
+  readonly color: boolean;
+}
+
+/** The flag for each option that the explorer names in its messages. */
+export const flagNames: Readonly<Record<OptionName, string>> = {
+  alwaysPossible: '--always-possible',
+  maxStates: '--limit',
+  simulate: '--simulate',
+  'simulate.depth': '--depth',
+  'simulate.walks': '--walks',
+  until: '--until',
+  workers: '--workers',
+};
+
+/** @throws InputError `options` for a flag that is given without the flag it modifies */
+export function toOptions(flags: ExploreFlags): CheckModelOptions {
+  const { check, timeout, alwaysPossible, without = [], simulate = false, walks, depth, seed } = flags;
+  const stray = simulate
+    ? undefined
+    : (['seed', 'walks', 'depth'] as const).find((name) => flags[name] !== undefined);
+  if (stray !== undefined) throw new InputError('options', `--${stray} is for random walks: add --simulate`);
+  if (alwaysPossible === undefined && without.length > 0)
+    throw new InputError('options', '--without is for --always-possible: name that too');
+  return {
+    cfg: flags.config,
+    libraries: flags.library,
+    check: { invariants: check.invariants, properties: check.refinement },
+    maxStates: flags.limit,
+    timeoutMs: timeout === undefined ? undefined : timeout * 1000,
+    workers: flags.workers,
+    memoize: flags.memo,
+    symmetry: flags.symmetry,
+    explainFairness: flags.unfair,
+    alwaysPossible: alwaysPossible === undefined ? undefined : { name: alwaysPossible, without },
+    until: flags.until,
+    simulate: simulate ? { walks, depth, seed } : undefined,
+  };
+}

@@ -1,0 +1,74 @@
+import type { CheckModelOptions } from '@synod/explorer';
+import { type CheckRun, runCheck } from '@synod/explorer/internal';
+import type { Project } from '@synod/models/internal';
+import { describe, thousands } from '@synod/tla';
+import { fitted, terminalProgress } from '../../terminal/terminal.js';
+import { type ExploreFlags, flagNames, toOptions } from './flags.js';
+import { countMismatch, exitCodeOf, mainTrace, type Report, toReport } from './report.js';
+import { resolveModel } from './resolve-model.js';
+import { onceSigint, prestartSigintWatcher } from './sigint.js';
+import { outcomeLine, summaryText } from './summary.js';
+
+/** Runs `synod explore MODEL|FILE.tla` and returns its exit code. */
+export async function exploreCommand(
+  openProject: () => Promise<Project>,
+  model: string,
+  flags: ExploreFlags,
+): Promise<number> {
+  prestartSigintWatcher();
+  const options = toOptions(flags);
+  const { file, bundled } = await resolveModel(openProject, model);
+  // With --json, standard output must contain nothing but the result.
+  const onPrint = flags.json === true ? console.error : console.log;
+  const run = await checkInTerminal(file, { ...options, onPrint });
+  const report = toReport(run, flags, flags.config === undefined ? bundled?.entry : undefined);
+  await print(report);
+  return exitCodeOf(report);
+}
+
+/** Runs the check with a progress line. During the search, Ctrl-C aborts it, and a second Ctrl-C terminates the process. */
+function checkInTerminal(file: string, options: CheckModelOptions): Promise<CheckRun> {
+  const controller = new AbortController();
+  const abort = (): void => controller.abort();
+  const progress = terminalProgress();
+  const onProgress: CheckModelOptions['onProgress'] = ({ states, depth, queued }) => {
+    if (queued !== undefined)
+      progress(`level ${depth}: ${thousands(states)} states, ${thousands(queued)} of them to be expanded`);
+  };
+  return runCheck(
+    file,
+    { ...options, signal: controller.signal, onProgress },
+    {
+      spell: (option) => flagNames[option],
+      async aroundSearch(search) {
+        const removeHandler = await onceSigint(abort);
+        try {
+          return await search(abort);
+        } finally {
+          removeHandler();
+          progress.done();
+        }
+      },
+    },
+  );
+}
+
+/** The formatters are imported on demand, so that a passing check loads only the summary. */
+async function print(report: Report): Promise<void> {
+  const { result, flags } = report;
+  const trace = mainTrace(result);
+  if (flags.json === true) {
+    console.log((await import('./json.js')).reportJson(report));
+  } else if (trace === undefined && result.alwaysPossible === undefined && result.unfairLoops.length === 0) {
+    console.log(fitted(summaryText(report)));
+  } else {
+    console.log((await import('./trace-text.js')).withTraces(report, fitted(summaryText(report))));
+  }
+  if (flags.html !== undefined) {
+    const { writeExploredPage } = await import('../page/explored-page.js');
+    writeExploredPage(flags.html, report.source, trace?.steps ?? [], summaryText(report));
+  }
+  if (result.verdict === 'inconclusive' && result.error !== undefined)
+    console.error(`synod: ${describe(result.error)}`);
+  else if (exitCodeOf(report) === 2) console.error(`synod: ${countMismatch(report) ?? outcomeLine(report)}`);
+}

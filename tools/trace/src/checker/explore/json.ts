@@ -1,0 +1,130 @@
+import type { AlwaysPossibleResult, Loop, TraceStep, UnfairLoop } from '@synod/explorer';
+import { describe } from '@synod/tla';
+import { stateJson } from '../../terminal/divergence-json.js';
+import { framed } from '../../terminal/json-frame.js';
+import { alternatives } from './alternatives.js';
+import {
+  evaluatedChecks,
+  exitCodeOf,
+  mainTrace,
+  namesBySection,
+  type Report,
+  undecidedChecks,
+} from './report.js';
+import { outcomeLine } from './summary.js';
+
+/** The output of `--json`. TLA+ values appear as canonical text. */
+export function reportJson(report: Report): string {
+  const { result, search, flags, peakBytes } = report;
+  const { stats, unfairLoops, alwaysPossible } = result;
+  const { until, seed = 0 } = flags;
+  const { walks } = stats;
+  const exitCode = exitCodeOf(report);
+  const trace = mainTrace(result);
+  const checked = walks === undefined ? evaluatedChecks(report) : [];
+  const isQuery = until !== undefined || search.ending.type === 'walked';
+  return framed(exitCode, {
+    ...(isQuery ? { verdict: exitCode === 2 ? 'could not tell' : 'done' } : {}),
+    model: result.model,
+    outcome: outcomeName(report),
+    says: outcomeLine(report),
+    ...causeJson(report),
+    until,
+    walks: walks === undefined ? undefined : { walks, seed, states: stats.states },
+    distinct: walks === undefined ? stats.states : null,
+    generated: stats.generated ?? null,
+    uncounted: search.uncounted ?? [],
+    depth: stats.depth,
+    checked: { ...namesBySection(checked), deadlock: checked.some(({ kind }) => kind === 'deadlock') },
+    unchecked: undecidedChecks(result).map(({ kind, name, reason }) => ({ type: kind, name, why: reason })),
+    ignored: result.ignored,
+    warnings: result.warnings,
+    symmetry: result.symmetry ?? null,
+    // These two fields are constant, and are kept for compatibility.
+    tier: 'values',
+    notPacked: null,
+    threads: stats.workers,
+    seconds: stats.durationMs / 1000,
+    memory: { states: stats.stateBytes, process: peakBytes },
+    instead: alternatives(report),
+    path: pathJson(trace?.steps),
+    false: trace?.falseConditions ?? [],
+    unmatched: trace?.unmatched,
+    ...loopJson(trace?.loop),
+    unfair: unfairLoops.length === 0 ? undefined : unfairLoops.map(unfairLoopJson),
+    alwaysPossible: alwaysPossible && alwaysPossibleJson(alwaysPossible),
+  });
+}
+
+function outcomeName({ result: { violation }, search, flags }: Report): string {
+  // For compatibility, this includes a search that `TLCSet("exit", TRUE)` cut short. The exit code is then 2.
+  if (search.ending.type === 'complete' && flags.until !== undefined) return 'unreachable';
+  if (violation === undefined) return search.ending.type;
+  const { kind } = violation;
+  if (kind === 'liveness') return 'property';
+  if (kind === 'assertion') return 'error';
+  return kind === 'dead-end' ? 'dead end' : kind;
+}
+
+/** The fields that identify the violated check, the state that was found, or the error. */
+function causeJson({ result, flags }: Report): object {
+  if (result.verdict === 'holds') return { name: flags.until };
+  if (result.verdict === 'inconclusive') return { error: result.error && describe(result.error) };
+  const { violation } = result;
+  const { name } = violation;
+  switch (violation.kind) {
+    case 'assumption':
+    case 'postcondition':
+      return { name };
+    case 'invariant':
+      return { name, part: 'always' };
+    case 'property':
+      return { name, part: violation.part };
+    case 'liveness':
+      return { name, part: 'behaviour' };
+    case 'assertion':
+      return { error: describe(violation.error), assertion: violation.message };
+    case 'deadlock':
+    case 'dead-end':
+    case 'unreachable':
+      return {};
+  }
+}
+
+function pathJson(steps: readonly TraceStep[] = []): readonly object[] {
+  return steps.map(({ action, state, alias }) => ({
+    step: action,
+    state: stateJson(state),
+    alias: alias && stateJson(alias.state),
+  }));
+}
+
+/** `backTo` counts states from 1, as the text does, and is null if the behavior stutters. */
+function loopJson(loop: Loop | undefined): object | undefined {
+  return (
+    loop && { backTo: loop.stuttering ? null : loop.start + 1, closing: loop.action, reasons: loop.reasons }
+  );
+}
+
+function unfairLoopJson({ name, trace, excludedBy, alsoNeeded }: UnfairLoop): object {
+  return { name, path: pathJson(trace.steps), ...loopJson(trace.loop), unfair: excludedBy, alsoNeeded };
+}
+
+function alwaysPossibleJson({
+  name,
+  without,
+  verdict,
+  reason,
+  deadEnds,
+  counterexample,
+}: AlwaysPossibleResult): object {
+  const verdicts = { holds: 'holds', violated: 'false', inconclusive: 'could not tell' };
+  return {
+    name,
+    without,
+    verdict: verdicts[verdict],
+    why: reason,
+    deadEnds,
+    path: pathJson(counterexample?.steps),
+  };
+}

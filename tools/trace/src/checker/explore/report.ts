@@ -1,0 +1,92 @@
+import type { Check, CheckResult, IncompleteCheck, InconclusiveReason, Trace } from '@synod/explorer';
+import type { CheckRun } from '@synod/explorer/internal';
+import type { ModelEntry } from '@synod/models/internal';
+import { InputError } from '@synod/tla';
+import type { ExploreFlags } from './flags.js';
+
+/** Everything that `synod explore` prints. */
+export interface Report extends CheckRun {
+  readonly search: NonNullable<CheckRun['search']>;
+  readonly flags: ExploreFlags;
+  /** TLC's counts, for a bundled model with its own cfg file. */
+  readonly expected: ModelEntry | undefined;
+  /** The peak memory of the process. */
+  readonly peakBytes: number;
+}
+
+/** @throws InputError for the inconclusive results that the command reports as a one-line error */
+export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntry | undefined): Report {
+  const { result, search } = run;
+  if (search === undefined)
+    throw new InputError(
+      'timeout',
+      `${result.model}: could not tell: not done after ${flags.timeout} seconds`,
+    );
+  if (search.ending.type === 'walked' && flags.until === undefined) {
+    if (result.stats.states === 0)
+      throw new InputError(
+        'options',
+        '--simulate checked nothing: the model has no initial state to start from',
+      );
+    const [first] = undecidedChecks(result);
+    if (first !== undefined)
+      throw new InputError('options', `--simulate could not check property ${first.name}: ${first.reason}`);
+  }
+  return { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
+}
+
+/** The user or the specification asked for these partial checks. The command exits with 0, and its output says what was left out. */
+const acceptedReasons: readonly InconclusiveReason[] = ['skipped', 'simulated', 'exit', 'no-initial-state'];
+
+/** 0: no violation, or the `--until` state was found. 1: violation. 2: inconclusive. 130: interrupted. */
+export function exitCodeOf(report: Report): 0 | 1 | 2 | 130 {
+  const { result, flags } = report;
+  if (result.verdict === 'violated') return 1;
+  if (result.verdict === 'inconclusive') {
+    if (result.reason === 'aborted') return 130;
+    if (flags.until !== undefined || !acceptedReasons.includes(result.reason)) return 2;
+  }
+  return countMismatch(report) === undefined ? 0 : 2;
+}
+
+/** Describes how the counts of a complete search differ from those in models.json. Undefined if they match or none are recorded. */
+export function countMismatch({ result: { stats, symmetry }, search, expected }: Report): string | undefined {
+  if (expected === undefined || symmetry !== undefined || search.ending.type !== 'complete') return undefined;
+  const { distinct, generated, depth } = expected;
+  if (stats.states === distinct && search.generated === generated && stats.depth === depth) return undefined;
+  return `specs/models.json says ${distinct} states, ${generated} generated and depth ${depth}, found are ${stats.states}, ${search.generated} and ${stats.depth}`;
+}
+
+/** The trace that is printed before the summary. A dead end is printed after it, with the result of `--always-possible`. */
+export function mainTrace(result: CheckResult): Trace | undefined {
+  if (result.verdict === 'holds') return result.witness;
+  if (result.verdict === 'inconclusive') return result.errorTrace;
+  const { kind } = result.violation;
+  return kind === 'dead-end' || kind === 'unreachable' ? undefined : result.counterexample;
+}
+
+/** The properties and postconditions that could not be decided. */
+export function undecidedChecks({ unchecked }: CheckResult): readonly IncompleteCheck[] {
+  return unchecked.filter(({ kind, status }) => status === 'undecided' && kind !== 'always-possible');
+}
+
+/** The checks that were evaluated, on all states or on some. */
+export function evaluatedChecks({ enabled, result }: Report): readonly Check[] {
+  const undecided = undecidedChecks(result);
+  return enabled.filter(
+    ({ kind, name }) => !undecided.some((check) => check.kind === kind && check.name === name),
+  );
+}
+
+/** The names of the checks, grouped by cfg section. */
+export function namesBySection(
+  checks: readonly Check[],
+): Readonly<Record<'invariants' | 'properties' | 'postconditions', readonly string[]>> {
+  const names = (kind: Check['kind']): string[] =>
+    checks.filter((check) => check.kind === kind).map(({ name }) => name);
+  return {
+    invariants: names('invariant'),
+    properties: names('property'),
+    postconditions: names('postcondition'),
+  };
+}

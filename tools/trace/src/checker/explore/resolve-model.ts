@@ -1,0 +1,40 @@
+import { join } from 'node:path';
+import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
+import { InputError } from '@synod/tla';
+
+/** The file of a model, and its catalogue entry if it is a bundled one. */
+export interface ResolvedModel {
+  readonly file: string;
+  readonly bundled?: { readonly project: Project; readonly entry: ModelEntry };
+}
+
+/**
+ * Resolves a `<model>` argument, which is the path of a .tla file or the name of a bundled model.
+ *
+ * @throws InputError if there is no bundled model of that name
+ */
+export async function resolveModel(
+  openProject: () => Promise<Project>,
+  model: string,
+): Promise<ResolvedModel> {
+  if (model.endsWith('.tla')) return { file: model };
+  const project = await openProject();
+  const entry =
+    project.models.find(({ name }) => name === model) ?? (await rejectUnknownModel(project, model));
+  return { file: join(folderOf(project, entry), `${model}.tla`), bundled: { project, entry } };
+}
+
+/** Throws the error that other commands give for an unknown model, with a hint about files. */
+async function rejectUnknownModel(project: Project, name: string): Promise<never> {
+  const { chooseModels } = await import('../open/named-specification.js');
+  try {
+    chooseModels(project, [name], () => false);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(
+      error.code,
+      `${error.message.replace(/[^?]$/, '$&.')} A module is named by its file: FILE.tla`,
+    );
+  }
+  throw new Error(`chooseModels accepted the unknown model ${name}`);
+}

@@ -1,0 +1,54 @@
+import { isMainThread, Worker } from 'node:worker_threads';
+
+/** A worker thread that waits for SIGINT. */
+interface Watcher {
+  readonly worker: Worker;
+  /** Resolves when the worker has started to listen. */
+  readonly listening: Promise<void>;
+  handler: () => void;
+}
+
+let prestarted: Watcher | undefined;
+
+function startWatcher(): Watcher {
+  const worker = new Worker(new URL('./sigint-worker.js', import.meta.url), { execArgv: [] });
+  let resolveListening: (() => void) | undefined;
+  const listening = new Promise<void>((resolve) => {
+    resolveListening = resolve;
+  });
+  // Until a handler is installed, SIGINT terminates the process as usual.
+  const watcher: Watcher = { worker, listening, handler: () => process.kill(process.pid, 'SIGINT') };
+  worker.on('message', (message: 'listening' | 'interrupted') =>
+    message === 'listening' ? resolveListening?.() : watcher.handler(),
+  );
+  worker.unref();
+  return watcher;
+}
+
+/** Starts the worker for {@link onceSigint} early, because that takes as long as compiling a small model. */
+export function prestartSigintWatcher(): void {
+  if (!isMainThread) prestarted ??= startWatcher();
+}
+
+/**
+ * Calls `handler` on the first SIGINT. A second SIGINT terminates the process.
+ *
+ * During an evaluation, V8 takes over SIGINT in order to interrupt it (`inTime`), and Node suspends its own listeners. If the command runs
+ * in a worker thread, the main thread would have to take part in each handover, and a signal in between would kill the process. A
+ * dedicated worker therefore listens all the time, through the same V8 mechanism. The most recent listener receives the signal.
+ *
+ * @returns a function that removes the handler
+ */
+export async function onceSigint(handler: () => void): Promise<() => void> {
+  if (isMainThread) {
+    process.once('SIGINT', handler);
+    return () => void process.off('SIGINT', handler);
+  }
+  const watcher = prestarted ?? startWatcher();
+  prestarted = undefined;
+  watcher.handler = handler;
+  watcher.worker.ref();
+  await watcher.listening;
+  watcher.worker.unref();
+  return () => void watcher.worker.terminate();
+}

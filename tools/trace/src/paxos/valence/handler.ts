@@ -1,0 +1,62 @@
+import { join } from 'node:path';
+import {
+  analyzeValence,
+  type CriticalState,
+  findValence,
+  replayWithSlowProcess,
+  type ValenceGraph,
+  type ValenceOptions,
+} from '@synod/explorer/internal';
+import { folderOf, type Project } from '@synod/models/internal';
+import { thousands } from '@synod/tla';
+import { type ResolvedModel, resolveModel } from '../../checker/explore/resolve-model.js';
+import { colours, terminalProgress } from '../../terminal/terminal.js';
+import { readAlgorithms } from '../study/study-algorithms.js';
+import { reportJson } from './json.js';
+import type { Report, Variant } from './report.js';
+import { reportText } from './text.js';
+
+/**
+ * Runs `synod valence MODEL|FILE.tla`. It answers a question and checks nothing, so its exit code is always 0.
+ *
+ * @throws InputError if there is no such model, or its decisions cannot be identified
+ */
+export async function valenceCommand(
+  openProject: () => Promise<Project>,
+  model: string,
+  options: ValenceOptions,
+  { json, color }: { readonly json: boolean; readonly color: boolean },
+): Promise<0> {
+  const { file, bundled } = await resolveModel(openProject, model);
+  const progress = terminalProgress();
+  let report: Report;
+  try {
+    const annotated = await findValence(file, {
+      ...options,
+      onProgress: (states) => progress(`${thousands(states)} states`),
+    });
+    const analysis = analyzeValence(annotated);
+    const variant =
+      bundled && analysis.critical && (await findVariant(bundled, annotated, analysis.critical));
+    report = { ...analysis, annotated, variant };
+  } finally {
+    progress.done();
+  }
+  console.log(json ? reportJson(report) : reportText(report, colours(color)));
+  return 0;
+}
+
+/** For an algorithm of `synod study` that has a repaired variant, shows how that variant fails instead. */
+async function findVariant(
+  { project, entry }: NonNullable<ResolvedModel['bundled']>,
+  original: ValenceGraph,
+  critical: CriticalState,
+): Promise<Variant | undefined> {
+  if (entry.folder !== 'study') return undefined;
+  const algorithms = await readAlgorithms(project);
+  const name = algorithms.find(({ model }) => model === entry.name)?.repaired;
+  if (name === undefined || !algorithms.some(({ model }) => model === name)) return undefined;
+  const annotated = await findValence(join(folderOf(project, entry), `${name}.tla`));
+  const run = replayWithSlowProcess(original, critical, annotated);
+  return run && { ...run, name, annotated };
+}

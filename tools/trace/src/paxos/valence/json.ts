@@ -1,0 +1,56 @@
+import { stateValues } from '@synod/conformance/internal';
+import type { Path } from '@synod/explorer/internal';
+import { stateJson } from '../../terminal/divergence-json.js';
+import { answered } from '../../terminal/json-frame.js';
+import { type Report, stepLabels } from './report.js';
+
+/** The output of `--json`. */
+export function reportJson({
+  annotated,
+  outcome,
+  critical,
+  bound,
+  conflict,
+  livelock,
+  variant,
+}: Report): string {
+  const { model, graph, valence, decided, decisions } = annotated;
+  const stateAt = (state: number): object => stateJson(stateValues(graph, state));
+  return answered({
+    model: model.engine.name,
+    outcome,
+    decided,
+    decisions,
+    states: valence.states,
+    open: valence.open.length,
+    critical: valence.critical.length,
+    answered: valence.answered.length,
+    settled: critical && {
+      initial: stateAt(critical.path.start),
+      steps: labels(critical.path),
+      state: stateAt(critical.state),
+      by: critical.processes,
+      next: critical.steps.map(({ transition, decision }) => ({
+        step: transition.label.key,
+        outcome: decision,
+      })),
+      others: critical.withoutProcess === undefined ? null : labels(critical.withoutProcess.path),
+    },
+    twice: conflict && { initial: stateAt(conflict.start), steps: labels(conflict) },
+    loop: livelock && {
+      initial: stateAt(livelock.start),
+      steps: stepLabels(annotated, livelock.prefix),
+      cycle: stepLabels(annotated, livelock.cycle),
+    },
+    bound: bound && { constant: bound.constant, last: bound.last, withOneMore: bound.stillCritical ?? null },
+    repaired: variant && {
+      model: variant.name,
+      steps: labels(variant.firstDecision),
+      after: labels(variant.secondDecision),
+    },
+  });
+}
+
+function labels({ transitions }: Path): readonly string[] {
+  return transitions.map(({ label }) => label.key);
+}
