@@ -1,6 +1,5 @@
 import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { readPercent } from '../checker/coverage/coverage-summary.js';
 
 /** The options that stand before every command. */
 export interface Global {
@@ -153,4 +152,10 @@ function percent(text: string): number {
 export function atLeastOne(text: string): number {
   if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
   throw new InvalidArgumentError('it must be a whole number from 1 up.');
+}
+
+/** Reads `95` or `99.5`; undefined if it is not a number from 0 to 100. */
+export function readPercent(text: string): number | undefined {
+  const isPercent = /^\d{1,3}(?:\.\d{1,9})?$/.test(text) && Number(text) <= 100;
+  return isPercent ? Number(text) : undefined;
 }

@@ -28,12 +28,6 @@ export function tracesText(traces: readonly CoveredTrace[]): string {
   return `${thousands(traces.length)} ${traces.length === 1 ? 'trace' : 'traces'}: ${parts.join(', ')}${added}`;
 }
 
-/** Reads `95` or `99.5`; undefined if it is not a number from 0 to 100. */
-export function readPercent(text: string): number | undefined {
-  const isPercent = /^\d{1,3}(?:\.\d{1,9})?$/.test(text) && Number(text) <= 100;
-  return isPercent ? Number(text) : undefined;
-}
-
 /** The share that was taken, in percent for a column, rounded down: `100.0` means all. */
 export function percentText({ taken, total }: Pick<CoverageCount, 'taken' | 'total'>): string {
   if (total === 0) return '–';

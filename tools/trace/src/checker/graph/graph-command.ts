@@ -14,11 +14,11 @@ import {
   standardInput,
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
-import { findState } from '../../paxos/models/show-command.js';
 import { statisticsText } from '../../terminal/graph-text.js';
 import { answered } from '../../terminal/json-frame.js';
 import { colours, terminalProgress } from '../../terminal/terminal.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
+import { findState } from './find-state.js';
 
 /** The options of `synod graph`. */
 export interface GraphOptions {

@@ -56,7 +56,7 @@ export function chooser(
     const project = await openProject();
     const name = options.model ?? trace.header.model;
     const byTypeScript = async (module: string, of?: ModelEntry): Promise<Target> => {
-      const { typeScriptTarget } = await import('./typescript-target.js');
+      const { typeScriptTarget } = await import('../open/typescript-target.js');
       const { openModel } = await import('@synod/models/internal');
       return typeScriptTarget(project, module, of && (await openModel(project, of)), options.ballots);
     };

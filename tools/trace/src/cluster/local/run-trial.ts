@@ -14,7 +14,7 @@ import {
   trySoak,
   tryValues,
 } from '@synod/trials';
-import { typeScriptTarget } from '../../checker/validate/typescript-target.js';
+import { typeScriptTarget } from '../../checker/open/typescript-target.js';
 import { colours, type Progress, terminalProgress } from '../../terminal/terminal.js';
 import { plainTable } from '../../terminal/text-table.js';
 import { changeMembers, joined } from '../member/change.js';

@@ -4,11 +4,10 @@ import type { ModelEntry, Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { chooseModels } from '../../checker/open/named-specification.js';
-import { optimiseLate } from '../../run-in-thread.js';
+import { optimiseLate } from '../../checker/optimise-late.js';
 import { framed } from '../../terminal/json-frame.js';
 import { junitXml } from '../../terminal/junit-xml.js';
 import { colours, fitted, terminalProgress } from '../../terminal/terminal.js';
-import { resultTable } from '../../terminal/text-table.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
   type CheckJob,
@@ -18,6 +17,7 @@ import {
   fewStates,
   type Result,
 } from './check-model.js';
+import { resultTable } from './table.js';
 
 /** The options of `synod check`. */
 export interface CheckOptions {

@@ -2,7 +2,8 @@ import { numberStates, stateValues, type TlcExport } from '@synod/conformance/in
 import { stateText } from '@synod/conformance/text';
 import { openModel, type Project } from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
-import { counted, InputError, key, parseState, parseValue, thousands } from '@synod/tla';
+import { counted, thousands } from '@synod/tla';
+import { findState } from '../../checker/graph/find-state.js';
 import { chooseModels } from '../../checker/open/named-specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 import { stateJson } from '../../terminal/divergence-json.js';
@@ -35,34 +36,6 @@ interface View {
   /** The place of each state in the order of the search. */
   readonly numbers: Int32Array;
   readonly state: number;
-}
-
-/** The place of a state in an order: the number given, or the first that has the values given. */
-export function findState(graph: StateGraph, order: Int32Array, wanted: string): number {
-  if (/^\d+$/.test(wanted.trim())) {
-    const index = Number(wanted);
-    if (index < order.length) return index;
-    throw new InputError(
-      'no-state',
-      `there is no state ${wanted}; states are numbered from 0 to ${order.length - 1}`,
-    );
-  }
-  const conditions = parseState(wanted).map(({ name, text }) => {
-    const variable = graph.variables.indexOf(name);
-    if (variable < 0) {
-      throw new InputError(
-        'no-variable',
-        `${name} is not a variable; the variables are ${graph.variables.join(', ')}`,
-      );
-    }
-    return { variable, value: key(parseValue(text)) };
-  });
-  const index = order.findIndex((state) => {
-    const values = graph.values(state).map(key);
-    return conditions.every(({ variable, value }) => values[variable] === value);
-  });
-  if (index < 0) throw new InputError('no-state', 'no reachable state has these values');
-  return index;
 }
 
 interface Edge {

@@ -11,7 +11,7 @@ import {
 } from '@synod/simulator';
 import { InputError } from '@synod/tla';
 import { openBundled } from '../../checker/open/named-specification.js';
-import { typeScriptTarget } from '../../checker/validate/typescript-target.js';
+import { typeScriptTarget } from '../../checker/open/typescript-target.js';
 import { type Judge, judgedTrace, openJudge, recordedText } from './judge-simulated.js';
 import type { Plan, Seeds } from './simulate-options.js';
 

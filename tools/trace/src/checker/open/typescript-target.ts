@@ -12,7 +12,7 @@ import {
 import { type Model, type Project, transcriptionOf } from '@synod/models/internal';
 import { type Constants, instantiate } from '@synod/spec';
 import { InputError, interval, key, TlaSet, type TlaValue } from '@synod/tla';
-import { guardsFor } from '../open/explain-bundled.js';
+import { guardsFor } from './explain-bundled.js';
 
 /** The most ballots that are explored. That each has all below it is checked pair by pair. */
 const mostBallots = 5000;
