@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option } from 'commander';
 import { furtherCommands, summaries } from './command-table.js';
-import type { Add, Run } from './terminal/command-parts.js';
+import type { Add, Run } from './terminal/define-command.js';
 
 /** The first words of the help. Who reads them knows neither this project nor TLA+. */
 const description = `Checks that programs do what their TLA+ specifications say.

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { commandLine } from './command-line.js';
-import { explain, type Run } from './terminal/command-parts.js';
+import { explain, type Run } from './terminal/define-command.js';
 
 const shells = ['bash', 'zsh', 'fish', 'powershell'];
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { initCommand } from './checker/init/init-command.js';
+import { initCommand } from './checker/init/handler.js';
 import { program } from './program.js';
 
 const synod = program(() => {}, true);

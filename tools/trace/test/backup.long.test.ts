@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { connectLog } from '@synod/log';
 import { connectStore, replicate, type StoreClient, type StoreMember, store } from '@synod/services';
 import { expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { synod } from './synod.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-backup-'));

@@ -20,17 +20,26 @@ function loadedWith(file: string): ReadonlySet<string> {
   return found;
 }
 
-const named = (start: string): string =>
-  readdirSync(folder).find((name) => name.startsWith(start)) ?? `no ${start}`;
+/** The bundle file that contains a compiled file. esbuild marks each with a comment. */
+const containing = (file: string): string =>
+  readdirSync(folder).find((name) =>
+    readFileSync(join(folder, name), 'utf8').includes(`// tools/trace/dist/${file}.js\n`),
+  ) ?? `no ${file}`;
 
 describe('the command line in few files', () => {
   it('loads no more than a command needs', () => {
-    for (const name of ['check-', 'check-worker', 'validate-', 'run.js', 'command-thread'].map(named)) {
+    for (const name of [
+      'paxos/check/handler',
+      'paxos/check/worker',
+      'checker/validate/handler',
+      'run',
+      'command-thread',
+    ].map(containing)) {
       const loaded = loadedWith(name);
       expect(loaded).toContain('node:fs');
       expect([...loaded].filter((from) => /^(?:zod|acorn|pino|@synod\/)/.test(from))).toEqual([]);
     }
-    expect(loadedWith(named('mutants-'))).not.toContain('acorn');
+    expect(loadedWith(containing('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
   it('names no place on the machine that it was made on', () => {

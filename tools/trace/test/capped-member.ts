@@ -12,7 +12,7 @@ import {
   encodeServiceRequest,
   type ServiceRequest,
 } from '../../../packages/cluster/services/src/server/service-wire.js';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { main } from './synod.js';
 
 /** A `synod serve` process that is killed if it exceeds a memory cap. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { certifyGraph, openGraph } from '@synod/conformance/internal';
 import { openProject } from '@synod/models/internal';
 import { describe, expect, it } from 'vitest';
-import { committed, writeCertificate } from '../src/selfcheck/certificate-command.js';
+import { committed, writeCertificate } from '../src/selfcheck/certificate/handler.js';
 import { synod, synodWith, withProject } from './synod.js';
 
 const slow = { timeout: 120_000 };

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { program } from '../src/program.js';
 import { expectChecked } from './checked.js';
 import { start, threeNodes } from './nodes.js';

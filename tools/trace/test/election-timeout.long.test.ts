@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { askMembers, type ServiceStatus } from '@synod/services';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { run, start } from './nodes.js';
 
 it('keeps a paused leader if the election timeout is long', async () => {

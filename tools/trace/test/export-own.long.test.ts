@@ -6,7 +6,7 @@ import { InputError } from '@synod/tla';
 import { readManifest } from '@synod/tla/node';
 import { findTlc } from '@synod/tlc';
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type ExportOwnOptions, exportOwnCommand } from '../src/checker/export/export-own.js';
+import { type ExportOwnOptions, exportOwnCommand } from '../src/checker/export/user-spec.js';
 import { program } from '../src/program.js';
 import { root } from './synod.js';
 

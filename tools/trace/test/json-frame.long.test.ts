@@ -5,7 +5,7 @@ import { type Replicated, replicate, store } from '@synod/services';
 import type { Command } from 'commander';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { program } from '../dist/program.js';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { root } from './synod.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-json-'));

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from '@synod/runtime';
 import { expect, it } from 'vitest';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { start } from './nodes.js';
 
 it('a node listens behind the address that others call', async () => {

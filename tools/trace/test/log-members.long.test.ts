@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Members, trialMembers } from '@synod/trials';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { trialHost } from '../src/cluster/local/run-trial.js';
-import { terminalProgress } from '../src/terminal/terminal.js';
+import { trialHost } from '../src/cluster/local/trial.js';
+import { terminalProgress } from '../src/terminal/display.js';
 import { run } from './nodes.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));

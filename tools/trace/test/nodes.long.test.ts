@@ -2,7 +2,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openLedger } from '@synod/runtime';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { type Nodes, run, type Started, threeNodes } from './nodes.js';
 import { type Run, synod } from './synod.js';
 

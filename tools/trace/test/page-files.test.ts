@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { contentOf } from '../src/checker/page/page-command.js';
+import { contentOf } from '../src/checker/page/handler.js';
 
 const example = join(import.meta.dirname, '../../../examples/two-phase-commit');
 const namesFor = (...files: string[]) =>

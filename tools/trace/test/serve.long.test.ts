@@ -9,7 +9,7 @@ import { connect as connectSecurely } from 'node:tls';
 import { clientConfiguration, connectStore, readServerConfiguration } from '@synod/services';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Authority, authority } from '../../../packages/cluster/runtime/test/certificates.js';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { run, type Started, start } from './nodes.js';
 import { main } from './synod.js';
 

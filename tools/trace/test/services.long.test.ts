@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectStore, type Replicated, replicate, store } from '@synod/services';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { freePorts } from '../src/cluster/local/local-cluster.js';
+import { freePorts } from '../src/cluster/local/ports.js';
 import { program } from '../src/program.js';
 import { root } from './synod.js';
 

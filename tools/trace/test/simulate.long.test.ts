@@ -5,8 +5,8 @@ import { openProject } from '@synod/models/internal';
 import type { Input } from '@synod/roles';
 import { deployed, type Protocol } from '@synod/simulator';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { simulateCommand } from '../src/paxos/simulate/simulate-command.js';
-import type { SimulateOptions } from '../src/paxos/simulate/simulate-options.js';
+import { simulateCommand } from '../src/paxos/simulate/handler.js';
+import type { SimulateOptions } from '../src/paxos/simulate/options.js';
 import { synod } from './synod.js';
 
 let folder: string;

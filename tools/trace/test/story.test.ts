@@ -5,12 +5,7 @@ import { openProject } from '@synod/models/internal';
 import { stories, storySchedules } from '@synod/simulator';
 import { describe as describeError, InputError } from '@synod/tla';
 import { afterAll, describe, expect, it } from 'vitest';
-import {
-  type StoryOptions,
-  scheduleOf,
-  storyCalled,
-  storyCommand,
-} from '../src/paxos/story/story-command.js';
+import { type StoryOptions, scheduleOf, storyCalled, storyCommand } from '../src/paxos/story/handler.js';
 import { root, synod } from './synod.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-story-'));

@@ -11,7 +11,7 @@ import { describe, expect, it } from 'vitest';
 import { type Run, synod } from '../../../trace/test/synod.js';
 
 // The command line is built before any test is run.
-const host = new URL('../../../trace/dist/selfcheck/protocol-host.js', import.meta.url).href;
+const host = new URL('../../../trace/dist/selfcheck/mutants/protocol-host.js', import.meta.url).href;
 const project = fileURLToPath(new URL('../../../..', import.meta.url));
 
 const command = (...args: string[]): Promise<Run> => synod(['mutants', '--protocol', ...args]);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { percentText } from '../../src/checker/coverage/coverage-summary.js';
-import { readPercent } from '../../src/terminal/command-parts.js';
+import { percentText } from '../../src/checker/coverage/summary.js';
+import { readPercent } from '../../src/terminal/define-command.js';
 
 describe('a percentage', () => {
   it.each(['', '-1', '101', '100.1', 'x', '95%', '1e2', '9.', '.5', ' 5', '0x10', '1000', '5.1234567890'])(

@@ -1,6 +1,6 @@
 import { noColours } from '@synod/conformance/text';
 import { describe, expect, it } from 'vitest';
-import { coverageText } from '../../src/checker/coverage/coverage-text.js';
+import { coverageText } from '../../src/checker/coverage/text.js';
 import { covered, mixed } from './reports.js';
 
 const text = (report = mixed, all = false): string => coverageText(report, all, noColours);

@@ -3,13 +3,13 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { type NewFile, writeNewFolder } from '../../src/checker/generate/new-folder.js';
+import { type NewFile, writeNewFolder } from '../../src/checker/generate/output-folder.js';
 import { root } from '../synod.js';
 import { slow } from '../validate/bench.js';
 import { generateBench } from './bench.js';
 
 const { folder, files } = generateBench();
-const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/new-folder.js')).href;
+const writer = pathToFileURL(join(root, 'tools/trace/dist/checker/generate/output-folder.js')).href;
 
 describe('a folder that is not finished', () => {
   it.each([['new'], ['there']])(

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { annotations, reportsJunit } from '../../src/checker/validate/output/ci-reports.js';
+import { annotations, reportsJunit } from '../../src/checker/validate/ci-reports.js';
 import { reportsJson } from '../../src/checker/validate/print-reports.js';
 import { hostile } from './hostile-report.js';
 import { longLanes, twoCuts } from './lane-reports.js';

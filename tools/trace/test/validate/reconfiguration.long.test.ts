@@ -5,7 +5,7 @@ import { openProject, validateLogs } from '@synod/models/internal';
 import { beforeAll, expect, it } from 'vitest';
 import { separateLogs } from '../../src/checker/validate/executions.js';
 import { traceFiles } from '../../src/checker/validate/trace-files.js';
-import { terminalProgress } from '../../src/terminal/terminal.js';
+import { terminalProgress } from '../../src/terminal/display.js';
 import { root } from '../synod.js';
 import { bench } from './bench.js';
 

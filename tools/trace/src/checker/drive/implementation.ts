@@ -3,8 +3,8 @@ import { type ModelEntry, openModel, type Project } from '@synod/models/internal
 import { type LogModel, logAdapter, type PaxosModel, rolesAdapter } from '@synod/simulator';
 import type { Constants } from '@synod/spec';
 import { InputError, TlaSet, type TlaValue, toJson } from '@synod/tla';
-import { chooseModels } from '../open/named-specification.js';
-import type { DriveCommandOptions } from './drive-options.js';
+import { chooseModels } from '../open/specification.js';
+import type { DriveCommandOptions } from './command.js';
 
 /** The implementation to drive, until it is closed. */
 export interface Implementation {

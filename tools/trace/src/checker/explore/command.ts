@@ -1,5 +1,5 @@
 import { InvalidArgumentError } from 'commander';
-import { type Add, described } from '../../terminal/command-parts.js';
+import { type Add, described } from '../../terminal/define-command.js';
 import type { ExploreFlags } from './flags.js';
 
 export const addExplore: Add = described(
@@ -30,7 +30,7 @@ synod explore MCPaxosTiny
 synod explore MCPaxosOne --until 'V!chosen'`,
   async ({ project, color }, model: string, options: ParsedFlags) => {
     const { exploreCommand } = await import('./handler.js');
-    const { cfgOf } = await import('../open/named-specification.js');
+    const { cfgOf } = await import('../open/specification.js');
     const { cfg: _, config: __, ...others } = options;
     const config = cfgOf(options);
     return exploreCommand(project, model, { ...others, ...(config === undefined ? {} : { config }), color });

@@ -2,7 +2,7 @@ import type { CheckModelOptions } from '@synod/explorer';
 import { type CheckRun, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import { describe, thousands } from '@synod/tla';
-import { fitted, terminalProgress } from '../../terminal/terminal.js';
+import { fitted, terminalProgress } from '../../terminal/display.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
 import { countMismatch, exitCodeOf, mainTrace, type Report, toReport } from './report.js';
 import { resolveModel } from './resolve-model.js';
@@ -65,7 +65,7 @@ async function print(report: Report): Promise<void> {
     console.log((await import('./trace-text.js')).withTraces(report, fitted(summaryText(report))));
   }
   if (flags.html !== undefined) {
-    const { writeExploredPage } = await import('../page/explored-page.js');
+    const { writeExploredPage } = await import('../page/exploration.js');
     writeExploredPage(flags.html, report.source, trace?.steps ?? [], summaryText(report));
   }
   if (result.verdict === 'inconclusive' && result.error !== undefined)

@@ -26,7 +26,7 @@ export async function resolveModel(
 
 /** Throws the error that other commands give for an unknown model, with a hint about files. */
 async function rejectUnknownModel(project: Project, name: string): Promise<never> {
-  const { chooseModels } = await import('../open/named-specification.js');
+  const { chooseModels } = await import('../open/specification.js');
   try {
     chooseModels(project, [name], () => false);
   } catch (error) {

@@ -8,7 +8,7 @@ import type {
   UnmatchedLine,
 } from '@synod/explorer';
 import { thousands } from '@synod/tla';
-import { type Colours, colours } from '../../terminal/terminal.js';
+import { type Colours, colours } from '../../terminal/display.js';
 import { mainTrace, type Report } from './report.js';
 
 /** Puts the counterexample before the summary, and the results of `--unfair` and `--always-possible` after it. */

@@ -13,8 +13,8 @@ import { InputError } from '@synod/tla';
 import { type Manifest, readExportFile, readManifest } from '@synod/tla/node';
 import { type ExportPlan, exportModel, findTlc } from '@synod/tlc';
 import { withScratch } from '@synod/tlc/internal';
-import { planOf } from '../export/export-plan.js';
-import { verifyFreshness } from './named-specification.js';
+import { planOf } from '../export/plan.js';
+import { verifyFreshness } from './specification.js';
 
 /**
  * Reads the states and steps that TLC found for a model from the export in `traces/tlc`.

@@ -10,9 +10,9 @@ import {
 } from '@synod/conformance/internal';
 import { folderOf, type ModelEntry, type Project } from '@synod/models/internal';
 import { InputError, key } from '@synod/tla';
-import { keeper } from '../open/kept-files.js';
-import { bundled, chooseModels, nothingNamed, openBundled, openNamed } from '../open/named-specification.js';
-import type { ValidateOptions } from './add-validate.js';
+import { keeper } from '../open/cache.js';
+import { bundled, chooseModels, nothingNamed, openBundled, openNamed } from '../open/specification.js';
+import type { ValidateOptions } from './command.js';
 
 /** The model that an execution is held against. */
 export type Target = Model | Judging;

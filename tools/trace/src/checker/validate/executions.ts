@@ -10,7 +10,7 @@ import { graphBytes, joinTraces, readExecution, standardInput } from '@synod/con
 import { configurationNumber } from '@synod/models/internal';
 import { InputError, whyUnreadable } from '@synod/tla';
 import { readText } from '@synod/tla/node';
-import type { ValidateOptions } from './add-validate.js';
+import type { ValidateOptions } from './command.js';
 
 /** An execution to be judged: its files, and what was read from them. */
 export interface Execution {

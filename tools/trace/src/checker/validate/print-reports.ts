@@ -4,10 +4,10 @@ import { standardInput } from '@synod/conformance/judge';
 import { divergenceText, filesText, shorten, visible } from '@synod/conformance/text';
 import type { JudgedLog } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
+import type { Colours } from '../../terminal/display.js';
 import { framed } from '../../terminal/json-frame.js';
-import type { Colours } from '../../terminal/terminal.js';
-import { plainTable } from '../../terminal/text-table.js';
-import type { ValidateOptions } from './add-validate.js';
+import { plainTable } from '../../terminal/table.js';
+import type { ValidateOptions } from './command.js';
 import type { OtherFile } from './executions.js';
 import { filesLeftOut, linesLeftOut } from './trace-files.js';
 
@@ -39,11 +39,11 @@ export async function printReports(
   else if (reports.some(({ verdict, reason }) => verdict !== 'could not tell' || reason === undefined))
     console.log([reportText(reports, colours), ...(left === undefined ? [] : [left])].join('\n\n'));
   if (process.env['GITHUB_ACTIONS'] === 'true') {
-    const { annotations, otherAnnotations } = await import('./output/ci-reports.js');
+    const { annotations, otherAnnotations } = await import('./ci-reports.js');
     for (const line of [...annotations(reports), ...otherAnnotations(others, strict)]) console.error(line);
   }
   if (options.junit !== undefined) {
-    const { reportsJunit } = await import('./output/ci-reports.js');
+    const { reportsJunit } = await import('./ci-reports.js');
     await write(options.junit, reportsJunit(reports, others, strict));
   }
   if (options.html !== undefined) {

@@ -19,9 +19,9 @@ import {
 import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
-import type { Progress } from '../../terminal/terminal.js';
-import type { ValidateOptions } from './add-validate.js';
+import type { Progress } from '../../terminal/display.js';
 import type { Target } from './choose-target.js';
+import type { ValidateOptions } from './command.js';
 import { type Execution } from './executions.js';
 
 /** An execution that TLC is to judge. */

@@ -1,6 +1,6 @@
 import { describe, InputError } from '@synod/tla';
-import type { NodeCommandOptions } from '../node/add-node.js';
-import { runNode } from '../node/run-node.js';
+import type { NodeCommandOptions } from '../node/command.js';
+import { runNode } from '../node/handler.js';
 
 // `synod node` without the rest of the command line, which takes longer to load than a node to start. Its only argument is the
 // options as JSON.

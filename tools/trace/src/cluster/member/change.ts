@@ -9,7 +9,7 @@ import {
 } from '@synod/log';
 import type { TlsFiles } from '@synod/runtime';
 import { InputError } from '@synod/tla';
-import { isUserError } from '../../terminal/user-errors.js';
+import { isUserError } from '../user-errors.js';
 
 /** The members after a change; or the reason for which they stay as they are. */
 export type Changed = { readonly configuration: Configuration } | { readonly refused: string };

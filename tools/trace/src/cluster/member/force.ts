@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Survivor } from '@synod/log';
 import { counted, thousands } from '@synod/tla';
 import { tell } from '../../terminal/json-frame.js';
-import { ownMember, withUserErrors } from '../../terminal/user-errors.js';
+import { ownMember, withUserErrors } from '../user-errors.js';
 
 export interface ForceOptions {
   readonly config: string;

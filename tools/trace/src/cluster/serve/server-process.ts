@@ -1,6 +1,6 @@
 import { describe, InputError } from '@synod/tla';
-import type { ServerOptions } from './add-serve.js';
-import { runServer } from './run-server.js';
+import type { ServerOptions } from './command.js';
+import { runServer } from './server.js';
 
 // One member of `synod serve --dev`. Its only argument is the options as JSON.
 try {

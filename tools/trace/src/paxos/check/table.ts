@@ -1,7 +1,7 @@
 import { thousands } from '@synod/tla';
-import type { Colours } from '../../terminal/terminal.js';
-import { plainTable } from '../../terminal/text-table.js';
-import type { Result } from './check-model.js';
+import type { Colours } from '../../terminal/display.js';
+import { plainTable } from '../../terminal/table.js';
+import type { Result } from './model.js';
 
 const heads = ['model', 'states', 'steps', 'operators', 'refinement steps', 'invariants', 'time', 'verdict'];
 

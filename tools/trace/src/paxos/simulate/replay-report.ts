@@ -1,9 +1,9 @@
 import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
 import { counted } from '@synod/tla';
+import { type Colours, colours } from '../../terminal/display.js';
 import { framed } from '../../terminal/json-frame.js';
-import { type Colours, colours } from '../../terminal/terminal.js';
-import type { ShrunkRun } from './run-batch.js';
-import type { SimulateOptions } from './simulate-options.js';
+import type { ShrunkRun } from './batch.js';
+import type { SimulateOptions } from './options.js';
 
 export const verdicts = { 0: 'conforms', 1: 'fails', 2: 'stopped' } as const;
 

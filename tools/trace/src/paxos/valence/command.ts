@@ -1,4 +1,4 @@
-import { type Add, described } from '../../terminal/command-parts.js';
+import { type Add, described } from '../../terminal/define-command.js';
 
 export const addValence: Add = described(
   `
@@ -14,7 +14,7 @@ synod valence Majority
 synod valence Majority --decided Answers --process Node`,
   async ({ project, color }, model: string, flags: ValenceFlags) => {
     const { valenceCommand } = await import('./handler.js');
-    const { cfgOf } = await import('../../checker/open/named-specification.js');
+    const { cfgOf } = await import('../../checker/open/specification.js');
     const { process: processes, crash: crashes, decided, limit: maxStates, json = false } = flags;
     const options = { cfg: cfgOf(flags), decided, processes, crashes, maxStates };
     return valenceCommand(project, model, options, { json, color });

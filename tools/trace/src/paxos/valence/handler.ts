@@ -10,8 +10,8 @@ import {
 import { folderOf, type Project } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { type ResolvedModel, resolveModel } from '../../checker/explore/resolve-model.js';
-import { colours, terminalProgress } from '../../terminal/terminal.js';
-import { readAlgorithms } from '../study/study-algorithms.js';
+import { colours, terminalProgress } from '../../terminal/display.js';
+import { readAlgorithms } from '../study/algorithms.js';
 import { reportJson } from './json.js';
 import type { Report, Variant } from './report.js';
 import { reportText } from './text.js';

@@ -8,8 +8,8 @@ import type {
 } from '@synod/explorer/internal';
 import type { Lasso } from '@synod/liveness';
 import { key, thousands } from '@synod/tla';
-import { type Colours, fitted } from '../../terminal/terminal.js';
-import { changes, wrapped } from '../story/tell-failure.js';
+import { type Colours, fitted } from '../../terminal/display.js';
+import { changes, wrapped } from '../story/narrate.js';
 import { type Report, stepLabels, type Variant } from './report.js';
 
 const headlines: Readonly<Record<ValenceOutcome, string>> = {

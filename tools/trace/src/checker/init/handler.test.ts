@@ -1,0 +1,126 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { initCommand, workflow } from './handler.js';
+
+/** Without the line that the program asks to delete. */
+const withMistake = (program: string): string => program.replace(/(\/\/ Delete the next line.*\n).*\n/, '$1');
+
+let repository = '';
+let printed = '';
+
+beforeEach(() => {
+  repository = mkdtempSync(join(tmpdir(), 'synod-init-'));
+  mkdirSync(join(repository, '.git'));
+  printed = '';
+  vi.spyOn(console, 'log').mockImplementation((text: string) => {
+    printed += `${text}\n`;
+  });
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  rmSync(repository, { recursive: true });
+});
+
+const read = (file: string): string => readFileSync(join(repository, file), 'utf8');
+const files = (): readonly string[] =>
+  readdirSync(repository, { recursive: true, encoding: 'utf8' }).toSorted();
+
+function put(file: string, text: string): void {
+  mkdirSync(dirname(join(repository, file)), { recursive: true });
+  writeFileSync(join(repository, file), text);
+}
+
+// The verdicts on both logs are tested where the package is installed: tools/trace/test/installed.long.test.ts.
+it('writes a program with its log, and a mistake that the log then shows', async () => {
+  expect(initCommand('synod', repository)).toBe(0);
+  const log = read('synod/trace.ndjson');
+  await import(join(repository, 'synod/run.mjs'));
+  expect(read('synod/trace.ndjson')).toBe(log);
+
+  put('broken/tickets.mjs', withMistake(read('synod/tickets.mjs')));
+  put('broken/run.mjs', read('synod/run.mjs'));
+  await import(join(repository, 'broken/run.mjs'));
+  const actions = Array.from(
+    read('broken/trace.ndjson').matchAll(/"action":"(\w+)","params":\{"b":"(\w+)"/g),
+  );
+  expect(actions.map(([, action, buyer]) => `${action} ${buyer}`)).toEqual([
+    'Hold alice',
+    'Hold bob',
+    'Pay alice',
+    'Pay bob',
+  ]);
+});
+
+it.each(['synod/tickets.mjs', '.github/workflows/synod.yml'])(
+  'writes nothing at all if %s exists',
+  (file) => {
+    put(file, 'mine');
+    const before = files();
+    expect(() => initCommand('synod', repository)).toThrow(`${file} exists, and init overwrites nothing`);
+    expect(files()).toEqual(before);
+    expect(read(file)).toBe('mine');
+    expect(initCommand('other', repository)).toBe(0);
+  },
+);
+
+it('leaves nothing behind when a file cannot be written', () => {
+  put('.github/workflows', 'a file where a folder must be');
+  const before = files();
+  expect(() => initCommand('synod', repository)).toThrow('cannot be written, so no file was');
+  expect(files()).toEqual(before);
+});
+
+it.each([
+  ['no package.json', undefined, ''],
+  ['a version', '^1.2.0', 'synod@^1.2.0'],
+  ['a git URL', 'git+https://git.example/synod.git#v1', 'git+https://git.example/synod.git#v1'],
+  ['a tarball in the repository', 'file:vendor/synod.tgz', './packages/app/vendor/synod.tgz'],
+  ['a place that only this machine has', 'file:../../../synod.tgz', ''],
+  ['such a place as pnpm writes it', 'file:/home/ann/synod.tgz', ''],
+])('tells the workflow where synod comes from: %s', (_, version, source) => {
+  const app = 'packages/app';
+  mkdirSync(join(repository, app), { recursive: true });
+  if (version !== undefined)
+    put(`${app}/package.json`, `\uFEFF${JSON.stringify({ devDependencies: { synod: version } })}`);
+  expect(initCommand('synod', join(repository, app))).toBe(0);
+  const text = read('.github/workflows/synod.yml');
+  expect(text).toContain(`SYNOD: ${JSON.stringify(source)} # <-`);
+  expect(text).toContain('node packages/app/synod/run.mjs');
+  expect(printed.includes('Before you push')).toBe(source === '');
+  expect(existsSync(join(repository, app, 'synod/run.mjs'))).toBe(true);
+});
+
+it.each([
+  ['git+https://git.example/synod.git#v1', undefined, true],
+  ['github:owner/synod', 'fund=false', true],
+  ['owner/synod', undefined, true],
+  ['owner/synod', 'fund=false\nallow-git=root', false],
+  ['https://git.example/synod-1.2.0.tgz', undefined, false],
+  ['file:vendor/synod.tgz', undefined, false],
+  ['^1.2.0', undefined, false],
+])('says what npm 12 must be told of %s, with %j in .npmrc: %s', (version, npmrc, says) => {
+  put('app/package.json', JSON.stringify({ dependencies: { synod: version } }));
+  if (npmrc !== undefined) put('.npmrc', npmrc);
+  expect(initCommand('synod', join(repository, 'app'))).toBe(0);
+  expect(printed.includes('echo allow-git=root >>.npmrc')).toBe(says);
+});
+
+it.each(['.', '..', 'two words', '../elsewhere', "it's"])('refuses the folder %j', (folder) => {
+  expect(() => initCommand(folder, repository)).toThrow('cannot be used: name a folder in this repository');
+  expect(files()).toEqual(['.git']);
+});
+
+it('writes the workflow that examples/ci has to copy (after a change, vitest -u writes it anew)', async () => {
+  const example = join(import.meta.dirname, '../../../../../examples/ci/conformance.yml');
+  await expect(workflow({ name: 'synod', folder: 'synod', source: '' })).toMatchFileSnapshot(example);
+});

@@ -1,0 +1,12 @@
+import { type Add, described } from '../../terminal/define-command.js';
+
+export const addTlc: Add = described(
+  `
+Runs TLC in the current folder, with its own arguments, output and exit code (needs Java).
+[arguments...]  as TLC takes them
+synod tlc -config synod/Tickets.cfg synod/Tickets.tla`,
+  async (_, given: string[]) => (await import('./handler.js')).tlcCommand(given),
+  {},
+  (command) =>
+    command.allowUnknownOption().helpOption('--help', 'show this help; with -help, TLC shows its own'),
+);

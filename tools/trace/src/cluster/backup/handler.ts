@@ -1,0 +1,27 @@
+import { untilInterrupted } from '@synod/signals/internal';
+import { InputError, thousands } from '@synod/tla';
+import { tell } from '../../terminal/json-frame.js';
+import { type StoreOptions, withMembers } from '../client/connect.js';
+
+/**
+ * `synod backup`.
+ *
+ * @returns the exit code
+ * @throws InputError if there is no backup: one line says why
+ */
+export function backupCommand(file: string, options: StoreOptions): Promise<0> {
+  if (file === '-') {
+    const message =
+      'a backup counts only when it is whole, which nobody can tell of what went into a pipe: give the name of a file.';
+    throw new InputError('options', message);
+  }
+  return withMembers(options, (addresses, channel) =>
+    untilInterrupted<0>(async (signal) => {
+      const { backUp } = await import('@synod/services');
+      const done = await backUp(addresses, file, { ...channel, signal });
+      const { cluster, member, index, bytes } = done;
+      const text = `${file} has ${cluster} as it was after command ${thousands(index)}: ${thousands(bytes)} bytes, from ${member}`;
+      return tell(options.json, 0, done, text);
+    }),
+  );
+}

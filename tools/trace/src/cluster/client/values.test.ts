@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { readTransaction } from './values.js';
+
+it('takes bytes that are no text, and refuses what is neither', () => {
+  const read = (value: string): unknown =>
+    readTransaction(`{ "success": [{ "type": "put", "key": "a", "value": ${value} }] }`, 'txn.json');
+  const success = [{ type: 'put', key: 'a', value: Buffer.of(0, 255) }];
+  expect(read('{ "base64": "AP8=" }')).toEqual({ success });
+  const place = { file: 'txn.json' };
+  expect(() => read('{ "base64": "?" }')).toThrow(expect.objectContaining({ code: 'base64', place }));
+  const message = expect.stringContaining('a comment begins with //');
+  expect(() => read('// b')).toThrow(
+    expect.objectContaining({ message, place: { ...place, line: 1, column: 53 } }),
+  );
+});

@@ -1,0 +1,202 @@
+import type { MemberReport, ServiceStatus } from '@synod/services';
+import pc from 'picocolors';
+import { expect, it } from 'vitest';
+import { changesIn, drawnOn } from './handler.js';
+import { judge, sizeText } from './problems.js';
+import { stateText, statusJson, statusText, timeText } from './text.js';
+
+const now = new Date(2026, 3, 5, 10, 30);
+const since = new Date(2026, 3, 5, 10, 23, 5).getTime();
+const gib = 1_073_741_824;
+
+/** A member as it answers; `other` changes what it says. */
+function member(id: string, other: Partial<ServiceStatus> = {}, problem?: string): MemberReport {
+  const status: ServiceStatus = {
+    member: id,
+    cluster: 'shop',
+    configuration: 1,
+    role: id === 'a2' ? 'leading' : 'follower',
+    leader: 'a2',
+    ballot: 4,
+    index: 12_345,
+    applied: 12_345,
+    slot: 9000,
+    snapshot: 0,
+    since: id === 'a2' ? since : since + 1,
+    space: { free: 12 * gib, total: 40 * gib, data: 3_400_000 },
+    program: '1.2.0',
+    addresses: {},
+    sessions: 3,
+    ...other,
+  };
+  return { id, address: `${id}:7501`, status, ...(problem !== undefined && { problem }) };
+}
+
+const gone: MemberReport = { id: 'a3', address: 'a3:7501', problem: 'nobody listens at a3:7501' };
+const plain = pc.createColors(false);
+const texts = (reports: readonly MemberReport[]): readonly string[] =>
+  judge(reports).problems.map(({ text }) => text);
+
+it('shows who leads since when, how far each member is, and what is wrong, in 80 columns', () => {
+  const judged = judge([member('a1', { applied: 12_000 }), member('a2'), gone]);
+  expect(judged.exitCode).toBe(1);
+  expect(statusText(judged, plain, now)).toBe(`shop: a2 leads since 10:23:05.
+
+member  state      commands  behind  data    free     program
+a1      follows      12,000     345  3.4 MB  12.9 GB    1.2.0
+a2      leads        12,345       –  3.4 MB  12.9 GB    1.2.0
+a3      no answer         –       –  –       –              –
+
+a3 does not answer: nobody listens at a3:7501.`);
+  expect(JSON.parse(statusJson(judged))).toMatchObject({
+    format: 1,
+    exitCode: 1,
+    verdict: 'not well',
+    leader: 'a2',
+    members: [{ id: 'a1', status: { applied: 12_000, sessions: 3 } }, {}, { problem: gone.problem }],
+  });
+});
+
+it('reports each alarm once, with its remedy, until the healthy members have cleared it', () => {
+  const full = judge(
+    ['a1', 'a2'].map((id) => member(id, { alarms: ['NOSPACE'] })),
+    ' --config synod.json',
+  );
+  expect(JSON.parse(statusJson(full))).toMatchObject({
+    exitCode: 1,
+    alarms: ['NOSPACE'],
+    problems: [expect.stringMatching(/^alarm NOSPACE .*kv quota BYTES --config synod.json.*alarm disarm/)],
+  });
+  const cutOff = member('a1', { alarms: ['CORRUPT'] }, 'it knows no leader');
+  expect(texts([cutOff, member('a2')]).at(-1)).toMatch(/^alarm CORRUPT .*synod member replace/);
+  expect(judge([cutOff, member('a2', { alarms: [] })]).alarms).toEqual([]);
+  expect(changesIn(full, judge([member('a1'), member('a2')]))).toContain('alarm NOSPACE is cleared');
+});
+
+it('has one word for each state', () => {
+  const word = (other: Partial<ServiceStatus>, problem?: string): string =>
+    stateText(member('a1', other).status, problem);
+  expect([
+    word({}),
+    word({ role: 'leading' }),
+    word({ role: 'preparing' }),
+    word({ leader: undefined }),
+    word({ joining: { size: 200, here: 50 } }),
+    word({ configuration: 0, joining: {} }),
+    word({ waitsFor: 'a2' }),
+    word({}, 'no majority of the members answers'),
+    stateText(undefined),
+  ]).toEqual([
+    'follows',
+    'leads',
+    'elects',
+    'no leader',
+    'joins: 25 %',
+    'waits',
+    'waits',
+    'waits',
+    'no answer',
+  ]);
+});
+
+it('names the programs only if that tells them apart from a clone, and always in JSON', () => {
+  const shown = (...programs: readonly string[]): boolean => {
+    const judged = judge(programs.map((program, i) => member(`a${i + 1}`, { program })));
+    expect(JSON.parse(statusJson(judged)).members[0].status.program).toBe(programs[0]);
+    return statusText(judged, plain, now).includes('program');
+  };
+  expect([shown('0.0.0', '0.0.0'), shown('0.0.0', '1.2.0'), shown('1.2.0', '1.2.0')]).toEqual([
+    false,
+    true,
+    true,
+  ]);
+});
+
+it('is well only if each member came to a current state, and nothing else is wrong', () => {
+  expect(judge([member('a1'), member('a2')])).toMatchObject({ exitCode: 0, problems: [], leader: 'a2' });
+  expect(judge([gone])).toMatchObject({ exitCode: 2 });
+  const cutOff = member('a1', {}, 'no majority of the members answers');
+  expect(texts([cutOff, member('a2')])).toEqual([
+    'a1 can answer no clients: no majority of the members answers',
+  ]);
+  const lost = { role: 'follower', leader: undefined } as const;
+  expect(texts([member('a1', lost)])).toEqual(['nobody leads']);
+  expect(texts([member('a1', { troubles: ['disk-slow', 'far-behind'] }), member('a2')])).toEqual([
+    'a1 has a slow disk: commands wait for it',
+    'a1 is far behind the leader',
+  ]);
+  const different = { in: 'answers', index: 7000, members: ['a3'] } as const;
+  expect(texts([member('a1', { different }), member('a2')])).toEqual([
+    'members have come to different states: a3, since command 7,000',
+  ]);
+  expect(texts([member('a1', { different: { ...different, isFirst: false } })])).toEqual([
+    'members have come to different states: a3, at or before command 7,000',
+  ]);
+  expect(texts([member('a1'), member('b1', { cluster: 'bank' })])).toEqual([
+    'these are members of several clusters: shop and bank',
+  ]);
+  const aside = member('a1', { full: true, paused: true }, 'its disk is nearly full');
+  expect(texts([aside, member('a2')])).toEqual(['a1 can answer no clients: its disk is nearly full']);
+  expect(texts([member('a1', { full: true, short: true }), member('a2')])).toEqual([
+    'a1 has a disk that is nearly full',
+    'too few members have room on their disks: the store takes only what makes it no larger',
+  ]);
+  const waiting = { configuration: 0, leader: undefined, ballot: -1 };
+  const some = member('a2', { addresses: { a2: 'a2:7501', a3: 'a3:7501', a5: 'old:7501' } });
+  // Those who wait name the members that their configuration has, and these may be gone.
+  const all = { ...waiting, addresses: { a2: 'a2:7501', a3: 'a3:7501', a4: 'a4:7501' } };
+  expect(texts([some, member('a3', all), member('a4', all), member('a5', waiting)])).toEqual([
+    'a3 waits to be added to the store: "synod member replace a3"',
+    'a4 waits to be added to the store: "synod member add a4 a4:7501"',
+    'a5 waits to be added to the store: "synod member replace a5 a5:7501"',
+  ]);
+  const [waits] = judge([some, member('a3', all)], ' --config synod.json').problems;
+  expect(waits?.text).toMatch(/"synod member replace a3 --config synod.json"$/);
+  const size = { revision: 1, compacted: 0, keys: 1, history: 0, historyQuota: 1 };
+  const full = { ...member('a2'), store: { ...size, bytes: 0.95 * gib, quota: gib } };
+  expect(texts([full])).toEqual(['the store is nearly full: it has 1.0 GB of 1.1 GB']);
+});
+
+it('believes the member with the later ballot where two say that they lead', () => {
+  const before = member(
+    'a1',
+    { role: 'leading', leader: 'a1', ballot: 3 },
+    'no majority of the members answers',
+  );
+  expect(judge([before, member('a2')]).leader).toBe('a2');
+});
+
+it('names each change once while it watches', () => {
+  const well = judge([member('a1'), member('a2'), member('a3')]);
+  const without = judge([member('a1'), member('a2'), gone]);
+  expect(changesIn(undefined, well)).toEqual([
+    expect.stringContaining('a2 leads since'),
+    'all members are well',
+  ]);
+  expect(changesIn(well, without)).toEqual(['a3 does not answer: nobody listens at a3:7501']);
+  expect(changesIn(without, judge([member('a1'), member('a2'), { ...gone, problem: 'late' }]))).toEqual([]);
+  expect(changesIn(without, well)).toEqual(['a3 answers again', 'all members are well']);
+  const more = judge([member('a1'), member('a2'), member('a4')]);
+  expect(changesIn(well, more)).toEqual(['a4 is a member now', 'a3 is no member any more']);
+});
+
+it('draws over as many rows of the terminal as the text before has taken', () => {
+  const written: string[] = [];
+  const draw = drawnOn({ columns: 10, write: (text: string) => written.push(text) > 0 });
+  draw('one\ntwelve letters');
+  draw('two');
+  expect(written).toEqual(['\x1b[Jone\ntwelve letters\n', '\x1b[3A\x1b[Jtwo\n']);
+});
+
+it('writes sizes and times short', () => {
+  expect([0, 999, 1000, 99_940, 99_960, 3_400_000, 2e12].map(sizeText)).toEqual([
+    '0 bytes',
+    '999 bytes',
+    '1.0 kB',
+    '99.9 kB',
+    '100 kB',
+    '3.4 MB',
+    '2.0 TB',
+  ]);
+  expect(timeText(new Date(2026, 3, 4, 9, 5, 1), now)).toBe('2026-04-04 09:05:01');
+});

@@ -1,0 +1,49 @@
+import { tell } from '../../terminal/json-frame.js';
+import { type StoreOptions, withStore } from '../client/connect.js';
+
+export interface VarOptions extends StoreOptions {
+  readonly absent?: boolean;
+}
+
+/** Each command returns its exit code. */
+export function get(options: StoreOptions, name: string): Promise<0 | 1> {
+  return withStore(options, async (store) => show(options, await store.variable(name).get()));
+}
+
+export function query(options: StoreOptions, name: string): Promise<0 | 1> {
+  return withStore(options, async (store) => show(options, await store.variable(name).query()));
+}
+
+export function propose(options: StoreOptions, name: string, value: string): Promise<0 | 1> {
+  return withStore(options, async (store) => show(options, await store.variable(name).propose(value)));
+}
+
+export function set(options: VarOptions, name: string, value: string): Promise<0 | 1> {
+  return withStore(options, async (store) => {
+    const variable = store.variable(name);
+    if (options.absent === true) return done(options, await variable.compareAndSet(undefined, value));
+    await variable.set(value);
+    return done(options, true);
+  });
+}
+
+export function compareAndSet(
+  options: VarOptions,
+  name: string,
+  expected: string,
+  value: string,
+): Promise<0 | 1> {
+  return withStore(options, async (store) =>
+    done(options, await store.variable(name).compareAndSet(expected, value)),
+  );
+}
+
+function done({ json }: VarOptions, isSet: boolean): 0 | 1 {
+  if (isSet) return tell(json, 0, {});
+  return tell(json, 1, { verdict: 'other value' }, 'it has another value or none, and stays as it is');
+}
+
+function show({ json }: StoreOptions, value: string | undefined): 0 | 1 {
+  if (value === undefined) return tell(json, 1, { verdict: 'no value' }, 'it has no value yet');
+  return tell(json, 0, { value }, value);
+}

@@ -1,4 +1,0 @@
-import { serveJobs } from '@synod/tla/node';
-import { type CheckJob, type CheckWord, checkModel, type Result } from './check-model.js';
-
-serveJobs<CheckJob, Result, CheckWord>(checkModel);

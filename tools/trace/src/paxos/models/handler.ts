@@ -1,0 +1,34 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { constantTexts, isTranscribed, type Project } from '@synod/models/internal';
+import { thousands } from '@synod/tla';
+import { colours } from '../../terminal/display.js';
+import { tell } from '../../terminal/json-frame.js';
+import { plainTable } from '../../terminal/table.js';
+
+/** `synod models`: what models there are, and what TLC must find for each. */
+export async function modelsCommand(
+  project: Project,
+  options: { readonly json?: boolean; readonly color: boolean },
+): Promise<number> {
+  const rows = await Promise.all(
+    project.models.map(async (entry) => {
+      const exported = existsSync(join(project.traces, entry.name, 'manifest.json'));
+      const constants = await constantTexts(project, entry);
+      return { ...entry, transcribed: isTranscribed(entry), exported, constants };
+    }),
+  );
+  const heads = ['model', 'of', 'states', 'generated', 'depth', 'export', 'constants'];
+  const cells = rows.map((row) => [
+    row.name,
+    row.module,
+    thousands(row.distinct),
+    thousands(row.generated),
+    `${row.depth}`,
+    row.explored ? 'none' : row.exported ? 'committed' : 'live',
+    Object.entries(row.constants)
+      .map(([name, value]) => `${name} = ${value}`)
+      .join('; '),
+  ]);
+  return tell(options.json, 0, { models: rows }, plainTable(heads, cells, colours(options.color)));
+}

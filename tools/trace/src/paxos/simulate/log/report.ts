@@ -1,0 +1,127 @@
+import type { LogRun, LogSchedule } from '@synod/simulator';
+import { thousands } from '@synod/tla';
+import { type Colours, fitted } from '../../../terminal/display.js';
+import { framed } from '../../../terminal/json-frame.js';
+import type { ShrunkRun } from '../batch.js';
+import type { SimulateOptions } from '../options.js';
+import { printReplay, shrunkText, verdicts, violationLines } from '../replay-report.js';
+import { countedFaults, faultNamesText, stoppedText, tableText, timeText } from '../report.js';
+import type { Simulated } from '../seeds.js';
+import { judgeLog, type LogPlan, type LogTally, refusedText } from './batch.js';
+
+/** A run that failed, made as short as it can be, and saved. */
+export interface LogFailure extends ShrunkRun<LogRun> {
+  readonly file: string;
+}
+
+/** The result of simulating. */
+interface SimulatedLogs extends Simulated<LogTally> {
+  readonly plan: LogPlan;
+  readonly failure: LogFailure | undefined;
+}
+
+/** @returns the exit code */
+export function printLogs(
+  result: SimulatedLogs,
+  options: Pick<SimulateOptions, 'json'>,
+  paint: Colours,
+): 0 | 1 | 2 {
+  const { outcome, failure } = result;
+  const exitCode = failure !== undefined ? 1 : outcome.stopped ? 2 : 0;
+  console.log(options.json === true ? jsonText(result, exitCode) : plainText(result, paint));
+  return exitCode;
+}
+
+function plainText(result: SimulatedLogs, paint: Colours): string {
+  const { plan, outcome, failure, seeds } = result;
+  const ending = failure === undefined ? verdictText(paint) : `\n${failureText(failure, plan, paint)}`;
+  return [
+    tallyText(plan, outcome.tally),
+    timeText(result),
+    outcome.stopped ? stoppedText(outcome.tally, seeds, paint) : ending,
+  ].join('\n');
+}
+
+function tallyText(plan: LogPlan, tally: LogTally): string {
+  const { runs, moves, events, commands, snapshots, installed, ballots, highest, answers, faults } = tally;
+  const nodes = `${thousands(runs)} of ${plan.cluster.acceptors.length} nodes that keep a log`;
+  const { executed, unknown, none } = answers;
+  const told = `${thousands(executed)} executed, ${thousands(answers['not-executed'])} not executed`;
+  return tableText([
+    ['runs', `${nodes}; faults: ${faultNamesText(plan)}`],
+    ['moves', thousands(moves)],
+    ['events', `${thousands(events)}, each run checked against ReplicatedLog`],
+    [
+      'log',
+      `${thousands(commands)} commands; ${thousands(snapshots)} snapshots, ${thousands(installed)} taken over`,
+    ],
+    ['clients', `${told}, ${thousands(unknown)} unknown, ${thousands(none)} whose node crashed`],
+    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} begun, the highest ${thousands(highest)}`],
+    ['faults', countedFaults(faults)],
+  ]);
+}
+
+function verdictText(paint: Colours): string {
+  return fitted(
+    `${paint.green('conforms')}: every run is a behaviour of ReplicatedLog; all nodes executed one log, and clients were told the truth.`,
+  );
+}
+
+function failureText(shrunk: LogFailure, plan: LogPlan, paint: Colours): string {
+  const { seed, failure, run, file } = shrunk;
+  const nodes = plan.cluster.acceptors.length;
+  const options = `${nodes === 3 ? '' : ` --nodes ${nodes}`}${faultNamesText(plan) === 'all' ? '' : ` --faults ${plan.faults.join(',') || 'none'}`}`;
+  const again = `To make the whole run again: synod simulate --log --seeds ${seed}${options}`;
+  const lines = outcomeLines(run, paint);
+  if (failure === 'progress') return [paint.bold(`seed ${seed} fails.`), ...lines, '', again].join('\n');
+  return [
+    shrunkText(shrunk, lines, paint),
+    '',
+    `The schedule is in ${file}. To run it again: synod simulate --log --replay ${file}`,
+    again,
+  ].join('\n');
+}
+
+function outcomeLines(run: LogRun, paint: Colours): readonly string[] {
+  const { refused } = judgeLog(run);
+  return [...violationLines(run.violations, paint), ...(refused === undefined ? [] : refusedText(refused))];
+}
+
+/** Prints what comes of a saved schedule. */
+export function printLogReplay(
+  schedule: LogSchedule,
+  run: LogRun,
+  options: Pick<SimulateOptions, 'json' | 'color'>,
+): 0 | 1 {
+  const { failure, refused } = judgeLog(run);
+  const { log, answers, violations } = run;
+  return printReplay(schedule, run, options, {
+    failure,
+    json: { log, answers, violations, refused },
+    lines: (paint) => outcomeLines(run, paint),
+    specification: 'ReplicatedLog',
+  });
+}
+
+function jsonText(
+  { seeds, plan, outcome, seconds, workers, failure }: SimulatedLogs,
+  exitCode: 0 | 1 | 2,
+): string {
+  const { cluster, faults } = plan;
+  return framed(exitCode, {
+    verdict: verdicts[exitCode],
+    spec: 'ReplicatedLog',
+    seeds,
+    cluster,
+    faults,
+    tally: outcome.tally,
+    failure: failure && failureJson(failure),
+    seconds,
+    workers,
+  });
+}
+
+function failureJson({ seed, failure, moves, replays, file, run }: LogFailure): object {
+  const { schedule, violations } = run;
+  return { seed, failure, moves, replays, file, schedule, violations, refused: judgeLog(run).refused };
+}

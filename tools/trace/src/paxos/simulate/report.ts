@@ -1,0 +1,182 @@
+import type { CoverageReport, TraceReport } from '@synod/conformance';
+import { divergenceText } from '@synod/conformance/text';
+import type { Cluster } from '@synod/roles';
+import { allFaults, type FaultName, type Run, scheduleText } from '@synod/simulator';
+import { thousands } from '@synod/tla';
+import { percentText } from '../../checker/coverage/summary.js';
+import { type Colours, fitted } from '../../terminal/display.js';
+import { framed } from '../../terminal/json-frame.js';
+import { type Failure, saveSchedule, type Tally } from './batch.js';
+import type { Plan, Seeds, SimulateOptions } from './options.js';
+import { shrunkText, verdicts, violationLines } from './replay-report.js';
+import type { Simulated } from './seeds.js';
+
+/** The result of simulating. */
+interface Result extends Simulated {
+  readonly plan: Plan;
+  readonly failure: Failure | undefined;
+  readonly coverage: CoverageReport | undefined;
+  /** A sentence for each threshold that was not reached. */
+  readonly missed: readonly string[];
+}
+
+/** Prints what simulating came to, and saves the schedule of a run that failed. */
+export function printOutcome(result: Result, options: SimulateOptions, colours: Colours): 0 | 1 | 2 {
+  const { failure } = result;
+  const file =
+    failure === undefined ? undefined : (options.save ?? `simulate-${failure.seed}.schedule.ndjson`);
+  if (failure !== undefined && file !== undefined) saveSchedule(scheduleText(failure.schedule), file);
+  const print = options.json === true ? jsonText : plainText;
+  console.log(print(result, file, colours));
+  return exitCodeOf(result);
+}
+
+function exitCodeOf({ failure, outcome, missed }: Result): 0 | 1 | 2 {
+  if (failure !== undefined || missed.length > 0) return 1;
+  return outcome.stopped ? 2 : 0;
+}
+
+function plainText(result: Result, file: string | undefined, colours: Colours): string {
+  const { plan, outcome, coverage, failure } = result;
+  return [
+    tallyText(plan, outcome.tally),
+    ...(coverage === undefined ? [] : [coverageText(coverage)]),
+    timeText(result),
+    ...(failure === undefined || file === undefined
+      ? [verdictText(result, colours)]
+      : [
+          '',
+          shrunkText(failure, outcomeLines(failure.run, failure.report, colours), colours),
+          '',
+          againText(plan, file),
+        ]),
+  ].join('\n');
+}
+
+export function timeText({
+  seconds,
+  workers,
+  outcome: { tally },
+}: Simulated<{ readonly runs: number }>): string {
+  const rate = thousands(Math.round(tally.runs / Math.max(seconds, 0.001)));
+  const threads = `${workers} ${workers === 1 ? 'thread' : 'threads'}`;
+  return `${'time'.padEnd(9)}${seconds.toFixed(1)} s with ${threads}, ${rate} runs a second`;
+}
+
+function verdictText({ plan, outcome, seeds }: Result, colours: Colours): string {
+  if (outcome.stopped) return stoppedText(outcome.tally, seeds, colours);
+  const what = plan.observe === 'all' ? 'every run maps to a behaviour' : 'every run is a behaviour';
+  return fitted(
+    `${colours.green('conforms')}: ${what} of ${plan.model ?? 'Paxos'}; nobody learned two values, or one that nobody proposed.`,
+  );
+}
+
+export function stoppedText({ runs }: { readonly runs: number }, seeds: Seeds, colours: Colours): string {
+  const all = thousands(seeds.to - seeds.from + 1);
+  return `${colours.yellow('stopped')}: ${thousands(runs)} of ${all} runs were made, and none failed.`;
+}
+
+function againText({ model, observe }: Plan, file: string): string {
+  const more = `${model === undefined ? '' : ` --model ${model}`}${observe === 'all' ? ' --mapping' : ''}`;
+  return `The schedule is in ${file}. To run it again: synod simulate --replay ${file}${more}`;
+}
+
+function jsonText(result: Result, file: string | undefined): string {
+  const { seeds, plan, outcome, seconds, workers, failure, coverage } = result;
+  const { cluster, faults, observe, model = null } = plan;
+  return framed(exitCodeOf(result), {
+    verdict: verdicts[exitCodeOf(result)],
+    seeds,
+    cluster,
+    faults,
+    observe,
+    model,
+    tally: outcome.tally,
+    coverage: coverage && { states: coverage.states, steps: coverage.steps },
+    failure: failure && { ...failure, run: undefined, file, violations: failure.run.violations },
+    seconds,
+    workers,
+  });
+}
+
+/** The names of faults, for one and for several. */
+const faultTexts: Readonly<Record<FaultName, readonly [one: string, several: string]>> = {
+  loss: ['message lost', 'messages lost'],
+  duplication: ['message doubled', 'messages doubled'],
+  delay: ['message late', 'messages late'],
+  reordering: ['message overtaken', 'messages overtaken'],
+  partition: ['message stopped by a partition', 'messages stopped by partitions'],
+  'one-way': ['message stopped by a one-way partition', 'messages stopped by one-way partitions'],
+  crash: ['crash', 'crashes'],
+  torn: ['torn write', 'torn writes'],
+  'slow-disk': ['slow write', 'slow writes'],
+  'failed-sync': ['sync that failed', 'syncs that failed'],
+  skew: ['timer that went wrong', 'timers that went wrong'],
+  'lost-ledger': ['ledger lost', 'ledgers lost'],
+};
+
+/** The runs in figures: a line each for what they were made of, and what happened in them. */
+function tallyText(plan: Plan, tally: Tally): string {
+  const { runs, moves, events, learned, ballots, highest, faults } = tally;
+  return tableText([
+    ['runs', `${thousands(runs)} of ${clusterText(plan.cluster)}; faults: ${faultNamesText(plan)}`],
+    ['moves', thousands(moves)],
+    ['events', `${thousands(events)}, each run checked against ${plan.model ?? 'Paxos in TypeScript'}`],
+    ['learned', `in ${thousands(learned)} runs somebody knows what was chosen`],
+    ['ballots', ballots === 0 ? 'none' : `${thousands(ballots)} begun, the highest ${thousands(highest)}`],
+    ['faults', countedFaults(faults)],
+  ]);
+}
+
+export function tableText(lines: readonly (readonly [name: string, text: string])[]): string {
+  return fitted(lines.map(([name, text]) => `${name.padEnd(9)}${text}`).join('\n'));
+}
+
+export function faultNamesText({ faults }: Pick<Plan, 'faults'>): string {
+  return faults.length === allFaults.size ? 'all' : faults.join(', ') || 'none';
+}
+
+/** A line for each, those that were most often first. */
+export function countedFaults(faults: Tally['faults']): string {
+  const counts = (Object.entries(faults) as [FaultName, number][]).toSorted(
+    ([, one], [, other]) => other - one,
+  );
+  const width = thousands(counts[0]?.[1] ?? 0).length;
+  return (
+    counts
+      .map(([name, count]) => `${thousands(count).padStart(width)} ${faultTexts[name][count === 1 ? 0 : 1]}`)
+      .join(`\n${' '.repeat(9)}`) || 'none'
+  );
+}
+
+function clusterText({ acceptors, proposers, learners, quorums, learning }: Cluster): string {
+  const own = proposers.every((node) => acceptors.includes(node));
+  const nodes = own
+    ? `${acceptors.length} nodes`
+    : `${acceptors.length} acceptors, ${proposers.length} proposers, ${learners.length} learners`;
+  const kind = quorums.type === 'explicit' ? `${quorums.quorums.length} quorums` : quorums.type;
+  return `${nodes}; quorums: ${kind}; learning: ${learning.type}`;
+}
+
+function share(count: CoverageReport['states']): string {
+  return `${thousands(count.taken)} of ${thousands(count.total)} (${percentText(count)} %)`;
+}
+
+/** Describes the part of the model's graph that the runs exercise. */
+function coverageText({ against, states, steps }: CoverageReport): string {
+  return tableText([['coverage', `of ${against}: ${share(states)} states, ${share(steps)} steps`]]);
+}
+
+/** Describes the rules that a run has broken, and the divergence of its trace. */
+export function outcomeLines(
+  { violations }: Pick<Run, 'violations'>,
+  report: TraceReport | undefined,
+  colours: Colours,
+): readonly string[] {
+  const divergence = report === undefined ? undefined : divergenceText(report, colours);
+  return [
+    ...violationLines(violations, colours),
+    ...(divergence === undefined ? [] : [divergence]),
+    ...(report?.verdict === 'could not tell' ? [`could not tell: ${report.reason ?? ''}`] : []),
+  ];
+}
