@@ -44,7 +44,7 @@ const rows = (seed) => {
     ],
     [
       'TLC and the engines',
-      `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run tools/trace/test/engines-agree`,
+      `SYNOD_AGREE=1000 SYNOD_AGREE_SEED=${seed} npx vitest run tools/trace/test/checker/engines-agree`,
     ],
     ['explore MCPaxosFive', `${synod} explore MCPaxosFive`],
     ['explore MCPaxosLarge', `${synod} explore MCPaxosLarge`],

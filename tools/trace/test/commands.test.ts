@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../src/cluster/local/ports.js';
 import { program } from '../src/program.js';
-import { expectChecked } from './checked.js';
-import { start, threeNodes } from './nodes.js';
+import { start, threeNodes } from './cluster/nodes.js';
+import { expectChecked } from './paxos/checked.js';
 import { type RunOptions, synod } from './synod.js';
 
 const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-commands-'));

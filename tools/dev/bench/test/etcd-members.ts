@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { type Started, start } from '../../../trace/test/nodes.js';
+import { type Started, start } from '../../../trace/test/cluster/nodes.js';
 import { freePorts } from '../src/log/contestant.js';
 import { findGo } from '../src/log/go-program.js';
 import { makeCertificates } from '../src/services/services-command.js';

@@ -40,7 +40,7 @@ function put(file: string, text: string): void {
   writeFileSync(join(repository, file), text);
 }
 
-// The verdicts on both logs are tested where the package is installed: tools/trace/test/installed.long.test.ts.
+// The verdicts on both logs are tested where the package is installed: tools/trace/test/docs/installed.long.test.ts.
 it('writes a program with its log, and a mistake that the log then shows', async () => {
   expect(initCommand('synod', repository)).toBe(0);
   const log = read('synod/trace.ndjson');

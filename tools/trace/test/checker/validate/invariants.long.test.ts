@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest';
+import {
+  emptyObjectCases,
+  shelfConfig,
+  shelfModule,
+} from '../../../../../packages/checker/conformance/test/shelf.js';
+import {
+  invariantCases,
+  tillConfig,
+  tillModule,
+} from '../../../../../packages/checker/conformance/test/till.js';
+import { reportsSchema } from '../validate-output/report-schema.js';
+import { bench, slow } from './bench.js';
+
+const { write, read, validate } = bench();
+write('Till.tla', tillModule);
+write('Till.cfg', tillConfig);
+write('Shelf.tla', shelfModule);
+write('Shelf.cfg', shelfConfig);
+
+const till = { trace: 1, spec: 'Till', init: { cash: 2 } };
+const writeTrace = (name: string, lines: readonly object[]): string =>
+  write(
+    name,
+    lines.map((line) => JSON.stringify(line)),
+  );
+const overdrawn = writeTrace('run.ndjson', [till, { action: 'Pay', params: [3] }]);
+
+async function byTlc(args: readonly string[]): Promise<ReturnType<typeof reportsSchema.parse>['executions']> {
+  const { stdout } = await validate([...args, '--engine', 'tlc', '--json']);
+  return reportsSchema.parse(JSON.parse(stdout)).executions;
+}
+
+it('reports a violation at its line, in text, annotations and JUnit', slow, async () => {
+  const args = [overdrawn, '--spec', 'Till.tla', '--invariants', '--junit', 'report.xml'];
+  const { status, stdout, stderr } = await validate(args, { env: { GITHUB_ACTIONS: 'true' } });
+  expect(stdout).toMatch(/^run\.ndjson:2: invariant NeverNegative is violated/);
+  expect(stderr).toMatch(/^::error file=.*run\.ndjson,line=2,/);
+  expect(read('report.xml')).toContain('<failure message="run.ndjson:2: invariant NeverNegative');
+  expect(status).toBe(1);
+});
+
+it('stops following at a violation', slow, async () => {
+  expect((await validate([overdrawn, '--spec', 'Till.tla', '--invariants', '--follow'])).status).toBe(1);
+});
+
+it('evaluates invariants with TLC', slow, async () => {
+  const files = invariantCases.map(({ header, events }, i) =>
+    writeTrace(`till${i}.ndjson`, [{ ...till, ...header }, ...events]),
+  );
+  const broken = writeTrace('broken.ndjson', [
+    { ...till, init: { cash: 10 } },
+    { action: 'Pay', params: [1] },
+  ]);
+  const reports = await byTlc([...files, broken, '--spec', 'Till.tla', '--invariants']);
+  expect(reports.map(({ verdict, reason = '' }) => [verdict, reason])).toEqual([
+    ...invariantCases.map(({ verdict, says = '' }): readonly unknown[] => [
+      verdict,
+      expect.stringContaining(says),
+    ]),
+    ['could not tell', expect.stringContaining('the invariants could not be checked')],
+  ]);
+});
+
+it('honours midRun with TLC', slow, async () => {
+  const rejected = { action: 'Pay', params: [1], state: { cash: 2 } };
+  const late = writeTrace('late.ndjson', [{ ...till, meta: { midRun: true } }, rejected]);
+  const reports = await byTlc([late, writeTrace('whole.ndjson', [till, rejected]), '--spec', 'Till.tla']);
+  expect(reports.map(({ verdict }) => verdict)).toEqual(['could not tell', 'diverges']);
+});
+
+it('compares {} with TLC', { timeout: 180_000 }, async () => {
+  const files = emptyObjectCases.map(({ header, events }, i) =>
+    writeTrace(`shelf${i}.ndjson`, [{ trace: 1, spec: 'Shelf', ...header }, ...events]),
+  );
+  const reports = await byTlc([...files, '--spec', 'Shelf.tla']);
+  const found = reports.map(({ verdict, warnings }) => [
+    verdict,
+    warnings[0]?.replace(/^[^:]*/, 'run').split(': {} ')[0],
+  ]);
+  expect(found).toEqual(emptyObjectCases.map(({ verdict, warning }) => [verdict, warning]));
+});

@@ -1,0 +1,121 @@
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { onTestFinished } from 'vitest';
+import { encodeFrame } from '../../../../packages/cluster/runtime/src/transport/wire/codec.js';
+import { encodeData } from '../../../../packages/cluster/services/src/data.js';
+import {
+  encodeServiceRequest,
+  type ServiceRequest,
+} from '../../../../packages/cluster/services/src/server/service-wire.js';
+import { freePorts } from '../../src/cluster/local/ports.js';
+import { main } from '../synod.js';
+
+/** A `synod serve` process that is killed if it exceeds a memory cap. */
+export interface CappedMember {
+  readonly child: ChildProcessWithoutNullStreams;
+  readonly config: string;
+  readonly address: string;
+  readonly ports: Readonly<Record<'native' | 'metrics' | 'etcd', number>>;
+  /** Rejects as soon as the process ends, so that a test does not wait for a dead member. */
+  survives<T>(work: Promise<T>): Promise<T>;
+  /** Returns the value of a metric. @param labels the start of its labels, such as `port="native"` */
+  metric(name: string, labels?: string): Promise<number>;
+}
+
+export interface CappedOptions {
+  readonly descriptors?: number;
+  /** Whether the member belongs to a cluster whose other members never start. */
+  readonly lacksQuorum?: boolean;
+  readonly settings?: object;
+  /** Called before the process has written anything. */
+  readonly onSpawn?: (child: ChildProcessWithoutNullStreams) => void;
+}
+
+const capMegabytes = 1000;
+
+export async function cappedMember(options: CappedOptions = {}): Promise<CappedMember> {
+  const folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-capped-'));
+  const [native = 0, metrics = 0, etcd = 0, absent = 0] = await freePorts(4);
+  const at = (port: number): string => `127.0.0.1:${port}`;
+  const members = { a1: at(native), ...(options.lacksQuorum === true && { a2: at(absent) }) };
+  const config = join(folder, 'synod.json');
+  const fields = {
+    cluster: 'shop',
+    members,
+    data: 'a1',
+    http: at(metrics),
+    etcd: at(etcd),
+    ...options.settings,
+  };
+  writeFileSync(config, JSON.stringify(fields));
+  const limit = options.descriptors === undefined ? '' : `ulimit -n ${options.descriptors};`;
+  const command = [process.execPath, main, 'serve', '--config', config, '--id', 'a1'];
+  const child = spawn('sh', ['-c', `${limit} exec "$@"`, 'sh', ...command]);
+  let reason = '';
+  child.stderr.on('data', (text: Buffer) => {
+    reason = `${reason}${String(text)}`.slice(-1000);
+  });
+  options.onSpawn?.(child);
+  const sampler = setInterval(() => {
+    const [, kilobytes] = /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8')) ?? [];
+    if (!(Number(kilobytes) > capMegabytes * 1024)) return;
+    reason = `it exceeded ${capMegabytes} MB`;
+    child.kill('SIGKILL');
+  }, 50);
+  const exited = once(child, 'exit').finally(() => clearInterval(sampler));
+  onTestFinished(async () => {
+    child.kill('SIGKILL');
+    await exited;
+    rmSync(folder, { recursive: true });
+  });
+  const survives = <T>(work: Promise<T>): Promise<T> =>
+    Promise.race([work, exited.then(() => Promise.reject(new Error(`the member ended: ${reason}`)))]);
+  const metricsText = async (): Promise<string> => (await fetch(`http://${at(metrics)}/metrics`)).text();
+  // This metric appears when the member serves clients.
+  while (!(await metricsText().catch(() => '')).includes('synod_state_keys')) await survives(delay(20));
+  return {
+    child,
+    config,
+    address: at(native),
+    ports: { native, metrics, etcd },
+    survives,
+    async metric(name, labels = '') {
+      const line = (await metricsText()).split('\n').find((each) => each.startsWith(`${name}{${labels}`));
+      return Number(line?.split(' ').at(-1));
+    },
+  };
+}
+
+/** Opens a connection that is closed at the end of the test. It reads nothing unless the caller does. */
+export async function openSocket(port: number): Promise<Socket> {
+  const socket = connect(port, '127.0.0.1').on('error', () => {});
+  onTestFinished(() => void socket.destroy());
+  await once(socket, 'connect');
+  return socket;
+}
+
+/** Opens a native connection that reads nothing, but keeps sending signs of life. */
+export async function carelessClient(port: number): Promise<Socket> {
+  const socket = await openSocket(port);
+  socket.write(encodeFrame({ type: 'hello', as: 'client', version: 1 }));
+  const timer = setInterval(() => socket.write(encodeFrame({ type: 'pong' })), 500);
+  return socket.once('close', () => clearInterval(timer));
+}
+
+/** Resolves when the operating system has taken the bytes, or the connection is closed. */
+export function write(socket: Socket, bytes: Uint8Array): Promise<void> {
+  return new Promise((resolve) => void socket.write(bytes, () => resolve()));
+}
+
+/** Encodes a request `count` times, each with an id of its own. */
+export function requestFrames(count: number, type: ServiceRequest['type'], question: unknown): Buffer {
+  const body = question instanceof Uint8Array ? question : encodeData(question);
+  const frame = (_: unknown, id: number): Buffer =>
+    encodeFrame({ type: 'bytes', bytes: encodeServiceRequest({ type, id, body }) });
+  return Buffer.concat(Array.from({ length: count }, frame));
+}

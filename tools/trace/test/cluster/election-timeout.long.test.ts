@@ -1,0 +1,55 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { askMembers, type ServiceStatus } from '@synod/services';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../src/cluster/local/ports.js';
+import { run, start } from './nodes.js';
+
+it('keeps a paused leader if the election timeout is long', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-election-'));
+  const ids = ['a1', 'a2', 'a3'];
+  const addresses = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
+  const members = Object.fromEntries(ids.map((id, at) => [id, addresses[at]]));
+  const servers = ids.map((id, at) => {
+    const config = join(folder, `${id}.json`);
+    const ports = { http: addresses[3 + at], etcd: addresses[6 + at] };
+    const timing = { heartbeatIntervalMs: 100, electionTimeoutMs: 500 };
+    writeFileSync(config, JSON.stringify({ cluster: 'shop', members, data: id, ...ports, ...timing }));
+    return start(['serve', '--config', config, '--id', id, '--election-timeout', '40000']);
+  });
+  onTestFinished(async () => {
+    for (const { child } of servers) child.kill('SIGKILL');
+    await Promise.all(servers.map(({ ended }) => ended));
+    rmSync(folder, { recursive: true });
+  });
+  const leader = (): Promise<ServiceStatus> =>
+    vi.waitFor(
+      async () => {
+        const reports = await askMembers(addresses.slice(0, 3), { timeout: 5000 });
+        expect(reports.map(({ problem }) => problem)).toEqual([undefined, undefined, undefined]);
+        const status = reports.find((report) => report.status?.role === 'leading')?.status;
+        if (status === undefined) throw new Error('no leader');
+        return status;
+      },
+      { timeout: 100_000, interval: 100 },
+    );
+
+  const { member, ballot, ...status } = await leader();
+  expect(status).toMatchObject({ heartbeatIntervalMs: 100, electionTimeoutMs: 40_000 });
+  const paused = servers[ids.indexOf(member)]?.child;
+  paused?.kill('SIGSTOP');
+  await delay(1500);
+  paused?.kill('SIGCONT');
+  expect(await leader()).toMatchObject({ member, ballot });
+  const lease = await fetch(`http://${addresses[6]}/v3/lease/grant`, { method: 'POST', body: '{"TTL":1}' });
+  expect(await lease.json()).toMatchObject({ TTL: '60' });
+}, 240_000);
+
+it('exits if --dev is given an election timeout that is out of range', async () => {
+  expect(await run('serve', '--dev', '--election-timeout', '5')).toMatchObject({
+    status: 2,
+    stderr: expect.stringContaining('electionTimeoutMs must be a whole number from 250'),
+  });
+});

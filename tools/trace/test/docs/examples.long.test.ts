@@ -1,0 +1,81 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { joinTraces, judgeTrace, type Model, openSpecification, readExecution } from '@synod/conformance';
+import { divergenceText, noColours } from '@synod/conformance/text';
+import { buildSync } from 'esbuild';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { root } from '../synod.js';
+
+// The README's own commands are run by pages.test.ts, and the example copied elsewhere by installed.long.test.ts.
+describe('two-phase commit as processes', () => {
+  const example = join(root, 'examples/two-phase-commit');
+  const place = mkdtempSync(join(tmpdir(), 'synod-processes-'));
+  const program = join(place, 'run.mjs');
+  const out = join(place, 'traces');
+  let model: Model;
+
+  beforeAll(async () => {
+    // Each of its processes starts in a tenth of the time that tsx takes.
+    buildSync({
+      entryPoints: [join(example, 'src/run.ts')],
+      outfile: program,
+      bundle: true,
+      format: 'esm',
+      platform: 'node',
+    });
+    model = await openSpecification({
+      graph: join(example, 'export'),
+      spec: join(example, 'TwoPhase.tla'),
+      cfg: join(example, 'MCTwoPhase.cfg'),
+    });
+  });
+  afterAll(() => rmSync(place, { recursive: true }));
+
+  const run = (...args: readonly string[]) => {
+    const command = [program, '--out', out, ...args];
+    const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+    return { status, stderr };
+  };
+
+  /** The verdict on the logs of the last run, taken as one execution. */
+  async function judged(): Promise<string> {
+    const files = readdirSync(out);
+    const parts = files.map((file) =>
+      readExecution({ chunks: [readFileSync(join(out, file), 'utf8')], file, part: true }),
+    );
+    const { report } = judgeTrace(joinTraces(await Promise.all(parts)), model, files);
+    return divergenceText(report, noColours) ?? report.verdict;
+  }
+
+  it.each([
+    ['one unable', ['--unable', 'p2']],
+    ['none able', ['--unable', 'p1', '--unable', 'p2', '--unable', 'p3']],
+  ])('conforms, %s', async (_, options) => {
+    expect(run(...options)).toEqual({ status: 0, stderr: '' });
+    expect(readdirSync(out)).toHaveLength(4);
+    expect(await judged()).toBe('conforms');
+  });
+
+  it.each([
+    ['hasty-coordinator', [], 'Decide(commit)', 'false: d = "commit" => yes = Participant '],
+    [
+      'deaf-coordinator',
+      ['--unable', 'p2'],
+      'CountYes(p2)',
+      'false: [type |-> "yes", from |-> p] \\in mail ',
+    ],
+  ])('is caught as a %s', async (mistake, options, step, conjunct) => {
+    expect(run('--broken', mistake, ...options)).toEqual({ status: 0, stderr: '' });
+    const text = await judged();
+    expect(text).toContain(step);
+    expect(text).toContain(conjunct);
+  });
+
+  it('says in one line how it is run', () => {
+    const { status, stderr } = run('--broken', 'everything');
+    expect(stderr).toMatch(/^usage: run\.ts [^\n]*\n$/);
+    expect(status).toBe(2);
+  });
+});

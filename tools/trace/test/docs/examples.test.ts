@@ -1,0 +1,49 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Model, openSpecification } from '@synod/conformance/vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runInOneProcess } from '../../../../examples/two-phase-commit/src/in-one-process.ts';
+import { broken, rules } from '../../../../examples/two-phase-commit/src/protocol.ts';
+import { root } from '../synod.js';
+
+// Their programs as processes, their READMEs and what they are when copied: examples.long.test.ts and pages.test.ts.
+describe('two-phase commit in one process', () => {
+  const example = join(root, 'examples/two-phase-commit');
+  const out = mkdtempSync(join(tmpdir(), 'synod-two-phase-'));
+  const participants = ['p1', 'p2', 'p3'];
+  let model: Model;
+
+  beforeAll(async () => {
+    model = await openSpecification({
+      graph: join(example, 'export'),
+      spec: join(example, 'TwoPhase.tla'),
+      cfg: join(example, 'MCTwoPhase.cfg'),
+    });
+  });
+  afterAll(() => rmSync(out, { recursive: true }));
+
+  const ran = (seed: number, unable: readonly string[], followed = rules): string => {
+    runInOneProcess({ participants, unable, rules: followed, seed, out });
+    return readFileSync(join(out, 'all.ndjson'), 'utf8');
+  };
+
+  it('conforms in whatever order messages arrive, whoever is unable', () => {
+    const runs = Array.from({ length: 16 }, (_, seed) =>
+      ran(
+        seed,
+        participants.filter((_name, index) => (seed >> index) & 1),
+      ),
+    );
+    expect(new Set(runs).size).toBeGreaterThan(8);
+    for (const run of runs) expect(run).toConformTo(model);
+  });
+
+  it.each([
+    ['hasty-coordinator', [], 'false: d = "commit" => yes = Participant '],
+    ['deaf-coordinator', ['p2'], 'false: [type |-> "yes", from |-> p] \\in mail '],
+    ['impatient-participant', [], 'false: [type |-> "decision", is |-> d] \\in mail '],
+  ])('is caught as a %s', (mistake, unable, conjunct) => {
+    expect(() => expect(ran(1, unable, broken[mistake])).toConformTo(model)).toThrow(conjunct);
+  });
+});

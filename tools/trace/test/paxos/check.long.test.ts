@@ -1,0 +1,210 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { type Run, synod, synodWith, withFolder, withProject } from '../synod.js';
+import { expectChecked } from './checked.js';
+
+const slow = { timeout: 120_000 };
+
+describe('synod check', () => {
+  // The others are in commands.test.ts.
+  it('finds that the largest committed models conform, and says what was compared', {
+    timeout: 600_000,
+  }, async () => {
+    await expectChecked('large');
+  });
+
+  it('gives programs the same as JSON', slow, async () => {
+    const { status, stdout } = await synod(['check', 'MCPaxosOne', '--json']);
+    expect(status).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject({
+      exitCode: 0,
+      models: [
+        { model: 'MCPaxosOne', verdict: 'conforms', states: 25, steps: 81, depth: 9, divergences: [] },
+      ],
+    });
+  });
+});
+
+describe('what is known from an earlier run', () => {
+  const notice =
+    'synod: 1 export and 1 specification not read again, unchanged since an earlier check; --fresh reads everything\n';
+
+  it('is taken over, and nothing else is said of the model than before', slow, async () => {
+    await withFolder(async (cache) => {
+      const env = { SYNOD_CACHE: cache };
+      const rows = async (args: readonly string[], stderr: string): Promise<string> => {
+        const run = await synod(['check', 'MCReplicatedLogBehind', ...args], { env });
+        expect([run.status, run.stderr]).toEqual([0, stderr]);
+        return run.stdout.replaceAll(/ +(?:time|\d+\.\d s) /g, ' T ');
+      };
+      const first = await rows([], '');
+      expect(await rows([], notice)).toBe(first);
+      expect(await rows(['--fresh'], '')).toBe(first);
+    });
+  });
+
+  it('is not taken over from an export that has changed since', slow, async () => {
+    await withFolder(async (cache) => {
+      await withProject(async (project) => {
+        const check = (): Promise<Run> =>
+          synod(['--project', project, 'check', 'MCReplicatedLogBehind'], { env: { SYNOD_CACHE: cache } });
+        expect((await check()).status).toBe(0);
+        const file = join(project, 'traces/tlc/MCReplicatedLogBehind/states.txt.gz');
+        const bytes = readFileSync(file);
+        bytes[bytes.length - 5] = (bytes.at(-5) as number) ^ 1;
+        writeFileSync(file, bytes);
+        const { status, stderr } = await check();
+        expect(status).toBe(2);
+        expect(stderr).toContain('states.txt');
+      });
+    });
+  });
+});
+
+describe('a guard that is too strong', () => {
+  const change = {
+    package: 'paxos',
+    file: 'Phase2b.js',
+    from: 'm.bal >= at(s.maxBal, a)',
+    to: 'm.bal > at(s.maxBal, a)',
+  };
+
+  it('is told with the shortest path, the state, both sides and the conjunct in the code', slow, async () => {
+    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosTiny']);
+    expect(status).toBe(1);
+    expect(stdout.split('\n\n')[0]?.replace(/at \S*?(packages\/\S+)$/, 'at $1')).toBe(
+      `MCPaxosTiny: TLC and the compiled text take the step Phase2b(a1), and the code does not (1,008 such steps of Phase2b)
+  after 4 steps:
+    1. Phase1a(0)
+    2. Phase1b(a1)
+    3. Phase1b(a2)
+    4. Phase2a(0, v1)
+  in the state
+    /\\ maxBal = (a1 :> 0 @@ a2 :> 0 @@ a3 :> -1)
+    /\\ maxVBal = (a1 :> -1 @@ a2 :> -1 @@ a3 :> -1)
+    /\\ maxVal = (a1 :> None @@ a2 :> None @@ a3 :> None)
+    /\\ msgs = {[acc |-> a1, bal |-> 0, mbal |-> -1, mval |-> None, type |-> "1b"],
+               [acc |-> a2, bal |-> 0, mbal |-> -1, mval |-> None, type |-> "1b"],
+               [bal |-> 0, type |-> "1a"],
+               [bal |-> 0, type |-> "2a", val |-> v1]}
+  TLC:      Phase2b(a1) leads to
+    /\\ maxVBal' = (a1 :> 0 @@ a2 :> -1 @@ a3 :> -1)
+    /\\ maxVal' = (a1 :> v1 @@ a2 :> None @@ a3 :> None)
+    /\\ msgs' = msgs \\cup {[acc |-> a1, bal |-> 0, type |-> "2b", val |-> v1]}
+  the text: the same as TLC
+  the code: Phase2b(a1) is not possible
+  decided by: m.bal >= maxBal[a]  at packages/paxos/src/Phase2b.ts:11`,
+    );
+  });
+
+  it('is a failure in the JUnit report and in the JSON', slow, async () => {
+    const report = join(mkdtempSync(join(tmpdir(), 'synod-test-')), 'report.xml');
+    const { status, stdout } = await synodWith(change, ['check', 'MCPaxosOne', '--json', '--junit', report]);
+    expect(status).toBe(1);
+    const xml = readFileSync(report, 'utf8');
+    rmSync(dirname(report), { recursive: true });
+    expect(xml).toMatch(/<testsuite name="synod check" tests="1" failures="1" errors="0"/);
+    expect(xml).toMatch(/m\.bal &gt;= maxBal\[a\]/);
+    expect(JSON.parse(stdout)).toMatchObject({
+      exitCode: 1,
+      models: [
+        {
+          verdict: 'diverges',
+          divergences: [{ type: 'step', onlyIn: 'expected', label: 'Phase2b(a1)', decides: [{ line: 11 }] }],
+        },
+      ],
+    });
+  });
+});
+
+describe('other mistakes', () => {
+  it.each([
+    {
+      what: 'a guard that is too weak, by the conjunct of the specification that is false',
+      change: { package: 'paxos', file: 'Phase1b.js', from: 'm.bal > at(', to: 'm.bal >= at(' },
+      model: 'MCPaxosOne',
+      says: [
+        /the code takes the step Phase1b\(a1\), and TLC and the compiled text do not/,
+        /decided by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
+      ],
+    },
+    {
+      what: 'an effect that is forgotten, by the conjunct that assigns the variable',
+      change: { package: 'paxos', file: 'Phase2b.js', from: 'except(s.maxVBal, a, m.bal)', to: 's.maxVBal' },
+      model: 'MCPaxosOne',
+      says: [/decided by: maxVBal' = \[maxVBal EXCEPT !\[a\] = m\.bal\] .*Paxos\.tla:\d+/],
+    },
+    {
+      what: 'an operator of another value, with the arguments for which it differs',
+      change: {
+        package: 'voting',
+        file: 'safety.js',
+        from: 'at(s.maxBal, a) > b',
+        to: 'at(s.maxBal, a) >= b',
+      },
+      model: 'MCVoting',
+      says: [
+        /CannotVoteAt has another value in the code than in TLC and the compiled text/,
+        /for the arguments: a1, 0/,
+      ],
+    },
+    {
+      what: 'a broken initial state',
+      change: {
+        package: 'paxos',
+        file: 'Init.js',
+        from: 'functionOn(k.Acceptor, () => -1)',
+        to: 'functionOn(k.Acceptor, () => 0)',
+      },
+      model: 'MCPaxosOne',
+      says: [
+        /TLC and the compiled text have an initial state that the code lacks/,
+        /the code has an initial state that TLC and the compiled text lack/,
+      ],
+    },
+  ])('are told: $what', slow, async ({ change, model, says }) => {
+    const { status, stdout, stderr } = await synodWith(change, ['check', model]);
+    expect(status, stderr).toBe(1);
+    for (const text of says) expect(stdout).toMatch(text);
+  });
+});
+
+describe('two against one', () => {
+  it.each([
+    {
+      what: 'a compiler that reads a comparison otherwise',
+      change: {
+        package: 'conformance',
+        file: 'transcription/open-sides.js',
+        from: 'compileModel({ modules,',
+        to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
+      },
+      says: [
+        /the compiled text takes the step Phase1b\(a1\), and TLC and the code do not/,
+        /the text: Phase1b\(a1\) leads to/,
+        /the code: the same as TLC/,
+        /TLC and the code agree, so the compiler seems to misread the module/,
+        /decided by: m\.bal > maxBal\[a\] .*Paxos\.tla:\d+/,
+      ],
+    },
+    {
+      what: 'compiled operators of other values',
+      change: {
+        package: 'conformance',
+        file: 'operators/compiled-column.js',
+        from: 'meaning(number) === true ? 1 : 0',
+        to: 'meaning(number) === true ? 0 : 1',
+      },
+      says: [
+        /V!ChosenAt has another value in the compiled text than in TLC and the code/,
+        /TLC and the code agree, so the compiler/,
+      ],
+    },
+  ])('$what stands alone, and that is said', slow, async ({ change, says }) => {
+    const { status, stdout, stderr } = await synodWith(change, ['check', 'MCPaxosOne']);
+    expect(status, stderr).toBe(1);
+    for (const text of says) expect(stdout).toMatch(text);
+  });
+});

@@ -1,0 +1,44 @@
+import { expect } from 'vitest';
+import { synod } from '../synod.js';
+
+/** The table that `synod check` prints, a row for each committed model: its columns apart by ` | `, and without times. */
+export const checkedTable: readonly string[] = [
+  'model | states | steps | operators | refinement steps | invariants | time | verdict',
+  'MCConsensus | 4 | 3 | 2 in 8 values | none above | 2 | T | conforms',
+  'MCVoting | 6,752 | 26,904 | 19 in 567,168 values | C 26,904 | 7 | T | conforms',
+  'MCPaxosOne | 25 | 81 | 22 in 725 values | V 81, V!C 81 | 2 | T | conforms',
+  'MCPaxosTiny | 3,921 | 22,994 | 22 in 247,023 values | V 22,994, V!C 22,994 | 2 | T | conforms',
+  'MCVotingAll | 110,592 | 0 | 19 in 6,635,520 values | C 0 | 5 | T | conforms',
+  'MCVotingInductive | 2,771 | 10,329 | 19 in 166,260 values | C 10,329 | 7 | T | conforms',
+  'MCLog | 7 | 10 | 1 in 7 values | none above | 1 | T | conforms',
+  'MCMultiPaxosOne | 377 | 1,790 | 20 in 11,687 values | V(1) 1,790, L 1,790 | 2 | T | conforms',
+  'MCReplicatedLogAlone | 325 | 1,479 | 22 in 12,675 values | V(1) 1,479, V(2) 1,479, L 1,479, E 1,479, M 1,479 | 2 | T | conforms',
+  'MCReplicatedLogBehind | 532 | 3,128 | 22 in 14,896 values | V(1) 3,128, V(2) 3,128, L 3,128, E 3,128, M 3,128 | 2 | T | conforms',
+  'MCMultiPaxosLeader | 673 | 3,880 | 22 in 28,939 values | V(1) 3,880, V(2) 3,880, L 3,880, MultiPaxos 3,880 | 2 | T | conforms',
+  'MCMultiPaxos | 3,913 | 24,846 | 20 in 121,303 values | V(1) 24,846, V(2) 24,846, L 24,846 | 2 | T | conforms',
+  'MCReplicatedLog | 6,099 | 41,613 | 22 in 237,861 values | V(1) 41,613, V(2) 41,613, L 41,613, E 41,613, M 41,613 | 2 | T | conforms',
+];
+
+/** These three take most of the time: `npm test` leaves them to `npm run test:all`. */
+const large: ReadonlySet<string> = new Set(['MCVoting', 'MCVotingAll', 'MCReplicatedLog']);
+
+/** Has `synod check` look at the large models, or at all others: they conform, and it says what was compared. */
+export async function expectChecked(which: 'large' | 'others'): Promise<void> {
+  const nameOf = (row: string): string => row.slice(0, row.indexOf(' '));
+  const [head, ...all] = checkedTable;
+  const rows = all.filter((row) => large.has(nameOf(row)) === (which === 'large'));
+  const { status, stdout } = await synod(['check', ...rows.map(nameOf)]);
+  expect(status, stdout).toBe(0);
+  expect(rowsOf(stdout)).toEqual([head, ...rows]);
+  expect(stdout).toContain(`\n\n${rows.length} models conform: `);
+}
+
+/** The rows of a printed table, in the form of those above. What is said below the table is left out. */
+export function rowsOf(printed: string): readonly string[] {
+  const [table = ''] = printed.split('\n\n');
+  return table
+    .replaceAll(/ {2,}/g, ' | ')
+    .replaceAll(/\d+\.\d s/g, 'T')
+    .trimEnd()
+    .split('\n');
+}
