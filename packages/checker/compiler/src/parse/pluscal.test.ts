@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { changedSince } from './pluscal.js';
 
-const cases = new URL('../../../../../tools/trace/test/cases/', import.meta.url);
+const cases = new URL('../../test/pluscal/', import.meta.url);
 
 /** A module as the translator of TLC 2.18 has written it, after a change of it. */
 function changed(file: string, from = '', to = ''): string | undefined {
@@ -11,7 +11,7 @@ function changed(file: string, from = '', to = ''): string | undefined {
   return changedSince({ name: 'Changed', lines: text.replace(from, to).split('\n') });
 }
 
-const [mail, recursion] = ['pcal-queue/Mail.tla', 'pcal-recursion/Fact.tla'];
+const [mail, recursion] = ['Mail.tla', 'Fact.tla'];
 
 describe('an algorithm of PlusCal', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Run, synod } from '../../../trace/test/synod.js';
+import { type Run, synod } from '../../synod.js';
 
 const mutants = (...args: string[]): Promise<Run> => synod(['mutants', ...args]);
 

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import {
+  constructs,
+  folder,
+  moduleOf,
+  type Outcome,
+  writtenOutcomes,
+} from '../../../../packages/checker/compiler/test/constructs.js';
 import { synod } from '../../../../tools/trace/test/synod.js';
-import { constructs, folder, moduleOf, type Outcome, writtenOutcomes } from './constructs.js';
 
 /** Models that neither TLC nor synod takes, and what the refusal must name. */
 const refused: Readonly<Record<string, unknown>> = {

@@ -8,11 +8,11 @@ import {
   runProtocolMutants,
 } from '@synod/mutants';
 import { describe, expect, it } from 'vitest';
-import { type Run, synod } from '../../../trace/test/synod.js';
+import { type Run, synod } from '../../synod.js';
 
 // The command line is built before any test is run.
-const host = new URL('../../../trace/dist/selfcheck/mutants/protocol-host.js', import.meta.url).href;
-const project = fileURLToPath(new URL('../../../..', import.meta.url));
+const host = new URL('../../../dist/selfcheck/mutants/protocol-host.js', import.meta.url).href;
+const project = fileURLToPath(new URL('../../../../..', import.meta.url));
 
 const command = (...args: string[]): Promise<Run> => synod(['mutants', '--protocol', ...args]);
 
@@ -122,7 +122,7 @@ describe('synod mutants --protocol', { timeout: 120_000 }, () => {
   });
 
   it('has a page that says what it lists', () => {
-    const page = readFileSync(new URL('../../../../docs/protocol-mutants.md', import.meta.url), 'utf8');
+    const page = readFileSync(new URL('../../../../../docs/protocol-mutants.md', import.meta.url), 'utf8');
     expect(page).toBe(protocolMarkdown());
   });
 });

@@ -10,8 +10,8 @@ import {
 import { beforeAll, describe, expect, it } from 'vitest';
 
 // The command line has the models; it is built before any test is run.
-const host = new URL('../../../trace/dist/selfcheck/mutants/host.js', import.meta.url).href;
-const project = new URL('../../../..', import.meta.url).pathname;
+const host = new URL('../../../dist/selfcheck/mutants/host.js', import.meta.url).href;
+const project = new URL('../../../../..', import.meta.url).pathname;
 const all = await catalogue();
 
 function mutant(id: string): Mutant {
