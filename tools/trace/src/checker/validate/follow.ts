@@ -9,6 +9,7 @@ import {
   type Trace,
   type TraceEvent,
   type TraceHeader,
+  tail,
   withoutViolations,
 } from '@synod/conformance/internal';
 import { visible } from '@synod/conformance/text';
@@ -19,7 +20,6 @@ import { chooser, type Target } from './choose-target.js';
 import type { ValidateOptions } from './command.js';
 import { searchOptions, streamWith } from './executions.js';
 import { printReports } from './print-reports.js';
-import { tail } from './tail-log.js';
 
 /**
  * `synod validate TRACE --follow`: judges a log while it is written, until it diverges, the time is over or the program

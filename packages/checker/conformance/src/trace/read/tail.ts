@@ -2,9 +2,9 @@ import { type BigIntStats, fstatSync, readdirSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { rotation } from '@synod/conformance/internal';
 import { InputError, whyUnreadable } from '@synod/tla';
 import { utf8Bytes } from '@synod/tla/node';
+import { rotation } from './lines.js';
 
 /** Callbacks of {@link tail}. */
 export interface TailListener {

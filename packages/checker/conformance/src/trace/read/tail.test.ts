@@ -10,9 +10,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rotation, streamTrace } from '@synod/conformance/internal';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { tail } from './tail-log.js';
+import { rotation } from './lines.js';
+import { streamTrace } from './stream-trace.js';
+import { tail } from './tail.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-tail-'));
 const file = join(folder, 'log');
