@@ -29,7 +29,7 @@ export interface Api {
   readonly types: Readonly<Record<string, Shape>>;
 }
 
-export const isUnion = (shape: Shape): shape is readonly Shape[] => Array.isArray(shape);
+const isUnion = (shape: Shape): shape is readonly Shape[] => Array.isArray(shape);
 
 /** The members of a union, or the type itself, with references resolved. */
 export function alternatives(api: Api, shape: Shape): readonly (string | ObjectShape)[] {
