@@ -1,35 +1,45 @@
 import type { LogInput, LogStep, Replica } from '@synod/replica';
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
-import { type Cost, costOfCommand, costOfValue, messageTime, type ValueRun } from './simulated-cost.js';
+import {
+  type Cost,
+  costOfCommand,
+  costOfValue,
+  messageDelayMs,
+  type ValueScenario,
+} from './simulated-cost.js';
 import { deployed, deployedLog, type LogProtocol, type Protocol } from './simulation/deployed-protocols.js';
-import { randomFrom } from './simulation/seeded-random.js';
-import { refuseUnknown } from './simulator-errors.js';
+import { seededRandom } from './simulation/seeded-random.js';
+import { validateOptions } from './simulator-errors.js';
 
-/** An optimisation of Paxos, with what it costs to agree without and with it. */
+/** A Paxos optimisation, and the cost of consensus without and with it. */
 export interface Saving {
   readonly optimisation: string;
-  /** Where both were measured. */
+  /** The scenario in which both costs were measured. */
   readonly situation: string;
   readonly without: Cost;
   readonly with: Cost;
 }
 
 export interface SavingsOptions {
-  /** The number of runs of what depends on chance, each with a seed of its own. */
+  /** The number of seeds over which randomized scenarios are averaged. */
   readonly runs: number;
 }
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const [first, second] = ['n1', 'n2'];
 const cluster = clusterOf(nodes);
-/** The commands of a log, over which phase 1 is spread. */
+/** The number of commands over which phase 1 is amortized. */
 const commands = 10;
 
-/** Measures in simulated clusters of five nodes what each optimisation of Paxos saves. */
+/**
+ * Measures the messages and message delays that each Paxos optimisation saves in a simulated five-node cluster.
+ *
+ * @throws RangeError for an unknown option
+ */
 export function savings(options: SavingsOptions): readonly Saving[] {
   const { runs } = options;
-  refuseUnknown(options, { runs: true } satisfies Record<keyof SavingsOptions, true>, 'savings');
-  return [distinguishedProposer(runs), refusals(), phase1Once(), votesToAll(), smallerQuorums()];
+  validateOptions(options, { runs: true } satisfies Record<keyof SavingsOptions, true>, 'savings');
+  return [distinguishedProposer(runs), rejections(), phase1Once(), votesToAll(), smallerQuorums()];
 }
 
 function distinguishedProposer(runs: number): Saving {
@@ -43,32 +53,32 @@ function distinguishedProposer(runs: number): Saving {
   };
 }
 
-/** A client for each node. The first comes at once, the others by chance while its ballot lasts. */
-function clients(seed: number, nodeOf: (node: NodeId) => NodeId): ValueRun['moves'] {
-  const random = randomFrom(seed);
+/** One client per node. The first proposes at time 0, and the others at random times during its ballot. */
+function clients(seed: number, nodeOf: (node: NodeId) => NodeId): ValueScenario['moves'] {
+  const random = seededRandom(seed);
   const start = random.below(nodes.length);
-  return nodes.map((node, at) => ({
-    time: at === start ? 0 : random.below(4 * messageTime),
+  return nodes.map((node, i) => ({
+    time: i === start ? 0 : random.below(4 * messageDelayMs),
     move: { move: 'propose', node: nodeOf(node), value: `value of ${node}` },
   }));
 }
 
-/** The average cost of some runs, to three decimals. */
+/** The mean cost over seeds 1..runs, rounded to three decimals. */
 function average(runs: number, cost: (seed: number) => Cost): Cost {
-  const costs = Array.from({ length: runs }, (_, at) => cost(at + 1));
-  const mean = (of: keyof Cost): number => {
-    const sum = costs.reduce((total, one) => total + one[of], 0);
+  const costs = Array.from({ length: runs }, (_, i) => cost(i + 1));
+  const mean = (field: keyof Cost): number => {
+    const sum = costs.reduce((total, sample) => total + sample[field], 0);
     return Math.round((1000 * sum) / runs) / 1000;
   };
   return { messages: mean('messages'), delays: mean('delays') };
 }
 
-function refusals(): Saving {
-  // The first node does not hear of the second one's ballot, which is higher than its own will be.
-  const moves: ValueRun['moves'] = [
-    { time: -2.5 * messageTime, move: { move: 'propose', node: second, value: 'lost' } },
-    { time: -2 * messageTime, move: { move: 'lose', from: second, to: first, type: '1a' } },
-    { time: -messageTime, move: { move: 'crash', node: second } },
+function rejections(): Saving {
+  // The first node misses the second node's ballot, which is higher than its own will be.
+  const moves: ValueScenario['moves'] = [
+    { time: -2.5 * messageDelayMs, move: { move: 'propose', node: second, value: 'lost' } },
+    { time: -2 * messageDelayMs, move: { move: 'lose', from: second, to: first, type: '1a' } },
+    { time: -messageDelayMs, move: { move: 'crash', node: second } },
     { time: 0, move: { move: 'propose', node: first, value: 'new' } },
   ];
   return {
@@ -101,7 +111,7 @@ function votesToAll(): Saving {
   };
 }
 
-/** The first two nodes are near each other. The other three are far away. */
+/** The first two nodes are close to each other, and the other three are far away. */
 const isNear = (node: NodeId): boolean => node === first || node === second;
 const distance = (from: NodeId, to: NodeId): number => (isNear(from) === isNear(to) ? 1 : 3);
 
@@ -114,26 +124,29 @@ function smallerQuorums(): Saving {
   };
 }
 
-/** The cost of a command if so many promises and so many votes are enough. The leader asks for no more votes than that. */
+/**
+ * The cost of a command with the given phase 1 and phase 2 quorum sizes. The leader is thrifty: it sends each 2a to one
+ * quorum only.
+ */
 function costWithQuorums(promises: number, votes: number): Cost {
-  const open = openFlexible(setsOf(promises, nodes), setsOf(votes, nodes));
+  const open = openFlexible(combinations(promises, nodes), combinations(votes, nodes));
   const protocol = logWithPhase1('once', open);
   return costOfCommand({ cluster, protocol, limits: { spare: 0 }, distance }, commands);
 }
 
-/** All sets of so many nodes. */
-function setsOf(size: number, among: readonly NodeId[]): readonly (readonly NodeId[])[] {
-  const [one, ...others] = among;
+/** All subsets of the given size. */
+function combinations(size: number, candidates: readonly NodeId[]): readonly (readonly NodeId[])[] {
+  const [head, ...others] = candidates;
   if (size === 0) return [[]];
-  if (one === undefined) return [];
-  return [...setsOf(size - 1, others).map((set) => [one, ...set]), ...setsOf(size, others)];
+  if (head === undefined) return [];
+  return [...combinations(size - 1, others).map((set) => [head, ...set]), ...combinations(size, others)];
 }
 
-/** Acceptors that say nothing to a proposer whose ballot they refuse. */
+/** Acceptors that ignore a stale ballot instead of rejecting it. */
 const silentAcceptors: Protocol = {
   ...deployed,
-  node(id, of) {
-    const role = deployed.node(id, of);
+  node(id, field) {
+    const role = deployed.node(id, field);
     return {
       ...role,
       step(state, input) {
@@ -147,14 +160,14 @@ const silentAcceptors: Protocol = {
   },
 };
 
-/** When a leader goes through phase 1: once, or again for each command. */
+/** How often a leader runs phase 1: once, or for every command. */
 type Phase1 = 'once' | 'each time';
 
 const paxosTypes = new Set(['1a', '1b', '2a', '2b']);
 
 /**
- * A log whose leader begins when its first client comes. Its members send only the messages of Paxos: signs of life, and
- * what brings up those that are behind, cost the same whatever is proposed.
+ * A log whose leader starts phase 1 on its first client request. Only Paxos messages are sent, because the cost of
+ * heartbeats and catch-up does not depend on the commands.
  */
 function logWithPhase1(
   when: Phase1,
@@ -165,18 +178,25 @@ function logWithPhase1(
     openReplica(options, recovered) {
       const { replica, start } = openReplica(options, recovered);
       const step = (...inputs: readonly LogInput[]): LogStep => {
-        const begins = inputs.some(({ type }) => type === 'propose') ? begin(options.id, replica, when) : [];
-        const { atOnce, ...rest } = replica.step(...begins, ...inputs);
-        const said = atOnce.filter((effect) => effect.type !== 'send' || paxosTypes.has(effect.message.type));
-        return { ...rest, atOnce: said };
+        const startInputs = inputs.some(({ type }) => type === 'propose')
+          ? startBallot(options.id, replica, when)
+          : [];
+        const { atOnce, ...rest } = replica.step(...startInputs, ...inputs);
+        const paxosEffects = atOnce.filter(
+          (effect) => effect.type !== 'send' || paxosTypes.has(effect.message.type),
+        );
+        return { ...rest, atOnce: paxosEffects };
       };
       return { replica: withStep(replica, step), start };
     },
   };
 }
 
-/** The input that makes a member begin a ballot. One that leads takes it only from the leader: from itself. */
-function begin(id: NodeId, { status }: Replica, when: Phase1): readonly LogInput[] {
+/**
+ * The input that makes a replica start a ballot. If there is a leader, it must be a leadership transfer, here from the
+ * leader to itself.
+ */
+function startBallot(id: NodeId, { status }: Replica, when: Phase1): readonly LogInput[] {
   if (status.leader === undefined) return [{ type: 'lead' }];
   return when === 'once'
     ? []
@@ -184,26 +204,26 @@ function begin(id: NodeId, { status }: Replica, when: Phase1): readonly LogInput
 }
 
 /**
- * Members that count promises by one family of quorums and votes by another, as FlexiblePaxos.tla does. A member has
- * one family; here it finds in it the one for what it is about to count.
+ * Replicas with separate phase 1 and phase 2 quorums, as in FlexiblePaxos.tla. A replica has only one quorum system, so
+ * this swaps it according to the messages in each step.
  */
 function openFlexible(
   promises: readonly (readonly NodeId[])[],
   votes: readonly (readonly NodeId[])[],
 ): LogProtocol['openReplica'] {
   return (options, recovered) => {
-    let counted = promises;
+    let activeQuorums = promises;
     const quorums = {
       type: 'explicit',
       get quorums() {
-        return counted;
+        return activeQuorums;
       },
     } as const;
     const flexible = { ...options.cluster, quorums };
     const { replica, start } = deployedLog.openReplica({ ...options, cluster: flexible }, recovered);
     const step = (...inputs: readonly LogInput[]): LogStep => {
       const isVote = inputs.some((input) => input.type === 'message' && input.message.type === '2b');
-      counted = isVote ? votes : promises;
+      activeQuorums = isVote ? votes : promises;
       return replica.step(...inputs);
     };
     return { replica: withStep(replica, step), start };

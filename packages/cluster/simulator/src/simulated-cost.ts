@@ -2,62 +2,66 @@ import type { ReplicaLimits } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import { openLogWorld } from './log/log-world.js';
 import { type Move, nameOf } from './paxos/paxos-run.js';
-import { hookedWorld } from './paxos/paxos-world.js';
-import { allKnow } from './paxos/simulate-paxos.js';
-import { Agenda } from './simulation/agenda.js';
+import { openWorldWithHooks } from './paxos/paxos-world.js';
+import { allLearned } from './paxos/simulate-paxos.js';
+import { EventQueue } from './simulation/agenda.js';
 import { deployed, type LogProtocol, type Protocol } from './simulation/deployed-protocols.js';
-import { drawChance, randomFrom } from './simulation/seeded-random.js';
+import { drawChance, seededRandom } from './simulation/seeded-random.js';
 
-/** The cost of having a value chosen, or a command executed. */
+/** The cost of choosing a value or executing a command. */
 export interface Cost {
-  /** The messages that one node sent to another. */
+  /** The number of messages between different nodes. */
   readonly messages: number;
-  /** The time that it took, as a multiple of the time that a message takes. */
+  /** The latency, in message delays. */
   readonly delays: number;
 }
 
-/** The simulated time that a message takes, in milliseconds. The timers of the nodes are in milliseconds, too. */
-export const messageTime = 10;
+/** The simulated one-way message delay. */
+export const messageDelayMs = 10;
 
-/** A simulated time in which nothing goes wrong, and disks write at once. */
+/** A simulated clock and event loop, without faults or disk latency. */
 class Timeline {
   now = 0;
-  private readonly agenda = new Agenda<() => void>();
+  private readonly queue = new EventQueue<() => void>();
 
   at(time: number, event: () => void): void {
-    this.agenda.add(time, event);
+    this.queue.add(time, event);
   }
 
-  /** Goes on to the next event. @throws Error if there is none */
+  /**
+   * Runs the next event.
+   *
+   * @throws Error if there is none
+   */
   next(): void {
-    const due = this.agenda.take();
-    if (due === undefined) throw new Error('nothing is left to happen, and the run is not at its end');
-    this.now = due.time;
-    due.what();
+    const event = this.queue.take();
+    if (event === undefined) throw new Error('nothing is left to happen, and the run is not at its end');
+    this.now = event.time;
+    event.event();
   }
 }
 
-export interface ValueRun {
+export interface ValueScenario {
   readonly cluster: Cluster;
   readonly protocol?: Protocol | undefined;
-  /** Everything that clients and machines do, at its time. Only what comes from the time 0 on is counted. */
+  /** The scripted moves and their times. Moves before time 0 are setup, and are not measured. */
   readonly moves: readonly { readonly time: number; readonly move: Move }[];
 }
 
-/** The cost until every learner that is up knows the chosen value, from the time 0 on. */
-export function costOfValue({ cluster, protocol = deployed, moves }: ValueRun, seed: number): Cost {
+/** Measures the cost from time 0 until every running learner has learned the chosen value. */
+export function costOfValue({ cluster, protocol = deployed, moves }: ValueScenario, seed: number): Cost {
   const timeline = new Timeline();
-  const random = randomFrom(seed);
+  const random = seededRandom(seed);
   let messages = 0;
-  const world = hookedWorld(
+  const world = openWorldWithHooks(
     cluster,
     { protocol },
     {
-      sent(flight) {
-        const isOwn = flight.from === flight.to;
-        if (!isOwn && timeline.now >= 0) messages += 1;
-        timeline.at(timeline.now + (isOwn ? 0 : messageTime), () => {
-          const name = nameOf(flight);
+      sent(packet) {
+        const isLoopback = packet.from === packet.to;
+        if (!isLoopback && timeline.now >= 0) messages += 1;
+        timeline.at(timeline.now + (isLoopback ? 0 : messageDelayMs), () => {
+          const name = nameOf(packet);
           const chance = drawChance(random);
           if (!world.apply({ move: 'deliver', ...name, chance })) world.apply({ move: 'lose', ...name });
         });
@@ -72,28 +76,28 @@ export function costOfValue({ cluster, protocol = deployed, moves }: ValueRun, s
     },
   );
   for (const { time, move } of moves) timeline.at(time, () => world.apply(move));
-  while (!allKnow(world)) timeline.next();
-  const delays = timeline.now / messageTime;
-  // What is on its way still has its answers.
+  while (!allLearned(world)) timeline.next();
+  const delays = timeline.now / messageDelayMs;
+  // Drain the network, so that the responses to in-flight messages are counted too.
   while (world.messages.length > 0) timeline.next();
-  refuseViolations(world.violations);
+  assertNoViolations(world.violations);
   return { messages, delays };
 }
 
-interface LogCommands {
+interface LogScenario {
   readonly cluster: Cluster;
   readonly protocol: LogProtocol;
   readonly limits?: Partial<ReplicaLimits> | undefined;
-  /** How many times as long as others a message between two nodes takes. */
+  /** The delay between two nodes, as a multiple of the base message delay. */
   readonly distance?: ((from: NodeId, to: NodeId) => number) | undefined;
 }
 
 /**
- * The cost of a command, until its client has the answer: the average of some that a client of the leader proposes,
- * each when it has the answer to the one before.
+ * Measures the mean cost of a command up to its response, for one client that submits commands to the leader
+ * sequentially.
  */
 export function costOfCommand(
-  { cluster, protocol, limits, distance = () => 1 }: LogCommands,
+  { cluster, protocol, limits, distance = () => 1 }: LogScenario,
   commands: number,
 ): Cost {
   const timeline = new Timeline();
@@ -101,10 +105,10 @@ export function costOfCommand(
   const world = openLogWorld(cluster, {
     protocol,
     limits,
-    onSent(flight) {
+    onSent(packet) {
       messages += 1;
-      timeline.at(timeline.now + messageTime * distance(flight.from, flight.to), () => {
-        world.apply({ move: 'deliver', ...world.network.nameOf(flight) });
+      timeline.at(timeline.now + messageDelayMs * distance(packet.from, packet.to), () => {
+        world.apply({ move: 'deliver', ...world.network.nameOf(packet) });
       });
     },
     onWrote: (node) => timeline.at(timeline.now, () => world.apply({ move: 'sync', node })),
@@ -114,13 +118,13 @@ export function costOfCommand(
     world.apply({ move: 'propose', node: leader, commands: [`command ${command}`] });
     while (world.journal.answers.executed < command) timeline.next();
   }
-  const delays = timeline.now / messageTime;
+  const delays = timeline.now / messageDelayMs;
   while (world.network.flights.length > 0) timeline.next();
-  refuseViolations(world.journal.violations);
+  assertNoViolations(world.journal.violations);
   return { messages: messages / commands, delays: delays / commands };
 }
 
-/** The figures of a run that breaks a rule would be those of something else than Paxos. */
-function refuseViolations([violation]: readonly { readonly message: string }[]): void {
+/** Measurements from a run with a violation would not be measurements of Paxos. */
+function assertNoViolations([violation]: readonly { readonly message: string }[]): void {
   if (violation !== undefined) throw new Error(`a run that was measured is wrong: ${violation.message}`);
 }

@@ -1,11 +1,11 @@
 import { unknownName } from '@synod/options';
 
-/** A schedule cannot be read. The message is one line: it says what is wrong, where, and what is expected. */
+/** An invalid schedule file. The one-line message says what is wrong, where, and what was expected. */
 export class ScheduleError extends Error {
   override readonly name = 'ScheduleError';
-  /** A code for programs: `empty`, `json`, `version`, `field`, `cluster`, `limit`. */
+  /** One of `empty`, `json`, `version`, `field`, `cluster`, `limit` and `log`. */
   readonly code: string;
-  /** The number of the line, from 1 on, if the problem is in one. */
+  /** The line number, from 1, if the error is in a specific line. */
   readonly line: number | undefined;
 
   constructor(code: string, message: string, line?: number) {
@@ -15,8 +15,8 @@ export class ScheduleError extends Error {
   }
 }
 
-/** @throws RangeError if there is an option that nobody reads */
-export function refuseUnknown(given: object | undefined, known: object, of: string): void {
-  const problem = unknownName(given, known, of);
+/** @throws RangeError if `options` has a key that is not in `known` */
+export function validateOptions(options: object | undefined, known: object, functionName: string): void {
+  const problem = unknownName(options, known, functionName);
   if (problem !== undefined) throw new RangeError(problem);
 }

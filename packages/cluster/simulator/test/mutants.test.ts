@@ -12,8 +12,8 @@ import {
 } from '../src/index.js';
 import { run } from './support.js';
 
-/** The deployed protocol with a mistake in a role. */
-function wrong(change: (role: Role<NodeState>, id: string) => Partial<Role<NodeState>>): Protocol {
+/** The production protocol with a seeded bug in a role. */
+function withBug(change: (role: Role<NodeState>, id: string) => Partial<Role<NodeState>>): Protocol {
   return {
     ...deployed,
     node(id, cluster) {
@@ -47,7 +47,7 @@ const mutants: readonly { name: string; finds: Violation['type']; moves: number;
     name: 'a promise that is forgotten on restart',
     finds: 'durability',
     moves: 6,
-    protocol: wrong((role) => ({
+    protocol: withBug((role) => ({
       restore: (state, record) => (record.type === 'promise' ? state : role.restore(state, record)),
     })),
   },
@@ -55,10 +55,10 @@ const mutants: readonly { name: string; finds: Violation['type']; moves: number;
     name: 'a vote below a promise',
     finds: 'refinement',
     moves: 17,
-    protocol: wrong((role, id) => ({ step: (state, input) => voteBelow(id, role, state, input) })),
+    protocol: withBug((role, id) => ({ step: (state, input) => voteBelow(id, role, state, input) })),
   },
   {
-    name: 'an answer before the disk has what it says',
+    name: 'a response that is sent before its record is durable',
     finds: 'durability',
     moves: 5,
     protocol: {
@@ -70,10 +70,10 @@ const mutants: readonly { name: string; finds: Violation['type']; moves: number;
     },
   },
   {
-    name: 'a learner that believes one vote',
+    name: 'a learner that treats one vote as a quorum',
     finds: 'refinement',
     moves: 11,
-    protocol: wrong((role) => ({
+    protocol: withBug((role) => ({
       step(state, input) {
         if (input.type !== 'message' || input.message.type !== '2b') return role.step(state, input);
         const { bal, val } = input.message;
@@ -87,25 +87,25 @@ describe.each(mutants)('$name', ({ protocol, finds, moves }) => {
   const fails = ({ violations }: Run): boolean => violations.some(({ type }) => type === finds);
   const failing = (): Run => {
     for (let seed = 0; seed < 500; seed += 1) {
-      const one = run(seed, { protocol });
-      if (fails(one)) return one;
+      const candidate = run(seed, { protocol });
+      if (fails(candidate)) return candidate;
     }
     throw new Error('it was not found in 500 seeds');
   };
 
-  it(`is found, and shrunk to ${moves} moves, of which none can be left out`, () => {
+  it(`is detected, and shrinks to a 1-minimal run of at most ${moves} moves`, () => {
     const shrunk = shrinkSchedule(failing(), fails, { protocol });
-    const { cluster, moves: left } = shrunk.schedule;
-    expect(left.length).toBeLessThanOrEqual(moves);
+    const { cluster, moves: remaining } = shrunk.schedule;
+    expect(remaining.length).toBeLessThanOrEqual(moves);
     expect(fails(shrunk.run)).toBe(true);
-    for (const at of left.keys()) {
-      expect(fails(replay({ cluster, moves: left.toSpliced(at, 1) }, { protocol }))).toBe(false);
+    for (const i of remaining.keys()) {
+      expect(fails(replay({ cluster, moves: remaining.toSpliced(i, 1) }, { protocol }))).toBe(false);
     }
-    expect(left.some((move) => 'chance' in move || 'kept' in move)).toBe(false);
+    expect(remaining.some((move) => 'chance' in move || 'kept' in move)).toBe(false);
     expect(shrinkSchedule(failing(), fails, { protocol })).toEqual(shrunk);
   });
 
-  it('fails again when its schedule was saved and read', () => {
+  it('reproduces from a saved schedule', () => {
     const { schedule, run: first } = shrinkSchedule(failing(), fails, { protocol });
     const read = readSchedule(scheduleText(schedule));
     expect(read).toEqual(schedule);
@@ -113,7 +113,7 @@ describe.each(mutants)('$name', ({ protocol, finds, moves }) => {
     expect(replay(read).violations).toEqual([]);
   });
 
-  it('is left as it is where no replay is allowed', () => {
+  it('is not shrunk if the replay limit is 0', () => {
     const found = failing();
     expect(shrinkSchedule(found, fails, { protocol, replays: 0 })).toEqual({
       schedule: found.schedule,

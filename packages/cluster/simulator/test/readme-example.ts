@@ -13,12 +13,12 @@ import {
 
 const options = { cluster: clusterOf(['a1', 'a2', 'a3']), values: ['A', 'B'], faults: allFaults };
 
-/** One run. It is the same on every machine. */
+/** One deterministic run. */
 const run = simulate(17, options);
 export const learned: readonly string[] = run.learned.map(({ val }) => val);
 export const trace: readonly string[] = traceOf(run);
 
-/** A protocol whose acceptors forget their promises when they start again. */
+/** A seeded bug: acceptors lose their promises on restart. */
 const forgetful: Protocol = {
   ...deployed,
   node(id, cluster) {
@@ -27,12 +27,14 @@ const forgetful: Protocol = {
   },
 };
 
-/** Finds the first seed that shows the mistake, shrinks its schedule, saves it, and replays it. */
-export function findMistake(): string {
+/** Finds the first seed that exposes the bug, then shrinks, saves and replays its schedule. */
+export function findBug(): string {
   for (let seed = 0; seed < 1000; seed += 1) {
     const failing = simulate(seed, { ...options, protocol: forgetful });
     if (failing.violations.length === 0) continue;
-    const { schedule } = shrinkSchedule(failing, (one) => one.violations.length > 0, { protocol: forgetful });
+    const { schedule } = shrinkSchedule(failing, (candidate) => candidate.violations.length > 0, {
+      protocol: forgetful,
+    });
     const file = scheduleText(schedule);
     const [violation] = replay(readSchedule(file), { protocol: forgetful }).violations;
     return `${schedule.moves.length} moves: ${violation?.message}`;

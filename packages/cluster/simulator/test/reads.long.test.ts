@@ -8,14 +8,14 @@ const root = resolve(import.meta.dirname, '../../../..');
 const acceptors = ['a1', 'a2'];
 const bounds = { acceptors, quorums: [acceptors], lastBallot: 1, lastSlot: 1, noop: 'noop' };
 
-it('the members of a log take the steps of Reads.tla, and refuse all others', async () => {
+it('the replicas take the enabled steps of Reads.tla and reject the disabled ones', async () => {
   const model = await openSpecification({ graph: resolve(root, 'traces/tlc/MCReads') });
   const { behaviours } = generateBehaviours(model.graph(), { cover: 'steps' });
   const taken = new Set<string>();
   const { failure, refusals } = await driveBehaviours(model, readAdapter(bounds, openReplica), behaviours, {
     onStep: (from, { label, to }) => void taken.add(`${from} ${to} ${label.key}`),
   });
-  // The last of these steps is wrong.
+  // On failure, this shows the steps that lead to it.
   expect([...(failure?.labels ?? []), failure?.message]).toEqual([undefined]);
   expect(taken.size).toBe(model.graph().targets.length);
   expect(refusals).toBeGreaterThan(1000);

@@ -16,8 +16,8 @@ import { conforms, run, shapes } from './support.js';
 
 const seeds = (count: number): readonly number[] => Array.from({ length: count }, (_, seed) => seed);
 
-describe('one seed, one schedule', () => {
-  it('the same bytes whenever it is asked', () => {
+describe('determinism', () => {
+  it('the same seed gives the same run', () => {
     for (const seed of seeds(5)) expect(JSON.stringify(run(seed))).toBe(JSON.stringify(run(seed)));
   });
 
@@ -29,39 +29,39 @@ describe('one seed, one schedule', () => {
       '987fa801566a66935417d93fe8dac875daeb285b473d5b38dd34533c33ef367f',
     ],
     [
-      'as before syncs could fail and ledgers be lost',
+      'without failed syncs and lost ledgers',
       new Set(faultNames.filter((fault) => fault !== 'failed-sync' && fault !== 'lost-ledger')),
       '2d8bf5445097a6c67d1d3adc422883121e0e559d38b7a79ae718be927e52a7a7',
       'a4bf2b271203822b28cd28e3d70368b34c1a237f4e9621a74264a2e9f28dbaf2',
     ],
-  ])('the same bytes on every machine, %s', (_, faults, one, many) => {
-    const digest = (some: readonly number[]): string =>
+  ])('schedules match the recorded digests, %s', (_, faults, one, many) => {
+    const digest = (sample: readonly number[]): string =>
       createHash('sha256')
-        .update(some.map((seed) => scheduleText(run(seed, { faults }).schedule)).join(''))
+        .update(sample.map((seed) => scheduleText(run(seed, { faults }).schedule)).join(''))
         .digest('hex');
     expect([digest([1]), digest(seeds(50))]).toEqual([one, many]);
   });
 
-  it('seeds of all sizes, each its own run', () => {
-    const some = [0, 1, 2 ** 31, 2 ** 32, 2 ** 32 + 1, 2 ** 53 - 1];
-    const texts = some.map((seed) => JSON.stringify(run(seed).schedule.moves));
-    expect(new Set(texts).size).toBe(some.length);
+  it('seeds across the whole range give distinct runs', () => {
+    const sample = [0, 1, 2 ** 31, 2 ** 32, 2 ** 32 + 1, 2 ** 53 - 1];
+    const texts = sample.map((seed) => JSON.stringify(run(seed).schedule.moves));
+    expect(new Set(texts).size).toBe(sample.length);
   });
 
-  it('a replay is the run again', () => {
+  it('a replay reproduces the run', () => {
     for (const seed of seeds(10)) {
       const first = run(seed);
       expect(replay(first.schedule)).toEqual(first);
     }
   });
 
-  it('refuses a simulation in which nobody proposes anything', () => {
+  it('rejects an empty list of values', () => {
     expect(() => run(0, { values: [] })).toThrow('there is no value to propose');
   });
 });
 
 describe('faults', () => {
-  const countIn = (faults: ReadonlySet<FaultName>, runs = 15): Map<FaultName, number> => {
+  const countFaults = (faults: ReadonlySet<FaultName>, runs = 15): Map<FaultName, number> => {
     const counts = new Map<FaultName, number>();
     for (const seed of seeds(runs)) {
       run(seed, { faults, count: (fault) => counts.set(fault, (counts.get(fault) ?? 0) + 1) });
@@ -69,17 +69,17 @@ describe('faults', () => {
     return counts;
   };
 
-  it('all of them happen', () => {
-    const counts = countIn(allFaults, 60);
+  it('every fault occurs', () => {
+    const counts = countFaults(allFaults, 60);
     for (const fault of faultNames) expect([fault, (counts.get(fault) ?? 0) > 2]).toEqual([fault, true]);
   });
 
-  it.each(faultNames.filter((fault) => fault !== 'torn'))('%s happens alone', (fault) => {
-    expect([...countIn(new Set([fault])).keys()]).toEqual([fault]);
+  it.each(faultNames.filter((fault) => fault !== 'torn'))('%s can be injected alone', (fault) => {
+    expect([...countFaults(new Set([fault])).keys()]).toEqual([fault]);
   });
 
-  it('none happen where none are asked for, and all know soon', () => {
-    expect(countIn(noFaults).size).toBe(0);
+  it('none occur if none are enabled, and all learners learn the value', () => {
+    expect(countFaults(noFaults).size).toBe(0);
     for (const seed of seeds(10)) {
       const { learned, schedule } = run(seed, { faults: noFaults });
       expect(new Set(learned.map(({ node }) => node)).size).toBe(3);
@@ -87,7 +87,7 @@ describe('faults', () => {
     }
   });
 
-  it('crashes at every moment', () => {
+  it('crashes occur at every crash point', () => {
     const crashes = seeds(100)
       .flatMap((seed) => run(seed).schedule.moves)
       .filter((move) => move.move === 'crash');
@@ -99,10 +99,10 @@ describe('faults', () => {
   });
 });
 
-describe.each(Object.entries(shapes))('whatever happens, in a cluster: %s', (_, cluster) => {
+describe.each(Object.entries(shapes))('with all faults, in the cluster: %s', (_, cluster) => {
   const count = 10;
 
-  it('nothing that must hold is violated, and every trace is one of Paxos.tla', async () => {
+  it('no property is violated, and every trace conforms to Paxos.tla', async () => {
     for (const seed of seeds(count)) {
       const one = run(seed, { cluster });
       expect([seed, one.violations]).toEqual([seed, []]);
@@ -110,17 +110,17 @@ describe.each(Object.entries(shapes))('whatever happens, in a cluster: %s', (_, 
     }
   });
 
-  it('every state on the way is the one that the mapping says', async () => {
+  it('the whole mapped state conforms at every step', async () => {
     for (const seed of seeds(2)) expect(await conforms(run(seed, { cluster, observe: 'all' }))).toBe(true);
   });
 
-  it('what vector clocks tell of the order is enough', async () => {
+  it('traces conform when ordered only by vector clocks', async () => {
     for (const seed of seeds(2)) {
       expect(await conforms(run(seed, { cluster, moves: 60 }), 'clock')).toBe(true);
     }
   });
 
-  it('a value is chosen, unless there are no more ballots', () => {
+  it('a value is chosen unless the ballots run out', () => {
     const outcomes = seeds(count).map((seed) => outcomeOf(run(seed, { cluster })));
     const undecided = outcomes.filter((outcome) => outcome === 'undecided');
     expect(undecided.length).toBeLessThanOrEqual(cluster.lastBallot === undefined ? 0 : count / 2);
@@ -128,7 +128,7 @@ describe.each(Object.entries(shapes))('whatever happens, in a cluster: %s', (_, 
   });
 });
 
-it('a role that throws an error is a violation, and no error', () => {
+it('an exception in a role is reported as a violation', () => {
   const protocol: typeof deployed = {
     ...deployed,
     node(id, cluster) {

@@ -9,13 +9,13 @@ import { deployed } from '../src/simulation/deployed-protocols.js';
 import { stories } from '../src/stories/stories.js';
 import { claim, type Part, type Story, storySchedules, tellStory } from '../src/stories/tell-story.js';
 
-const named = (name: string): Story => {
-  const story = stories.find((one) => one.name === name);
+const storyNamed = (name: string): Story => {
+  const story = stories.find((candidate) => candidate.name === name);
   if (story === undefined) throw new Error(`there is no story ${name}`);
   return story;
 };
 
-/** Changes all claims of a story, including those of its branches. */
+/** Transforms every claim of a story, including those in branches. */
 function withClaims(
   story: Story,
   change: (part: Part & { type: 'claim' }) => Part & { type: 'claim' },
@@ -32,24 +32,24 @@ const claimsOf = (parts: readonly Part[]): readonly (Part & { type: 'claim' })[]
     part.type === 'claim' ? [part] : part.type === 'branch' ? claimsOf(part.parts) : [],
   );
 
-describe('the known stories (after a change, vitest run packages/cluster/simulator -u writes their texts anew)', () => {
+describe('stories (update the golden files with vitest run packages/cluster/simulator -u)', () => {
   for (const story of stories) {
-    it(`${story.name} is told as it was`, async () => {
+    it(`${story.name} matches its golden file`, async () => {
       const text = tellStory(story);
       expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
       await expect(text).toMatchFileSnapshot(`../stories/${story.name}.txt`);
     });
 
     for (const { name, schedule } of storySchedules(story)) {
-      it(`${story.name}, ${name}: what happens is a behaviour of Paxos.tla, state by state`, async () => {
+      it(`${story.name}, ${name}: every state and step conforms to Paxos.tla`, async () => {
         const run = replay(schedule, { observe: 'all' });
         expect(run.violations).toEqual([]);
         expect(run.schedule.moves).toEqual(schedule.moves);
         const trace = await readTrace({ chunks: traceOf(run).map((line) => `${line}\n`), file: name });
         const ballots = schedule.moves.map((move) => ('bal' in move ? (move.bal ?? 0) : 0));
-        const given = headerConstants(trace, Paxos.constantNames);
+        const fromHeader = headerConstants(trace, Paxos.constantNames);
         const constants: Constants = {
-          ...given,
+          ...fromHeader,
           None: modelValue('None'),
           Ballot: interval(0, Math.max(...ballots)),
         };
@@ -60,35 +60,35 @@ describe('the known stories (after a change, vitest run packages/cluster/simulat
   }
 });
 
-describe('a story cannot claim what does not happen', () => {
+describe('claims are checked against the run', () => {
   for (const story of stories) {
-    it(`${story.name} claims something, and is not told where that is not so`, () => {
+    it(`${story.name} has claims, and throws if any is negated`, () => {
       const { length } = claimsOf(story.parts);
       expect(length).toBeGreaterThan(0);
-      for (let at = 0; at < length; at += 1) {
+      for (let i = 0; i < length; i += 1) {
         let count = 0;
-        const wrong = withClaims(story, (part) => {
+        const negated = withClaims(story, (part) => {
           count += 1;
-          return count - 1 === at ? claim(part.text, (standing) => !part.holds(standing)) : part;
+          return count - 1 === i ? claim(part.text, (state) => !part.holds(state)) : part;
         });
-        expect(() => tellStory(wrong)).toThrow(`the story ${story.name} claims what is not so`);
+        expect(() => tellStory(negated)).toThrow(`the story ${story.name} claims what is not so`);
       }
     });
   }
 
-  it('the duel repeats up to ballot numbers that are higher by 2, and by nothing else', () => {
-    for (const lowered of [0, 1, 3, 4]) {
-      const story = withClaims(named('duel'), (part) =>
+  it('the duel repeats with a ballot offset of 2 and no other', () => {
+    for (const offset of [0, 1, 3, 4]) {
+      const story = withClaims(storyNamed('duel'), (part) =>
         part.text.startsWith('Now everything')
-          ? claim(part.text, ({ everything, remembered }) => everything(lowered) === remembered('round'))
+          ? claim(part.text, ({ everything, remembered }) => everything(offset) === remembered('round'))
           : part,
       );
       expect(() => tellStory(story)).toThrow('Now everything is as it was');
     }
   });
 
-  it('without the move that matters, the story of a chosen value that nobody knows is not told', () => {
-    const story = named('chosen-before-known');
+  it('chosen-before-known throws without the deciding vote', () => {
+    const story = storyNamed('chosen-before-known');
     const parts = story.parts.map((part) =>
       part.type === 'moves'
         ? {
@@ -100,7 +100,7 @@ describe('a story cannot claim what does not happen', () => {
     expect(() => tellStory({ ...story, parts })).toThrow('K is chosen: a value is chosen when');
   });
 
-  it('the stories of values that must be taken over are not told of proposers that take none over', () => {
+  it('stories that depend on adopting a reported value throw if proposers ignore reported votes', () => {
     const node: typeof deployed.node = (id, cluster) => {
       const role = deployed.node(id, cluster);
       return {
@@ -111,14 +111,14 @@ describe('a story cannot claim what does not happen', () => {
         },
       };
     };
-    const untold = stories.filter(({ name }) => !['free-choice', 'duel', 'back-off'].includes(name));
-    expect(untold).toHaveLength(6);
-    for (const story of untold) {
+    const affected = stories.filter(({ name }) => !['free-choice', 'duel', 'back-off'].includes(name));
+    expect(affected).toHaveLength(6);
+    for (const story of affected) {
       expect(() => tellStory(story, { protocol: { ...deployed, node } })).toThrow('claims what is not so');
     }
   });
 
-  it('the story of a duel is not told of acceptors that vote below their promise', () => {
+  it('stories that depend on promises throw if acceptors vote below their promise', () => {
     const node: typeof deployed.node = (id, cluster) => {
       const role = deployed.node(id, cluster);
       return {
@@ -133,7 +133,7 @@ describe('a story cannot claim what does not happen', () => {
       };
     };
     for (const name of ['duel', 'free-choice', 'six-acceptors']) {
-      expect(() => tellStory(named(name), { protocol: { ...deployed, node } })).toThrow(
+      expect(() => tellStory(storyNamed(name), { protocol: { ...deployed, node } })).toThrow(
         'claims what is not so',
       );
     }

@@ -9,10 +9,10 @@ import { allFaults, type SimulateOptions, simulate, traceOf } from '../src/index
 const three = ['a1', 'a2', 'a3'];
 const five = [...three, 'a4', 'a5'];
 
-/** Clusters of many shapes: each kind of quorums, each way to learn, joint and separate roles. */
+/** Clusters that cover each quorum system, each learning mode, and both co-located and separate roles. */
 export const shapes: Readonly<Record<string, Cluster>> = {
-  'three, together': clusterOf(three),
-  'three, apart': clusterOf(three, { proposers: ['p0', 'p1'], learners: ['p0', 'p1', 'l1'] }),
+  'three nodes, co-located roles': clusterOf(three),
+  'three acceptors, separate roles': clusterOf(three, { proposers: ['p0', 'p1'], learners: ['p0', 'p1', 'l1'] }),
   'five, one distinguished learner': clusterOf(five, {
     proposers: ['p0', 'p1'],
     learners: ['p0', 'p1', 'l1'],
@@ -69,13 +69,13 @@ export async function conforms(run: Run, order: 'total' | 'clock' = 'total'): Pr
 }
 
 /**
- * A trace may report a learner's knowledge at any point, which takes long to check. This moves each report to
- * the step before it, if that is known.
+ * A learner's report may be placed at any point of a trace, which makes validation slow. In a total order, this merges
+ * each report into the preceding step.
  */
 function events({ events }: Run, order: 'total' | 'clock'): Run['events'] {
   if (order === 'clock') return events.filter(({ action }) => action !== undefined);
   const joined: SimulatedEvent[] = [];
-  for (const { process: _, seq: __, ...event } of events as readonly JudgedEvent[]) {
+  for (const { process: _, seq: __, ...event } of events as readonly MergedEvent[]) {
     const before = joined.at(-1);
     if (event.action !== undefined || before === undefined) joined.push(event as SimulatedEvent);
     else
@@ -87,7 +87,7 @@ function events({ events }: Run, order: 'total' | 'clock'): Run['events'] {
   return joined;
 }
 
-type JudgedEvent = Omit<SimulatedEvent, 'process' | 'seq'> & {
+type MergedEvent = Omit<SimulatedEvent, 'process' | 'seq'> & {
   readonly process?: string;
   readonly seq?: number;
 };

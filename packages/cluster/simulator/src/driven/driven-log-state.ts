@@ -1,8 +1,8 @@
 import type { Batch, LogMessage, LogRecord, Vote } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 
-/** A message of MultiPaxos.tla, and the node that sent it. */
-export interface Sent {
+/** A MultiPaxos.tla message and its sender. */
+export interface SentMessage {
   readonly from: NodeId;
   readonly message: LogMessage & { readonly type: '1a' | '1b' | '2a' | '2b' };
 }
@@ -10,20 +10,20 @@ export interface Sent {
 type TraceVote = { readonly bal: number; readonly val: string };
 type TraceMessage = Readonly<Record<string, string | number | readonly TraceVote[]>>;
 
-/** A state of MultiPaxos.tla as JSON in a trace (docs/trace-format.md). */
+/** A MultiPaxos.tla state in the JSON encoding of traces (docs/trace-format.md). */
 export type MultiPaxosState = {
   readonly maxBal: Readonly<Record<NodeId, number>>;
   readonly accepted: Readonly<Record<NodeId, readonly TraceVote[]>>;
   readonly msgs: { readonly '#set': readonly TraceMessage[] };
 };
 
-/** The name that the model gives to the command of a batch. Its clients propose commands one by one. */
-export function nameOf({ commands }: Batch, noop: string): string {
+/** The model's name for the command in a batch. The adapter proposes one command per batch. */
+export function commandName({ commands }: Batch, noop: string): string {
   const [command] = commands;
   return command === undefined ? noop : new TextDecoder().decode(command);
 }
 
-/** `maxBal[a]` and `accepted[a]`, as the ledger of an acceptor has them. */
+/** Derives `maxBal[a]` and `accepted[a]` from an acceptor's WAL records. */
 export function acceptorState(
   records: readonly LogRecord[],
   slots: number,
@@ -44,16 +44,18 @@ function votesOf(
   slots: number,
   noop: string,
 ): readonly TraceVote[] {
-  return Array.from({ length: slots }, (_, at) => {
-    const vote = votes.find(({ slot }) => slot === at + 1);
-    return vote === undefined ? { bal: -1, val: 'None' } : { bal: vote.bal, val: nameOf(vote.batch, noop) };
+  return Array.from({ length: slots }, (_, i) => {
+    const vote = votes.find(({ slot }) => slot === i + 1);
+    return vote === undefined
+      ? { bal: -1, val: 'None' }
+      : { bal: vote.bal, val: commandName(vote.batch, noop) };
   });
 }
 
-/** Writes a message as MultiPaxos!Message defines it. A 2b doesn't repeat the command, which its 2a has. */
+/** Encodes a message as in MultiPaxos!Message. A real 2b omits the command, so it is looked up in the matching 2a. */
 export function traceMessage(
-  { from, message }: Sent,
-  all: Iterable<Sent>,
+  { from, message }: SentMessage,
+  messages: Iterable<SentMessage>,
   slots: number,
   noop: string,
 ): TraceMessage {
@@ -64,18 +66,23 @@ export function traceMessage(
     case '1b':
       return { type, acc: from, bal, votes: votesOf(message.votes, slots, noop) };
     case '2a':
-      return { type, bal, slot: message.slot, val: nameOf(message.batch, noop) };
+      return { type, bal, slot: message.slot, val: commandName(message.batch, noop) };
     case '2b': {
       const { slot } = message;
-      return { type, acc: from, bal, slot, val: namedIn(all, bal, slot, noop) ?? 'None' };
+      return { type, acc: from, bal, slot, val: proposedCommand(messages, bal, slot, noop) ?? 'None' };
     }
   }
 }
 
-/** The command that a leader has named for a slot. */
-export function namedIn(all: Iterable<Sent>, bal: number, slot: number, noop: string): string | undefined {
-  for (const { message } of all)
+/** The command that was proposed for a slot in a ballot, if any. */
+export function proposedCommand(
+  messages: Iterable<SentMessage>,
+  bal: number,
+  slot: number,
+  noop: string,
+): string | undefined {
+  for (const { message } of messages)
     if (message.type === '2a' && message.bal === bal && message.slot === slot)
-      return nameOf(message.batch, noop);
+      return commandName(message.batch, noop);
   return undefined;
 }

@@ -16,13 +16,13 @@ import {
 export interface PaxosModel {
   readonly acceptors: readonly NodeId[];
   readonly quorums: readonly (readonly NodeId[])[];
-  /** The last of the model's ballots 0, 1, 2, … */
+  /** The model's ballots are 0..lastBallot. */
   readonly lastBallot: number;
 }
 
 /**
- * The cluster that takes the steps of a model. Each ballot has a proposer of its own, because in the model
- * any ballot may begin at any time, while a proposer only begins higher ones.
+ * The cluster that implements a model. Each ballot has a dedicated proposer, because the model can start any ballot at
+ * any time, whereas a proposer's ballots only increase.
  */
 export function clusterOfModel({ acceptors, quorums, lastBallot }: PaxosModel): Cluster {
   const proposers = Array.from({ length: lastBallot + 1 }, (_, ballot) => `proposer of ${ballot}`);
@@ -37,51 +37,51 @@ export function clusterOfModel({ acceptors, quorums, lastBallot }: PaxosModel): 
   });
 }
 
-/** The roles that are driven. */
+/** The role implementations under test. */
 export type DrivenRoles = Pick<typeof ours, 'acceptor' | 'proposer'>;
 
-/** The running roles, and a network that loses nothing. */
+/** The running roles and a lossless network. */
 export interface World {
   readonly acceptors: Map<NodeId, Host<AcceptorState>>;
-  /** The proposers, by their ballots. */
+  /** Indexed by ballot. */
   readonly proposers: Host<ProposerState>[];
-  /** All messages that were sent, and all messages of the actions that the roles named, each by its text. */
+  /** Every message that was sent or that a reported action refers to, keyed by its JSON. */
   readonly network: Map<string, PaxosMessage>;
 }
 
 export function startWorld(model: PaxosModel, roles: DrivenRoles = ours): World {
   const cluster = clusterOfModel(model);
   return {
-    acceptors: new Map(cluster.acceptors.map((id) => [id, started(roles.acceptor(id, cluster))])),
-    proposers: cluster.proposers.map((id) => started(roles.proposer(id, cluster))),
+    acceptors: new Map(cluster.acceptors.map((id) => [id, startRole(roles.acceptor(id, cluster))])),
+    proposers: cluster.proposers.map((id) => startRole(roles.proposer(id, cluster))),
     network: new Map(),
   };
 }
 
 /**
- * Crashes all roles and starts them again. A proposer that waits for promises does not crash: it would have
- * to give up its ballot, and there would be no Phase2a.
+ * Crashes and restarts all roles, except proposers in phase 1. Those would abandon their ballot, and Phase2a could
+ * never happen.
  */
 export function restartAll(world: World): void {
-  for (const [id, host] of world.acceptors) world.acceptors.set(id, restarted(host));
+  for (const [id, host] of world.acceptors) world.acceptors.set(id, restartRole(host));
   for (const [bal, host] of world.proposers.entries()) {
-    const waits = messages(world, '1a', bal).length > 0 && messages(world, '2a', bal).length === 0;
-    if (!waits) world.proposers[bal] = restarted(host);
+    const inPhase1 = messages(world, '1a', bal).length > 0 && messages(world, '2a', bal).length === 0;
+    if (!inPhase1) world.proposers[bal] = restartRole(host);
   }
 }
 
 /** Adds the messages of a step to the network. */
 export function send({ network }: World, { sent, actions }: Outcome<unknown>): void {
   for (const message of [...sent, ...actions.map((action) => action.sent)])
-    network.set(text(message), message);
+    network.set(toKey(message), message);
 }
 
-/** Whether all of these messages were sent before. */
+/** Whether the list is non-empty and all its messages are already in the network. */
 export function wasSent({ network }: World, sent: readonly PaxosMessage[]): boolean {
-  return sent.length > 0 && sent.every((message) => network.has(text(message)));
+  return sent.length > 0 && sent.every((message) => network.has(toKey(message)));
 }
 
-/** The messages of one type in the network, and of one ballot if it is given. */
+/** The messages in the network with the given type and, optionally, ballot. */
 export function messages(
   { network }: World,
   type: PaxosMessage['type'],
@@ -92,39 +92,39 @@ export function messages(
   );
 }
 
-/** Whether a role has named this action. */
+/** Whether the role reported this action. */
 export function hasTaken(
   { actions }: Outcome<unknown>,
   { action, params }: Pick<Action, 'action' | 'params'>,
 ): boolean {
-  return actions.some((taken) => taken.action === action && text(taken.params) === text(params));
+  return actions.some((taken) => taken.action === action && toKey(taken.params) === toKey(params));
 }
 
-function text(value: unknown): string {
+function toKey(value: unknown): string {
   return JSON.stringify(value);
 }
 
-/** A running role: its memory and its ledger. */
+/** A running role: its in-memory state and its ledger. */
 interface Host<S> {
   readonly role: Role<S>;
   readonly state: S;
   readonly records: readonly LedgerRecord[];
 }
 
-/** The result of some inputs. */
+/** The result of applying inputs to a role. */
 interface Outcome<S> {
   readonly host: Host<S>;
   readonly actions: readonly Action[];
-  /** The messages that the role sent, without those that the specification does not have. */
+  /** The sent messages that exist in the specification. */
   readonly sent: readonly PaxosMessage[];
 }
 
-function started<S>(role: Role<S>): Host<S> {
+function startRole<S>(role: Role<S>): Host<S> {
   return { role, state: role.initial, records: [] };
 }
 
-/** Crashes a role, and starts it again with its ledger. */
-function restarted<S>({ role, records }: Host<S>): Host<S> {
+/** Crashes a role and restores it from its ledger. */
+function restartRole<S>({ role, records }: Host<S>): Host<S> {
   return {
     role,
     records,
@@ -132,8 +132,8 @@ function restarted<S>({ role, records }: Host<S>): Host<S> {
   };
 }
 
-/** Gives a role inputs, one after the other. The given host stays as it was. */
-export function give<S>(host: Host<S>, inputs: readonly Input[]): Outcome<S> {
+/** Applies inputs in order. Does not modify `host`. */
+export function applyInputs<S>(host: Host<S>, inputs: readonly Input[]): Outcome<S> {
   const { role } = host;
   let { state } = host;
   const records = [...host.records];
@@ -155,9 +155,9 @@ function isPaxosMessage(message: { readonly type: string }): message is PaxosMes
   return ['1a', '1b', '2a', '2b'].includes(message.type);
 }
 
-/** All subsets: any of some messages may have arrived. */
-export function subsets<T>(all: readonly T[]): readonly (readonly T[])[] {
-  const found: T[][] = [[]];
-  for (const one of all) found.push(...found.map((set) => [...set, one]));
-  return found;
+/** All subsets. Used to try every combination of delivered messages. */
+export function subsets<T>(items: readonly T[]): readonly (readonly T[])[] {
+  const result: T[][] = [[]];
+  for (const item of items) result.push(...result.map((set) => [...set, item]));
+  return result;
 }

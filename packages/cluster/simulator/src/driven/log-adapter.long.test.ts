@@ -26,23 +26,28 @@ beforeAll(async () => {
   ({ behaviours } = generateBehaviours(model.graph(), { cover: 'steps' }));
 });
 
-/** Drives the members through behaviours that cover the graph, or through the first of them. */
+/** Drives the replicas through behaviours that cover the graph, or through the first `maxBehaviours` of them. */
 async function drive(
   options: DriveLogOptions,
-  most?: number,
+  maxBehaviours?: number,
 ): Promise<DriveReport & { readonly taken: number }> {
   const taken = new Set<string>();
   const bounds = { acceptors, quorums: [acceptors], lastBallot: 1, lastSlot: 2, noop: 'noop' };
-  const report = await driveBehaviours(model, logAdapter(bounds, options), behaviours.slice(0, most), {
-    shrink: false,
-    onStep: (from, { label, to }) => void taken.add(`${from} ${to} ${label.key}`),
-  });
+  const report = await driveBehaviours(
+    model,
+    logAdapter(bounds, options),
+    behaviours.slice(0, maxBehaviours),
+    {
+      shrink: false,
+      onStep: (from, { label, to }) => void taken.add(`${from} ${to} ${label.key}`),
+    },
+  );
   return { ...report, taken: taken.size };
 }
 
-describe('the members of a log, driven through MCMultiPaxosLeader', () => {
-  // All 3,880 steps, and with crashes: `synod drive --model MCMultiPaxosLeader --roles --restart`.
-  it('take its steps and refuse all others, though they crash before each', async () => {
+describe('model-based test of the replicas against MCMultiPaxosLeader', () => {
+  // To cover all 3,880 transitions with restarts, run `synod drive --model MCMultiPaxosLeader --roles --restart`.
+  it('takes enabled steps and rejects disabled ones, with a restart before each step', async () => {
     const report = await drive({ restart: true }, 5);
     expect(report.failure?.message).toBeUndefined();
     expect(report).toMatchObject({ verdict: 'conforms', left: 0, warnings: [] });
@@ -50,7 +55,7 @@ describe('the members of a log, driven through MCMultiPaxosLeader', () => {
     expect(report.refusals).toBeGreaterThan(500);
   });
 
-  it('are found out if they forget their promises in a crash', async () => {
+  it('detects replicas that lose their promises on restart', async () => {
     const forgetful: typeof openReplica = (options, { records } = { records: [] }) =>
       openReplica(options, { records: records.filter(({ type }) => type !== 'promise') });
     expect((await drive({ openReplica: forgetful }, 1)).failure).toBeUndefined();

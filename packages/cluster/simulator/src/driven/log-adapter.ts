@@ -7,13 +7,13 @@ import {
   type Replica,
 } from '@synod/replica';
 import { type Cluster, type NodeId } from '@synod/roles';
-import { refuseUnknown } from '../simulator-errors.js';
+import { validateOptions } from '../simulator-errors.js';
 import {
   acceptorState,
+  commandName,
   type MultiPaxosState,
-  namedIn,
-  nameOf,
-  type Sent,
+  proposedCommand,
+  type SentMessage,
   traceMessage,
 } from './driven-log-state.js';
 import { clusterOfModel, subsets } from './driven-roles.js';
@@ -22,29 +22,29 @@ import { clusterOfModel, subsets } from './driven-roles.js';
 export interface LogModel {
   readonly acceptors: readonly NodeId[];
   readonly quorums: readonly (readonly NodeId[])[];
-  /** The last of the model's ballots 0, 1, 2, … and of its slots 1, 2, 3, … */
+  /** The model's ballots are 0..lastBallot, and its slots are 1..lastSlot. */
   readonly lastBallot: number;
   readonly lastSlot: number;
   readonly noop: string;
 }
 
-/** Options for driving the members of a log. */
+/** Options of {@link logAdapter}. */
 export interface DriveLogOptions {
   /**
-   * Whether all acceptors crash before each step and start again from their ledgers (default: no). A leader that
-   * crashed would give up its ballot, and there would be no Phase2a.
+   * Crashes all acceptors and restores them from their WALs before each step. Default: false. Leaders are not
+   * restarted, because they would abandon their ballot and Phase2a could never happen.
    */
   readonly restart?: boolean;
-  /** Another state machine than that of `@synod/replica`, for example with a mistake that driving must find. */
+  /** Replaces the implementation from `@synod/replica`, for example with a seeded bug. */
   readonly openReplica?: typeof openReplica;
 }
 
 const optionNames: Record<keyof DriveLogOptions, true> = { restart: true, openReplica: true };
 
-/** Makes the members of a log take steps. It is an `Adapter` of `@synod/conformance`. */
+/** An `Adapter` of `@synod/conformance` for model-based testing of replicas. */
 export interface LogAdapter {
   reset(): void;
-  /** Whether a member takes the step. */
+  /** Tries to perform an action, and returns whether a replica took it. */
   step(action: string, params: unknown): boolean;
   /** The values of all variables of MultiPaxos.tla. */
   observe(): MultiPaxosState;
@@ -52,26 +52,31 @@ export interface LogAdapter {
 
 export interface Leader {
   member: Member;
-  /** Batches that it has named and nobody has seen yet. All of them leave at one time, in any order. */
-  outbox: readonly Sent[];
+  /**
+   * Proposals (2a) that the leader has made but the adapter has not released yet. The leader sends them all together,
+   * whereas the model takes one step per slot, in any order.
+   */
+  outbox: readonly SentMessage[];
 }
 
-/** The members, and a network that loses nothing. */
+/** The members and a lossless network. */
 export interface World {
   readonly model: LogModel;
   readonly acceptors: Map<NodeId, Member>;
-  /** Each ballot has a leader of its own, because in the model any ballot may begin at any time. */
+  /** Each ballot has a dedicated leader, because the model can start any ballot at any time. */
   readonly leaders: readonly Leader[];
-  readonly network: Map<string, Sent>;
+  readonly network: Map<string, SentMessage>;
 }
 
 /**
- * Drives members of `@synod/replica` through steps of a bounded model of MultiPaxosLeader.tla. This code is only the
- * network, which keeps every message that was ever sent and delivers it on demand, and the clients. The members decide
- * for themselves what to do. A step that no member takes is refused.
+ * Creates an adapter that drives `@synod/replica` through the steps of a bounded model of MultiPaxosLeader.tla. The
+ * adapter provides only the clients and the network, which keeps every message and delivers it on demand. The replicas
+ * make all protocol decisions, and a step that no replica takes is rejected.
+ *
+ * @throws RangeError for an unknown option
  */
 export function logAdapter(model: LogModel, options: DriveLogOptions = {}): LogAdapter {
-  refuseUnknown(options, optionNames, 'logAdapter');
+  validateOptions(options, optionNames, 'logAdapter');
   const { restart = false, openReplica: open = openReplica } = options;
   let world = startWorld(model, open);
   return {
@@ -79,21 +84,25 @@ export function logAdapter(model: LogModel, options: DriveLogOptions = {}): LogA
       world = startWorld(model, open);
     },
     step(action, params) {
-      if (restart) for (const [id, member] of world.acceptors) world.acceptors.set(id, restarted(member));
-      return stepIn(world, action, params);
+      if (restart) for (const [id, member] of world.acceptors) world.acceptors.set(id, restartMember(member));
+      return performAction(world, action, params);
     },
     observe: () => observe(world),
   };
 }
 
-/** Whether a member takes the step. */
-export function stepIn(world: World, action: string, params: unknown): boolean {
+/** Tries to perform an action, and returns whether a member took it. */
+export function performAction(world: World, action: string, params: unknown): boolean {
   const { a = '', b = -1, s = 0, v = '' } = parametersOf(action, params);
   if (action === 'Phase1a') return phase1a(world, b);
-  if (action === 'Phase1b') return answer(world, a, ({ type, bal }) => type === '1a' && bal === b);
+  if (action === 'Phase1b') return deliverToAcceptor(world, a, ({ type, bal }) => type === '1a' && bal === b);
   if (action === 'Phase2a') return phase2a(world, b, s, v);
-  if (namedIn(world.network.values(), b, s, world.model.noop) !== v) return false;
-  return answer(world, a, (message) => message.type === '2a' && message.bal === b && message.slot === s);
+  if (proposedCommand(world.network.values(), b, s, world.model.noop) !== v) return false;
+  return deliverToAcceptor(
+    world,
+    a,
+    (message) => message.type === '2a' && message.bal === b && message.slot === s,
+  );
 }
 
 interface LogParameters {
@@ -103,16 +112,16 @@ interface LogParameters {
   readonly v?: string;
 }
 
-/** Parameters come by their names, or in the order of the module where a model renames the action. */
+/** Parameters are passed by name, or by position if the model renames the action. */
 function parametersOf(action: string, params: unknown): LogParameters {
   if (!Array.isArray(params)) return params as LogParameters;
   const names = { Phase1a: 'b', Phase1b: 'ab', Phase2a: 'bsv', Phase2b: 'absv' }[action] ?? '';
-  return Object.fromEntries(params.map((value, at) => [names[at] ?? '', value]));
+  return Object.fromEntries(params.map((value, i) => [names[i] ?? '', value]));
 }
 
 export function startWorld(model: LogModel, open: typeof openReplica): World {
   const cluster = clusterOfModel(model);
-  const start = (id: NodeId): Member => started(id, cluster, open);
+  const start = (id: NodeId): Member => startMember(id, cluster, open);
   return {
     model,
     acceptors: new Map(cluster.acceptors.map((id) => [id, start(id)])),
@@ -121,90 +130,93 @@ export function startWorld(model: LogModel, open: typeof openReplica): World {
   };
 }
 
-/** Phase1a: time goes by, and everybody would take part. Once the ballot has begun, the network repeats the message. */
+/**
+ * Phase1a: the election timeout expires and all acceptors grant the pre-vote. If the ballot has already started, this
+ * is a stuttering step that repeats the 1a.
+ */
 function phase1a({ model, leaders, network }: World, bal: number): boolean {
   const leader = leaders[bal];
   if (leader === undefined) return false;
-  const consent = { type: 'consent', yes: true, maxBal: -1, executed: 0 } as const;
-  const consents = model.acceptors.map((id) => received(id, consent));
+  const preVote = { type: 'consent', yes: true, maxBal: -1, executed: 0 } as const;
+  const preVotes = model.acceptors.map((id) => received(id, preVote));
   if ([...network.values()].some(({ message }) => message.type === '1a' && message.bal === bal)) return true;
-  const effects = give(leader.member, [{ type: 'tick', chance: 0 }, ...consents]);
-  send(network, sentIn(leader.member, effects));
+  const effects = applyInputs(leader.member, [{ type: 'tick', chance: 0 }, ...preVotes]);
+  send(network, sentMessages(leader.member, effects));
   return hasTaken(effects, 'Phase1a', { b: bal });
 }
 
 /**
- * Phase1b or Phase2b: delivers a message to an acceptor. Its new state is kept even if it takes no step: an acceptor
- * that must not answer must stay as it was. It may vote again, which changes nothing: then it names no action.
+ * Phase1b or Phase2b: delivers a message to an acceptor. The acceptor's new state is kept even if it takes no step, to
+ * check that it has not changed. A repeated vote is a stuttering step, for which the acceptor reports no action.
  */
-function answer(
+function deliverToAcceptor(
   { acceptors, network }: World,
   id: NodeId,
-  isAsked: (message: Sent['message']) => boolean,
+  matches: (message: SentMessage['message']) => boolean,
 ): boolean {
   const member = acceptors.get(id);
-  const asked = [...network.values()].find(({ message }) => isAsked(message));
-  if (member === undefined || asked === undefined) return false;
-  const effects = give(member, [received(asked.from, asked.message)]);
-  const sent = sentIn(member, effects);
-  const isAgain =
-    sent.length > 0 && sent.every((one) => one.message.type === '2b' && network.has(keyOf(one)));
+  const request = [...network.values()].find(({ message }) => matches(message));
+  if (member === undefined || request === undefined) return false;
+  const effects = applyInputs(member, [received(request.from, request.message)]);
+  const sent = sentMessages(member, effects);
+  const isRepeatedVote =
+    sent.length > 0 && sent.every((entry) => entry.message.type === '2b' && network.has(keyOf(entry)));
   send(network, sent);
-  return isAgain || effects.some(({ type }) => type === 'action');
+  return isRepeatedVote || effects.some(({ type }) => type === 'action');
 }
 
 /**
- * Phase2a: any of the promises may have arrived so far. The leader names what they constrain, all at one time; then a
- * client wants a command, and the leader names that.
+ * Phase2a: tries every subset of the promises. The leader first re-proposes all values that they constrain. If there
+ * are none, a client submits the command.
  */
 function phase2a({ model, leaders, network }: World, bal: number, slot: number, val: string): boolean {
   const leader = leaders[bal];
   if (leader === undefined) return false;
-  const isWanted = ({ message }: Sent): boolean =>
-    message.type === '2a' && message.slot === slot && nameOf(message.batch, model.noop) === val;
-  const take = (outbox: readonly Sent[], member: Member): boolean => {
-    const wanted = outbox.find(isWanted);
-    if (wanted === undefined) return false;
+  const isExpected = ({ message }: SentMessage): boolean =>
+    message.type === '2a' && message.slot === slot && commandName(message.batch, model.noop) === val;
+  const release = (outbox: readonly SentMessage[], member: Member): boolean => {
+    const expected = outbox.find(isExpected);
+    if (expected === undefined) return false;
     leader.member = member;
-    leader.outbox = outbox.filter((one) => one !== wanted);
-    send(network, [wanted]);
+    leader.outbox = outbox.filter((entry) => entry !== expected);
+    send(network, [expected]);
     return true;
   };
-  if (leader.outbox.length > 0) return take(leader.outbox, leader.member);
+  if (leader.outbox.length > 0) return release(leader.outbox, leader.member);
   const command = { type: 'propose', id: slot, command: new TextEncoder().encode(val) } as const;
   const promises = [...network.values()].filter(
     ({ message }) => message.type === '1b' && message.bal === bal,
   );
   for (const arrived of subsets(promises)) {
-    const member = copyOf(leader.member);
-    const namedBy = (inputs: readonly LogInput[]): readonly Sent[] =>
-      sentIn(member, give(member, inputs)).filter(({ message }) => message.type === '2a');
-    let named = namedBy(arrived.map(({ from, message }) => received(from, message)));
-    if (named.length === 0 && val !== model.noop) named = namedBy([command]);
-    if (take(named, member)) return true;
+    const member = cloneMember(leader.member);
+    const proposalsAfter = (inputs: readonly LogInput[]): readonly SentMessage[] =>
+      sentMessages(member, applyInputs(member, inputs)).filter(({ message }) => message.type === '2a');
+    let proposals = proposalsAfter(arrived.map(({ from, message }) => received(from, message)));
+    if (proposals.length === 0 && val !== model.noop) proposals = proposalsAfter([command]);
+    if (release(proposals, member)) return true;
   }
   return false;
 }
 
-/** The messages of MultiPaxos.tla that a member sent, each once. */
-export function sentIn({ id }: Member, effects: readonly LogEffect[]): readonly Sent[] {
-  const sent = new Map<string, Sent>();
+/** The distinct MultiPaxos.tla messages that a member sent. */
+export function sentMessages({ id }: Member, effects: readonly LogEffect[]): readonly SentMessage[] {
+  const sent = new Map<string, SentMessage>();
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
     const { message } = effect;
     if (!['1a', '1b', '2a', '2b'].includes(message.type)) continue;
-    const one = { from: id, message: message as Sent['message'] };
-    sent.set(keyOf(one), one);
+    const entry = { from: id, message: message as SentMessage['message'] };
+    sent.set(keyOf(entry), entry);
   }
   return [...sent.values()];
 }
 
-function send(network: World['network'], sent: readonly Sent[]): void {
-  for (const one of sent) network.set(keyOf(one), one);
+function send(network: World['network'], sent: readonly SentMessage[]): void {
+  for (const entry of sent) network.set(keyOf(entry), entry);
 }
 
-/** No node sends two messages of one type for one slot in one ballot. */
-function keyOf({ from, message }: Sent): string {
+/** This key is unique, because a node sends at most one message per type, ballot and slot. */
+function keyOf({ from, message }: SentMessage): string {
   return `${from} ${message.type} ${message.bal} ${'slot' in message ? message.slot : ''}`;
 }
 
@@ -226,57 +238,60 @@ export function observe({ model, acceptors, network }: World): MultiPaxosState {
   return {
     maxBal: Object.fromEntries(states.map(([id, { maxBal }]) => [id, maxBal])),
     accepted: Object.fromEntries(states.map(([id, { accepted }]) => [id, accepted])),
-    msgs: { '#set': sent.map((one) => traceMessage(one, sent, lastSlot, noop)) },
+    msgs: { '#set': sent.map((entry) => traceMessage(entry, sent, lastSlot, noop)) },
   };
 }
 
-/** A running member of the log, and its past: its ledger when it started, and all inputs since. */
+/** A running replica and its history: its WAL at startup, and all inputs since then. */
 export interface Member {
   readonly id: NodeId;
   readonly cluster: Cluster;
   readonly open: typeof openReplica;
-  readonly ledger: readonly LogRecord[];
+  readonly wal: readonly LogRecord[];
   readonly inputs: LogInput[];
   readonly replica: Replica;
 }
 
-function started(
+function startMember(
   id: NodeId,
   cluster: Cluster,
   open: typeof openReplica,
-  ledger: readonly LogRecord[] = [],
+  wal: readonly LogRecord[] = [],
 ): Member {
-  // A ballot may begin at the first tick, and its leader never gives it up.
+  // A ballot can start on the first tick, and its leader never steps down.
   const timing = { patience: { least: 1, most: Number.MAX_SAFE_INTEGER }, resend: 1 };
-  const { replica } = open({ id, cluster, life: 1, timing }, { records: ledger });
-  return { id, cluster, open, ledger, inputs: [], replica };
+  const { replica } = open({ id, cluster, life: 1, timing }, { records: wal });
+  return { id, cluster, open, wal, inputs: [], replica };
 }
 
-/** Crashes a member, and starts it again with its ledger. */
-function restarted({ id, cluster, open, replica }: Member): Member {
-  return started(id, cluster, open, replica.checkpoint());
+/** Crashes a member and restores it from its WAL. */
+function restartMember({ id, cluster, open, replica }: Member): Member {
+  return startMember(id, cluster, open, replica.checkpoint());
 }
 
-/** Another member with the same past, to find out what this one would do. */
-export function copyOf({ id, cluster, open, ledger, inputs }: Member): Member {
-  const copy = started(id, cluster, open, ledger);
-  give(copy, inputs);
+/** Clones a member by replaying its history, so that inputs can be tried without changing the original. */
+export function cloneMember({ id, cluster, open, wal, inputs }: Member): Member {
+  const copy = startMember(id, cluster, open, wal);
+  applyInputs(copy, inputs);
   return copy;
 }
 
-/** Gives a member inputs, one after the other. Returns everything that it did. Its disk writes at once. */
-export function give({ id, replica, inputs }: Member, more: readonly LogInput[]): readonly LogEffect[] {
+/** Applies inputs in order and returns all effects. Syncs complete immediately. */
+export function applyInputs(
+  { id, replica, inputs }: Member,
+  newInputs: readonly LogInput[],
+): readonly LogEffect[] {
   const effects: LogEffect[] = [];
-  const coming = [...more];
-  inputs.push(...more);
-  for (let next = coming.shift(); next !== undefined; next = coming.shift()) {
+  const queue = [...newInputs];
+  inputs.push(...newInputs);
+  for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
     const { atOnce, afterSync } = replica.step(next);
-    const own: LogInput[] = [];
+    const loopback: LogInput[] = [];
     for (const effect of [...atOnce, ...afterSync]) {
-      if (effect.type === 'send' && effect.to === id) own.push(received(id, effect.message));
+      if (effect.type === 'send' && effect.to === id) loopback.push(received(id, effect.message));
       else effects.push(effect);
     }
-    coming.unshift(...own);
+    queue.unshift(...loopback);
   }
   return effects;
 }

@@ -33,25 +33,25 @@ beforeAll(async () => {
 });
 
 /**
- * Drives the roles through behaviours that cover MCPaxosTiny, or through the first of them. Returns the
- * number of steps taken.
+ * Drives the roles through behaviours that cover MCPaxosTiny, or through the first `maxBehaviours` of them. `taken` is
+ * the number of distinct transitions covered.
  */
 async function drive(
   options: DriveRolesOptions,
-  most?: number,
+  maxBehaviours?: number,
 ): Promise<DriveReport & { readonly taken: number }> {
   const taken = new Set<string>();
   const adapter = rolesAdapter({ acceptors, quorums, lastBallot: 1 }, options);
-  const report = await driveBehaviours(model, adapter, behaviours.slice(0, most), {
+  const report = await driveBehaviours(model, adapter, behaviours.slice(0, maxBehaviours), {
     shrink: false,
     onStep: (from, { label, to }) => void taken.add(`${from} ${to} ${label.key}`),
   });
   return { ...report, taken: taken.size };
 }
 
-describe('the roles, driven through MCPaxosTiny', () => {
-  // All steps, and with crashes: `synod drive --model MCPaxosTiny --roles --restart`.
-  it('take its steps and refuse all others, though they crash before each', async () => {
+describe('model-based test of the roles against MCPaxosTiny', () => {
+  // To cover all transitions with restarts, run `synod drive --model MCPaxosTiny --roles --restart`.
+  it('takes enabled steps and rejects disabled ones, with a restart before each step', async () => {
     const report = await drive({ restart: true }, 40);
     expect(report).toMatchObject({ verdict: 'conforms', behaviours: 40, left: 0, warnings: [] });
     expect(report.taken).toBeGreaterThan(400);
@@ -59,64 +59,64 @@ describe('the roles, driven through MCPaxosTiny', () => {
   });
 });
 
-/** A role that reacts differently to some inputs. */
-function changed<S>(role: Role<S>, change: Partial<Role<S>>): Role<S> {
+/** Overrides some methods of a role. */
+function withOverrides<S>(role: Role<S>, change: Partial<Role<S>>): Role<S> {
   return { ...role, ...change };
 }
 
 const forgetsItsPromise: DrivenRoles['acceptor'] = (id, cluster) =>
-  changed(acceptor(id, cluster), { restore: (state) => state });
+  withOverrides(acceptor(id, cluster), { restore: (state) => state });
 
 const votesBelowItsPromise: DrivenRoles['acceptor'] = (id, cluster) => {
   const role = acceptor(id, cluster);
   const isVote = (input: Input): boolean => input.type === 'message' && input.message.type === '2a';
-  return changed(role, {
+  return withOverrides(role, {
     step: (state, input) => role.step(isVote(input) ? { ...state, maxBal: -1 } : state, input),
   });
 };
 
 const promisesTwice: DrivenRoles['acceptor'] = (id, cluster) => {
   const role = acceptor(id, cluster);
-  const isAsked = (input: Input): boolean => input.type === 'message' && input.message.type === '1a';
-  return changed(role, {
-    step: (state, input) => role.step(isAsked(input) ? { ...state, maxBal: -1 } : state, input),
+  const isPrepare = (input: Input): boolean => input.type === 'message' && input.message.type === '1a';
+  return withOverrides(role, {
+    step: (state, input) => role.step(isPrepare(input) ? { ...state, maxBal: -1 } : state, input),
   });
 };
 
 const ignoresVotes: DrivenRoles['proposer'] = (id, cluster) => {
   const role = proposer(id, cluster);
-  const deaf = (input: Input): Input =>
+  const dropVote = (input: Input): Input =>
     input.type === 'message' && input.message.type === '1b'
       ? { ...input, message: { ...input.message, mbal: -1, mval: undefined } }
       : input;
-  return changed(role, { step: (state, input) => role.step(state, deaf(input)) });
+  return withOverrides(role, { step: (state, input) => role.step(state, dropVote(input)) });
 };
 
-const beginsItsBallotAgain: DrivenRoles['proposer'] = (id, cluster) =>
-  changed(proposer(id, cluster), { restore: (state) => state });
+const reusesItsBallot: DrivenRoles['proposer'] = (id, cluster) =>
+  withOverrides(proposer(id, cluster), { restore: (state) => state });
 
-const anyOne: DrivenRoles['proposer'] = (id, cluster) =>
+const singletonQuorums: DrivenRoles['proposer'] = (id, cluster) =>
   proposer(id, { ...cluster, quorums: { type: 'explicit', quorums: acceptors.map((one) => [one]) } });
 
-const twoOfTheThreeOnly: DrivenRoles['proposer'] = (id, cluster) =>
+const onlyOneQuorum: DrivenRoles['proposer'] = (id, cluster) =>
   proposer(id, { ...cluster, quorums: { type: 'explicit', quorums: [['a1', 'a2']] } });
 
-describe('driving finds', () => {
+describe('model-based testing detects', () => {
   it.each<[string, boolean, Partial<DrivenRoles>, string]>([
     ['an acceptor that forgets its promise', true, { acceptor: forgetsItsPromise }, 'changed'],
     ['an acceptor that votes below its promise', false, { acceptor: votesBelowItsPromise }, 'not-allowed'],
     ['an acceptor that promises again', false, { acceptor: promisesTwice }, 'not-allowed'],
-    ['a proposer that ignores what was voted for', false, { proposer: ignoresVotes }, 'not-allowed'],
-    ['a proposer that begins its ballot again', true, { proposer: beginsItsBallotAgain }, 'not-allowed'],
-    ['a proposer to whom one promise is enough', false, { proposer: anyOne }, 'not-allowed'],
-    ['a proposer that knows only one quorum', false, { proposer: twoOfTheThreeOnly }, 'refused'],
-  ])('%s (restart: %s)', async (_, restart, wrong, kind) => {
-    const { failure } = await drive({ restart, roles: { acceptor, proposer, ...wrong } });
+    ['a proposer that ignores reported votes', false, { proposer: ignoresVotes }, 'not-allowed'],
+    ['a proposer that reuses its ballot', true, { proposer: reusesItsBallot }, 'not-allowed'],
+    ['a proposer that treats one promise as a quorum', false, { proposer: singletonQuorums }, 'not-allowed'],
+    ['a proposer that knows only one quorum', false, { proposer: onlyOneQuorum }, 'refused'],
+  ])('%s (restart: %s)', async (_, restart, buggy, kind) => {
+    const { failure } = await drive({ restart, roles: { acceptor, proposer, ...buggy } });
     expect(failure?.kind).toBe(kind);
   });
 
-  it('what only a restart shows only with it', async () => {
-    const roles = { acceptor: forgetsItsPromise, proposer: beginsItsBallotAgain };
+  it('recovery bugs only if restarts are enabled', async () => {
+    const roles = { acceptor: forgetsItsPromise, proposer: reusesItsBallot };
     const without = await drive({ roles }, 10);
     expect(without).toMatchObject({ verdict: 'conforms', behaviours: 10 });
     const { verdict } = await drive({ roles, restart: true }, 10);

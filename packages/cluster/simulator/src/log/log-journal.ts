@@ -7,31 +7,31 @@ import {
   type Outcome,
 } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
-import type { LogAnswers, LogEvent, LogSnapshot, LogViolation, ProgramState } from './log-run.js';
+import type { LogAnswers, LogEvent, LogSnapshot, LogViolation, MachineState } from './log-run.js';
 
-/** A client's command, or its wish to read, and what came of it. */
+/** A client's command or read (`command` is undefined), and its outcome. */
 export interface ClientRequest {
   readonly node: NodeId;
   readonly command: string | undefined;
-  /** The number of commands that somebody had executed when the client asked. */
+  /** The length of the executed log when the request was submitted. */
   readonly asked: number;
   outcome: Outcome | { readonly type: 'none' } | undefined;
 }
 
-const text = new TextDecoder();
+const decoder = new TextDecoder();
 
-/** The results of a run. Every rule is checked when something happens that could break it. */
-export class LogJournal {
+/** Records a run of the replicated log, and checks each safety property whenever an event could violate it. */
+export class LogChecker {
   readonly events: LogEvent[] = [];
   readonly violations: LogViolation[] = [];
-  /** The log as it was executed first, by whomever: its commands, and the batch and the last index of each slot. */
+  /** The reference log: the commands as the first node executed them. `slots` has each slot's batch and last index. */
   readonly log: string[] = [];
   readonly slots: { readonly batch: Batch; readonly index: number }[] = [];
   readonly requests: ClientRequest[] = [];
   private readonly proposed = new Map<string, ClientRequest>();
-  /** The place of each command in the log. */
-  private readonly places = new Map<string, number>();
-  private readonly waiting = new Map<NodeId, Set<number>>();
+  /** The log index of each command. */
+  private readonly indices = new Map<string, number>();
+  private readonly pending = new Map<NodeId, Set<number>>();
   private readonly moves: () => number;
 
   /** @param moves returns the number of moves made before the current one */
@@ -50,42 +50,47 @@ export class LogJournal {
     this.events.push({ process, seq, action: name, params } as LogEvent);
   }
 
-  /** @returns the number of the request; undefined if the command was proposed before */
+  /**
+   * Registers a client request.
+   *
+   * @returns its id, or undefined if the command was already proposed
+   */
   ask(node: NodeId, command: string | undefined): number | undefined {
     if (command !== undefined && this.proposed.has(command)) return undefined;
     const request: ClientRequest = { node, command, asked: this.log.length, outcome: undefined };
     if (command !== undefined) this.proposed.set(command, request);
     const id = this.requests.push(request);
-    const waiting = this.waiting.get(node);
-    if (waiting === undefined) this.waiting.set(node, new Set([id]));
-    else waiting.add(id);
+    const pending = this.pending.get(node);
+    if (pending === undefined) this.pending.set(node, new Set([id]));
+    else pending.add(id);
     return id;
   }
 
   answer(node: NodeId, id: number, outcome: Outcome): void {
     const request = this.requests[id - 1];
-    if (request === undefined || this.waiting.get(node)?.delete(id) !== true) {
+    if (request === undefined || this.pending.get(node)?.delete(id) !== true) {
       this.violate('answer', `${node} answers request ${id}, for which no client waits there.`);
       return;
     }
     request.outcome = outcome;
-    const wrong = request.command === undefined ? this.wrongRead(request) : this.wrongAnswer(request);
-    if (wrong !== undefined) this.violate('answer', `${node} ${wrong}`);
+    const violation =
+      request.command === undefined ? this.checkReadOutcome(request) : this.checkCommandOutcome(request);
+    if (violation !== undefined) this.violate('answer', `${node} ${violation}`);
   }
 
-  private wrongAnswer({ command = '', outcome }: ClientRequest): string | undefined {
-    const place = this.places.get(command);
-    if (outcome?.type === 'executed' && place !== outcome.index) {
-      const truth = place === undefined ? 'nobody has executed it' : `it has the index ${place}`;
-      return `says that ${command} was executed with the index ${outcome.index}, and ${truth}.`;
+  private checkCommandOutcome({ command = '', outcome }: ClientRequest): string | undefined {
+    const logIndex = this.indices.get(command);
+    if (outcome?.type === 'executed' && logIndex !== outcome.index) {
+      const actual = logIndex === undefined ? 'nobody has executed it' : `it has the index ${logIndex}`;
+      return `says that ${command} was executed with the index ${outcome.index}, and ${actual}.`;
     }
-    return outcome?.type === 'not-executed' && place !== undefined
-      ? `says that ${command} was not executed, and it has the index ${place}.`
+    return outcome?.type === 'not-executed' && logIndex !== undefined
+      ? `says that ${command} was not executed, and it has the index ${logIndex}.`
       : undefined;
   }
 
-  /** Whatever anybody had executed when the client asked, it must see. */
-  private wrongRead({ asked, outcome }: ClientRequest): string | undefined {
+  /** Checks linearizability: a read must see everything that any node had executed when it was submitted. */
+  private checkReadOutcome({ asked, outcome }: ClientRequest): string | undefined {
     if (outcome?.type !== 'executed') return undefined;
     if (outcome.index < asked) {
       return `says that a read is current from index ${outcome.index} on, and ${asked} commands had been executed when it was asked.`;
@@ -95,25 +100,25 @@ export class LogJournal {
       : undefined;
   }
 
-  /** The node is down: its clients get no answer. */
+  /** Records that a node went down, so its pending requests get no response. */
   leave(node: NodeId): void {
-    for (const id of this.waiting.get(node) ?? []) {
+    for (const id of this.pending.get(node) ?? []) {
       const request = this.requests[id - 1];
       if (request !== undefined) request.outcome = { type: 'none' };
     }
-    this.waiting.delete(node);
+    this.pending.delete(node);
   }
 
-  /** A program executes the commands of a slot. */
-  execute(node: NodeId, before: ProgramState, slot: number, batch: Batch, index: number): ProgramState {
+  /** Checks and records that a node's state machine executes a slot. */
+  execute(node: NodeId, before: MachineState, slot: number, batch: Batch, index: number): MachineState {
     if (slot !== before.slot + 1 || index !== before.index + 1) {
-      const has = `its program has executed ${before.slot} slots with ${before.index} commands`;
-      this.violate('execution', `${node} executes slot ${slot} from index ${index} on, and ${has}.`);
+      const actual = `its program has executed ${before.slot} slots with ${before.index} commands`;
+      this.violate('execution', `${node} executes slot ${slot} from index ${index} on, and ${actual}.`);
     }
-    const known = this.slots[slot - 1];
-    if (known === undefined) this.add(node, slot, batch);
-    else if (!isSame(known.batch, batch)) {
-      const names = `${batchName(batch)} in slot ${slot}, where ${batchName(known.batch)}`;
+    const existing = this.slots[slot - 1];
+    if (existing === undefined) this.add(node, slot, batch);
+    else if (!equalBatches(existing.batch, batch)) {
+      const names = `${batchName(batch)} in slot ${slot}, where ${batchName(existing.batch)}`;
       this.violate('agreement', `${node} executes ${names} was executed before.`);
     }
     return { slot, index: before.index + batch.commands.length };
@@ -121,12 +126,13 @@ export class LogJournal {
 
   private add(node: NodeId, slot: number, batch: Batch): void {
     for (const bytes of batch.commands) {
-      const command = text.decode(bytes);
+      const command = decoder.decode(bytes);
       const request = this.proposed.get(command);
-      const place = this.places.get(command);
+      const logIndex = this.indices.get(command);
       const index = this.log.push(command);
-      if (place === undefined) this.places.set(command, index);
-      else this.violate('execution', `${node} executes ${command} with the indices ${place} and ${index}.`);
+      if (logIndex === undefined) this.indices.set(command, index);
+      else
+        this.violate('execution', `${node} executes ${command} with the indices ${logIndex} and ${index}.`);
       if (request === undefined)
         this.violate('execution', `${node} executes ${command}, which nobody proposed.`);
       if (request?.outcome?.type === 'not-executed')
@@ -135,11 +141,11 @@ export class LogJournal {
     this.slots[slot - 1] = { batch, index: this.log.length };
   }
 
-  /** A program takes over the state of a snapshot. */
-  restore(node: NodeId, { state }: LogSnapshot, { slot, index }: ProgramState): ProgramState {
+  /** Checks that a node's state machine restores the state that belongs to the snapshot's log position. */
+  restore(node: NodeId, { state }: LogSnapshot, { slot, index }: MachineState): MachineState {
     if (state.slot !== slot || state.index !== index) {
-      const has = `has the state after ${state.slot} slots with ${state.index} commands`;
-      this.violate('execution', `${node} goes on after slot ${slot} and index ${index}, and ${has}.`);
+      const actual = `has the state after ${state.slot} slots with ${state.index} commands`;
+      this.violate('execution', `${node} goes on after slot ${slot} and index ${index}, and ${actual}.`);
     }
     return state;
   }
@@ -150,43 +156,43 @@ export class LogJournal {
   }
 }
 
-function isSame(one: Batch, other: Batch): boolean {
-  if (one === other) return true;
+function equalBatches(a: Batch, b: Batch): boolean {
+  if (a === b) return true;
   return (
-    one.bal === other.bal &&
-    one.slot === other.slot &&
-    one.commands.length === other.commands.length &&
-    one.commands.every((command, at) => text.decode(command) === text.decode(other.commands[at]))
+    a.bal === b.bal &&
+    a.slot === b.slot &&
+    a.commands.length === b.commands.length &&
+    a.commands.every((command, i) => decoder.decode(command) === decoder.decode(b.commands[i]))
   );
 }
 
-/** The promises and votes of a node, as its trace tells them. Others may know of them. */
-interface Voter {
+/** A node's promises and votes according to its trace. Other nodes may rely on them. */
+interface TracedVotes {
   maxBal: number;
   base: number;
   readonly votes: Map<number, { readonly bal: number; readonly v: string }>;
 }
 
-export function newVoter(): Voter {
+export function newTracedVotes(): TracedVotes {
   return { maxBal: -1, base: 0, votes: new Map() };
 }
 
-/** Takes in a step that the node has written to its trace. */
-export function follow(voter: Voter, action: LogAction): void {
+/** Updates the summary with an action that the node has traced. */
+export function recordAction(traced: TracedVotes, action: LogAction): void {
   switch (action.action) {
     case 'Phase1b':
-      voter.maxBal = action.params.b;
+      traced.maxBal = action.params.b;
       return;
     case 'Phase2b': {
       const { b: bal, s, v } = action.params;
-      voter.maxBal = bal;
-      voter.votes.set(s, { bal, v });
+      traced.maxBal = bal;
+      traced.votes.set(s, { bal, v });
       return;
     }
     case 'Snapshot':
     case 'Install':
-      voter.base = action.params.s;
-      for (const slot of voter.votes.keys()) if (slot <= voter.base) voter.votes.delete(slot);
+      traced.base = action.params.s;
+      for (const slot of traced.votes.keys()) if (slot <= traced.base) traced.votes.delete(slot);
       return;
     case 'Phase1a':
     case 'Phase2a':
@@ -194,37 +200,39 @@ export function follow(voter: Voter, action: LogAction): void {
   }
 }
 
-/** The steps that a crash between ledger and trace has swallowed, in an order in which they were possible. */
-export function swallowed(
-  voter: Voter,
+/** The actions that reached the WAL but not the trace before a crash, in a valid order. */
+export function untracedActions(
+  traced: TracedVotes,
   records: readonly LogRecord[],
   id: NodeId,
   cluster: Cluster,
 ): readonly LogAction[] {
-  const now = { ...voter, votes: new Map(voter.votes) };
+  const current = { ...traced, votes: new Map(traced.votes) };
   return records.flatMap((record) => {
     if (record.type === 'learned') return [];
     const { bal } = record;
     const isNew =
       record.type === 'promise'
-        ? bal > now.maxBal
-        : bal >= now.maxBal && record.slot > now.base && bal > (now.votes.get(record.slot)?.bal ?? -1);
+        ? bal > current.maxBal
+        : bal >= current.maxBal &&
+          record.slot > current.base &&
+          bal > (current.votes.get(record.slot)?.bal ?? -1);
     if (!isNew) return [];
     const actions = actionsOf(record, id, cluster);
-    for (const action of actions) follow(now, action);
+    for (const action of actions) recordAction(current, action);
     return actions;
   });
 }
 
 /**
- * Finds a promise or a vote that a node has forgotten after a restart.
+ * Checks that a restarted node has kept its promises and votes. Returns a message if it has not.
  *
- * @param records everything that the node knows: its checkpoint
- * @param base the number of slots that its snapshot stands for
+ * @param records the node's checkpoint after recovery
+ * @param base the last slot that its snapshot covers
  */
-export function forgotten(
+export function checkDurability(
   id: NodeId,
-  voter: Voter,
+  traced: TracedVotes,
   records: readonly LogRecord[],
   base: number,
 ): string | undefined {
@@ -235,17 +243,18 @@ export function forgotten(
     maxBal = Math.max(maxBal, record.bal);
     if (record.type === 'vote') votes.set(record.slot, { bal: record.bal, v: batchName(record.batch) });
   }
-  if (maxBal < voter.maxBal) {
-    return `${id} had taken part in ballot ${voter.maxBal}, and started again with ${maxBal}.`;
+  if (maxBal < traced.maxBal) {
+    return `${id} had taken part in ballot ${traced.maxBal}, and started again with ${maxBal}.`;
   }
-  if (base < voter.base) {
-    return `${id} had forgotten its votes for the slots up to ${voter.base}, and started again with a snapshot of ${base}.`;
+  if (base < traced.base) {
+    return `${id} had forgotten its votes for the slots up to ${traced.base}, and started again with a snapshot of ${base}.`;
   }
-  for (const [slot, { bal, v }] of voter.votes) {
-    const now = votes.get(slot);
+  for (const [slot, { bal, v }] of traced.votes) {
+    const recovered = votes.get(slot);
     if (slot <= base) continue;
-    if (now !== undefined && (now.bal > bal || (now.bal === bal && now.v === v))) continue;
-    const found = now === undefined ? 'no vote' : `${now.v} in ballot ${now.bal}`;
+    if (recovered !== undefined && (recovered.bal > bal || (recovered.bal === bal && recovered.v === v)))
+      continue;
+    const found = recovered === undefined ? 'no vote' : `${recovered.v} in ballot ${recovered.bal}`;
     return `${id} had voted for ${v} in slot ${slot} in ballot ${bal}, and started again with ${found} there.`;
   }
   return undefined;

@@ -12,56 +12,56 @@ import type { Cluster, NodeId } from '@synod/roles';
 import type { LogProtocol } from '../simulation/deployed-protocols.js';
 import { Disk } from '../simulation/simulated-disk.js';
 import { SimulatedNode } from '../simulation/simulated-node.js';
-import type { LogJournal } from './log-journal.js';
-import { follow, forgotten, newVoter, swallowed } from './log-journal.js';
-import type { LogMail, LogSnapshot, ProgramState } from './log-run.js';
+import type { LogChecker } from './log-journal.js';
+import { checkDurability, newTracedVotes, recordAction, untracedActions } from './log-journal.js';
+import type { LogSnapshot, MachineState, Packet } from './log-run.js';
 
-/** Everything that a host needs from the world around it. */
+/** The services that the world provides to a node. */
 interface LogNodeEnvironment {
   readonly cluster: Cluster;
   readonly timing: Partial<ReplicaTiming>;
   readonly limits: Partial<ReplicaLimits>;
   readonly protocol: LogProtocol;
-  readonly journal: LogJournal;
-  send(from: NodeId, to: NodeId, message: LogMail): void;
-  /** Called when something waits for a sync. */
+  readonly journal: LogChecker;
+  send(from: NodeId, to: NodeId, message: Packet): void;
+  /** Called when a write needs a sync. */
   wrote(node: NodeId): void;
 }
 
-interface Waiting {
-  /** The number of records that must be durable before. */
+interface DeferredEffect {
+  /** The effect is released once this many records are durable. */
   readonly after: number;
   readonly effect: LogEffect;
 }
 
 /**
- * A process: a member of the log with its disk, its program and its trace. It keeps the order that `LogStep`
- * asks for.
+ * A simulated process: a replica with its disk, state machine and trace. It runs effects in the order that `LogStep`
+ * requires.
  */
 export class LogNode extends SimulatedNode {
   replica: Replica;
-  /** The state of the program, which is in memory. */
-  program: ProgramState = { slot: 0, index: 0 };
-  /** The latest snapshot on the disk, and one that the next sync makes durable. */
+  /** The in-memory state of the state machine. */
+  program: MachineState = { slot: 0, index: 0 };
+  /** The latest durable snapshot. `saving` becomes durable with the next sync. */
   snapshot: LogSnapshot | undefined;
-  private saving: { readonly snapshot: LogSnapshot; readonly isOwn: boolean } | undefined;
-  /** The records of a new segment of the ledger. Once it is durable, the older one is deleted. */
+  private saving: { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined;
+  /** The records of a new WAL segment. The old segment is deleted once this one is durable. */
   private segment: LogRecord[] | undefined;
-  /** The numbers of records given to the disk, and of durable ones. */
+  /** The number of records written. The first `durable` of them are synced. */
   private written = 0;
   private durable = 0;
-  private waiting: Waiting[] = [];
-  private own: LogInput[] = [];
-  private life = 0;
+  private deferred: DeferredEffect[] = [];
+  private loopback: LogInput[] = [];
+  private incarnation = 0;
   private seq = 0;
-  /** The last slot whose execution the trace has. */
+  /** The last slot whose execution is in the trace. */
   private traced = 0;
-  private voter = newVoter();
-  private readonly around: LogNodeEnvironment;
+  private tracedVotes = newTracedVotes();
+  private readonly env: LogNodeEnvironment;
 
-  constructor(id: NodeId, around: LogNodeEnvironment) {
-    super(id, around.cluster, around.protocol);
-    this.around = around;
+  constructor(id: NodeId, env: LogNodeEnvironment) {
+    super(id, env.cluster, env.protocol);
+    this.env = env;
     this.replica = this.open([]);
   }
 
@@ -70,108 +70,108 @@ export class LogNode extends SimulatedNode {
   }
 
   step(...inputs: readonly LogInput[]): void {
-    if (!this.takesPart && inputs.some(this.around.protocol.asksToTakePartInLog)) return;
+    if (!this.takesPart && inputs.some(this.env.protocol.asksToTakePartInLog)) return;
     this.apply(this.replica.step(...inputs));
-    this.takeOwnMessages();
+    this.drainLoopback();
   }
 
-  /** Takes the messages that the member has sent to itself. */
-  private takeOwnMessages(): void {
-    for (let next = this.own.shift(); next !== undefined; next = this.own.shift()) {
+  /** Delivers the messages that the replica has sent to itself. */
+  private drainLoopback(): void {
+    for (let next = this.loopback.shift(); next !== undefined; next = this.loopback.shift()) {
       this.apply(this.replica.step(next));
     }
   }
 
   private apply({ atOnce, records, afterSync }: LogStep): void {
-    for (const effect of atOnce) this.takeEffect(effect);
+    for (const effect of atOnce) this.runEffect(effect);
     this.write(records);
-    for (const effect of afterSync) this.waiting.push({ after: this.written, effect });
+    for (const effect of afterSync) this.deferred.push({ after: this.written, effect });
     this.release();
   }
 
   private write(records: readonly LogRecord[]): void {
     if (records.length === 0) return;
-    for (const record of records) this.disk.write(() => this.around.protocol.encodeRecord(record));
+    for (const record of records) this.disk.write(() => this.env.protocol.encodeRecord(record));
     this.segment?.push(...records);
     this.written += records.length;
-    this.around.wrote(this.id);
+    this.env.wrote(this.id);
   }
 
   private release(): void {
-    const { waiting, durable } = this;
+    const { deferred, durable } = this;
     let released = 0;
-    while (released < waiting.length && (waiting[released]?.after ?? 0) <= durable) released += 1;
-    for (const { effect } of waiting.splice(0, released)) this.takeEffect(effect);
+    while (released < deferred.length && (deferred[released]?.after ?? 0) <= durable) released += 1;
+    for (const { effect } of deferred.splice(0, released)) this.runEffect(effect);
   }
 
-  private takeEffect(effect: LogEffect): void {
-    const { id, around } = this;
+  private runEffect(effect: LogEffect): void {
+    const { id, env } = this;
     switch (effect.type) {
       case 'action':
-        this.act(effect);
+        this.traceAction(effect);
         return;
       case 'send':
-        if (effect.to === id) this.own.push({ type: 'message', from: id, message: effect.message });
-        else around.send(id, effect.to, effect.message);
+        if (effect.to === id) this.loopback.push({ type: 'message', from: id, message: effect.message });
+        else env.send(id, effect.to, effect.message);
         return;
       case 'execute':
-        this.program = around.journal.execute(id, this.program, effect.slot, effect.batch, effect.index);
+        this.program = env.journal.execute(id, this.program, effect.slot, effect.batch, effect.index);
         return;
       case 'restore':
-        if (this.snapshot !== undefined) this.program = around.journal.restore(id, this.snapshot, effect);
+        if (this.snapshot !== undefined) this.program = env.journal.restore(id, this.snapshot, effect);
         return;
       case 'send-snapshot':
-        if (this.snapshot !== undefined) around.send(id, effect.to, { type: 'state', ...this.snapshot });
+        if (this.snapshot !== undefined) env.send(id, effect.to, { type: 'state', ...this.snapshot });
         return;
       case 'answer':
-        around.journal.answer(id, effect.id, effect.outcome);
+        env.journal.answer(id, effect.id, effect.outcome);
         return;
-      // Ticks remind it, too, and nobody ends a log here.
+      // Ticks also drive the slow-peer timer, and the simulator never reconfigures a log.
       case 'remind':
       case 'end':
       case 'leader':
     }
   }
 
-  private act({ action, params }: LogAction): void {
+  private traceAction({ action, params }: LogAction): void {
     const step = { action, params } as LogAction;
-    this.around.journal.act(this.id, this.seq, step);
+    this.env.journal.act(this.id, this.seq, step);
     this.seq += 1;
-    follow(this.voter, step);
+    recordAction(this.tracedVotes, step);
     if (step.action === 'Execute' || step.action === 'Install') this.traced = step.params.s;
   }
 
-  /** Receives the state of another node. It counts once it is durable. */
+  /** Receives a snapshot from another node. It is installed once it is durable. */
   receive(snapshot: LogSnapshot): void {
     const { slot = 0 } = this.saving?.snapshot ?? this.snapshot ?? {};
     if (snapshot.slot > slot) this.save(snapshot, false);
   }
 
-  /** The program writes down the state that it had after some slot. */
-  save(snapshot: LogSnapshot, isOwn: boolean): void {
-    this.saving = { snapshot, isOwn };
-    this.around.wrote(this.id);
+  /** Writes a snapshot. `isLocal` is false if it came from another node. */
+  save(snapshot: LogSnapshot, isLocal: boolean): void {
+    this.saving = { snapshot, isLocal };
+    this.env.wrote(this.id);
   }
 
   sync(): void {
     const saved = this.flush();
     this.release();
-    this.takeOwnMessages();
+    this.drainLoopback();
     if (saved === undefined) return;
     const { slot, index } = saved.snapshot;
-    this.step({ type: saved.isOwn ? 'snapshot' : 'install', slot, index });
+    this.step({ type: saved.isLocal ? 'snapshot' : 'install', slot, index });
     // The older segment is kept until this one is durable.
     this.segment = [];
     this.write(this.replica.checkpoint());
   }
 
-  /** Makes everything durable that the disk was given. */
-  private flush(): { readonly snapshot: LogSnapshot; readonly isOwn: boolean } | undefined {
+  /** Makes all pending writes durable. Returns the snapshot that became durable, if any. */
+  private flush(): { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined {
     this.disk.sync();
     this.durable = this.written;
     if (this.segment !== undefined) {
       this.disk = new Disk();
-      for (const record of this.segment) this.disk.write(() => this.around.protocol.encodeRecord(record));
+      for (const record of this.segment) this.disk.write(() => this.env.protocol.encodeRecord(record));
       this.disk.sync();
       this.segment = undefined;
     }
@@ -181,62 +181,68 @@ export class LogNode extends SimulatedNode {
     return saving;
   }
 
-  crash(kept: number, between: 'ledger' | 'trace' | undefined): void {
+  crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
     if (between !== undefined) {
       this.flush();
       const { durable } = this;
-      for (const { after, effect } of this.waiting) {
-        if (between === 'trace' && after <= durable && effect.type === 'action') this.act(effect);
+      for (const { after, effect } of this.deferred) {
+        if (between === 'trace' && after <= durable && effect.type === 'action') this.traceAction(effect);
       }
     }
-    this.disk.crash(kept);
+    this.disk.crash(keptBytes);
     this.stop();
   }
 
   protected stop(): void {
     this.up = false;
-    this.waiting = [];
-    this.own = [];
+    this.deferred = [];
+    this.loopback = [];
     this.saving = undefined;
     this.segment = undefined;
-    this.around.journal.leave(this.id);
+    this.env.journal.leave(this.id);
   }
 
   restart(): void {
-    const { protocol, cluster, journal } = this.around;
+    const { protocol, cluster, journal } = this.env;
     const bytes = this.disk.read();
     const { records, rest } = protocol.readRecords(bytes);
     if (rest === 'damaged') throw new Error('its ledger is damaged.');
-    const whole = new Disk();
-    for (const record of records) whole.write(() => protocol.encodeRecord(record));
-    this.disk.replace(whole.read(), protocol.replaceSteps);
+    const intact = new Disk();
+    for (const record of records) intact.write(() => protocol.encodeRecord(record));
+    this.disk.replace(intact.read(), protocol.replaceSteps);
     this.up = true;
     this.known?.restart();
-    for (const action of swallowed(this.voter, records, this.id, cluster)) this.act(action);
+    for (const action of untracedActions(this.tracedVotes, records, this.id, cluster))
+      this.traceAction(action);
     this.replica = this.open(records);
     if (this.hasLost) return;
-    const wrong = forgotten(this.id, this.voter, this.replica.checkpoint(), this.snapshot?.slot ?? 0);
-    if (wrong !== undefined) journal.violate('durability', wrong);
+    const violation = checkDurability(
+      this.id,
+      this.tracedVotes,
+      this.replica.checkpoint(),
+      this.snapshot?.slot ?? 0,
+    );
+    if (violation !== undefined) journal.violate('durability', violation);
   }
 
   private open(records: readonly LogRecord[]): Replica {
-    const { protocol, cluster, timing, limits } = this.around;
+    const { protocol, cluster, timing, limits } = this.env;
     const { id, snapshot, traced } = this;
-    this.life += 1;
+    this.incarnation += 1;
     this.written = 0;
     this.durable = 0;
     this.program = { slot: 0, index: 0 };
     const { replica, start } = protocol.openReplica(
-      { id, cluster, life: this.life, timing, limits },
-      { snapshot, records, traced, tracedBase: this.voter.base },
+      { id, cluster, life: this.incarnation, timing, limits },
+      { snapshot, records, traced, tracedBase: this.tracedVotes.base },
     );
     this.replica = replica;
     this.apply(start);
-    this.takeOwnMessages();
+    this.drainLoopback();
     return replica;
   }
 
-  /** The trace of the node lies elsewhere. */
+  /** The trace survives, because it is not in the data directory. */
   override empty(): void {
     super.empty();
     this.snapshot = undefined;

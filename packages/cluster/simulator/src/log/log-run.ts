@@ -3,150 +3,157 @@ import type { Cluster, NodeId } from '@synod/roles';
 import type { MessageName } from '../paxos/paxos-run.js';
 import type { MachineMove } from '../simulation/simulated-node.js';
 
-/** Names a message on its way by its content. If several fit, the oldest is meant, or the one after `nth` others. The type `state` is a snapshot. */
+/**
+ * Identifies an in-flight message by its content. If several match, it selects the oldest, after skipping `nth` of
+ * them. The type `state` denotes a snapshot.
+ */
 export interface LogMessageName extends MessageName {
   readonly slot?: number;
   readonly nth?: number;
 }
 
 /**
- * One thing that happens in a simulated cluster that keeps a log. A schedule is a list of moves. If a move is
- * impossible because others were left out, it is skipped.
+ * One event in a simulation of the replicated log. A schedule is a list of moves. On replay, a move that is not enabled
+ * is skipped.
  */
 export type LogMove =
-  /** Clients of a node want commands executed, and the node hears of all of them at once. No command is proposed twice. */
+  /**
+   * Clients submit commands to a node, which receives them in one step. A command that was already proposed is ignored.
+   */
   | { readonly move: 'propose'; readonly node: NodeId; readonly commands: readonly string[] }
-  /** A client of a node wants to read what is current. */
+  /** A client submits a linearizable read. */
   | { readonly move: 'read'; readonly node: NodeId }
-  /** The time of a tick has gone by on a node. `chance` is the random number that it draws (default: 0). */
+  /** A node's clock ticks. `chance` is the random number that it draws (default: 0). */
   | { readonly move: 'tick'; readonly node: NodeId; readonly chance?: number }
   | ({ readonly move: 'deliver' } & LogMessageName)
-  /** The network loses the message. */
+  /** The network drops the message. */
   | ({ readonly move: 'lose' } & LogMessageName)
-  /** The network doubles the message. */
+  /** The network duplicates the message. */
   | ({ readonly move: 'duplicate' } & LogMessageName)
   /**
-   * The program of a node writes its state down, as it was `behind` slots ago (default: 0): a program may be
-   * slower than the log. The next sync makes it durable.
+   * A node snapshots its state machine as of `behind` slots ago (default: 0), because a state machine may lag behind
+   * the log. The next sync makes the snapshot durable.
    */
   | { readonly move: 'snapshot'; readonly node: NodeId; readonly behind?: number }
   | MachineMove;
 
-/** A cluster that keeps a log, and its moves. It can be simulated again. */
+/** A replayable run of the replicated log: the cluster, its settings and the moves. */
 export interface LogSchedule {
   readonly cluster: Cluster;
   readonly timing: Partial<ReplicaTiming>;
   readonly limits: Partial<ReplicaLimits>;
   readonly moves: readonly LogMove[];
-  /** The seed, if the schedule was drawn from one. */
+  /** The seed that generated the schedule, if any. */
   readonly seed?: number;
 }
 
-/** A step of ReplicatedLog.tla, and the node that wrote it to its trace. */
+/** A ReplicatedLog.tla action, and the node that traced it. */
 export type LogEvent = LogAction & { readonly process: NodeId; readonly seq: number };
 
-/** A rule that a run has broken. */
+/** A property that a run violated. */
 export interface LogViolation {
   /**
-   * `agreement`: two nodes execute different logs. `execution`: a program gets commands out of their order,
-   * twice, or not at all, or a command that nobody proposed. `answer`: a client is told what is not so.
-   * `durability`: a promise or a vote is gone that others may know of. `progress`: nothing goes wrong any
-   * more, and a node does not get on. `crash`: a member threw an error.
+   * - `agreement`: two nodes executed different logs.
+   * - `execution`: a command was executed out of order, twice, not at all, or without having been proposed.
+   * - `answer`: a client received a wrong response.
+   * - `durability`: a node lost a promise or vote that others may rely on.
+   * - `progress`: a node did not catch up after the faults had stopped.
+   * - `crash`: a replica threw an error.
    */
   readonly type: 'agreement' | 'execution' | 'answer' | 'durability' | 'progress' | 'crash';
-  /** One sentence. */
+  /** A one-sentence description. */
   readonly message: string;
-  /** The number of moves made so far. */
+  /** The number of the move at which it was detected, from 1. */
   readonly moves: number;
 }
 
-/** The answers that clients got, counted. */
+/** The number of client requests with each outcome. */
 export interface LogAnswers {
   readonly executed: number;
   readonly 'not-executed': number;
   readonly unknown: number;
-  /** Clients whose node crashed before it had answered. */
+  /** Requests whose node crashed before responding. */
   readonly none: number;
 }
 
-/** One execution. */
+/** The result of one simulation of the replicated log. */
 export interface LogRun {
-  /** The moves that were made, without the impossible ones. */
+  /** The moves that were made. Skipped moves are omitted. */
   readonly schedule: LogSchedule;
-  /** The steps of the specification, in the order in which they were taken. */
+  /** The specification's actions, in the order in which they happened. */
   readonly events: readonly LogEvent[];
-  /** The commands of the log, as far as somebody has executed it. */
+  /** The commands that at least one node has executed. */
   readonly log: readonly string[];
   readonly answers: LogAnswers;
   readonly violations: readonly LogViolation[];
 }
 
-/** The state of a program after the first slots, which had so many commands. */
-export interface ProgramState {
+/** The state of the simulated state machine: how many slots and commands it has executed. */
+export interface MachineState {
   readonly slot: number;
   readonly index: number;
 }
 
-/** A snapshot: the state of a program, and the place in the log that it is said to stand for. */
-export interface LogSnapshot extends ProgramState {
-  readonly state: ProgramState;
+/** A snapshot: a state, and the log position that it claims to represent. */
+export interface LogSnapshot extends MachineState {
+  readonly state: MachineState;
 }
 
-/** A message of the log, or a snapshot that one node sends to another. */
-export type LogMail = LogMessage | ({ readonly type: 'state' } & LogSnapshot);
+/** A protocol message or a snapshot transfer. */
+export type Packet = LogMessage | ({ readonly type: 'state' } & LogSnapshot);
 
-/** A message on its way. */
-export interface LogFlight {
+/** A packet with its sender and receiver. */
+export interface InFlightPacket {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly message: LogMail;
+  readonly message: Packet;
 }
 
-/** The messages on their way, the oldest first. */
+/** The simulated network. `flights` lists the in-flight packets, oldest first. */
 export interface LogNetwork {
-  readonly flights: readonly LogFlight[];
-  push(flight: LogFlight): void;
-  find(name: LogMessageName): LogFlight | undefined;
-  /** Takes out a message. Returns false if it is not on its way any more. */
-  take(flight: LogFlight): boolean;
-  /** The name by which a move can mean a message. */
-  nameOf(flight: LogFlight): LogMessageName;
+  readonly flights: readonly InFlightPacket[];
+  push(packet: InFlightPacket): void;
+  find(name: LogMessageName): InFlightPacket | undefined;
+  /** Removes a packet. Returns false if it is no longer in flight. */
+  take(packet: InFlightPacket): boolean;
+  /** The name by which a move refers to the packet. */
+  nameOf(packet: InFlightPacket): LogMessageName;
 }
 
 export function newLogNetwork(): LogNetwork {
-  // In some runs hundreds of messages are on their way: each link has a list of its own.
-  const links = new Map<NodeId, Map<NodeId, LogFlight[]>>();
-  const order = new WeakMap<LogFlight, number>();
+  // One list per link, because some runs have hundreds of packets in flight.
+  const links = new Map<NodeId, Map<NodeId, InFlightPacket[]>>();
+  const order = new WeakMap<InFlightPacket, number>();
   let sent = 0;
-  const link = (from: NodeId, to: NodeId): LogFlight[] => {
-    let there = links.get(from);
-    if (there === undefined) links.set(from, (there = new Map()));
-    let flights = there.get(to);
-    if (flights === undefined) there.set(to, (flights = []));
+  const link = (from: NodeId, to: NodeId): InFlightPacket[] => {
+    let outgoing = links.get(from);
+    if (outgoing === undefined) links.set(from, (outgoing = new Map()));
+    let flights = outgoing.get(to);
+    if (flights === undefined) outgoing.set(to, (flights = []));
     return flights;
   };
   return {
     get flights() {
-      const all = [...links.values()].flatMap((there) => [...there.values()].flat());
-      return all.toSorted((one, other) => (order.get(one) ?? 0) - (order.get(other) ?? 0));
+      const all = [...links.values()].flatMap((outgoing) => [...outgoing.values()].flat());
+      return all.toSorted((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0));
     },
-    push(flight) {
+    push(packet) {
       sent += 1;
-      order.set(flight, sent);
-      link(flight.from, flight.to).push(flight);
+      order.set(packet, sent);
+      link(packet.from, packet.to).push(packet);
     },
     find(name) {
       let { nth = 0 } = name;
-      return link(name.from, name.to).find((flight) => fits(flight, name) && nth-- === 0);
+      return link(name.from, name.to).find((packet) => matches(packet, name) && nth-- === 0);
     },
-    take(flight) {
-      const flights = link(flight.from, flight.to);
-      const at = flights.indexOf(flight);
-      if (at !== -1) flights.splice(at, 1);
-      return at !== -1;
+    take(packet) {
+      const flights = link(packet.from, packet.to);
+      const index = flights.indexOf(packet);
+      if (index !== -1) flights.splice(index, 1);
+      return index !== -1;
     },
-    nameOf(flight) {
-      const { from, to, message } = flight;
+    nameOf(packet) {
+      const { from, to, message } = packet;
       const name = {
         from,
         to,
@@ -156,16 +163,16 @@ export function newLogNetwork(): LogNetwork {
       };
       let nth = 0;
       for (const other of link(from, to)) {
-        if (other === flight) break;
-        if (fits(other, name)) nth += 1;
+        if (other === packet) break;
+        if (matches(other, name)) nth += 1;
       }
       return nth === 0 ? name : { ...name, nth };
     },
   };
 }
 
-/** Whether a message of the link is meant. */
-function fits({ message }: LogFlight, name: LogMessageName): boolean {
+/** Whether a packet matches a name, ignoring sender and receiver. */
+function matches({ message }: InFlightPacket, name: LogMessageName): boolean {
   if (message.type !== name.type) return false;
   if (name.bal !== undefined && 'bal' in message && message.bal !== name.bal) return false;
   return name.slot === undefined || !('slot' in message) || message.slot === name.slot;

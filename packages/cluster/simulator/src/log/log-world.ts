@@ -1,31 +1,31 @@
 import type { LogInput, ReplicaLimits, ReplicaTiming } from '@synod/replica';
 import type { Cluster, NodeId } from '@synod/roles';
 import { deployedLog, type LogProtocol } from '../simulation/deployed-protocols.js';
-import { refuseUnknown } from '../simulator-errors.js';
-import { LogJournal } from './log-journal.js';
+import { validateOptions } from '../simulator-errors.js';
+import { LogChecker } from './log-journal.js';
 import { LogNode } from './log-node.js';
 import {
-  type LogFlight,
+  type InFlightPacket,
   type LogMove,
   type LogNetwork,
   type LogRun,
   type LogSchedule,
+  type MachineState,
   newLogNetwork,
-  type ProgramState,
 } from './log-run.js';
 
 export interface LogWorldOptions {
   readonly timing?: Partial<ReplicaTiming> | undefined;
   readonly limits?: Partial<ReplicaLimits> | undefined;
   readonly protocol?: LogProtocol | undefined;
-  /** Called when a message is sent, and when something waits for a node's disk. */
-  readonly onSent?: ((flight: LogFlight) => void) | undefined;
+  /** Called when a message is sent. `onWrote` is called when a write needs a sync. */
+  readonly onSent?: ((packet: InFlightPacket) => void) | undefined;
   readonly onWrote?: ((node: NodeId) => void) | undefined;
-  /** Called when a message has arrived at a node that listens to its sender. */
-  readonly onReceived?: ((flight: LogFlight) => void) | undefined;
+  /** Called when a message is delivered to a node that accepts messages from its sender. */
+  readonly onReceived?: ((packet: InFlightPacket) => void) | undefined;
 }
 
-const names: Record<keyof LogWorldOptions, true> = {
+const optionNames: Record<keyof LogWorldOptions, true> = {
   timing: true,
   limits: true,
   protocol: true,
@@ -35,14 +35,14 @@ const names: Record<keyof LogWorldOptions, true> = {
 };
 
 /**
- * A cluster in one process that keeps a log: its members, their disks and programs, and the messages between
- * them. Nothing happens in it without a move.
+ * A simulated cluster that runs the replicated log: its replicas, disks, state machines and network. It changes only
+ * when a move is applied.
  */
 export interface LogWorld {
   readonly cluster: Cluster;
   readonly network: LogNetwork;
-  readonly journal: LogJournal;
-  /** Makes a move. Returns false if it is impossible; then nothing has changed. */
+  readonly journal: LogChecker;
+  /** Applies a move. Returns false, and changes nothing, if the move is not enabled. */
   apply(move: LogMove): boolean;
   /** @throws RangeError if there is no such node */
   node(id: NodeId): LogNode;
@@ -50,29 +50,33 @@ export interface LogWorld {
   run(seed?: number): LogRun;
 }
 
-const bytes = new TextEncoder();
+const encoder = new TextEncoder();
 
-/** Opens a new cluster. All its nodes are running. */
+/**
+ * Creates a simulated cluster with all nodes running.
+ *
+ * @throws RangeError for an unknown option
+ */
 export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): LogWorld {
-  refuseUnknown(options, names, 'openLogWorld');
+  validateOptions(options, optionNames, 'openLogWorld');
   const { timing = {}, limits = {}, protocol = deployedLog, onSent, onWrote, onReceived } = options;
   const moves: LogMove[] = [];
   const network = newLogNetwork();
-  const journal = new LogJournal(() => moves.length);
-  const push = (flight: LogFlight): void => {
-    network.push(flight);
-    onSent?.(flight);
+  const journal = new LogChecker(() => moves.length);
+  const push = (packet: InFlightPacket): void => {
+    network.push(packet);
+    onSent?.(packet);
   };
-  const around = {
+  const env = {
     cluster,
     timing,
     limits,
     protocol,
     journal,
-    send: (from: NodeId, to: NodeId, message: LogFlight['message']) => push({ from, to, message }),
+    send: (from: NodeId, to: NodeId, message: InFlightPacket['message']) => push({ from, to, message }),
     wrote: (node: NodeId) => onWrote?.(node),
   };
-  const hosts = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, around)]));
+  const hosts = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, env)]));
   const node = (id: NodeId): LogNode => {
     const host = hosts.get(id);
     if (host === undefined) throw new RangeError(`there is no node ${id} in the cluster ${cluster.name}.`);
@@ -86,20 +90,20 @@ export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): L
     node,
     apply(move) {
       const host = hosts.get('node' in move ? move.node : move.to);
-      if (host === undefined || !host.attempt(journal, () => make(context, host, move))) return false;
+      if (host === undefined || !host.attempt(journal, () => applyMove(context, host, move))) return false;
       moves.push(move);
       return true;
     },
     run(seed) {
       const { events, log, answers, violations } = journal;
-      const drawn = seed === undefined ? {} : { seed };
-      const schedule = { cluster, timing, limits, moves: [...moves], ...drawn };
+      const seedField = seed === undefined ? {} : { seed };
+      const schedule = { cluster, timing, limits, moves: [...moves], ...seedField };
       return { schedule, events: [...events], log: [...log], answers, violations: [...violations] };
     },
   };
 }
 
-/** Repeats the moves of a schedule. Impossible moves are skipped. */
+/** Replays a schedule. Skips moves that are not enabled. */
 export function replayLog(
   { cluster, timing, limits, moves, seed }: LogSchedule,
   options: Pick<LogWorldOptions, 'protocol'> = {},
@@ -112,70 +116,74 @@ export function replayLog(
 interface MoveContext {
   readonly hosts: ReadonlyMap<NodeId, LogNode>;
   readonly network: LogNetwork;
-  readonly journal: LogJournal;
-  readonly push: (flight: LogFlight) => void;
-  readonly received: (flight: LogFlight) => void;
+  readonly journal: LogChecker;
+  readonly push: (packet: InFlightPacket) => void;
+  readonly received: (packet: InFlightPacket) => void;
 }
 
-/** @param host the node that the move names, or the receiver of its message */
-function make(context: MoveContext, host: LogNode, move: LogMove): boolean {
+/** @param host the move's node, or the receiver of its message */
+function applyMove(context: MoveContext, host: LogNode, move: LogMove): boolean {
   const { hosts, network, journal, push } = context;
   switch (move.move) {
     case 'propose':
-      return host.up && ask(host, journal, move.commands);
+      return host.up && submit(host, journal, move.commands);
     case 'read':
-      return host.up && ask(host, journal, [undefined]);
+      return host.up && submit(host, journal, [undefined]);
     case 'tick':
       if (host.up) host.step({ type: 'tick', chance: move.chance ?? 0 });
       return host.up;
     case 'deliver':
       return deliver(context, host, network.find(move));
     case 'lose': {
-      const flight = network.find(move);
-      return flight !== undefined && network.take(flight);
+      const packet = network.find(move);
+      return packet !== undefined && network.take(packet);
     }
     case 'duplicate': {
-      const flight = network.find(move);
-      if (flight !== undefined) push({ ...flight });
-      return flight !== undefined;
+      const packet = network.find(move);
+      if (packet !== undefined) push({ ...packet });
+      return packet !== undefined;
     }
     case 'snapshot':
-      return host.up && save(host, journal, move.behind ?? 0);
+      return host.up && saveSnapshot(host, journal, move.behind ?? 0);
     default:
       return host.make(move, hosts);
   }
 }
 
-function ask(host: LogNode, journal: LogJournal, commands: readonly (string | undefined)[]): boolean {
+function submit(host: LogNode, journal: LogChecker, commands: readonly (string | undefined)[]): boolean {
   const inputs = commands.flatMap((command): LogInput[] => {
     const id = journal.ask(host.id, command);
     if (id === undefined) return [];
     return [
       command === undefined
         ? { type: 'barrier', id }
-        : { type: 'propose', id, command: bytes.encode(command) },
+        : { type: 'propose', id, command: encoder.encode(command) },
     ];
   });
-  // A node that does not take part yet lets its clients wait.
+  // At a node that is not a voter yet, the requests stay pending.
   if (inputs.length > 0) host.step(...inputs);
   return inputs.length > 0;
 }
 
-function deliver({ network, received }: MoveContext, host: LogNode, flight: LogFlight | undefined): boolean {
-  if (flight === undefined || !host.up || !network.take(flight)) return false;
-  const { from, message } = flight;
+function deliver(
+  { network, received }: MoveContext,
+  host: LogNode,
+  packet: InFlightPacket | undefined,
+): boolean {
+  if (packet === undefined || !host.up || !network.take(packet)) return false;
+  const { from, message } = packet;
   if (!host.listensTo(from)) return true;
-  received(flight);
+  received(packet);
   if (message.type === 'state') host.receive(message);
   else host.step({ type: 'message', from, message });
   return true;
 }
 
-/** A slow program has executed fewer slots than the log gave it, and writes down what it has. */
-function save(host: LogNode, { slots }: LogJournal, behind: number): boolean {
+/** Snapshots the state as of `behind` slots ago, as a lagging state machine would. */
+function saveSnapshot(host: LogNode, { slots }: LogChecker, behind: number): boolean {
   const slot = host.program.slot - behind;
   const index = slots[slot - 1]?.index;
-  const state: ProgramState | undefined = index === undefined ? undefined : { slot, index };
+  const state: MachineState | undefined = index === undefined ? undefined : { slot, index };
   if (state === undefined || slot <= (host.snapshot?.slot ?? 0)) return false;
   host.save({ ...state, state }, true);
   return true;

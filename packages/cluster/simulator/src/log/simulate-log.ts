@@ -3,8 +3,8 @@ import { type Cluster, type NodeId, type QuorumSystem, quorumSystem } from '@syn
 import type { LogProtocol } from '../simulation/deployed-protocols.js';
 import { drawFaultRates, type FaultName, type FaultRates, type Faults } from '../simulation/fault-rates.js';
 import { repeat, Scheduler, type SharedEvent } from '../simulation/scheduler.js';
-import { drawChance, oneOf, type Random, randomFrom } from '../simulation/seeded-random.js';
-import { refuseUnknown } from '../simulator-errors.js';
+import { drawChance, oneOf, type Random, seededRandom } from '../simulation/seeded-random.js';
+import { validateOptions } from '../simulator-errors.js';
 import {
   type ElectionCheck,
   type ElectionConditions,
@@ -12,20 +12,20 @@ import {
   recoveryCheck,
 } from './election-check.js';
 import type { ClientRequest } from './log-journal.js';
-import type { LogFlight, LogMessageName, LogMove, LogRun } from './log-run.js';
+import type { InFlightPacket, LogMessageName, LogMove, LogRun } from './log-run.js';
 import { type LogWorld, openLogWorld } from './log-world.js';
 
 export interface SimulateLogOptions {
   readonly cluster: Cluster;
   readonly faults: Faults;
-  /** The largest number of moves in a run. Default: 50,000, which no run should need. */
+  /** The maximum number of moves. Default: 50,000, which no run should reach. */
   readonly moves?: number | undefined;
   readonly protocol?: LogProtocol | undefined;
-  /** Called with each fault that happens. */
+  /** Called for each injected fault. */
   readonly count?: ((fault: FaultName) => void) | undefined;
 }
 
-const names: Record<keyof SimulateLogOptions, true> = {
+const optionNames: Record<keyof SimulateLogOptions, true> = {
   cluster: true,
   faults: true,
   moves: true,
@@ -34,45 +34,47 @@ const names: Record<keyof SimulateLogOptions, true> = {
 };
 
 /**
- * Simulates one run of a cluster that keeps a log. The same seed and options give the same run on every machine.
+ * Runs one deterministic simulation of the replicated log. The same seed and options give the same run on every
+ * machine.
  *
- * Clients of every node propose commands and read, while things go wrong. Then nothing does, and the run ends when
- * each node that is up has executed the whole log, with a new command of a client of its own. If crashes are among
- * the faults, the leader then crashes, and the cluster must recover once more. Both elections are bounded in
- * ballots and ticks.
+ * Clients of every node submit commands and reads while faults are injected. After the faults stop, the run ends when
+ * every running node has executed the whole log, including a new command from one of its own clients. If crashes are
+ * enabled, the leader then crashes, and the cluster must recover once more. Both elections are bounded in ballots and
+ * ticks.
  *
- * @param seed a whole number from 0 to 2^53 - 1
+ * @param seed an integer from 0 to 2^53 - 1
+ * @throws RangeError for an unknown option
  */
 export function simulateLog(seed: number, options: SimulateLogOptions): LogRun {
-  refuseUnknown(options, names, 'simulateLog');
+  validateOptions(options, optionNames, 'simulateLog');
   return new LogScheduler(seed, options).run(seed, options.moves ?? 50_000);
 }
 
-/** The events that only clusters with a log have. */
+/** The events that are specific to the replicated log. */
 type LogSchedulerEvent =
-  | { readonly type: 'tick'; readonly node: NodeId; readonly life: number }
-  /** Clients of a node propose so many commands, or read. */
+  | { readonly type: 'tick'; readonly node: NodeId; readonly incarnation: number }
+  /** Clients submit this many commands to a node; 0 means a read. */
   | { readonly type: 'clients'; readonly node: NodeId; readonly commands: number }
   | { readonly type: 'snapshot'; readonly node: NodeId; readonly behind: number }
-  /** A process stands still until some time, and then goes on with what it knew. */
+  /** A process is paused until the given time, and then resumes with its stale state. */
   | { readonly type: 'pause'; readonly node: NodeId; readonly until: number };
 
-/** The time between two ticks of a deployed member, in milliseconds. */
-const usualTick = 50;
+/** The tick interval in production. */
+const productionTickMs = 50;
 
-/** After the last fault, all nodes must have got on within so many ticks. */
-const patience = 600;
+/** All nodes must catch up within this many ticks after the last fault. */
+const progressDeadlineTicks = 600;
 
-/** The disk latencies at which elections must converge, in milliseconds. A run keeps one after its faults stop. */
-const steadySyncTimes = [1, 10, 30, 100, 300];
+/** The sync latencies at which elections must converge. A run uses one of them after its faults stop. */
+const steadySyncLatenciesMs = [1, 10, 30, 100, 300];
 
-class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogFaultRates> {
+class LogScheduler extends Scheduler<InFlightPacket, LogMove, LogSchedulerEvent, LogFaultRates> {
   protected readonly world: LogWorld;
   private readonly paused = new Map<NodeId, number>();
-  /** The number of commands that clients have proposed. */
+  /** The number of commands proposed so far. */
   private commands = 0;
-  /** The last command of a client of each node, after the faults. */
-  private readonly last = new Map<NodeId, ClientRequest | undefined>();
+  /** Each node's probe: the command that its client submits after the faults stop. */
+  private readonly probes = new Map<NodeId, ClientRequest | undefined>();
   private readonly steadySyncMs: number;
   private isFailoverPending: boolean;
   /** The time of the last fault, and the bounds on the election that follows it. */
@@ -80,44 +82,44 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
   private election: ElectionCheck | undefined;
 
   constructor(seed: number, { cluster, faults, protocol, count }: SimulateLogOptions) {
-    const random = randomFrom(seed);
+    const random = seededRandom(seed);
     const nodes = cluster.acceptors;
     const rates = drawLogFaultRates(random, faults, nodes.length);
     const crashing = faults.has('crash') && random.happens(128) ? oneOf(random, nodes) : undefined;
-    const loses = faults.has('lost-ledger') && random.happens(256);
-    const loser = loses ? (crashing ?? oneOf(random, nodes)) : undefined;
-    super({ seed, cluster, nodes, random, faults, rates, mortal: crashing ?? loser, count });
+    const losesLedger = faults.has('lost-ledger') && random.happens(256);
+    const amnesiac = losesLedger ? (crashing ?? oneOf(random, nodes)) : undefined;
+    super({ seed, cluster, nodes, random, faults, rates, staysDown: crashing ?? amnesiac, count });
     this.world = openLogWorld(cluster, {
       timing: rates.timing,
       limits: rates.limits,
       protocol,
-      onSent: (flight) => this.sent(flight),
+      onSent: (packet) => this.sent(packet),
       onWrote: (node) => this.wrote(node),
     });
-    this.steadySyncMs = faults.has('slow-disk') ? oneOf(random, steadySyncTimes) : 1;
+    this.steadySyncMs = faults.has('slow-disk') ? oneOf(random, steadySyncLatenciesMs) : 1;
     this.isFailoverPending = faults.has('crash');
-    this.lastFault = rates.end;
-    if (loser !== undefined) this.agenda.add(this.drawTime(), { type: 'replace', node: loser });
-    this.plan();
+    this.lastFault = rates.faultsEndMs;
+    if (amnesiac !== undefined) this.queue.add(this.drawTime(), { type: 'replace', node: amnesiac });
+    this.scheduleWorkload();
   }
 
-  run(seed: number, mostMoves: number): LogRun {
-    const { world, agenda, cluster } = this;
+  run(seed: number, maxMoves: number): LogRun {
+    const { world, queue, cluster } = this;
     const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
-    for (let due = agenda.take(); due !== undefined; due = agenda.take()) {
-      this.now = due.time;
-      const later = this.standsStill(due.what);
-      if (later === undefined) this.handle(due.what);
-      else agenda.add(later, due.what);
+    for (let next = queue.take(); next !== undefined; next = queue.take()) {
+      this.now = next.time;
+      const resumeAt = this.pausedUntil(next.event);
+      if (resumeAt === undefined) this.handle(next.event);
+      else queue.add(resumeAt, next.event);
       if (!this.faultsEnded) continue;
-      const [late] = this.lateNodes(quorums);
-      if (late === undefined) {
+      const [lagging] = this.laggingNodes(quorums);
+      if (lagging === undefined) {
         if (this.crashLeader(quorums)) continue;
         break;
       }
-      const ticks = (this.now - this.lastFault) / usualTick;
-      const isStuck = ticks >= patience || this.moves >= mostMoves;
-      const problem = this.election?.(ticks) ?? (isStuck ? this.stuckText(late) : undefined);
+      const ticks = (this.now - this.lastFault) / productionTickMs;
+      const isStuck = ticks >= progressDeadlineTicks || this.moves >= maxMoves;
+      const problem = this.election?.(ticks) ?? (isStuck ? this.describeStall(lagging) : undefined);
       if (problem === undefined) continue;
       world.journal.violate('progress', problem);
       break;
@@ -131,44 +133,44 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
    * @returns whether the run continues
    */
   private crashLeader(quorums: QuorumSystem): boolean {
-    const { world, lives } = this;
+    const { world, incarnations } = this;
     const live = this.liveNodes();
     const leader = live.find((id) => world.node(id).replica.status.isCurrent);
     if (!this.isFailoverPending || leader === undefined || !quorums.isQuorum(new Set(live))) return false;
     this.isFailoverPending = false;
-    this.make({ move: 'crash', node: leader });
-    this.count('crash');
-    lives.set(leader, (lives.get(leader) ?? 0) + 1);
+    this.applyMove({ move: 'crash', node: leader });
+    this.onFault('crash');
+    incarnations.set(leader, (incarnations.get(leader) ?? 0) + 1);
     this.syncing.delete(leader);
     // Messages that earlier faults delayed would otherwise disturb this election.
-    for (const flight of world.network.flights) this.make({ move: 'lose', ...this.nameOf(flight) });
+    for (const packet of world.network.flights) this.applyMove({ move: 'lose', ...this.nameOf(packet) });
     if (!quorums.isQuorum(new Set(this.liveNodes()))) this.restart(leader);
-    this.last.clear();
+    this.probes.clear();
     this.lastFault = this.now;
     this.election = failoverCheck(world, this.electionConditions());
     return true;
   }
 
   private electionConditions(): ElectionConditions {
-    return { timeout: this.rates.timing.patience, syncMs: this.steadySyncMs, tickMs: usualTick };
+    return { timeout: this.rates.timing.patience, syncMs: this.steadySyncMs, tickMs: productionTickMs };
   }
 
   private liveNodes(): readonly NodeId[] {
     return this.nodes.filter((id) => this.world.node(id).up && this.world.node(id).takesPart);
   }
 
-  /** The nodes that should still get on. Without a quorum, nobody can. */
-  private lateNodes(quorums: QuorumSystem): readonly NodeId[] {
-    const { world, last } = this;
+  /** The live nodes that have not caught up yet. Empty without a quorum, because no progress is required then. */
+  private laggingNodes(quorums: QuorumSystem): readonly NodeId[] {
+    const { world, probes } = this;
     const live = this.liveNodes();
     if (!quorums.isQuorum(new Set(live))) return [];
     const { length } = world.journal.slots;
     return live.filter(
-      (id) => last.get(id)?.outcome?.type !== 'executed' || world.node(id).program.slot < length,
+      (id) => probes.get(id)?.outcome?.type !== 'executed' || world.node(id).program.slot < length,
     );
   }
 
-  private stuckText(id: NodeId): string {
+  private describeStall(id: NodeId): string {
     const { program, replica } = this.world.node(id);
     const { role, leader = 'nobody', ballot } = replica.status;
     const seconds = ((this.now - this.lastFault) / 1000).toFixed(0);
@@ -176,98 +178,100 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
     return `${seconds} s after the last fault, ${state} has executed ${program.slot} of ${this.world.journal.slots.length} slots, and its client still waits.`;
   }
 
-  /** Puts ticks, clients, snapshots and faults on the agenda. */
-  private plan(): void {
-    const { agenda, random, rates, nodes } = this;
+  /** Schedules the ticks, client requests, snapshots and faults. */
+  private scheduleWorkload(): void {
+    const { queue, random, rates, nodes } = this;
     const node = (): NodeId => oneOf(random, nodes);
-    for (const id of nodes) agenda.add(random.below(usualTick), { type: 'tick', node: id, life: 0 });
-    agenda.add(rates.end, { type: 'end of faults' });
-    repeat(rates.visits, () => {
+    for (const id of nodes)
+      queue.add(random.below(productionTickMs), { type: 'tick', node: id, incarnation: 0 });
+    queue.add(rates.faultsEndMs, { type: 'end of faults' });
+    repeat(rates.submissions, () => {
       const commands = random.happens(256) ? 0 : 1 + random.below(1 << random.below(5));
-      agenda.add(this.drawTime(), { type: 'clients', node: node(), commands });
+      queue.add(this.drawTime(), { type: 'clients', node: node(), commands });
     });
     repeat(rates.snapshots, () => {
       const behind = random.happens(512) ? 0 : random.below(4);
-      agenda.add(this.drawTime(), { type: 'snapshot', node: node(), behind });
+      queue.add(this.drawTime(), { type: 'snapshot', node: node(), behind });
     });
-    this.planFaults();
+    this.scheduleFaults();
     repeat(rates.pauses, () => {
       const [from, until] = this.drawSpan();
-      agenda.add(from, { type: 'pause', node: node(), until });
+      queue.add(from, { type: 'pause', node: node(), until });
     });
   }
 
-  /** The time until which the node of an event stands still, if it does. */
-  private standsStill(event: SharedEvent<LogFlight> | LogSchedulerEvent): number | undefined {
-    const node = event.type === 'arrival' ? event.flight.to : 'node' in event ? event.node : undefined;
+  /** If the event's node is paused, the time at which it resumes. */
+  private pausedUntil(event: SharedEvent<InFlightPacket> | LogSchedulerEvent): number | undefined {
+    const node = event.type === 'arrival' ? event.packet.to : 'node' in event ? event.node : undefined;
     const until = node === undefined ? undefined : this.paused.get(node);
     return until !== undefined && until > this.now && event.type !== 'crash' ? until : undefined;
   }
 
-  protected override handle(event: SharedEvent<LogFlight> | LogSchedulerEvent): void {
+  protected override handle(event: SharedEvent<InFlightPacket> | LogSchedulerEvent): void {
     switch (event.type) {
       case 'tick':
-        return this.tick(event.node, event.life);
+        return this.tick(event.node, event.incarnation);
       case 'clients':
-        return this.visit(event.node, event.commands);
+        return this.submit(event.node, event.commands);
       case 'snapshot':
-        if (!this.faultsEnded) this.make({ move: 'snapshot', node: event.node, behind: event.behind });
+        if (!this.faultsEnded) this.applyMove({ move: 'snapshot', node: event.node, behind: event.behind });
         return;
       case 'pause':
         if (!this.faultsEnded) this.paused.set(event.node, event.until);
-        this.count('skew');
+        this.onFault('skew');
         return;
       default:
         super.handle(event);
     }
   }
 
-  private tick(node: NodeId, life: number): void {
+  private tick(node: NodeId, incarnation: number): void {
     const { faultsEnded, rates, random } = this;
-    if (this.lives.get(node) !== life) return;
-    this.make({ move: 'tick', node, chance: drawChance(random) });
-    if (faultsEnded) this.askLast(node);
-    const speed = faultsEnded ? 100 : (rates.speed[this.nodes.indexOf(node)] ?? 100);
-    if (speed !== 100) this.count('skew');
-    const usual = faultsEnded ? usualTick : rates.tick;
-    const time = rates.isChaotic && !faultsEnded ? random.wait(usual) : Math.floor((usual * 100) / speed);
-    this.agenda.add(this.now + 1 + time, { type: 'tick', node, life });
+    if (this.incarnations.get(node) !== incarnation) return;
+    this.applyMove({ move: 'tick', node, chance: drawChance(random) });
+    if (faultsEnded) this.submitProbe(node);
+    const speed = faultsEnded ? 100 : (rates.clockSpeedPercent[this.nodes.indexOf(node)] ?? 100);
+    if (speed !== 100) this.onFault('skew');
+    const tickMs = faultsEnded ? productionTickMs : rates.tickMs;
+    const time = rates.isChaotic && !faultsEnded ? random.wait(tickMs) : Math.floor((tickMs * 100) / speed);
+    this.queue.add(this.now + 1 + time, { type: 'tick', node, incarnation });
   }
 
-  /** When nothing goes wrong any more, a client of each node goes on until its command is executed. */
-  private askLast(node: NodeId): void {
-    const { world, last } = this;
-    const request = last.get(node);
-    const isOpen = request !== undefined && request.outcome === undefined;
-    if (isOpen || request?.outcome?.type === 'executed' || !world.node(node).takesPart) return;
-    this.visit(node, 1);
-    last.set(node, world.journal.requests.at(-1));
+  /** After the faults stop, each node's client keeps retrying until a command is executed. */
+  private submitProbe(node: NodeId): void {
+    const { world, probes } = this;
+    const request = probes.get(node);
+    const isPending = request !== undefined && request.outcome === undefined;
+    if (isPending || request?.outcome?.type === 'executed' || !world.node(node).takesPart) return;
+    this.submit(node, 1);
+    probes.set(node, world.journal.requests.at(-1));
   }
 
-  private visit(node: NodeId, count: number): void {
+  private submit(node: NodeId, count: number): void {
     if (!this.world.node(node).up) return;
-    const commands = Array.from({ length: count }, (_, at) => `c${this.commands + at + 1}`);
+    const commands = Array.from({ length: count }, (_, i) => `c${this.commands + i + 1}`);
     this.commands += count;
-    this.make(count === 0 ? { move: 'read', node } : { move: 'propose', node, commands });
+    this.applyMove(count === 0 ? { move: 'read', node } : { move: 'propose', node, commands });
   }
 
   protected override restart(node: NodeId): boolean {
-    const isMade = super.restart(node);
-    if (isMade) this.agenda.add(this.now + 1, { type: 'tick', node, life: this.lives.get(node) ?? 0 });
-    return isMade;
+    const restarted = super.restart(node);
+    if (restarted)
+      this.queue.add(this.now + 1, { type: 'tick', node, incarnation: this.incarnations.get(node) ?? 0 });
+    return restarted;
   }
 
   protected recover(): void {
-    const { world, syncing, agenda, now, lives } = this;
+    const { world, syncing, queue, now, incarnations } = this;
     this.paused.clear();
     this.election = recoveryCheck(world, this.electionConditions());
     for (const node of this.nodes) {
-      // Ticks and syncs may be far away: they come anew, and soon.
-      const life = (lives.get(node) ?? 0) + 1;
-      lives.set(node, life);
-      if (world.node(node).up) agenda.add(now + 1, { type: 'tick', node, life });
-      else if (node !== this.mortal) this.restart(node);
-      if (syncing.has(node)) agenda.add(now + 1, { type: 'sync', node, life });
+      // Pending ticks and syncs may be far in the future. Invalidate them, and schedule new ones now.
+      const incarnation = (incarnations.get(node) ?? 0) + 1;
+      incarnations.set(node, incarnation);
+      if (world.node(node).up) queue.add(now + 1, { type: 'tick', node, incarnation });
+      else if (node !== this.staysDown) this.restart(node);
+      if (syncing.has(node)) queue.add(now + 1, { type: 'sync', node, incarnation });
     }
   }
 
@@ -276,28 +280,28 @@ class LogScheduler extends Scheduler<LogFlight, LogMove, LogSchedulerEvent, LogF
     return Math.floor((this.steadySyncMs * (90 + this.random.below(21))) / 100);
   }
 
-  protected nameOf(flight: LogFlight): LogMessageName {
-    return this.world.network.nameOf(flight);
+  protected nameOf(packet: InFlightPacket): LogMessageName {
+    return this.world.network.nameOf(packet);
   }
 
   protected drawDownTime(): number {
-    return this.random.wait(this.rates.tick << this.random.below(5));
+    return this.random.wait(this.rates.tickMs << this.random.below(5));
   }
 }
 
-/** The rates of all faults in one run, and the waiting times and limits of its members. */
+/** The fault rates of one run, and the timing and limits of its replicas. */
 interface LogFaultRates extends FaultRates {
   readonly timing: ReplicaTiming;
   readonly limits: Partial<ReplicaLimits>;
-  /** The usual time between two ticks, in milliseconds. */
-  readonly tick: number;
-  /** The numbers of times that clients come, programs write down their state, and processes stand still. */
-  readonly visits: number;
+  /** The mean tick interval while faults are injected. */
+  readonly tickMs: number;
+  /** The number of client submissions. The next two fields count snapshots and process pauses. */
+  readonly submissions: number;
   readonly snapshots: number;
   readonly pauses: number;
 }
 
-const types: readonly (LogMessage['type'] | 'state')[] = [
+const messageTypes: readonly (LogMessage['type'] | 'state')[] = [
   '1a',
   '1b',
   '2a',
@@ -315,20 +319,21 @@ const types: readonly (LogMessage['type'] | 'state')[] = [
 ];
 
 function drawLogFaultRates(random: Random, faults: Faults, nodes: number): LogFaultRates {
-  const rates = drawFaultRates(random, faults, nodes, false, types);
-  const { isChaotic, latency, slowTimers } = rates;
-  const tick = (isChaotic ? latency : usualTick) * 2 ** slowTimers;
-  const least = 3 + random.below(4);
-  // With so many types, one of them would be lost nearly always in most runs, and hardly anything executed.
-  const most = random.happens(768) ? 64 : 1024;
-  const loss = Object.entries(rates.loss).map(([type, parts]) => [type, Math.min(parts, most)] as const);
+  const rates = drawFaultRates(random, faults, nodes, false, messageTypes);
+  const { isChaotic, latencyMs, slowTimers } = rates;
+  const tickMs = (isChaotic ? latencyMs : productionTickMs) * 2 ** slowTimers;
+  const minTimeout = 3 + random.below(4);
+  // Usually cap the loss rates. With so many message types, most runs would otherwise lose nearly all messages of some
+  // type and execute almost nothing.
+  const maxLossRate = random.happens(768) ? 64 : 1024;
+  const loss = Object.entries(rates.loss).map(([type, rate]) => [type, Math.min(rate, maxLossRate)] as const);
   return {
     ...rates,
     loss: Object.fromEntries(loss),
-    tick,
+    tickMs,
     timing: {
       heartbeat: 1 + random.below(2),
-      patience: { least, most: least + 2 + random.below(6) },
+      patience: { least: minTimeout, most: minTimeout + 2 + random.below(6) },
       resend: 2 + random.below(3),
       outcome: 20 + random.below(80),
     },
@@ -340,13 +345,13 @@ function drawLogFaultRates(random: Random, faults: Faults, nodes: number): LogFa
       keptBytes: random.happens(256) ? 128 : 65_536,
       behindBytes: random.happens(256) ? 256 : 65_536,
     },
-    end: faults.size === 0 ? 0 : tick * (20 + random.below(300)),
-    visits: 1 << random.below(7),
+    faultsEndMs: faults.size === 0 ? 0 : tickMs * (20 + random.below(300)),
+    submissions: 1 << random.below(7),
     snapshots: random.below(1 << random.below(7)),
     pauses: faults.has('skew') && random.happens(384) ? 1 + random.below(3) : 0,
     hangs: {
-      parts: faults.has('slow-disk') && random.happens(256) ? 8 << random.below(4) : 0,
-      unit: tick,
+      rate: faults.has('slow-disk') && random.happens(256) ? 8 << random.below(4) : 0,
+      unitMs: tickMs,
     },
   };
 }

@@ -18,49 +18,50 @@ import {
 } from '@synod/roles';
 import type { Clock, Run, SimulatedEvent, Violation } from './paxos-run.js';
 
-/** The origin of an entry: the node, the number of its event, and the events before it. */
-export interface Place {
+/** The origin of a trace event: its node, its sequence number and its vector clock. */
+export interface EventOrigin {
   readonly process: NodeId;
   readonly seq: number;
   readonly clock: Clock;
 }
 
-/** The results of a run, and the violations that are found while it is recorded. */
-export class Journal {
+/** Records a run of single-decree Paxos, and checks each safety property whenever an event could violate it. */
+export class PaxosChecker {
   readonly mapped: PaxosMapping;
   readonly events: SimulatedEvent[] = [];
   readonly learned: Run['learned'][number][] = [];
   readonly proposed: string[] = [];
   readonly violations: Violation[] = [];
   private readonly moves: () => number;
-  private readonly whole: boolean;
+  private readonly recordsFullState: boolean;
 
   /**
    * @param moves returns the number of moves made before the current one
-   * @param whole whether events have the whole mapped state
+   * @param recordsFullState whether each event includes the whole mapped state
    */
-  constructor(cluster: Cluster, moves: () => number, whole: boolean) {
+  constructor(cluster: Cluster, moves: () => number, recordsFullState: boolean) {
     this.mapped = new PaxosMapping(cluster);
     this.moves = moves;
-    this.whole = whole;
+    this.recordsFullState = recordsFullState;
   }
 
-  action({ process, seq, clock }: Place, action: Action): void {
-    const wrong = this.mapped.take(action);
-    if (wrong !== undefined) this.violate('refinement', wrong);
-    const { params = {}, state: own = {} } = actionEvent(action);
-    const state = this.whole ? { ...this.mapped.state() } : own;
+  action({ process, seq, clock }: EventOrigin, action: Action): void {
+    const violation = this.mapped.take(action);
+    if (violation !== undefined) this.violate('refinement', violation);
+    const { params = {}, state: localState = {} } = actionEvent(action);
+    const state = this.recordsFullState ? { ...this.mapped.state() } : localState;
     this.events.push({ action: action.action, params, state, process, seq, clock });
   }
 
-  learn(place: Place, bal: number, val: string): void {
-    const { process: node } = place;
-    const state = this.whole ? { state: { ...this.mapped.state() } } : {};
-    this.events.push({ ...learnedEvent(val), ...state, ...place });
-    const other = this.learned.find((before) => before.val !== val);
+  learn(origin: EventOrigin, bal: number, val: string): void {
+    const { process: node } = origin;
+    const state = this.recordsFullState ? { state: { ...this.mapped.state() } } : {};
+    this.events.push({ ...learnedEvent(val), ...state, ...origin });
+    const conflicting = this.learned.find((before) => before.val !== val);
     this.learned.push({ node, val, bal });
     const knows = `${node} knows that ${val} is chosen,`;
-    if (other !== undefined) this.violate('agreement', `${knows} ${other.node} knew ${other.val}.`);
+    if (conflicting !== undefined)
+      this.violate('agreement', `${knows} ${conflicting.node} knew ${conflicting.val}.`);
     if (!this.proposed.includes(val)) this.violate('validity', `${knows} which nobody proposed.`);
     if (!isChosen(this.mapped, val)) this.violate('refinement', `${knows} and no quorum voted for it.`);
   }
@@ -71,20 +72,20 @@ export class Journal {
   }
 }
 
-/** The joint state of the roles as a state of Paxos.tla, step by step. The roles do not know of it. */
+/** The refinement mapping: tracks the Paxos.tla state that corresponds to the cluster. The roles cannot see it. */
 class PaxosMapping {
   readonly acceptors: Map<NodeId, AcceptorState>;
   readonly msgs: PaxosMessage[] = [];
-  readonly quorums: Facts['quorums'];
+  readonly quorums: ClusterInfo['quorums'];
 
   constructor(cluster: Cluster) {
     this.acceptors = new Map(cluster.acceptors.map((id) => [id, newAcceptor]));
-    this.quorums = factsOf(cluster).quorums;
+    this.quorums = clusterInfo(cluster).quorums;
   }
 
-  /** Takes a step. Returns the problem if the specification does not allow it. */
+  /** Applies an action. Returns a message if the specification does not allow it. */
   take(action: Action): string | undefined {
-    const wrong = wrongStep(this, action);
+    const violation = checkAction(this, action);
     const { sent } = action;
     if (!wasSent(this, sent)) this.msgs.push(sent);
     if (sent.type === '1b') {
@@ -93,42 +94,42 @@ class PaxosMapping {
     } else if (sent.type === '2b') {
       this.acceptors.set(sent.acc, { maxBal: sent.bal, maxVBal: sent.bal, maxVal: sent.val });
     }
-    return wrong;
+    return violation;
   }
 
-  /** The whole state, as a trace has it. */
+  /** The whole state, in the encoding of traces. */
   state(): PaxosState {
-    return paxosState(this.acceptors, new Map(this.msgs.map((message, at) => [String(at), message])));
+    return paxosState(this.acceptors, new Map(this.msgs.map((message, i) => [String(i), message])));
   }
 }
 
-/** The facts that are computed once for a cluster, for all its runs. */
-interface Facts {
-  /** All nodes, each once. */
+/** Data derived from a cluster, cached across its runs. */
+interface ClusterInfo {
+  /** All nodes, without duplicates. */
   readonly nodes: readonly NodeId[];
-  /** The header without the values, which are known only at the end of a run. */
+  /** The trace header without `Value`, which is known only at the end of a run. */
   readonly header: TraceHeader;
-  /** The smallest quorums. */
+  /** The minimal quorums. */
   readonly quorums: readonly (readonly NodeId[])[];
 }
 
-const known = new WeakMap<Cluster, Facts>();
+const clusterInfoCache = new WeakMap<Cluster, ClusterInfo>();
 
-export function factsOf(cluster: Cluster): Facts {
-  const before = known.get(cluster);
-  if (before !== undefined) return before;
+export function clusterInfo(cluster: Cluster): ClusterInfo {
+  const cached = clusterInfoCache.get(cluster);
+  if (cached !== undefined) return cached;
   const header = traceHeader(cluster);
   const nodes = [...new Set([...cluster.acceptors, ...cluster.proposers, ...cluster.learners])];
-  const facts: Facts = { nodes, header, quorums: header.constants.Quorum };
-  known.set(cluster, facts);
-  return facts;
+  const info: ClusterInfo = { nodes, header, quorums: header.constants.Quorum };
+  clusterInfoCache.set(cluster, info);
+  return info;
 }
 
 /**
- * Finds promises, votes and ballots that a node has forgotten after a restart, although others may know of
- * them.
+ * Checks that a restarted node has kept the promises, votes and ballots that others may rely on. Returns a message if
+ * it has not.
  */
-export function forgotten(
+export function checkDurability(
   id: NodeId,
   { acceptor, proposer }: NodeState,
   mapped: PaxosMapping,
@@ -146,21 +147,26 @@ export function forgotten(
   return `${id} had voted for ${before.maxVal ?? 'nothing'} in ballot ${before.maxVBal}, and started again with ${acceptor.maxVal ?? 'nothing'} in ${acceptor.maxVBal}.`;
 }
 
-/** Finds an acceptor whose state does not follow from its steps, although none of them waits. */
-export function strayed(id: NodeId, { acceptor }: NodeState, mapped: PaxosMapping): string | undefined {
-  const steps = mapped.acceptors.get(id);
-  if (acceptor === undefined || steps === undefined) return undefined;
+/** Checks that an acceptor with no pending effects has the state that its actions imply. */
+export function checkAcceptorState(
+  id: NodeId,
+  { acceptor }: NodeState,
+  mapped: PaxosMapping,
+): string | undefined {
+  const expected = mapped.acceptors.get(id);
+  if (acceptor === undefined || expected === undefined) return undefined;
   const { maxBal, maxVBal, maxVal } = acceptor;
-  if (maxBal === steps.maxBal && maxVBal === steps.maxVBal && maxVal === steps.maxVal) return undefined;
-  return `${id} has ${told(acceptor)}; its steps make it ${told(steps)}.`;
+  if (maxBal === expected.maxBal && maxVBal === expected.maxVBal && maxVal === expected.maxVal)
+    return undefined;
+  return `${id} has ${formatAcceptor(acceptor)}; its steps make it ${formatAcceptor(expected)}.`;
 }
 
-function told({ maxBal, maxVBal, maxVal }: AcceptorState): string {
+function formatAcceptor({ maxBal, maxVBal, maxVal }: AcceptorState): string {
   return `maxBal ${maxBal}, maxVBal ${maxVBal} and maxVal ${maxVal ?? 'None'}`;
 }
 
-/** Finds a message of the specification that is sent although no step has sent it. */
-export function unsaid(id: NodeId, message: Message, mapped: PaxosMapping): string | undefined {
+/** Checks that a Paxos message is sent only if an action has added it to `msgs`. */
+export function checkSend(id: NodeId, message: Message, mapped: PaxosMapping): string | undefined {
   if (!isPaxosMessage(message) || wasSent(mapped, message)) return undefined;
   return `${id} sends ${message.type} of ballot ${message.bal}, and no step did.`;
 }
@@ -170,42 +176,42 @@ function isPaxosMessage(message: Message): message is PaxosMessage {
   return type === '1a' || type === '1b' || type === '2a' || type === '2b';
 }
 
-/** The state before a step: what the acceptors have, and the messages that were really sent. */
+/** The state before a step: the acceptors' variables and the messages sent so far. */
 interface StateBefore {
   readonly acceptors: ReadonlyMap<NodeId, AcceptorState>;
   readonly msgs: readonly PaxosMessage[];
-  /** The smallest quorums. */
+  /** The minimal quorums. */
   readonly quorums: readonly (readonly NodeId[])[];
 }
 
-/** Compares the step that a role names with the guards of Paxos.tla. Returns the problem if it is not allowed. */
-function wrongStep(before: StateBefore, { sent }: Action): string | undefined {
+/** Checks an action against its guards in Paxos.tla. Returns a message if it is not enabled. */
+function checkAction(before: StateBefore, { sent }: Action): string | undefined {
   switch (sent.type) {
     case '1a':
       return undefined;
     case '1b':
-      return wrongPromise(before, sent);
+      return checkPhase1b(before, sent);
     case '2a':
-      return wrongProposal(before, sent.bal, sent.val);
+      return checkPhase2a(before, sent.bal, sent.val);
     case '2b':
-      return wrongVote(before, sent);
+      return checkPhase2b(before, sent);
   }
 }
 
 function wasSent({ msgs }: Pick<StateBefore, 'msgs'>, message: PaxosMessage): boolean {
-  return msgs.some((other) => same(other, message));
+  return msgs.some((other) => equalMessages(other, message));
 }
 
-function wrongPromise(before: StateBefore, { acc, bal, mbal, mval }: Message1b): string | undefined {
+function checkPhase1b(before: StateBefore, { acc, bal, mbal, mval }: Message1b): string | undefined {
   const state = before.acceptors.get(acc);
   if (state === undefined) return `${acc} promises, and is not an acceptor.`;
   if (!wasSent(before, { type: '1a', bal })) return `${acc} promises ballot ${bal}, which nobody has begun.`;
   if (bal <= state.maxBal) return `${acc} promises ballot ${bal} after it took part in ${state.maxBal}.`;
   if (mbal === state.maxVBal && mval === state.maxVal) return undefined;
-  return `${acc} reports ${vote(mbal, mval)} with its promise of ballot ${bal}; it was ${vote(state.maxVBal, state.maxVal)}.`;
+  return `${acc} reports ${formatVote(mbal, mval)} with its promise of ballot ${bal}; it was ${formatVote(state.maxVBal, state.maxVal)}.`;
 }
 
-function wrongVote(
+function checkPhase2b(
   before: StateBefore,
   { acc, bal, val }: PaxosMessage & { readonly type: '2b' },
 ): string | undefined {
@@ -218,23 +224,23 @@ function wrongVote(
     : undefined;
 }
 
-function wrongProposal({ msgs, quorums }: StateBefore, bal: number, val: string): string | undefined {
+function checkPhase2a({ msgs, quorums }: StateBefore, bal: number, val: string): string | undefined {
   const other = msgs.find((message) => message.type === '2a' && message.bal === bal);
   if (other?.type === '2a')
     return `${val} is proposed in ballot ${bal}, in which ${other.val} was proposed before.`;
   const promises = msgs.filter((message) => message.type === '1b' && message.bal === bal) as Message1b[];
-  const shown = quorums.some((quorum) => shows(promises, quorum, val));
-  return shown
+  const isSafe = quorums.some((quorum) => showsSafe(promises, quorum, val));
+  return isSafe
     ? undefined
     : `${val} is proposed in ballot ${bal}, and no quorum shows that it is safe there.`;
 }
 
-/** Whether a quorum has promised and its last votes, if any, allow the value. */
-function shows(promises: readonly Message1b[], quorum: readonly NodeId[], val: string): boolean {
-  const among = promises.filter(({ acc }) => quorum.includes(acc));
-  if (!quorum.every((acceptor) => among.some(({ acc }) => acc === acceptor))) return false;
-  const highest = Math.max(...among.map(({ mbal }) => mbal));
-  return highest < 0 || among.some(({ mbal, mval }) => mbal === highest && mval === val);
+/** Whether all members of the quorum have promised, and their last votes allow the value. */
+function showsSafe(promises: readonly Message1b[], quorum: readonly NodeId[], val: string): boolean {
+  const fromQuorum = promises.filter(({ acc }) => quorum.includes(acc));
+  if (!quorum.every((acceptor) => fromQuorum.some(({ acc }) => acc === acceptor))) return false;
+  const highest = Math.max(...fromQuorum.map(({ mbal }) => mbal));
+  return highest < 0 || fromQuorum.some(({ mbal, mval }) => mbal === highest && mval === val);
 }
 
 /** Whether a quorum has voted for a value in one ballot. */
@@ -242,31 +248,31 @@ function isChosen({ msgs, quorums }: Omit<StateBefore, 'acceptors'>, val: string
   const voters = new Map<number, NodeId[]>();
   for (const message of msgs) {
     if (message.type !== '2b' || message.val !== val) continue;
-    const of = voters.get(message.bal);
-    if (of === undefined) voters.set(message.bal, [message.acc]);
-    else of.push(message.acc);
+    const ballotVoters = voters.get(message.bal);
+    if (ballotVoters === undefined) voters.set(message.bal, [message.acc]);
+    else ballotVoters.push(message.acc);
   }
   const all = [...voters.values()];
-  return quorums.some((quorum) => all.some((of) => quorum.every((acceptor) => of.includes(acceptor))));
+  return quorums.some((quorum) =>
+    all.some((ballotVoters) => quorum.every((acceptor) => ballotVoters.includes(acceptor))),
+  );
 }
 
-function vote(bal: number, val: string | undefined): string {
+function formatVote(bal: number, val: string | undefined): string {
   return bal < 0 ? 'no vote' : `a vote for ${val ?? 'nothing'} in ballot ${bal}`;
 }
 
-function same(one: PaxosMessage, other: PaxosMessage): boolean {
-  if (one === other) return true;
-  if (one.type !== other.type || one.bal !== other.bal) return false;
-  switch (one.type) {
+function equalMessages(a: PaxosMessage, b: PaxosMessage): boolean {
+  if (a === b) return true;
+  if (a.type !== b.type || a.bal !== b.bal) return false;
+  switch (a.type) {
     case '1a':
       return true;
     case '1b':
-      return (
-        other.type === '1b' && one.acc === other.acc && one.mbal === other.mbal && one.mval === other.mval
-      );
+      return b.type === '1b' && a.acc === b.acc && a.mbal === b.mbal && a.mval === b.mval;
     case '2a':
-      return other.type === '2a' && one.val === other.val;
+      return b.type === '2a' && a.val === b.val;
     case '2b':
-      return other.type === '2b' && one.acc === other.acc && one.val === other.val;
+      return b.type === '2b' && a.acc === b.acc && a.val === b.val;
   }
 }

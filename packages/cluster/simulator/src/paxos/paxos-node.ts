@@ -19,52 +19,58 @@ import {
 } from '@synod/roles';
 import type { Protocol } from '../simulation/deployed-protocols.js';
 import { SimulatedNode } from '../simulation/simulated-node.js';
-import { forgotten, type Journal, type Place, strayed, unsaid } from './paxos-journal.js';
+import {
+  checkAcceptorState,
+  checkDurability,
+  checkSend,
+  type EventOrigin,
+  type PaxosChecker,
+} from './paxos-journal.js';
 import type { Clock } from './paxos-run.js';
 
-type Taken = Exclude<Effect, { readonly type: 'persist' }>;
+type ReleasedEffect = Exclude<Effect, { readonly type: 'persist' }>;
 
-/** The services that a host needs from the world around it. */
+/** The services that the world provides to a node. */
 export interface NodeEnvironment {
-  readonly journal: Journal;
+  readonly journal: PaxosChecker;
   send(from: NodeId, to: NodeId, message: Message, clock: Clock): void;
-  /** Called when a timer is set; or, without a delay, when a write to the disk waits for a sync. */
-  timer(node: NodeId, of: 'proposer' | 'learner', id: number, delay: number): void;
+  /** Called when a timer is set. `wrote` is called when a record needs a sync, and `took` when an effect runs. */
+  timer(node: NodeId, roleName: 'proposer' | 'learner', id: number, delay: number): void;
   wrote(node: NodeId, record: LedgerRecord): void;
-  took(node: NodeId, effect: Taken): void;
+  took(node: NodeId, effect: ReleasedEffect): void;
 }
 
 function recordsOf({ entries }: LedgerReading): readonly LedgerRecord[] {
   return entries.map(({ record }) => record);
 }
 
-/** A process: the roles of a node with a disk, timers and a trace. */
+/** A simulated process: a node's roles with their disk, timers and trace. */
 export class PaxosNode extends SimulatedNode {
-  /** The state in memory. If the node is down, it is the last one before that. */
+  /** The in-memory state. While the node is down, this is its last state before the crash. */
   state: NodeState;
   private readonly role: Role<NodeState>;
   private readonly protocol: Protocol;
-  private readonly around: NodeEnvironment;
+  private readonly env: NodeEnvironment;
   private queue: EffectQueue<undefined>;
-  /** The number of records given to the disk since the queue was made. `durable` of them are durable. */
+  /** The number of records written since the queue was created. The first `durable` of them are synced. */
   private written = 0;
   private durable = 0;
   private timers: Partial<Record<'proposer' | 'learner', number>> = {};
   private clock: Clock = {};
-  /** The clock in the last line of the trace. After a restart, nothing else is known. */
+  /** The vector clock of the last trace event. It is all that survives a restart. */
   private tracedClock: Clock = {};
   private seq = 0;
   private traced: Traced = nothingTraced;
   private readonly cluster: Cluster;
-  constructor(id: NodeId, cluster: Cluster, protocol: Protocol, around: NodeEnvironment) {
+  constructor(id: NodeId, cluster: Cluster, protocol: Protocol, env: NodeEnvironment) {
     super(id, cluster, protocol);
     this.cluster = cluster;
     this.role = protocol.node(id, cluster);
     this.protocol = protocol;
-    this.around = around;
+    this.env = env;
     this.state = this.role.initial;
     this.queue = this.newQueue();
-    this.begin();
+    this.initLedger();
   }
 
   get isDirty(): boolean {
@@ -74,31 +80,31 @@ export class PaxosNode extends SimulatedNode {
   override empty(): void {
     super.empty();
     this.traced = nothingTraced;
-    this.begin();
+    this.initLedger();
   }
 
-  /** Begins a new ledger. */
-  private begin(): void {
+  /** Writes the header of a new ledger. */
+  private initLedger(): void {
     this.disk.write(() => this.protocol.encodeHead(this.cluster.name, this.id));
     this.disk.sync();
   }
 
-  /** The number of effects that wait for the disk. */
+  /** The number of effects that are waiting for a sync. */
   get waiting(): number {
     return this.queue.size;
   }
 
-  /** The timer that a role waits for, if any. */
-  timer(of: 'proposer' | 'learner'): number | undefined {
-    const id = this.timers[of];
-    const role = this.state[of];
+  /** The id of a role's pending timer, if any. */
+  timer(roleName: 'proposer' | 'learner'): number | undefined {
+    const id = this.timers[roleName];
+    const role = this.state[roleName];
     if (id === undefined || role === undefined || role.timer !== id) return undefined;
     return 'waiting' in role && !role.waiting ? undefined : id;
   }
 
   step(input: Input): void {
-    const { asksToTakePart: asks = asksToTakePart } = this.protocol;
-    if (!this.takesPart && asks(input)) return;
+    const { asksToTakePart: requiresVoter = asksToTakePart } = this.protocol;
+    if (!this.takesPart && requiresVoter(input)) return;
     const { state, effects } = this.role.step(this.state, input);
     this.state = state;
     if (effects.length === 0) return;
@@ -106,15 +112,15 @@ export class PaxosNode extends SimulatedNode {
     this.release();
   }
 
-  /** Merges the clock of a message's sender. */
+  /** Merges the vector clock of a received message. */
   receive(clock: Clock): void {
-    const own = this.clock;
+    const local = this.clock;
     let merged: Record<NodeId, number> | undefined;
     for (const process in clock) {
-      const theirs = clock[process] ?? 0;
-      if (theirs <= (own[process] ?? 0)) continue;
-      merged ??= { ...own };
-      merged[process] = theirs;
+      const remote = clock[process] ?? 0;
+      if (remote <= (local[process] ?? 0)) continue;
+      merged ??= { ...local };
+      merged[process] = remote;
     }
     if (merged !== undefined) this.clock = merged;
   }
@@ -125,12 +131,12 @@ export class PaxosNode extends SimulatedNode {
     this.release();
   }
 
-  crash(kept: number, between: 'ledger' | 'trace' | undefined): void {
+  crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
     if (between !== undefined) {
       this.disk.sync();
-      if (between === 'trace') this.toTrace(this.queue.release(this.written));
+      if (between === 'trace') this.traceEffects(this.queue.release(this.written));
     }
-    this.disk.crash(kept);
+    this.disk.crash(keptBytes);
     this.stop();
   }
 
@@ -144,23 +150,24 @@ export class PaxosNode extends SimulatedNode {
   }
 
   restart(): void {
-    const { journal } = this.around;
+    const { journal } = this.env;
     const records = this.recover();
     this.state = records.reduce((state, record) => this.role.restore(state, record), this.role.initial);
     this.up = true;
-    for (const action of this.protocol.missingActions(this.id, records, this.traced)) this.act(action);
+    for (const action of this.protocol.missingActions(this.id, records, this.traced))
+      this.traceAction(action);
     this.known?.restart();
     if (this.hasLost) return;
-    const wrong = forgotten(this.id, this.state, journal.mapped, this.traced);
-    if (wrong !== undefined) journal.violate('durability', wrong);
+    const violation = checkDurability(this.id, this.state, journal.mapped, this.traced);
+    if (violation !== undefined) journal.violate('durability', violation);
   }
 
-  /** The whole records on the disk. */
+  /** The complete records on the disk. */
   records(): readonly LedgerRecord[] {
     return recordsOf(this.protocol.readLedger(this.disk.read()));
   }
 
-  /** Reads the ledger, and writes it anew without a torn end. */
+  /** Reads the ledger, and rewrites it without a torn tail. */
   private recover(): readonly LedgerRecord[] {
     const bytes = this.disk.read();
     const reading = this.protocol.readLedger(bytes);
@@ -176,48 +183,48 @@ export class PaxosNode extends SimulatedNode {
     return this.protocol.effectQueue<undefined>((_, record) => {
       this.disk.write(() => this.protocol.encodeEntry({ record }));
       this.written += 1;
-      this.around.wrote(this.id, record);
+      this.env.wrote(this.id, record);
     });
   }
 
   private release(): void {
     const released = this.queue.release(this.durable);
     if (released.length === 0) return;
-    this.toTrace(released);
+    this.traceEffects(released);
     for (const { effect } of released) {
-      this.around.took(this.id, effect);
+      this.env.took(this.id, effect);
       if (effect.type === 'send') this.send(effect.to, effect.message);
       if (effect.type === 'timer') {
         this.timers[effect.timer.of] = effect.timer.id;
-        this.around.timer(this.id, effect.timer.of, effect.timer.id, effect.delay);
+        this.env.timer(this.id, effect.timer.of, effect.timer.id, effect.delay);
       }
     }
     if (this.queue.size > 0 || this.hasLost) return;
-    const { journal } = this.around;
-    const wrong = strayed(this.id, this.state, journal.mapped);
-    if (wrong !== undefined) journal.violate('refinement', wrong);
+    const { journal } = this.env;
+    const violation = checkAcceptorState(this.id, this.state, journal.mapped);
+    if (violation !== undefined) journal.violate('refinement', violation);
   }
 
   private send(to: NodeId, message: Message): void {
-    const { journal } = this.around;
-    const wrong = unsaid(this.id, message, journal.mapped);
-    if (wrong !== undefined) journal.violate('refinement', wrong);
-    this.around.send(this.id, to, message, this.clock);
+    const { journal } = this.env;
+    const violation = checkSend(this.id, message, journal.mapped);
+    if (violation !== undefined) journal.violate('refinement', violation);
+    this.env.send(this.id, to, message, this.clock);
   }
 
-  private toTrace(released: readonly Released<undefined>[]): void {
+  private traceEffects(released: readonly Released<undefined>[]): void {
     for (const { effect } of released) {
-      if (effect.type === 'action') this.act(effect);
-      if (effect.type === 'learned') this.around.journal.learn(this.place(), effect.bal, effect.val);
+      if (effect.type === 'action') this.traceAction(effect);
+      if (effect.type === 'learned') this.env.journal.learn(this.nextOrigin(), effect.bal, effect.val);
     }
   }
 
-  private act(action: Action): void {
+  private traceAction(action: Action): void {
     this.traced = traced(this.traced, action);
-    this.around.journal.action(this.place(), action);
+    this.env.journal.action(this.nextOrigin(), action);
   }
 
-  private place(): Place {
+  private nextOrigin(): EventOrigin {
     const { id: process, seq } = this;
     this.seq += 1;
     this.clock = { ...this.clock, [process]: this.seq };

@@ -8,7 +8,7 @@ import {
 } from '@synod/roles';
 import type { MachineMove } from '../simulation/simulated-node.js';
 
-/** Names a message on its way by its content. If several fit, the oldest is meant. */
+/** Identifies an in-flight message by its content. If several match, it selects the oldest. */
 export interface MessageName {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -19,9 +19,8 @@ export interface MessageName {
 }
 
 /**
- * One thing that happens in a simulated cluster. A schedule is a list of moves. If a move is impossible
- * because others were left out, it is skipped. `chance` is the random number that the role draws (default:
- * 0).
+ * One event in a simulation of single-decree Paxos. A schedule is a list of moves. On replay, a move that is not
+ * enabled is skipped. `chance` is the random number that the role draws (default: 0).
  */
 export type Move =
   /** A client proposes a value to a node. */
@@ -29,11 +28,11 @@ export type Move =
   /** A client asks a node for the chosen value. */
   | { readonly move: 'query'; readonly node: NodeId; readonly chance?: number }
   | ({ readonly move: 'deliver'; readonly chance?: number } & MessageName)
-  /** The network loses the message. */
+  /** The network drops the message. */
   | ({ readonly move: 'lose' } & MessageName)
-  /** The network doubles the message. */
+  /** The network duplicates the message. */
   | ({ readonly move: 'duplicate' } & MessageName)
-  /** The timer that a role waits for runs out. */
+  /** A role's pending timer fires. */
   | {
       readonly move: 'timeout';
       readonly node: NodeId;
@@ -42,53 +41,52 @@ export type Move =
     }
   | MachineMove;
 
-/** A cluster and its moves. It can be simulated again. */
+/** A replayable run: the cluster and the moves. */
 export interface Schedule {
   readonly cluster: Cluster;
   readonly moves: readonly Move[];
-  /** The seed, if the schedule was drawn from one. */
+  /** The seed that generated the schedule, if any. */
   readonly seed?: number;
 }
 
-/**
- * A line of the trace: the node that wrote it, and the event. Lines stand in the order in which things
- * happened.
- */
+/** A trace event with the node that recorded it. Events are in the order in which they happened. */
 export interface SimulatedEvent extends TraceEvent {
   readonly process: NodeId;
   readonly seq: number;
   readonly clock: Readonly<Record<NodeId, number>>;
 }
 
-/** A rule that a run has broken. */
+/** A property that a run violated. */
 export interface Violation {
   /**
-   * `agreement`: two learners know different values. `validity`: a learner knows a value that nobody
-   * proposed. `durability`: a promise or a vote is gone that others may know of. `refinement`: the roles took
-   * a step that Paxos.tla does not allow. `crash`: a role threw an error.
+   * - `agreement`: two learners learned different values.
+   * - `validity`: a learner learned a value that was never proposed.
+   * - `durability`: a node lost a promise or vote that others may rely on.
+   * - `refinement`: the roles took a step that Paxos.tla does not allow.
+   * - `crash`: a role threw an error.
    */
   readonly type: 'agreement' | 'validity' | 'durability' | 'refinement' | 'crash';
-  /** One sentence. */
+  /** A one-sentence description. */
   readonly message: string;
-  /** The number of moves made so far. */
+  /** The number of the move at which it was detected, from 1. */
   readonly moves: number;
 }
 
-/** One execution. */
+/** The result of one simulation of single-decree Paxos. */
 export interface Run {
-  /** The moves that were made, without the impossible ones. */
+  /** The moves that were made. Skipped moves are omitted. */
   readonly schedule: Schedule;
   readonly header: TraceHeader;
   readonly events: readonly SimulatedEvent[];
-  /** The values that learners came to know, in that order. */
+  /** The values that learners learned, in order. */
   readonly learned: readonly { readonly node: NodeId; readonly val: string; readonly bal: number }[];
   readonly proposed: readonly string[];
   readonly violations: readonly Violation[];
 }
 
 /**
- * The end of a run. `decided`: a learner knows the chosen value. Otherwise no learner does: `no-quorum` if
- * too few acceptors were running at the end, `undecided` if there were enough.
+ * Classifies a run. It is `decided` if a learner learned the chosen value. Otherwise it is `no-quorum` if too few
+ * acceptors were running at the end, and `undecided` if enough were.
  */
 export function outcomeOf({
   schedule: { cluster, moves },
@@ -107,10 +105,10 @@ export function outcomeOf({
 }
 
 /**
- * Writes the trace of a run (docs/trace-format.md) as lines, header first.
+ * Serializes the trace of a run (docs/trace-format.md) as lines, starting with the header.
  *
- * @param options `total` (default): in the order in which things happened. `clock`: ordered only by vector
- * clocks. This is not possible if events have the whole state
+ * @param options `order` is `total` (the default) for the order in which events happened, or `clock` for the partial
+ * order of the vector clocks. `clock` is not valid if events include the whole state.
  */
 export function traceOf(
   { header, events }: Pick<Run, 'header' | 'events'>,
@@ -121,29 +119,35 @@ export function traceOf(
   return [header, ...lines].map((line) => JSON.stringify(line));
 }
 
-/** For each node, the number of its events that happened before. The own node is included. */
+/** A vector clock: for each node, including the local one, the number of its events that happened before. */
 export type Clock = Readonly<Record<NodeId, number>>;
 
-/** A message on its way. */
+/** An in-flight message. */
 export interface InFlight {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Message;
-  /** The events that the sender knew of when it sent the message. */
+  /** The sender's vector clock at the time of sending. */
   readonly clock: Clock;
 }
 
-/** Returns the messages that fit a name, the oldest first. */
-export function find(messages: readonly InFlight[], { from, to, type, bal }: MessageName): number {
-  for (let at = 0; at < messages.length; at += 1) {
-    const one = messages[at];
-    if (one === undefined || one.to !== to || one.from !== from || one.message.type !== type) continue;
-    if (bal === undefined || ballotOf(one.message) === bal) return at;
+/** The index of the oldest message that matches a name, or -1. */
+export function findMessage(messages: readonly InFlight[], { from, to, type, bal }: MessageName): number {
+  for (let i = 0; i < messages.length; i += 1) {
+    const candidate = messages[i];
+    if (
+      candidate === undefined ||
+      candidate.to !== to ||
+      candidate.from !== from ||
+      candidate.message.type !== type
+    )
+      continue;
+    if (bal === undefined || ballotOf(candidate.message) === bal) return i;
   }
   return -1;
 }
 
-/** The name by which a move can mean a message. */
+/** The name by which a move refers to the message. */
 export function nameOf({ from, to, message }: InFlight): MessageName {
   const bal = ballotOf(message);
   return { from, to, type: message.type, ...(bal === undefined ? {} : { bal }) };

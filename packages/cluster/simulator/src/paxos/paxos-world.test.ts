@@ -15,7 +15,7 @@ const deliver = (from: string, to: string, type: string, bal?: number): Move => 
   ...(bal === undefined ? {} : { bal }),
 });
 
-/** Makes moves. All of them must be possible. */
+/** Applies moves, and asserts that each is enabled. */
 function after(moves: readonly Move[], options: Parameters<typeof openWorld>[1] = {}): World {
   const world = openWorld(cluster, options);
   for (const move of moves) expect([move, world.apply(move)]).toEqual([move, true]);
@@ -25,11 +25,11 @@ function after(moves: readonly Move[], options: Parameters<typeof openWorld>[1] 
 const actions = (world: World): readonly (string | undefined)[] =>
   world.run().events.map(({ action }) => action);
 
-/** a2 has written a promise, and its disk is busy. */
-const promising: readonly Move[] = [propose, sync('a1'), deliver('a1', 'a2', '1a')];
+/** a2 has written a promise but not synced it. */
+const unsyncedPromise: readonly Move[] = [propose, sync('a1'), deliver('a1', 'a2', '1a')];
 
-describe('nothing passes what the disk does not have', () => {
-  it('no event and no message, until it has', () => {
+describe('effects wait for the sync', () => {
+  it('trace events and messages', () => {
     const world = after([propose]);
     expect(actions(world)).toEqual([]);
     expect(world.messages).toEqual([]);
@@ -40,7 +40,7 @@ describe('nothing passes what the disk does not have', () => {
     expect(world.node('a1').waiting).toBe(0);
   });
 
-  it('a timer neither', () => {
+  it('timers', () => {
     expect(after([propose]).node('a1').timer('proposer')).toBeUndefined();
     expect(
       after([propose, sync('a1')])
@@ -52,17 +52,17 @@ describe('nothing passes what the disk does not have', () => {
 
 describe('a crash', () => {
   const restarted = (crash: Partial<Move & { move: 'crash' }>): World =>
-    after([...promising, { move: 'crash', node: 'a2', ...crash }, { move: 'restart', node: 'a2' }]);
+    after([...unsyncedPromise, { move: 'crash', node: 'a2', ...crash }, { move: 'restart', node: 'a2' }]);
 
-  it('takes what was not synced', () => {
+  it('loses unsynced records', () => {
     const world = restarted({});
     expect(world.node('a2').records()).toEqual([]);
     expect(world.node('a2').state.acceptor?.maxBal).toBe(-1);
     expect(actions(world)).toEqual(['Phase1a']);
   });
 
-  it('takes a record of which the last bytes are missing, and leaves room for the next', () => {
-    const before = after(promising).node('a2').disk;
+  it('drops a torn record, and later records can be appended', () => {
+    const before = after(unsyncedPromise).node('a2').disk;
     const size = before.length - before.durable;
     for (const kept of [1, 12, size - 2]) {
       const world = restarted({ kept });
@@ -77,8 +77,8 @@ describe('a crash', () => {
     }
   });
 
-  it('leaves a record that is whole: its step is written to the trace when it starts, and nothing is sent', () => {
-    const before = after(promising).node('a2').disk;
+  it('may keep a complete record: its action is traced on restart, and nothing is sent', () => {
+    const before = after(unsyncedPromise).node('a2').disk;
     const size = before.length - before.durable;
     for (const kept of [size - 1, size, size + 100]) {
       const world = restarted({ kept });
@@ -90,20 +90,20 @@ describe('a crash', () => {
     }
   });
 
-  it('between ledger and trace: the step is written to the trace when it starts', () => {
-    const crashed = after([...promising, { move: 'crash', node: 'a2', between: 'ledger' }]);
+  it('between ledger and trace: the action is traced on restart', () => {
+    const crashed = after([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'ledger' }]);
     expect(actions(crashed)).toEqual(['Phase1a']);
     expect(actions(restarted({ between: 'ledger' }))).toEqual(['Phase1a', 'Phase1b']);
   });
 
-  it('between trace and send: the step is in the trace, once, and nothing was sent', () => {
-    const crashed = after([...promising, { move: 'crash', node: 'a2', between: 'trace' }]);
+  it('between trace and send: the action is traced once, and nothing is sent', () => {
+    const crashed = after([...unsyncedPromise, { move: 'crash', node: 'a2', between: 'trace' }]);
     expect(actions(crashed)).toEqual(['Phase1a', 'Phase1b']);
     expect(crashed.messages.map(({ to }) => to)).toEqual(['a1', 'a3']);
     expect(actions(restarted({ between: 'trace' }))).toEqual(['Phase1a', 'Phase1b']);
   });
 
-  it('leaves messages on their way, and goes on with seq and clock', () => {
+  it('leaves messages in flight, and preserves the sequence number and vector clock', () => {
     const world = after([
       propose,
       sync('a1'),
@@ -122,13 +122,13 @@ describe('a crash', () => {
   });
 });
 
-describe('a sync that fails', () => {
+describe('a failed sync', () => {
   const failed: Move = { move: 'crash', node: 'a2', sync: 'failed' };
   const crash: Move = { move: 'crash', node: 'a2' };
   const restart: Move = { move: 'restart', node: 'a2' };
 
-  it('leaves what can be read, and what the disk does not have until it is written anew', () => {
-    const world = after([...promising, failed]);
+  it('leaves records that are readable but not durable until the ledger is rewritten', () => {
+    const world = after([...unsyncedPromise, failed]);
     expect(world.node('a2').records()).toEqual([{ type: 'promise', bal: 0 }]);
     expect(world.node('a2').disk.durable).toBeLessThan(world.node('a2').disk.length);
     for (const move of [restart, crash, restart]) expect(world.apply(move)).toBe(true);
@@ -137,21 +137,21 @@ describe('a sync that fails', () => {
     expect(world.apply(failed)).toBe(false);
   });
 
-  /** A node hears a message of the ballot, syncs, and its answer arrives. */
-  const answers = (node: string, from: string, ask: string, answer: string, bal: number): readonly Move[] => [
-    deliver(from, node, ask, bal),
-    sync(node),
-    deliver(node, from, answer, bal),
-  ];
-  /**
-   * a1 and a2 choose v, but a2's vote is on no disk. Then a2's machine crashes, and a3 wants another value.
-   */
-  const twice: readonly Move[] = [
+  /** Delivers a request to a node, syncs, and delivers the response. */
+  const roundTrip = (
+    node: string,
+    from: string,
+    request: string,
+    response: string,
+    bal: number,
+  ): readonly Move[] => [deliver(from, node, request, bal), sync(node), deliver(node, from, response, bal)];
+  /** a1 and a2 choose v, but a2's vote is not durable. Then a2's machine crashes, and a3 proposes another value. */
+  const conflictingProposals: readonly Move[] = [
     propose,
     sync('a1'),
-    ...answers('a1', 'a1', '1a', '1b', 0),
-    ...answers('a2', 'a1', '1a', '1b', 0),
-    ...answers('a1', 'a1', '2a', '2b', 0),
+    ...roundTrip('a1', 'a1', '1a', '1b', 0),
+    ...roundTrip('a2', 'a1', '1a', '1b', 0),
+    ...roundTrip('a1', 'a1', '2a', '2b', 0),
     { move: 'duplicate', from: 'a1', to: 'a2', type: '2a' },
     deliver('a1', 'a2', '2a'),
     failed,
@@ -162,14 +162,14 @@ describe('a sync that fails', () => {
     restart,
     { move: 'propose', node: 'a3', value: 'w' },
     sync('a3'),
-    ...answers('a2', 'a3', '1a', '1b', 2),
-    ...answers('a3', 'a3', '1a', '1b', 2),
-    ...answers('a2', 'a3', '2a', '2b', 2),
-    ...answers('a3', 'a3', '2a', '2b', 2),
+    ...roundTrip('a2', 'a3', '1a', '1b', 2),
+    ...roundTrip('a3', 'a3', '1a', '1b', 2),
+    ...roundTrip('a2', 'a3', '2a', '2b', 2),
+    ...roundTrip('a3', 'a3', '2a', '2b', 2),
   ];
 
-  it('has no second value chosen', () => {
-    const { learned, violations } = after(twice).run();
+  it('does not lead to a second chosen value', () => {
+    const { learned, violations } = after(conflictingProposals).run();
     expect(learned.map(({ node, val }) => [node, val])).toEqual([
       ['a1', 'v'],
       ['a3', 'v'],
@@ -177,15 +177,17 @@ describe('a sync that fails', () => {
     expect(violations).toEqual([]);
   });
 
-  it('has one chosen where a node believes what it reads after a sync that succeeds', () => {
-    const { violations } = after(twice, { protocol: { ...deployed, replaceSteps: ['sync'] } }).run();
+  it('violates agreement if recovery only retries the sync instead of rewriting the ledger', () => {
+    const { violations } = after(conflictingProposals, {
+      protocol: { ...deployed, replaceSteps: ['sync'] },
+    }).run();
     expect(violations).toContainEqual(
       expect.objectContaining({ type: 'agreement', message: 'a3 knows that w is chosen, a1 knew v.' }),
     );
   });
 });
 
-describe('what is not possible changes nothing', () => {
+describe('a disabled move changes nothing', () => {
   it.each<Move>([
     { move: 'propose', node: 'nobody', value: 'v' },
     { move: 'restart', node: 'a1' },
@@ -201,7 +203,7 @@ describe('what is not possible changes nothing', () => {
     expect(JSON.stringify([world.run(), world.messages])).toBe(before);
   });
 
-  it('a node that is down hears nothing, and does nothing', () => {
+  it('a node that is down cannot receive, sync or propose', () => {
     const world = after([propose, sync('a1'), { move: 'crash', node: 'a2' }]);
     for (const move of [deliver('a1', 'a2', '1a'), sync('a2'), { ...propose, node: 'a2' }]) {
       expect(world.apply(move)).toBe(false);
@@ -210,28 +212,28 @@ describe('what is not possible changes nothing', () => {
   });
 });
 
-it('a message is taken the oldest first, and a copy comes later', () => {
+it('a move selects the oldest matching message, and a duplicate is appended', () => {
   const world = after([propose, sync('a1'), { move: 'duplicate', from: 'a1', to: 'a2', type: '1a' }]);
   expect(world.messages.map(({ to }) => to)).toEqual(['a1', 'a2', 'a3', 'a2']);
   world.apply({ move: 'lose', from: 'a1', to: 'a2', type: '1a' });
   expect(world.messages.map(({ to }) => to)).toEqual(['a1', 'a3', 'a2']);
 });
 
-it('says what came of every move', () => {
-  const told: [string, MoveResult][] = [];
-  after(promising, { onMove: (move, happened) => told.push([move.move, happened]) });
-  expect(told.map(([move]) => move)).toEqual(['propose', 'sync', 'deliver']);
-  expect(told.map(([, { written }]) => written)).toEqual([
+it('onMove reports the result of every move', () => {
+  const results: [string, MoveResult][] = [];
+  after(unsyncedPromise, { onMove: (move, result) => results.push([move.move, result]) });
+  expect(results.map(([move]) => move)).toEqual(['propose', 'sync', 'deliver']);
+  expect(results.map(([, { written }]) => written)).toEqual([
     [{ type: 'ballot', bal: 0 }],
     [],
     [{ type: 'promise', bal: 0 }],
   ]);
-  expect(told[1]?.[1].effects.map(({ type }) => type)).toContain('send');
-  expect(told[1]?.[1].events.map(({ action }) => action)).toEqual(['Phase1a']);
-  expect(told[2]?.[1].message).toEqual({ type: '1a', bal: 0 });
+  expect(results[1]?.[1].effects.map(({ type }) => type)).toContain('send');
+  expect(results[1]?.[1].events.map(({ action }) => action)).toEqual(['Phase1a']);
+  expect(results[2]?.[1].message).toEqual({ type: '1a', bal: 0 });
 });
 
-it('a ledger that no crash explains stops the node', () => {
+it('a corrupt ledger stops the node', () => {
   const readLedger: typeof deployed.readLedger = (bytes) => ({
     ...deployed.readLedger(bytes),
     rest: 'damaged',
@@ -242,6 +244,6 @@ it('a ledger that no crash explains stops the node', () => {
   expect(world.violations.map(({ type }) => type)).toEqual(['crash']);
 });
 
-it('there is no node that is not in the cluster', () => {
+it('node() throws for an unknown id', () => {
   expect(() => openWorld(cluster).node('b')).toThrow('there is no node b in the cluster synod.');
 });

@@ -1,10 +1,10 @@
 import type { Cluster, Effect, LedgerRecord, Message, NodeId, PaxosState } from '@synod/roles';
 import { deployed, type Protocol } from '../simulation/deployed-protocols.js';
-import { refuseUnknown } from '../simulator-errors.js';
-import { factsOf, Journal } from './paxos-journal.js';
+import { validateOptions } from '../simulator-errors.js';
+import { clusterInfo, PaxosChecker } from './paxos-journal.js';
 import { type NodeEnvironment, PaxosNode } from './paxos-node.js';
 import {
-  find,
+  findMessage,
   type InFlight,
   type MessageName,
   type Move,
@@ -14,87 +14,91 @@ import {
   type Violation,
 } from './paxos-run.js';
 
-/** The results of a move. */
+/** The result of a move. */
 export interface MoveResult {
-  /** The message that the move names. */
+  /** The message that the move refers to. */
   readonly message: Message | undefined;
-  /** The records that were given to the node's disk. */
+  /** The records written to the node's disk. */
   readonly written: readonly LedgerRecord[];
-  /** The effects that took place, in their order, including those that had waited for the disk. */
+  /** The effects that ran, in order, including those that were waiting for a sync. */
   readonly effects: readonly Exclude<Effect, { readonly type: 'persist' }>[];
-  /** The events that were written to the trace. */
+  /** The events added to the trace. */
   readonly events: readonly SimulatedEvent[];
 }
 
 export interface WorldOptions {
   /**
-   * The part of the state that an event has: the part that its node sees (default), or all of it. The whole
-   * state is right only in the total order of events.
+   * How much state each event records: its own node's (`own`, the default) or the whole state (`all`). The whole state
+   * is valid only with the total order of events.
    */
   readonly observe?: 'own' | 'all' | undefined;
   readonly protocol?: Protocol | undefined;
-  /** Called after every move that was made. */
-  readonly onMove?: ((move: Move, happened: MoveResult) => void) | undefined;
+  /** Called after each move that was applied. */
+  readonly onMove?: ((move: Move, result: MoveResult) => void) | undefined;
 }
 
-const names: Record<keyof WorldOptions, true> = { observe: true, protocol: true, onMove: true };
+const optionNames: Record<keyof WorldOptions, true> = { observe: true, protocol: true, onMove: true };
 
-/** A node, seen from outside. */
+/** A read-only view of a node. */
 export type NodeView = Readonly<
   Pick<PaxosNode, 'id' | 'up' | 'takesPart' | 'state' | 'disk' | 'waiting' | 'timer' | 'records'>
 >;
 
 /**
- * A cluster in one process: its nodes, their disks, and the messages between them. Nothing happens in it
- * without a move.
+ * A simulated cluster that runs single-decree Paxos: its nodes, disks and network. It changes only when a move is
+ * applied.
  */
 export interface World {
   readonly cluster: Cluster;
   readonly nodes: readonly NodeId[];
-  /** The messages on their way, the oldest first. */
+  /** The in-flight messages, oldest first. */
   readonly messages: readonly InFlight[];
   readonly violations: readonly Violation[];
-  /** Makes a move. Returns false if it is impossible; then nothing has changed. */
+  /** Applies a move. Returns false, and changes nothing, if the move is not enabled. */
   apply(move: Move): boolean;
   /** @throws RangeError if there is no such node */
   node(id: NodeId): NodeView;
-  /** The joint state of the nodes as a state of Paxos.tla. */
+  /** The Paxos.tla state that corresponds to the cluster. */
   state(): PaxosState;
   /** The run so far. */
   run(seed?: number): Run;
 }
 
-/** The events that a scheduler needs to hear of, to decide when they lead to something. */
+/** Notifies a scheduler of sends, timers and writes, so that it can schedule their completion. */
 export interface Hooks {
-  sent(flight: InFlight): void;
-  timer(node: NodeId, of: 'proposer' | 'learner', id: number, delay: number): void;
+  sent(packet: InFlight): void;
+  timer(node: NodeId, role: 'proposer' | 'learner', id: number, delay: number): void;
   wrote(node: NodeId): void;
 }
 
-const unheard: Hooks = { sent: () => {}, timer: () => {}, wrote: () => {} };
+const noHooks: Hooks = { sent: () => {}, timer: () => {}, wrote: () => {} };
 
-/** Opens a new cluster. All its nodes are running. */
+/**
+ * Creates a simulated cluster with all nodes running.
+ *
+ * @throws RangeError for an unknown option
+ */
 export function openWorld(cluster: Cluster, options: WorldOptions = {}): World {
-  return hookedWorld(cluster, options, unheard);
+  return openWorldWithHooks(cluster, options, noHooks);
 }
 
-export function hookedWorld(cluster: Cluster, options: WorldOptions, hooks: Hooks): World {
-  refuseUnknown(options, names, 'openWorld');
+export function openWorldWithHooks(cluster: Cluster, options: WorldOptions, hooks: Hooks): World {
+  validateOptions(options, optionNames, 'openWorld');
   const { protocol = deployed, observe = 'own', onMove } = options;
-  const { nodes } = factsOf(cluster);
+  const { nodes } = clusterInfo(cluster);
   const moves: Move[] = [];
   const messages: InFlight[] = [];
-  const journal = new Journal(cluster, () => moves.length, observe === 'all');
+  const journal = new PaxosChecker(cluster, () => moves.length, observe === 'all');
   let written: LedgerRecord[] = [];
   let effects: MoveResult['effects'][number][] = [];
-  const push = (flight: InFlight): void => {
-    messages.push(flight);
-    hooks.sent(flight);
+  const push = (packet: InFlight): void => {
+    messages.push(packet);
+    hooks.sent(packet);
   };
-  const around: NodeEnvironment = {
+  const env: NodeEnvironment = {
     journal,
     send: (from, to, message, clock) => push({ from, to, message, clock }),
-    timer: (node, of, id, delay) => hooks.timer(node, of, id, delay),
+    timer: (node, role, id, delay) => hooks.timer(node, role, id, delay),
     wrote(node, record) {
       if (onMove !== undefined) written.push(record);
       hooks.wrote(node);
@@ -103,7 +107,7 @@ export function hookedWorld(cluster: Cluster, options: WorldOptions, hooks: Hook
       if (onMove !== undefined) effects.push(effect);
     },
   };
-  const hosts = new Map(nodes.map((id) => [id, new PaxosNode(id, cluster, protocol, around)]));
+  const hosts = new Map(nodes.map((id) => [id, new PaxosNode(id, cluster, protocol, env)]));
   const context = { hosts, cluster, messages, push, journal };
   const node = (id: NodeId): PaxosNode => {
     const host = hosts.get(id);
@@ -119,21 +123,27 @@ export function hookedWorld(cluster: Cluster, options: WorldOptions, hooks: Hook
       const { length } = journal.events;
       written = [];
       effects = [];
-      const named = onMove !== undefined && 'type' in move ? messages[find(messages, move)] : undefined;
+      const target =
+        onMove !== undefined && 'type' in move ? messages[findMessage(messages, move)] : undefined;
       const host = hosts.get('node' in move ? move.node : move.to);
-      if (host === undefined || !host.attempt(journal, () => make(context, host, move))) return false;
+      if (host === undefined || !host.attempt(journal, () => applyMove(context, host, move))) return false;
       moves.push(move);
-      onMove?.(move, { message: named?.message, written, effects, events: journal.events.slice(length) });
+      onMove?.(move, { message: target?.message, written, effects, events: journal.events.slice(length) });
       return true;
     },
     node,
     state: () => journal.mapped.state(),
-    run: (seed) => runOf(cluster, moves, journal, seed),
+    run: (seed) => buildRun(cluster, moves, journal, seed),
   };
 }
 
-function runOf(cluster: Cluster, moves: readonly Move[], journal: Journal, seed: number | undefined): Run {
-  const { header } = factsOf(cluster);
+function buildRun(
+  cluster: Cluster,
+  moves: readonly Move[],
+  journal: PaxosChecker,
+  seed: number | undefined,
+): Run {
+  const { header } = clusterInfo(cluster);
   const { Acceptor, Quorum } = header.constants;
   const proposed = [...journal.proposed];
   return {
@@ -146,24 +156,24 @@ function runOf(cluster: Cluster, moves: readonly Move[], journal: Journal, seed:
   };
 }
 
-/** Repeats the moves of a schedule. Impossible moves are skipped. */
+/** Replays a schedule. Skips moves that are not enabled. */
 export function replay({ cluster, moves, seed }: Schedule, options: WorldOptions = {}): Run {
   const world = openWorld(cluster, options);
   for (const move of moves) world.apply(move);
   return world.run(seed);
 }
 
-/** The parts that a move can change. */
+/** The state that a move can change. */
 interface MoveContext {
   readonly hosts: ReadonlyMap<NodeId, PaxosNode>;
   readonly cluster: Cluster;
   readonly messages: InFlight[];
-  readonly push: (flight: InFlight) => void;
-  readonly journal: Journal;
+  readonly push: (packet: InFlight) => void;
+  readonly journal: PaxosChecker;
 }
 
-/** @param host the node that the move names, or the receiver of its message */
-function make(context: MoveContext, host: PaxosNode, move: Move): boolean {
+/** @param host the move's node, or the receiver of its message */
+function applyMove(context: MoveContext, host: PaxosNode, move: Move): boolean {
   const { hosts, cluster, messages, push, journal } = context;
   switch (move.move) {
     case 'propose':
@@ -180,11 +190,11 @@ function make(context: MoveContext, host: PaxosNode, move: Move): boolean {
     case 'deliver':
       return deliver(host, messages, move, move.chance ?? 0);
     case 'lose':
-      return take(messages, move) !== undefined;
+      return removeMessage(messages, move) !== undefined;
     case 'duplicate': {
-      const flight = messages[find(messages, move)];
-      if (flight !== undefined) push({ ...flight });
-      return flight !== undefined;
+      const packet = messages[findMessage(messages, move)];
+      if (packet !== undefined) push({ ...packet });
+      return packet !== undefined;
     }
     case 'crash':
       return (move.sync !== 'failed' || host.isDirty) && host.make(move, hosts);
@@ -193,23 +203,23 @@ function make(context: MoveContext, host: PaxosNode, move: Move): boolean {
   }
 }
 
-function timeout(host: PaxosNode, of: 'proposer' | 'learner', chance: number): boolean {
-  const id = host.timer(of);
+function timeout(host: PaxosNode, role: 'proposer' | 'learner', chance: number): boolean {
+  const id = host.timer(role);
   if (!host.up || id === undefined) return false;
-  host.step({ type: 'timeout', timer: { of, id }, chance });
+  host.step({ type: 'timeout', timer: { of: role, id }, chance });
   return true;
 }
 
 function deliver(host: PaxosNode, messages: InFlight[], name: MessageName, chance: number): boolean {
-  const flight = host.up ? take(messages, name) : undefined;
-  if (flight === undefined) return false;
-  if (!host.listensTo(flight.from)) return true;
-  host.receive(flight.clock);
-  host.step({ type: 'message', from: flight.from, message: flight.message, chance });
+  const packet = host.up ? removeMessage(messages, name) : undefined;
+  if (packet === undefined) return false;
+  if (!host.listensTo(packet.from)) return true;
+  host.receive(packet.clock);
+  host.step({ type: 'message', from: packet.from, message: packet.message, chance });
   return true;
 }
 
-function take(messages: InFlight[], name: MessageName): InFlight | undefined {
-  const at = find(messages, name);
-  return at === -1 ? undefined : messages.splice(at, 1)[0];
+function removeMessage(messages: InFlight[], name: MessageName): InFlight | undefined {
+  const index = findMessage(messages, name);
+  return index === -1 ? undefined : messages.splice(index, 1)[0];
 }

@@ -1,10 +1,13 @@
 import { defaultReplicaLimits, defaultReplicaTiming } from '@synod/replica';
 import type { LogMove, LogSchedule } from '../log/log-run.js';
 import { ScheduleError } from '../simulator-errors.js';
-import type { Fields } from './schedule-fields.js';
-import { type MoveKinds, machineMoves, openSchedule, readMoves } from './schedule-file.js';
+import type { FieldReader } from './schedule-fields.js';
+import { type MoveFields, machineMoves, openSchedule, readMoves } from './schedule-file.js';
 
-/** Writes a schedule as a file, as `scheduleText` does. Its first line also has the waiting times and limits. */
+/**
+ * Serializes a schedule of the replicated log, like `scheduleText`. The header line also contains the timing and
+ * limits.
+ */
 export function logScheduleText({ cluster, timing, limits, moves, seed }: LogSchedule): string {
   return [{ schedule: 1, seed, cluster, log: { timing, limits } }, ...moves]
     .map((line) => `${JSON.stringify(line)}\n`)
@@ -12,9 +15,9 @@ export function logScheduleText({ cluster, timing, limits, moves, seed }: LogSch
 }
 
 /**
- * Reads the schedule of a cluster that keeps a log, strictly.
+ * Parses a schedule of the replicated log. Unknown fields are errors.
  *
- * @throws ScheduleError with the line and the field, if anything breaks the format
+ * @throws ScheduleError with the line and the invalid field
  */
 export function readLogSchedule(text: string): LogSchedule {
   const opened = openSchedule(text);
@@ -25,31 +28,35 @@ export function readLogSchedule(text: string): LogSchedule {
   }
   const log = header.object('log', (fields) => ({
     timing: fields.object('timing', readTiming),
-    limits: fields.object('limits', (limits) => numbers(limits, Object.keys(defaultReplicaLimits), 0)),
+    limits: fields.object('limits', (limits) => readIntegers(limits, Object.keys(defaultReplicaLimits), 0)),
   }));
   header.end();
-  return { cluster, ...log, moves: readMoves(opened, kinds), ...seed };
+  return { cluster, ...log, moves: readMoves(opened, moveFields), ...seed };
 }
 
-function readTiming(fields: Fields): LogSchedule['timing'] {
+function readTiming(fields: FieldReader): LogSchedule['timing'] {
   const rest = Object.keys(defaultReplicaTiming).filter((name) => name !== 'patience');
   return {
-    ...numbers(fields, [...rest, 'startup'], 1),
+    ...readIntegers(fields, [...rest, 'startup'], 1),
     ...(fields.has('patience') && {
       patience: fields.object('patience', (times) => ({
-        least: times.whole('least', 1),
-        most: times.whole('most', 1),
+        least: times.integer('least', 1),
+        most: times.integer('most', 1),
       })),
     }),
   };
 }
 
-function numbers(fields: Fields, names: readonly string[], least: number): Readonly<Record<string, number>> {
-  const given = names.filter((name) => fields.has(name));
-  return Object.fromEntries(given.map((name) => [name, fields.whole(name, least)]));
+function readIntegers(
+  fields: FieldReader,
+  names: readonly string[],
+  min: number,
+): Readonly<Record<string, number>> {
+  const present = names.filter((name) => fields.has(name));
+  return Object.fromEntries(present.map((name) => [name, fields.integer(name, min)]));
 }
 
-const kinds: MoveKinds<LogMove> = {
+const moveFields: MoveFields<LogMove> = {
   propose: ['node', 'commands'],
   read: ['node'],
   tick: ['node', 'chance?'],

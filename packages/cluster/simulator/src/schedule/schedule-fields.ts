@@ -1,91 +1,93 @@
 import { ScheduleError } from '../simulator-errors.js';
 
-/** Reads an object of a schedule field by field. Ask for every field: `end` refuses the others. */
-export interface Fields {
-  text(name: string): string;
-  /** A whole number from `least` up. */
-  whole(name: string, least: number): number;
-  /** A number from 0 up. */
-  amount(name: string): number;
-  oneOf<T extends string>(name: string, among: readonly T[]): T;
-  texts(name: string): readonly string[];
-  /** An object, of which every field must be asked for. */
-  object<T>(name: string, read: (fields: Fields) => T): T;
-  list<T>(name: string, each: (value: unknown, where: string) => T): readonly T[];
+/** Reads and validates the fields of a JSON object in a schedule. `end` rejects any field that was not read. */
+export interface FieldReader {
+  string(name: string): string;
+  integer(name: string, min: number): number;
+  nonNegative(name: string): number;
+  oneOf<T extends string>(name: string, choices: readonly T[]): T;
+  strings(name: string): readonly string[];
+  /** Reads a nested object. `read` must read all of its fields. */
+  object<T>(name: string, read: (fields: FieldReader) => T): T;
+  list<T>(name: string, readItem: (value: unknown, where: string) => T): readonly T[];
   has(name: string): boolean;
   value(name: string): unknown;
   names(): readonly string[];
-  /** Refuses fields that nobody asked for. */
+  /** Throws if any field has not been read. */
   end(): void;
 }
 
-/** @param where the name of the object in messages, with a dot after it, or nothing */
-export function fieldsOf(value: unknown, line: number, where = ''): Fields {
+/** @param prefix the object's path for error messages, with a trailing dot; empty at the top level */
+export function fieldReader(value: unknown, line: number, prefix = ''): FieldReader {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    const what = where === '' ? 'a line' : where.slice(0, -1);
+    const what = prefix === '' ? 'a line' : prefix.slice(0, -1);
     throw new ScheduleError('field', `${what} must be an object {"…": …}.`, line);
   }
   const all = new Map<string, unknown>(Object.entries(value));
-  const asked = new Set<string>();
+  const consumed = new Set<string>();
   const get = (name: string): unknown => {
-    asked.add(name);
+    consumed.add(name);
     return all.get(name);
   };
-  const wrong = (name: string, expected: string): ScheduleError =>
-    new ScheduleError('field', `${where}${name} must be ${expected}, and ${shown(all.get(name))}.`, line);
-  const fields: Fields = {
+  const invalid = (name: string, expected: string): ScheduleError =>
+    new ScheduleError(
+      'field',
+      `${prefix}${name} must be ${expected}, and ${describeValue(all.get(name))}.`,
+      line,
+    );
+  const fields: FieldReader = {
     has: (name) => all.has(name),
     value: get,
     names: () => [...all.keys()],
-    text(name) {
+    string(name) {
       const found = get(name);
-      if (typeof found !== 'string') throw wrong(name, 'a text');
+      if (typeof found !== 'string') throw invalid(name, 'a text');
       return found;
     },
-    whole(name, least) {
+    integer(name, min) {
       const found = get(name);
-      if (!Number.isSafeInteger(found) || (found as number) < least) {
-        throw wrong(name, `a whole number from ${least} up`);
+      if (!Number.isSafeInteger(found) || (found as number) < min) {
+        throw invalid(name, `a whole number from ${min} up`);
       }
       return found as number;
     },
-    amount(name) {
+    nonNegative(name) {
       const found = get(name);
-      if (typeof found !== 'number' || !(found >= 0)) throw wrong(name, 'a number from 0 up');
+      if (typeof found !== 'number' || !(found >= 0)) throw invalid(name, 'a number from 0 up');
       return found;
     },
-    oneOf(name, among) {
-      const found = among.find((one) => one === get(name));
-      if (found === undefined) throw wrong(name, `one of ${among.join(', ')}`);
+    oneOf(name, choices) {
+      const found = choices.find((item) => item === get(name));
+      if (found === undefined) throw invalid(name, `one of ${choices.join(', ')}`);
       return found;
     },
-    texts: (name) => fields.list(name, (one, at) => textOf(one, at, line)),
+    strings: (name) => fields.list(name, (item, at) => expectString(item, at, line)),
     object(name, read) {
-      const inner = fieldsOf(get(name), line, `${where}${name}.`);
+      const inner = fieldReader(get(name), line, `${prefix}${name}.`);
       const found = read(inner);
       inner.end();
       return found;
     },
     list(name, each) {
       const found = get(name);
-      if (!Array.isArray(found)) throw wrong(name, 'a list');
-      return found.map((one, at) => each(one, `${where}${name}[${at}]`));
+      if (!Array.isArray(found)) throw invalid(name, 'a list');
+      return found.map((item, at) => each(item, `${prefix}${name}[${at}]`));
     },
     end() {
-      const unknown = [...all.keys()].find((name) => !asked.has(name));
+      const unknown = [...all.keys()].find((name) => !consumed.has(name));
       if (unknown === undefined) return;
-      throw new ScheduleError('field', `${where}${unknown} is not a field that is known here.`, line);
+      throw new ScheduleError('field', `${prefix}${unknown} is not a field that is known here.`, line);
     },
   };
   return fields;
 }
 
-export function textOf(value: unknown, where: string, line: number): string {
+export function expectString(value: unknown, path: string, line: number): string {
   if (typeof value === 'string') return value;
-  throw new ScheduleError('field', `${where} must be a text, and ${shown(value)}.`, line);
+  throw new ScheduleError('field', `${path} must be a text, and ${describeValue(value)}.`, line);
 }
 
-function shown(value: unknown): string {
+function describeValue(value: unknown): string {
   if (value === undefined) return 'is missing';
   const text = JSON.stringify(value);
   return `is ${text.length > 40 ? `${text.slice(0, 40)}…` : text}`;

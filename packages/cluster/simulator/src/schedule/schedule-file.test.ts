@@ -30,25 +30,25 @@ it.each([
     learning: { type: 'set', learners: ['a1'] },
   }),
   clusterOf(['a1', 'a2'], { quorums: { type: 'explicit', quorums: [['a1']] } }),
-])('what was written is read', (of) => {
+])('a schedule round-trips', (of) => {
   for (const seed of [undefined, 17]) {
     const schedule = { cluster: of, moves: moves.slice(0, 2), ...(seed === undefined ? {} : { seed }) };
     expect(readSchedule(scheduleText(schedule))).toEqual(schedule);
   }
 });
 
-it('every kind of move is read, however an editor begins and ends lines', () => {
+it('parses every kind of move, and tolerates a byte-order mark, CRLF and blank lines', () => {
   const text = scheduleText({ cluster, moves });
   const windows = `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n`;
-  for (const same of [text, text.trimEnd(), `\n${text}\n \n`, windows]) {
-    expect(readSchedule(same)).toEqual({ cluster, moves });
+  for (const variant of [text, text.trimEnd(), `\n${text}\n \n`, windows]) {
+    expect(readSchedule(variant)).toEqual({ cluster, moves });
   }
 });
 
-describe('says in one line what is wrong, and where', () => {
+describe('reports an invalid schedule in one line, with its line number', () => {
   const changed = (change: object): string => `${JSON.stringify({ ...JSON.parse(header), ...change })}\n`;
   const withCluster = (change: object): string => changed({ cluster: { ...cluster, ...change } });
-  const refused: readonly (readonly [string, string])[] = [
+  const invalid: readonly (readonly [string, string])[] = [
     ['', 'line 1: a schedule begins with {"schedule":1,"cluster":…}; here there is nothing.'],
     ['{"trace":1}', 'line 1: a schedule begins with {"schedule":1,"cluster":…}: this is not a schedule.'],
     ['hello', 'line 1: this is not JSON; every line of a schedule is one object.'],
@@ -74,7 +74,7 @@ describe('says in one line what is wrong, and where', () => {
       'line 1: cluster.timing.backoff must be an object {"…": …}.',
     ],
     [
-      withCluster({ acceptors: Array.from({ length: 13 }, (_, at) => `a${at}`) }),
+      withCluster({ acceptors: Array.from({ length: 13 }, (_, i) => `a${i}`) }),
       'line 1: a simulated cluster has at most 12 acceptors, 100 proposers and 100 learners.',
     ],
     [`${header}{"move":"sync"}`, 'line 2: node must be a text, and is missing.'],
@@ -98,7 +98,7 @@ describe('says in one line what is wrong, and where', () => {
     ],
     [`${header}\n{"move":"sync"}`, 'line 3: node must be a text, and is missing.'],
   ];
-  it.each(refused.map(([text, message]) => ({ text, message })))('$message', ({ text, message }) => {
+  it.each(invalid.map(([text, message]) => ({ text, message })))('$message', ({ text, message }) => {
     expect(() => readSchedule(text)).toThrow(expect.objectContaining({ name: 'ScheduleError', message }));
     expect(message).not.toContain('\n');
   });

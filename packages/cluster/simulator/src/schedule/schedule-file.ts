@@ -2,27 +2,23 @@ import { type Cluster, clusterProblems, type Learning, type Quorums } from '@syn
 import type { Move, Schedule } from '../paxos/paxos-run.js';
 import type { MachineMove } from '../simulation/simulated-node.js';
 import { ScheduleError } from '../simulator-errors.js';
-import { type Fields, fieldsOf, textOf } from './schedule-fields.js';
+import { expectString, type FieldReader, fieldReader } from './schedule-fields.js';
 
-/** The version of the format. */
 const scheduleVersion = 1;
 
-/**
- * Writes a schedule as a file. Its first line has the cluster and the seed, and each other line a move, all
- * as JSON.
- */
+/** Serializes a schedule as JSON lines: a header with the cluster and the seed, then one move per line. */
 export function scheduleText({ cluster, moves, seed }: Schedule): string {
   return [{ schedule: scheduleVersion, seed, cluster }, ...moves]
     .map((line) => `${JSON.stringify(line)}\n`)
     .join('');
 }
 
-const mostMoves = 1_000_000;
+const maxMoves = 1_000_000;
 
 /**
- * Reads a schedule file, strictly.
+ * Parses a schedule of single-decree Paxos. Unknown fields are errors.
  *
- * @throws ScheduleError with the line and the field, if anything breaks the format
+ * @throws ScheduleError with the line and the invalid field
  */
 export function readSchedule(text: string): Schedule {
   const opened = openSchedule(text);
@@ -32,59 +28,62 @@ export function readSchedule(text: string): Schedule {
     throw new ScheduleError('log', message, 1);
   }
   header.end();
-  return { cluster, moves: readMoves(opened, kinds), ...seed };
+  return { cluster, moves: readMoves(opened, moveFields), ...seed };
 }
 
-/** Everything that schedules of all kinds have. Each reader asks for the fields that are left. */
-interface OpenSchedule {
-  readonly header: Fields;
+/** The parts common to both kinds of schedule. The caller reads the remaining header fields. */
+interface ParsedSchedule {
+  readonly header: FieldReader;
   readonly seed: { readonly seed?: number };
   readonly cluster: Cluster;
   /** The ids of all nodes. */
   readonly nodes: ReadonlySet<string>;
-  /** The lines that have the moves. */
-  readonly moves: readonly { readonly fields: Fields; readonly at: number }[];
+  /** The move lines, with their line numbers. */
+  readonly moves: readonly { readonly fields: FieldReader; readonly lineNumber: number }[];
 }
 
-export function openSchedule(text: string): OpenSchedule {
-  // Editors add a byte-order mark before the first line, and blank lines.
+export function openSchedule(text: string): ParsedSchedule {
+  // Editors may add a byte-order mark and blank lines.
   const lines = text.replace(/^\uFEFF/, '').split('\n');
-  const [first, ...rest] = Array.from(lines, (line, at) => ({ line, at: at + 1 })).filter(
+  const [first, ...rest] = Array.from(lines, (line, i) => ({ line, lineNumber: i + 1 })).filter(
     ({ line }) => line.trim() !== '',
   );
-  const wrong = (code: string, message: string): ScheduleError =>
-    new ScheduleError(code, message, first?.at ?? 1);
-  const begins = 'a schedule begins with {"schedule":1,"cluster":…}';
-  if (first === undefined) throw wrong('empty', `${begins}; here there is nothing.`);
-  if (rest.length > mostMoves) throw new ScheduleError('limit', `a schedule has at most ${mostMoves} moves.`);
-  const header = fieldsOf(parse(first.line, first.at), first.at);
-  if (!header.has('schedule')) throw wrong('version', `${begins}: this is not a schedule.`);
+  const headerError = (code: string, message: string): ScheduleError =>
+    new ScheduleError(code, message, first?.lineNumber ?? 1);
+  const expected = 'a schedule begins with {"schedule":1,"cluster":…}';
+  if (first === undefined) throw headerError('empty', `${expected}; here there is nothing.`);
+  if (rest.length > maxMoves) throw new ScheduleError('limit', `a schedule has at most ${maxMoves} moves.`);
+  const header = fieldReader(parseLine(first.line, first.lineNumber), first.lineNumber);
+  if (!header.has('schedule')) throw headerError('version', `${expected}: this is not a schedule.`);
   const version = header.value('schedule');
   if (version !== scheduleVersion) {
-    const known = `only version ${scheduleVersion} is known here`;
-    throw wrong('version', `the schedule has version ${JSON.stringify(version)}; ${known}.`);
+    const supported = `only version ${scheduleVersion} is known here`;
+    throw headerError('version', `the schedule has version ${JSON.stringify(version)}; ${supported}.`);
   }
-  const seed = header.has('seed') ? { seed: header.whole('seed', 0) } : {};
-  const cluster = header.object('cluster', (fields) => readCluster(fields, first.at));
-  checkCluster(cluster, first.at);
+  const seed = header.has('seed') ? { seed: header.integer('seed', 0) } : {};
+  const cluster = header.object('cluster', (fields) => readCluster(fields, first.lineNumber));
+  checkCluster(cluster, first.lineNumber);
   const nodes = new Set([...cluster.acceptors, ...cluster.proposers, ...cluster.learners]);
-  const moves = rest.map(({ line, at }) => ({ fields: fieldsOf(parse(line, at), at), at }));
+  const moves = rest.map(({ line, lineNumber }) => ({
+    fields: fieldReader(parseLine(line, lineNumber), lineNumber),
+    lineNumber,
+  }));
   return { header, seed, cluster, nodes, moves };
 }
 
-function parse(line: string, at: number): unknown {
+function parseLine(line: string, lineNumber: number): unknown {
   try {
     return JSON.parse(line);
   } catch {
-    throw new ScheduleError('json', 'this is not JSON; every line of a schedule is one object.', at);
+    throw new ScheduleError('json', 'this is not JSON; every line of a schedule is one object.', lineNumber);
   }
 }
 
-/** The fields of each kind of move, in their order. Those with a question mark may be missing. */
-export type MoveKinds<M extends { readonly move: string }> = Readonly<Record<M['move'], readonly string[]>>;
+/** The fields of each kind of move, in order. A question mark makes a field optional. */
+export type MoveFields<M extends { readonly move: string }> = Readonly<Record<M['move'], readonly string[]>>;
 
-/** The moves of a machine, whatever its program is. */
-export const machineMoves: MoveKinds<MachineMove> = {
+/** The moves common to both kinds of schedule. */
+export const machineMoves: MoveFields<MachineMove> = {
   sync: ['node'],
   crash: ['node', 'kept?', 'between?', 'sync?'],
   restart: ['node'],
@@ -92,7 +91,7 @@ export const machineMoves: MoveKinds<MachineMove> = {
   greet: ['from', 'to'],
 };
 
-const kinds: MoveKinds<Move> = {
+const moveFields: MoveFields<Move> = {
   propose: ['node', 'value', 'chance?'],
   query: ['node', 'chance?'],
   deliver: ['from', 'to', 'type', 'bal?', 'chance?'],
@@ -102,30 +101,30 @@ const kinds: MoveKinds<Move> = {
   ...machineMoves,
 };
 
-/** Reads the moves of a schedule. */
+/** Parses and validates the moves of a schedule. */
 export function readMoves<M extends { readonly move: string }>(
-  { moves, nodes }: Pick<OpenSchedule, 'moves' | 'nodes'>,
-  known: MoveKinds<M>,
+  { moves, nodes }: Pick<ParsedSchedule, 'moves' | 'nodes'>,
+  fieldsByMove: MoveFields<M>,
 ): readonly M[] {
-  const names = Object.keys(known) as M['move'][];
-  return moves.map(({ fields, at }) => {
+  const names = Object.keys(fieldsByMove) as M['move'][];
+  return moves.map(({ fields, lineNumber }) => {
     const move = fields.oneOf('move', names);
     const read: Record<string, unknown> = { move };
-    for (const field of known[move]) {
+    for (const field of fieldsByMove[move]) {
       const name = field.replace('?', '');
-      if (name === field || fields.has(name)) read[name] = moveField(fields, name, nodes, at);
+      if (name === field || fields.has(name)) read[name] = moveField(fields, name, nodes, lineNumber);
     }
     fields.end();
     return read as M;
   });
 }
 
-function moveField(fields: Fields, name: string, nodes: ReadonlySet<string>, line: number): unknown {
+function moveField(fields: FieldReader, name: string, nodes: ReadonlySet<string>, line: number): unknown {
   switch (name) {
     case 'node':
     case 'from':
     case 'to': {
-      const node = fields.text(name);
+      const node = fields.string(name);
       if (nodes.has(node)) return node;
       throw new ScheduleError(
         'field',
@@ -135,9 +134,9 @@ function moveField(fields: Fields, name: string, nodes: ReadonlySet<string>, lin
     }
     case 'type':
     case 'value':
-      return fields.text(name);
+      return fields.string(name);
     case 'commands':
-      return fields.texts(name);
+      return fields.strings(name);
     case 'of':
       return fields.oneOf(name, ['proposer', 'learner']);
     case 'between':
@@ -145,55 +144,55 @@ function moveField(fields: Fields, name: string, nodes: ReadonlySet<string>, lin
     case 'sync':
       return fields.oneOf(name, ['failed']);
     case 'chance': {
-      const drawn = fields.amount(name);
-      if (drawn < 1) return drawn;
-      throw new ScheduleError('field', `chance must be from 0 up to 1 (excluded), and is ${drawn}.`, line);
+      const chance = fields.nonNegative(name);
+      if (chance < 1) return chance;
+      throw new ScheduleError('field', `chance must be from 0 up to 1 (excluded), and is ${chance}.`, line);
     }
     default:
-      return fields.whole(name, 0);
+      return fields.integer(name, 0);
   }
 }
 
-/** Finding the smallest quorums takes a look at all sets of acceptors. */
-const mostAcceptors = 12;
-const mostNodes = 100;
+/** Finding the minimal quorums enumerates all subsets of the acceptors. */
+const maxAcceptors = 12;
+const maxNodes = 100;
 
-function readCluster(fields: Fields, line: number): Cluster {
+function readCluster(fields: FieldReader, line: number): Cluster {
   return {
-    name: fields.text('name'),
-    acceptors: fields.texts('acceptors'),
-    proposers: fields.texts('proposers'),
-    learners: fields.texts('learners'),
+    name: fields.string('name'),
+    acceptors: fields.strings('acceptors'),
+    proposers: fields.strings('proposers'),
+    learners: fields.strings('learners'),
     quorums: fields.object('quorums', (quorums) => readQuorums(quorums, line)),
     learning: fields.object('learning', readLearning),
     timing: fields.object('timing', readTiming),
-    ...(fields.has('lastBallot') ? { lastBallot: fields.whole('lastBallot', 0) } : {}),
+    ...(fields.has('lastBallot') ? { lastBallot: fields.integer('lastBallot', 0) } : {}),
   };
 }
 
-/** @throws ScheduleError if a cluster is too large, or could choose two values */
+/** @throws ScheduleError if the cluster is too large or its configuration is unsafe */
 function checkCluster(cluster: Cluster, line: number): void {
   const { acceptors, proposers, learners } = cluster;
-  if (acceptors.length > mostAcceptors || proposers.length > mostNodes || learners.length > mostNodes) {
-    const most = `at most ${mostAcceptors} acceptors, ${mostNodes} proposers and ${mostNodes} learners`;
-    throw new ScheduleError('limit', `a simulated cluster has ${most}.`, line);
+  if (acceptors.length > maxAcceptors || proposers.length > maxNodes || learners.length > maxNodes) {
+    const limits = `at most ${maxAcceptors} acceptors, ${maxNodes} proposers and ${maxNodes} learners`;
+    throw new ScheduleError('limit', `a simulated cluster has ${limits}.`, line);
   }
   const problem = clusterProblems(cluster)[0];
   if (problem !== undefined) throw new ScheduleError('cluster', `with this cluster, ${problem}`, line);
 }
 
-function readQuorums(fields: Fields, line: number): Quorums {
+function readQuorums(fields: FieldReader, line: number): Quorums {
   const sets = (name: string): readonly (readonly string[])[] =>
-    fields.list(name, (set, where) => {
-      if (!Array.isArray(set)) throw new ScheduleError('field', `${where} must be a list.`, line);
-      return set.map((one, at) => textOf(one, `${where}[${at}]`, line));
+    fields.list(name, (set, path) => {
+      if (!Array.isArray(set)) throw new ScheduleError('field', `${path} must be a list.`, line);
+      return set.map((item, i) => expectString(item, `${path}[${i}]`, line));
     });
   const type = fields.oneOf('type', ['majority', 'weighted', 'grid', 'explicit']);
   switch (type) {
     case 'majority':
       return { type };
     case 'weighted':
-      return { type, weights: Object.fromEntries(fields.object('weights', amountsIn)) };
+      return { type, weights: Object.fromEntries(fields.object('weights', readWeights)) };
     case 'grid':
       return { type, rows: sets('rows') };
     case 'explicit':
@@ -201,22 +200,22 @@ function readQuorums(fields: Fields, line: number): Quorums {
   }
 }
 
-function amountsIn(fields: Fields): readonly (readonly [name: string, amount: number])[] {
-  return fields.names().map((name) => [name, fields.amount(name)]);
+function readWeights(fields: FieldReader): readonly (readonly [name: string, amount: number])[] {
+  return fields.names().map((name) => [name, fields.nonNegative(name)]);
 }
 
-function readLearning(fields: Fields): Learning {
+function readLearning(fields: FieldReader): Learning {
   const type = fields.oneOf('type', ['all', 'distinguished', 'set']);
   if (type === 'all') return { type };
   return type === 'set'
-    ? { type, learners: fields.texts('learners') }
-    : { type, learner: fields.text('learner') };
+    ? { type, learners: fields.strings('learners') }
+    : { type, learner: fields.string('learner') };
 }
 
-function readTiming(fields: Fields): Cluster['timing'] {
+function readTiming(fields: FieldReader): Cluster['timing'] {
   const backoff = fields.object('backoff', (times) => ({
-    least: times.amount('least'),
-    most: times.amount('most'),
+    least: times.nonNegative('least'),
+    most: times.nonNegative('most'),
   }));
-  return { retry: fields.amount('retry'), tries: fields.whole('tries', 1), backoff };
+  return { retry: fields.nonNegative('retry'), tries: fields.integer('tries', 1), backoff };
 }

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { Agenda } from './agenda.js';
-import { randomFrom } from './seeded-random.js';
+import { EventQueue } from './agenda.js';
+import { seededRandom } from './seeded-random.js';
 
-it('gives what was added by time, and in that order at the same time', () => {
-  const random = randomFrom(1);
-  const agenda = new Agenda<number>();
-  const added = Array.from({ length: 500 }, (_, what) => ({ time: random.below(50), what }));
-  for (const { time, what } of added) agenda.add(time, what);
+it('returns events in time order, and first in, first out at equal times', () => {
+  const random = seededRandom(1);
+  const queue = new EventQueue<number>();
+  const added = Array.from({ length: 500 }, (_, event) => ({ time: random.below(50), what: event }));
+  for (const { time, what: event } of added) queue.add(time, event);
   const taken = added.map(() => {
-    const due = agenda.take();
-    return due === undefined ? undefined : { time: due.time, what: due.what };
+    const next = queue.take();
+    return next === undefined ? undefined : { time: next.time, what: next.event };
   });
-  expect(taken).toEqual(added.toSorted((one, other) => one.time - other.time || one.what - other.what));
-  expect(agenda.take()).toBeUndefined();
+  expect(taken).toEqual(added.toSorted((a, b) => a.time - b.time || a.what - b.what));
+  expect(queue.take()).toBeUndefined();
 });

@@ -1,27 +1,29 @@
-/** Something that happens at some time. */
-interface Due<T> {
+interface ScheduledEvent<T> {
   readonly time: number;
-  readonly what: T;
+  readonly event: T;
 }
 
-/** The things to come, in order of time. If times are equal, the one added first comes first. */
-export class Agenda<T> {
-  /** The next one is the last: it goes quickly, and what is added is mostly soon due. */
-  private readonly entries: Due<T>[] = [];
+/** A priority queue of events, ordered by time. Events with equal times are returned in insertion order. */
+export class EventQueue<T> {
+  /**
+   * Sorted by descending time, which makes removal cheap. Insertion is usually cheap too, because most new events are
+   * due soon.
+   */
+  private readonly entries: ScheduledEvent<T>[] = [];
 
-  add(time: number, what: T): void {
+  add(time: number, event: T): void {
     const { entries } = this;
     let [low, high] = [0, entries.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if ((entries[middle] as Due<T>).time <= time) high = middle;
+      if ((entries[middle] as ScheduledEvent<T>).time <= time) high = middle;
       else low = middle + 1;
     }
-    entries.splice(low, 0, { time, what });
+    entries.splice(low, 0, { time, event });
   }
 
-  /** Takes out the next one. */
-  take(): Due<T> | undefined {
+  /** Removes and returns the earliest event. */
+  take(): ScheduledEvent<T> | undefined {
     return this.entries.pop();
   }
 }

@@ -16,9 +16,7 @@ import {
   writtenLength,
 } from '@synod/roles';
 
-/**
- * The parts of the protocol that a simulated cluster uses. Tests replace some to see that mistakes are found.
- */
+/** The parts of single-decree Paxos that the simulator runs. Tests replace some of them with seeded bugs. */
 export interface Protocol {
   readonly node: typeof node;
   readonly effectQueue: typeof effectQueue;
@@ -27,14 +25,14 @@ export interface Protocol {
   readonly encodeEntry: typeof encodeEntry;
   readonly readLedger: typeof readLedger;
   readonly mendLedger: typeof mendLedger;
-  /** The steps in which a starting node writes its ledger anew (default: the deployed ones). */
+  /** The file operations with which a node rewrites its ledger at startup. Default: the production ones. */
   readonly replaceSteps?: typeof replaceSteps;
-  /** The deployed ones, if they are missing. */
+  /** The identity handshake. This and `asksToTakePart` default to the production implementation. */
   readonly acquaintance?: typeof acquaintance;
   readonly asksToTakePart?: typeof asksToTakePart;
 }
 
-/** The protocol as it is deployed, from `@synod/roles`. */
+/** The production implementation, from `@synod/roles`. */
 export const deployed: Protocol = {
   node,
   effectQueue,
@@ -48,28 +46,29 @@ export const deployed: Protocol = {
   asksToTakePart,
 };
 
-/** The records of a ledger, as they were read from its bytes. */
-interface LogLedgerReading {
+/** The result of decoding a WAL. */
+interface WalContents {
   readonly records: readonly LogRecord[];
-  /** `torn`: a crash has interrupted the last write. `damaged`: no crash explains the bytes that are left. */
+  /**
+   * The state of the tail. `torn`: a crash interrupted the last write. `damaged`: corruption that a crash cannot
+   * explain.
+   */
   readonly rest: 'whole' | 'torn' | 'damaged';
 }
 
-/**
- * The parts of the log that a simulated cluster uses. Tests replace some to see that mistakes are found.
- */
+/** The parts of the replicated log that the simulator runs. Tests replace some of them with seeded bugs. */
 export interface LogProtocol {
   readonly openReplica: typeof openReplica;
   readonly asksToTakePartInLog: typeof asksToTakePartInLog;
   readonly encodeRecord: (record: LogRecord) => Uint8Array;
-  readonly readRecords: (bytes: Uint8Array) => LogLedgerReading;
-  /** The steps in which a starting node writes its ledger anew. */
+  readonly readRecords: (bytes: Uint8Array) => WalContents;
+  /** The file operations with which a node rewrites its WAL at startup. */
   readonly replaceSteps: readonly ReplaceStep[];
-  /** The deployed one, if it is missing. */
+  /** The identity handshake. Default: the production implementation. */
   readonly acquaintance?: typeof acquaintance;
 }
 
-/** The log as it is deployed: its members, and the bytes of their records. */
+/** The production implementation of the replicated log: the replica and the encoding of its records. */
 export const deployedLog: LogProtocol = {
   openReplica,
   asksToTakePartInLog,
@@ -77,11 +76,11 @@ export const deployedLog: LogProtocol = {
   readRecords(bytes) {
     const written = writtenLength(bytes);
     const records: LogRecord[] = [];
-    for (let at = 0; at < bytes.length; ) {
-      const found = frameAt(bytes, written, at);
-      if (found.type !== 'frame') return { records, rest: found.type };
-      records.push(decodeRecord(found.payload));
-      at = found.next;
+    for (let offset = 0; offset < bytes.length; ) {
+      const result = frameAt(bytes, written, offset);
+      if (result.type !== 'frame') return { records, rest: result.type };
+      records.push(decodeRecord(result.payload));
+      offset = result.next;
     }
     return { records, rest: 'whole' };
   },

@@ -1,37 +1,34 @@
 import type { NodeId } from '@synod/roles';
-import { type Random, randomFrom } from './seeded-random.js';
+import { type Random, seededRandom } from './seeded-random.js';
 
 const knownFaults = [
-  /** Messages are lost. */
+  /** Messages are dropped. */
   'loss',
-  /** Messages come more than once. */
+  /** Messages are duplicated. */
   'duplication',
-  /** Some messages take very long. */
+  /** Some messages are delayed for a long time. */
   'delay',
-  /** Messages overtake each other on the way between two nodes. */
+  /** Messages between two nodes are reordered. */
   'reordering',
-  /** For a time, some nodes and the others cannot send each other messages. */
+  /** The network is temporarily partitioned into two groups. */
   'partition',
-  /** For a time, some nodes cannot send messages to the others, but receive theirs. */
+  /** An asymmetric partition: one group can receive messages from the other, but cannot send any to it. */
   'one-way',
-  /** Nodes crash, at the worst moments too, and start again. They lose what was not synced. */
+  /** Nodes crash, also at critical points, and restart. They lose unsynced writes. */
   'crash',
-  /** After a crash, a part of the unsynced bytes is on the disk, and may end within a record. */
+  /** Torn writes: a crash leaves a prefix of the unsynced bytes on disk, which may end inside a record. */
   'torn',
   /** Some nodes sync very slowly. */
   'slow-disk',
-  /**
-   * Syncs fail, and the node stops. The written bytes can still be read, but a later crash of the machine
-   * takes them.
-   */
+  /** A sync fails and the node stops. The unsynced bytes remain readable until the machine crashes. */
   'failed-sync',
-  /** Time goes faster on some nodes than on others. */
+  /** Clocks run at different speeds. */
   'skew',
-  /** A node loses its ledger, and starts again with a new one. */
+  /** A node loses its ledger and restarts with an empty one. */
   'lost-ledger',
 ] as const;
 
-/** A fault that can happen in a simulated cluster. */
+/** A fault that the simulator can inject. */
 export type FaultName = (typeof knownFaults)[number];
 
 export type Faults = ReadonlySet<FaultName>;
@@ -43,116 +40,124 @@ export const allFaults: Faults = new Set(faultNames);
 export const noFaults: Faults = new Set();
 
 /**
- * The rates of all faults in one run. They are drawn once, so that some runs are calm, and some lose nearly
- * everything.
+ * The fault rates of one run. They are drawn at random per run (swarm testing), so some runs are calm and others lose
+ * nearly every message. Probabilities are in 1024ths.
  */
 export interface FaultRates {
-  /** Whether all pending things are equally likely to happen next, including timers and disks. */
+  /**
+   * Whether messages, timers and syncs all draw from similar exponential delays, so that any of them may happen next.
+   */
   readonly isChaotic: boolean;
-  /** The usual time of a message, in milliseconds. */
-  readonly latency: number;
-  /** The number of lost messages in 1024, by type. */
+  /** The mean message latency. */
+  readonly latencyMs: number;
+  /** The probability of loss, by message type. */
   readonly loss: Readonly<Record<string, number>>;
-  /** The slowness of messages, by type and by receiving node: they take 2^n times as long as others. */
+  /** Latency exponents by message type (and, in `slowNodes`, by receiver): the latency is multiplied by 2^n. */
   readonly slowTypes: Readonly<Record<string, number>>;
   readonly slowNodes: readonly number[];
-  /** The numbers of messages in 1024 that are doubled, and that come very late. */
+  /** The probability that a message is duplicated. `delayed` is the probability of a very long delay. */
   readonly duplicated: number;
   readonly delayed: number;
-  /** Whether messages between two nodes may overtake each other. */
+  /** Whether messages between two nodes can be reordered. */
   readonly reorders: boolean;
-  /** For each node, the usual time of a sync in milliseconds, and the speed of its timers in percent. */
-  readonly disk: readonly number[];
-  readonly speed: readonly number[];
-  /** The slowness of all timers: they take 2^n times as long as they should. */
+  /** Each node's mean sync latency. `clockSpeedPercent` is the speed of each node's timers. */
+  readonly syncMs: readonly number[];
+  readonly clockSpeedPercent: readonly number[];
+  /** An exponent for all timers: their durations are multiplied by 2^n. */
   readonly slowTimers: number;
-  /** The number of proposers in 1024 that get a value soon after the start. */
-  readonly rivals: number;
-  /** The numbers of crashes and of partitions. */
+  /** The probability that a proposer receives a competing value early in the run. */
+  readonly contention: number;
+  /** The number of crashes to inject. `partitions` is the number of partitions. */
   readonly crashes: number;
   readonly partitions: number;
-  /** The number of syncs in 1024 at which the node crashes. */
+  /** The probability that a node crashes at a sync. */
   readonly crashAtSync: number;
-  /** If disks can hang: the number of syncs in 1024 at which one does, for up to 200 times `unit` milliseconds. */
-  readonly hangs?: { readonly parts: number; readonly unit: number };
-  /** The time in milliseconds at which faults end. */
-  readonly end: number;
-  /** Whether messages still on their way are delivered after every learner knows the value. */
+  /** The probability that a sync hangs, for up to 200 times `unitMs`. */
+  readonly hangs?: { readonly rate: number; readonly unitMs: number };
+  /** The time at which fault injection stops. */
+  readonly faultsEndMs: number;
+  /** Whether the run continues until the network is empty, after every learner has learned the value. */
   readonly drains: boolean;
 }
 
 const paxosTypes = ['1a', '1b', '2a', '2b', 'rejected', 'chosen', 'ask', 'finish', 'nothing'];
 
-/** The loss of one type of messages: the usual one, all, or another rate. */
-function lossOf(random: Random, usual: number): number {
-  if (usual === 0 || random.happens(640)) return usual;
+/** Draws the loss rate of one message type: the base rate, total loss, or an independent rate. */
+function drawLossRate(random: Random, baseRate: number): number {
+  if (baseRate === 0 || random.happens(640)) return baseRate;
   return random.happens(384) ? 1024 : 1 << random.below(10);
 }
 
 /**
+ * Draws the fault rates of one run.
+ *
  * @param nodes the number of nodes
- * @param few whether there are few ballots. Then the things that end a ballot early are rarer, so that
- * ballots overlap in more ways
- * @param types the types of messages
+ * @param fewBallots whether ballots are bounded. If so, events that end a ballot early are rarer, so that ballots
+ * overlap in more ways.
+ * @param types the message types
  */
 export function drawFaultRates(
   random: Random,
   faults: Faults,
   nodes: number,
-  few: boolean,
+  fewBallots: boolean,
   types: readonly string[] = paxosTypes,
 ): FaultRates {
-  const eachType = (draw: () => number): Readonly<Record<string, number>> =>
+  const perType = (draw: () => number): Readonly<Record<string, number>> =>
     Object.fromEntries(types.map((type) => [type, draw()]));
-  const some = (fault: Parameters<Faults['has']>[0], draw: () => number): number => {
+  const drawIfEnabled = (fault: Parameters<Faults['has']>[0], draw: () => number): number => {
     const drawn = random.happens(640) ? draw() : 0;
     return faults.has(fault) ? drawn : 0;
   };
-  const isChaotic = random.happens(few ? 768 : 512) && faults.size > 0;
-  const latency = 1 << random.below(7);
-  const each = (draw: () => number): readonly number[] => Array.from({ length: nodes }, draw);
-  const usual = 1 + random.below(4);
-  const usualLoss = some('loss', () => 1 << random.below(few ? 8 : 10));
-  const unheard = faults.has('loss') && random.happens(few ? 896 : 512);
-  const stable = few && random.happens(832);
-  const uneven = faults.has('delay') && random.happens(few ? 832 : 512);
-  const slow = (): number => (uneven && random.happens(few ? 384 : 256) ? random.below(6) : 0);
+  const isChaotic = random.happens(fewBallots ? 768 : 512) && faults.size > 0;
+  const latencyMs = 1 << random.below(7);
+  const perNode = (draw: () => number): readonly number[] => Array.from({ length: nodes }, draw);
+  const baseSyncMs = 1 + random.below(4);
+  const baseLoss = drawIfEnabled('loss', () => 1 << random.below(fewBallots ? 8 : 10));
+  const dropsRejections = faults.has('loss') && random.happens(fewBallots ? 896 : 512);
+  const noCrashes = fewBallots && random.happens(832);
+  const unevenLatency = faults.has('delay') && random.happens(fewBallots ? 832 : 512);
+  const drawSlowdown = (): number =>
+    unevenLatency && random.happens(fewBallots ? 384 : 256) ? random.below(6) : 0;
   return {
     isChaotic,
-    latency,
+    latencyMs,
     loss: {
-      ...eachType(() => lossOf(random, usualLoss)),
-      // A proposer that hears of no other one goes on with its ballot. Only then do ballots overlap often.
-      ...(unheard ? { rejected: 1024 } : {}),
-      // Then some acceptors vote without having promised.
-      ...(few && unheard && random.happens(896) ? { '1a': 64 << random.below(4) } : {}),
-      ...(unheard && random.happens(few ? 704 : 512) ? { '2b': 1024, chosen: 1024 } : {}),
+      ...perType(() => drawLossRate(random, baseLoss)),
+      // A proposer that receives no rejection continues its ballot. Only then do ballots overlap often.
+      ...(dropsRejections ? { rejected: 1024 } : {}),
+      // Dropping 1a messages makes some acceptors vote without having promised.
+      ...(fewBallots && dropsRejections && random.happens(896) ? { '1a': 64 << random.below(4) } : {}),
+      ...(dropsRejections && random.happens(fewBallots ? 704 : 512) ? { '2b': 1024, chosen: 1024 } : {}),
     },
     slowTimers: isChaotic
-      ? (few ? 3 : 1) + random.below(6)
+      ? (fewBallots ? 3 : 1) + random.below(6)
       : faults.has('skew') && random.happens(256)
         ? random.below(4)
         : 0,
-    slowTypes: eachType(slow),
-    slowNodes: each(slow),
-    duplicated: some('duplication', () => 1 << random.below(10)),
-    delayed: some('delay', () => 1 << random.below(10)),
+    slowTypes: perType(drawSlowdown),
+    slowNodes: perNode(drawSlowdown),
+    duplicated: drawIfEnabled('duplication', () => 1 << random.below(10)),
+    delayed: drawIfEnabled('delay', () => 1 << random.below(10)),
     reorders: faults.has('reordering'),
-    disk: each(() => usual + some('slow-disk', () => 1 << random.below(9))),
-    speed: each(() => 100 + some('skew', () => random.below(200) - 80)),
-    rivals: Math.min(1024, 384 * (1 + random.below(4))),
-    crashes: stable ? 0 : some('crash', () => 1 + random.below(4)),
+    syncMs: perNode(() => baseSyncMs + drawIfEnabled('slow-disk', () => 1 << random.below(9))),
+    clockSpeedPercent: perNode(() => 100 + drawIfEnabled('skew', () => random.below(200) - 80)),
+    contention: Math.min(1024, 384 * (1 + random.below(4))),
+    crashes: noCrashes ? 0 : drawIfEnabled('crash', () => 1 + random.below(4)),
     partitions: Math.max(
-      some('partition', () => 1 + random.below(3)),
-      some('one-way', () => 1 + random.below(3)),
+      drawIfEnabled('partition', () => 1 + random.below(3)),
+      drawIfEnabled('one-way', () => 1 + random.below(3)),
     ),
-    crashAtSync: stable ? 0 : some('crash', () => 1 << random.below(8)),
-    end: faults.size === 0 ? 0 : random.below(48) * latency + random.below(isChaotic ? 4 * latency : 1000),
+    crashAtSync: noCrashes ? 0 : drawIfEnabled('crash', () => 1 << random.below(8)),
+    faultsEndMs:
+      faults.size === 0 ? 0 : random.below(48) * latencyMs + random.below(isChaotic ? 4 * latencyMs : 1000),
     drains: random.happens(256),
   };
 }
 
-/** The nodes that are cut off from the others. `oneWay`: they receive messages, but theirs do not arrive. */
+/**
+ * The nodes in `side` are partitioned from the rest. With `oneWay`, they can still receive messages but not send them.
+ */
 export interface Partition {
   readonly side: ReadonlySet<NodeId>;
   readonly oneWay: boolean;
@@ -164,18 +169,18 @@ export function drawPartition(random: Random, faults: Faults, nodes: readonly No
   return { side, oneWay };
 }
 
-/** Whether the network carries no messages from one node to the other. */
-export function isCut(partition: Partition | undefined, from: NodeId, to: NodeId): boolean {
+/** Whether the partition blocks messages from `from` to `to`. */
+export function isBlocked(partition: Partition | undefined, from: NodeId, to: NodeId): boolean {
   if (partition === undefined || partition.side.has(from) === partition.side.has(to)) return false;
   return !partition.oneWay || partition.side.has(from);
 }
 
 /**
- * Decides which syncs fail. It draws from its own random numbers, so that a run stays the same, with and
- * without this fault, until a sync fails.
+ * Returns a function that decides whether a sync fails. It uses a separate random stream, so that enabling this fault
+ * does not change a run until a sync fails.
  */
-export function failingDisks(seed: number, faults: Faults): () => boolean {
-  const random = randomFrom(2 ** 53 - 1 - seed);
-  const parts = random.happens(256) ? 16 << random.below(4) : 0;
-  return () => faults.has('failed-sync') && random.happens(parts);
+export function syncFailureInjector(seed: number, faults: Faults): () => boolean {
+  const random = seededRandom(2 ** 53 - 1 - seed);
+  const rate = random.happens(256) ? 16 << random.below(4) : 0;
+  return () => faults.has('failed-sync') && random.happens(rate);
 }

@@ -1,22 +1,22 @@
-/** Random numbers from a seed. They are the same on every machine. */
+/** A seeded pseudorandom generator that gives the same numbers on every machine. */
 export interface Random {
-  /** A whole number from 0 up to 2^32 (excluded). */
+  /** An integer in [0, 2^32). */
   next(): number;
-  /** A whole number from 0 up to `n` (excluded), `n` at most 2^16. */
+  /** An integer in [0, n), for `n` up to 2^16. */
   below(n: number): number;
-  /** Returns true `parts` times in 1024. */
-  happens(parts: number): boolean;
-  /** A random time: a whole number, `mean` on average, distributed like the time until a random event. */
+  /** Returns true with probability `rate` / 1024. */
+  happens(rate: number): boolean;
+  /** An integer delay with the given mean and an approximately exponential distribution. */
   wait(mean: number): number;
 }
 
 /**
- * xoshiro128** by Blackman and Vigna ("Scrambled linear pseudorandom number generators", 2018). SplitMix32
- * fills its state from both halves of the seed. All numbers are whole and have 32 bits.
+ * xoshiro128** by Blackman and Vigna ("Scrambled linear pseudorandom number generators", 2018). SplitMix32 initializes
+ * its state from both halves of the seed. It uses only 32-bit integer arithmetic.
  *
- * @param seed a whole number, at most 2^53
+ * @param seed an integer up to 2^53
  */
-export function randomFrom(seed: number): Random {
+export function seededRandom(seed: number): Random {
   const fill = splitMix(seed >>> 0, Math.floor(seed / 2 ** 32) >>> 0);
   let a = fill();
   let b = fill();
@@ -36,9 +36,9 @@ export function randomFrom(seed: number): Random {
   return {
     next,
     below: (n) => Math.floor(((next() >>> 16) * n) / 65536),
-    happens: (parts) => next() >>> 22 < parts,
+    happens: (rate) => next() >>> 22 < rate,
     wait(mean) {
-      // -ln(u) is about ln 2 times the number of leading zeros, with a straight line in between.
+      // -ln(u) is approximately ln 2 times the number of leading zeros of u, with linear interpolation in between.
       const drawn = next();
       const halvings = Math.clz32(drawn | 1) + (next() >>> 16) / 65536;
       return Math.floor((mean * halvings * 2) / 3);
@@ -62,14 +62,14 @@ function rotate(word: number, by: number): number {
   return (word << by) | (word >>> (32 - by));
 }
 
-/** The random number for a role: a multiple of 1/1024, so that it is short in a file. */
+/** Draws the random input of a role. It is a multiple of 1/1024, which keeps schedule files short. */
 export function drawChance(random: Random): number {
   return (random.next() >>> 22) / 1024;
 }
 
-/** A random item of a list that is not empty. */
-export function oneOf<T>(random: Random, several: readonly T[]): T {
-  const one = several[random.below(several.length)];
-  if (one === undefined) throw new RangeError('there is nothing to choose from.');
-  return one;
+/** A random element of a non-empty list. */
+export function oneOf<T>(random: Random, items: readonly T[]): T {
+  const item = items[random.below(items.length)];
+  if (item === undefined) throw new RangeError('there is nothing to choose from.');
+  return item;
 }

@@ -5,11 +5,11 @@ import { replay, type WorldOptions } from '../paxos/paxos-world.js';
 import type { LogProtocol } from './deployed-protocols.js';
 
 export interface ShrinkOptions extends WorldOptions {
-  /** The largest number of replays. Default: 10,000. */
+  /** The maximum number of replays. Default: 10,000. */
   readonly replays?: number | undefined;
 }
 
-/** The schedule that is left, its run, and the number of replays. */
+/** The shrunk schedule, its run, and the number of replays used. */
 export interface Shrunk {
   readonly schedule: Schedule;
   readonly run: Run;
@@ -17,11 +17,10 @@ export interface Shrunk {
 }
 
 /**
- * Removes from a failing run the moves that do not matter. No single move of the result can be left out or
- * made simpler without the failure going away, unless the limit of replays was reached before. The same run
- * gives the same result.
+ * Shrinks a failing run. Unless the replay limit is reached, the result is 1-minimal: removing or simplifying any
+ * single move makes the failure disappear. Shrinking is deterministic.
  *
- * @param fails whether a run has the failure in question. It must depend on the run alone.
+ * @param fails whether a run shows the failure; it must be a pure function of the run
  */
 export function shrinkSchedule(
   run: Run,
@@ -29,12 +28,12 @@ export function shrinkSchedule(
   { replays = 10_000, ...options }: ShrinkOptions = {},
 ): Shrunk {
   const { cluster } = run.schedule;
-  const again = (moves: readonly Move[]): Run => replay({ cluster, moves }, options);
-  const shrunk = shrinkMoves(run, { fails, again, limit: replays });
+  const rerun = (moves: readonly Move[]): Run => replay({ cluster, moves }, options);
+  const shrunk = shrinkMoves(run, { fails, rerun, limit: replays });
   return { schedule: shrunk.run.schedule, ...shrunk };
 }
 
-/** Removes from a failing run the moves that do not matter, as `shrinkSchedule` does. */
+/** Like {@link shrinkSchedule}, for a run of the replicated log. The default limit is 3,000 replays. */
 export function shrinkLog(
   run: LogRun,
   fails: (run: LogRun) => boolean,
@@ -44,38 +43,38 @@ export function shrinkLog(
   }: { readonly replays?: number; readonly protocol?: LogProtocol | undefined } = {},
 ): { readonly run: LogRun; readonly replays: number } {
   const { cluster, timing, limits } = run.schedule;
-  const again = (moves: readonly LogMove[]): LogRun => replayLog({ cluster, timing, limits, moves }, options);
-  return shrinkMoves(run, { fails, again, limit: replays });
+  const rerun = (moves: readonly LogMove[]): LogRun => replayLog({ cluster, timing, limits, moves }, options);
+  return shrinkMoves(run, { fails, rerun, limit: replays });
 }
 
-/** A run of any kind of cluster. */
+/** A run of either kind. */
 interface Shrinkable<M> {
   readonly schedule: { readonly moves: readonly M[] };
 }
 
 /**
- * Does the same for any kind of run.
+ * Alternates between removing and simplifying moves until neither makes progress.
  *
- * @param how `again` repeats moves, at most `limit` times
+ * @param options `rerun` replays a list of moves, and is called at most `limit` times
  */
 function shrinkMoves<M extends { readonly move: string }, R extends Shrinkable<M>>(
   run: R,
-  how: {
+  options: {
     readonly fails: (run: R) => boolean;
-    readonly again: (moves: readonly M[]) => R;
+    readonly rerun: (moves: readonly M[]) => R;
     readonly limit: number;
   },
 ): { readonly run: R; readonly replays: number } {
-  const { fails, again, limit } = how;
+  const { fails, rerun, limit } = options;
   let replays = 0;
   let best = run;
   const attempt = (moves: readonly M[]): readonly M[] | undefined => {
     if (replays >= limit) return undefined;
     replays += 1;
-    const tried = again(moves);
-    if (!fails(tried)) return undefined;
-    best = tried;
-    return tried.schedule.moves;
+    const candidate = rerun(moves);
+    if (!fails(candidate)) return undefined;
+    best = candidate;
+    return candidate.schedule.moves;
   };
   for (;;) {
     const before = best;
@@ -86,22 +85,22 @@ function shrinkMoves<M extends { readonly move: string }, R extends Shrinkable<M
   return { run: best, replays };
 }
 
-/** Tries each move in simpler forms. */
+/** Tries to replace each move with a simpler variant. */
 function simplify<M extends { readonly move: string }>(
   current: () => readonly M[],
   attempt: (moves: readonly M[]) => unknown,
 ): void {
-  for (let at = 0; at < current().length; at += 1) {
+  for (let index = 0; index < current().length; index += 1) {
     const moves = current();
-    const move = moves[at];
-    for (const less of move === undefined ? [] : simpler(move)) {
-      if (attempt(moves.with(at, less)) !== undefined) break;
+    const move = moves[index];
+    for (const variant of move === undefined ? [] : simplerVariants(move)) {
+      if (attempt(moves.with(index, variant)) !== undefined) break;
     }
   }
 }
 
-/** Simpler forms of a move, the simplest first. */
-function simpler<M extends { readonly move: string }>(move: M): readonly M[] {
+/** The simpler variants of a move, simplest first. */
+function simplerVariants<M extends { readonly move: string }>(move: M): readonly M[] {
   const { chance, kept, between, sync, ...plain } = move as M & Partial<Crash> & { readonly chance?: number };
   const bare = plain as unknown as M;
   const isBare = [chance, kept, between, sync].every((detail) => detail === undefined);
@@ -112,38 +111,37 @@ function simpler<M extends { readonly move: string }>(move: M): readonly M[] {
 
 type Crash = Move & { readonly move: 'crash' };
 
-/** The list without `count` of its items from `at` on. */
-export function without<T>(items: readonly T[], at: number, count: number): readonly T[] {
-  return [...items.slice(0, at), ...items.slice(at + count)];
+/** Returns a copy without the `count` items that start at `index`. */
+export function without<T>(items: readonly T[], index: number, count: number): readonly T[] {
+  return [...items.slice(0, index), ...items.slice(index + count)];
 }
 
 /**
- * Leaves out parts of a list: first halves, then ever smaller parts, down to single items, until no single
- * item can be left out.
+ * Delta debugging: removes halves of the list, then ever smaller ranges, until no single item can be removed.
  *
  * Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002), with complements only.
  *
- * @param attempt is given a shorter list. It returns what is left of it if that still fails; undefined if it
- * does not, or if no more should be tried
+ * @param attempt receives a shorter list. If that still fails, it returns the list, possibly shortened further. It
+ * returns undefined if the list passes or no attempts are left.
  */
 export function reduce<T>(
   items: readonly T[],
-  attempt: (fewer: readonly T[]) => readonly T[] | undefined,
+  attempt: (shorter: readonly T[]) => readonly T[] | undefined,
 ): readonly T[] {
-  let left = items;
-  let size = Math.max(1, Math.floor(left.length / 2));
+  let remaining = items;
+  let size = Math.max(1, Math.floor(remaining.length / 2));
   for (;;) {
     let removed = false;
-    // Begin at the end, because later items depend on earlier ones.
-    for (let end = left.length; end > 0; end -= size) {
-      const at = Math.max(0, end - size);
-      const failing = attempt(without(left, at, Math.min(size, left.length - at)));
+    // Start at the end, because later items depend on earlier ones.
+    for (let end = remaining.length; end > 0; end -= size) {
+      const index = Math.max(0, end - size);
+      const failing = attempt(without(remaining, index, Math.min(size, remaining.length - index)));
       if (failing === undefined) continue;
-      left = failing;
+      remaining = failing;
       removed = true;
-      end = Math.min(end, left.length + size);
+      end = Math.min(end, remaining.length + size);
     }
-    if (size > 1) size = Math.min(Math.floor(size / 2), Math.max(1, left.length));
-    else if (!removed) return left;
+    if (size > 1) size = Math.min(Math.floor(size / 2), Math.max(1, remaining.length));
+    else if (!removed) return remaining;
   }
 }

@@ -1,7 +1,7 @@
 import type { ReplaceStep } from '@synod/roles';
 
 interface Chunk {
-  /** Most nodes never crash, so bytes are made only on demand. */
+  /** Chunks are encoded lazily, because most nodes never crash. */
   readonly encode: () => Uint8Array;
   bytes?: Uint8Array;
   /** Set if a sync of this chunk has failed. */
@@ -14,11 +14,11 @@ interface DiskFile {
   synced: number;
 }
 
-/** A disk with the file of a node's ledger. A crash may take the bytes that were not synced, from the end on. */
+/** A simulated disk with one file, the node's ledger or WAL. A crash may lose any suffix of the unsynced bytes. */
 export class Disk {
   private file: DiskFile = { chunks: [], synced: 0 };
-  /** The file that has the ledger's name after a crash of the machine. */
-  private named: DiskFile = this.file;
+  /** The file that the durable directory entry points to. It is the one that survives a machine crash. */
+  private linked: DiskFile = this.file;
 
   /** Whether the next sync has anything to write. */
   get dirty(): boolean {
@@ -29,15 +29,15 @@ export class Disk {
   get durable(): number {
     const { chunks, synced } = this.file;
     const lost = chunks.findIndex((chunk) => chunk.lost);
-    return lengthOf(bytesOf(chunks.slice(0, lost === -1 ? synced : lost)));
+    return totalLength(encodeChunks(chunks.slice(0, lost === -1 ? synced : lost)));
   }
 
   /** The number of written bytes. */
   get length(): number {
-    return lengthOf(bytesOf(this.file.chunks));
+    return totalLength(encodeChunks(this.file.chunks));
   }
 
-  /** Writes the result of `encode`. It may be called later, when somebody wants to see the bytes. */
+  /** Appends the result of `encode`, which is not called until the bytes are needed. */
   write(encode: () => Uint8Array): void {
     this.file.chunks.push({ encode });
   }
@@ -47,59 +47,59 @@ export class Disk {
   }
 
   /**
-   * Fails a sync as Linux does: from then on, the bytes that were not durable count as written. They can be
-   * read, later syncs skip them, and the next crash takes them.
+   * Fails a sync as Linux does: the dirty pages are marked clean. They remain readable, later syncs skip them, and the
+   * next crash loses them.
    */
   failSync(): void {
     for (const chunk of this.file.chunks.slice(this.file.synced)) chunk.lost = true;
     this.sync();
   }
 
-  /** Crashes the machine. Of the bytes that the next sync would have written, only the first `kept` are left. */
+  /** Crashes the machine. Only the first `kept` unsynced bytes survive. */
   crash(kept: number): void {
-    const { chunks, synced } = this.named;
-    const rest = join(bytesOf(chunks.slice(synced))).slice(0, kept);
-    const certain = bytesOf(chunks.slice(0, synced)).map((bytes, at) =>
-      chunks[at]?.lost ? new Uint8Array(bytes.length) : bytes,
+    const { chunks, synced } = this.linked;
+    const rest = concat(encodeChunks(chunks.slice(synced))).slice(0, kept);
+    const certain = encodeChunks(chunks.slice(0, synced)).map((bytes, i) =>
+      chunks[i]?.lost ? new Uint8Array(bytes.length) : bytes,
     );
-    // A lost chunk leaves a hole if something follows it; otherwise the file is shorter.
+    // A lost chunk leaves a hole if data follows it, and otherwise shortens the file.
     while (rest.length === 0 && chunks[certain.length - 1]?.lost) certain.pop();
-    const left = join([...certain, rest]);
+    const left = concat([...certain, rest]);
     this.replace(left, ['write', 'sync', 'rename', 'sync-folder']);
   }
 
-  /** Replaces the content by these bytes, in these steps. */
+  /** Replaces the file's content, using the given sequence of file operations. */
   replace(bytes: Uint8Array, steps: readonly ReplaceStep[]): void {
-    let made = this.file;
-    const take: Readonly<Record<ReplaceStep, () => void>> = {
-      write: () => void (made = { chunks: [{ encode: () => bytes }], synced: 0 }),
-      sync: () => void (made.synced = made.chunks.length),
-      rename: () => void (this.file = made),
-      'sync-folder': () => void (this.named = this.file),
+    let temporary = this.file;
+    const operations: Readonly<Record<ReplaceStep, () => void>> = {
+      write: () => void (temporary = { chunks: [{ encode: () => bytes }], synced: 0 }),
+      sync: () => void (temporary.synced = temporary.chunks.length),
+      rename: () => void (this.file = temporary),
+      'sync-folder': () => void (this.linked = this.file),
     };
-    for (const step of steps) take[step]();
+    for (const step of steps) operations[step]();
   }
 
   /** Returns a copy of the written bytes. */
   read(): Uint8Array {
-    return join(bytesOf(this.file.chunks));
+    return concat(encodeChunks(this.file.chunks));
   }
 }
 
-function bytesOf(chunks: readonly Chunk[]): readonly Uint8Array[] {
+function encodeChunks(chunks: readonly Chunk[]): readonly Uint8Array[] {
   return chunks.map((chunk) => (chunk.bytes ??= chunk.encode()));
 }
 
-function lengthOf(parts: readonly Uint8Array[]): number {
+function totalLength(parts: readonly Uint8Array[]): number {
   return parts.reduce((total, { length }) => total + length, 0);
 }
 
-function join(parts: readonly Uint8Array[]): Uint8Array {
-  const all = new Uint8Array(lengthOf(parts));
-  let at = 0;
+function concat(parts: readonly Uint8Array[]): Uint8Array {
+  const all = new Uint8Array(totalLength(parts));
+  let offset = 0;
   for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
+    all.set(part, offset);
+    offset += part.length;
   }
   return all;
 }

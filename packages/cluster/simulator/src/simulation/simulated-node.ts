@@ -9,19 +9,19 @@ import {
 import type { Protocol } from './deployed-protocols.js';
 import { Disk } from './simulated-disk.js';
 
-/** The moves of a machine, whatever its program is. */
+/** The moves of a machine, common to both kinds of simulation. */
 export type MachineMove =
-  /** The disk has written everything that the node gave it. The effects that waited for this take place. */
+  /** All of the node's writes become durable, and the effects that were waiting for them run. */
   | { readonly move: 'sync'; readonly node: NodeId }
   /**
-   * The node crashes and loses its memory. Of the bytes that were not durable, the first `kept` are on the
-   * disk (default: none), so a record may be torn.
+   * The node crashes and loses its memory. The first `kept` unsynced bytes survive (default: 0), so a record may be
+   * torn.
    *
-   * `between`: the crash came after the last sync, but before its effects. `ledger`: before anything was
-   * written to the trace. `trace`: before any message was sent.
+   * With `between`, the crash comes after a sync but before its effects: `ledger` before anything is traced, and
+   * `trace` before any message is sent.
    *
-   * `sync`: a sync failed, and the node stopped while the machine goes on. The written bytes can still be
-   * read, but are not on the disk: the next crash of the machine takes them.
+   * With `sync`, a sync failed and only the process stops. The unsynced bytes remain readable, but the next machine
+   * crash loses them.
    */
   | {
       readonly move: 'crash';
@@ -30,21 +30,21 @@ export type MachineMove =
       readonly between?: 'ledger' | 'trace';
       readonly sync?: 'failed';
     }
-  /** The node starts again from its ledger. */
+  /** The node restarts and recovers from its disk. */
   | { readonly move: 'restart'; readonly node: NodeId }
-  /** The folder of a stopped node is emptied. The node will start again with a new ledger. */
+  /** The data directory of a stopped node is wiped. */
   | { readonly move: 'empty'; readonly node: NodeId }
-  /** One node hears the greeting of another, with what that one knows about both ledgers. */
+  /** `to` receives an identity handshake message from `from`, which says what `from` knows about both ledgers. */
   | { readonly move: 'greet'; readonly from: NodeId; readonly to: NodeId };
 
-/** A process of any kind of cluster: its machine's disk, and its handshake with the others. */
+/** The base class of simulated processes: a disk, and the identity handshake with the peers. */
 export abstract class SimulatedNode {
   readonly id: NodeId;
   up = true;
   disk: Disk = new Disk();
   /** Whether the node has lost a ledger, and with it promises that others rely on. */
   protected hasLost = false;
-  /** Made on demand: in most runs all nodes know each other from beginning to end. */
+  /** Created lazily, because in most runs no node's identity changes. */
   protected known: Handshake | undefined;
   private readonly newHandshake: () => Handshake;
 
@@ -53,62 +53,66 @@ export abstract class SimulatedNode {
     this.newHandshake = () => newHandshake(id, cluster, protocol);
   }
 
-  /** Whether something waits for the disk. */
+  /** Whether there are unsynced writes. */
   abstract get isDirty(): boolean;
   abstract sync(): void;
-  /** Crashes the machine. `between`: right after a sync, before the trace was written or after it. */
+  /** Crashes the machine. With `between`, the crash comes just after a sync, before or after tracing. */
   abstract crash(kept: number, between: 'ledger' | 'trace' | undefined): void;
   abstract restart(): void;
   protected abstract stop(): void;
 
-  /** The node's progress in meeting the others. */
+  /** The state of the node's identity handshake. */
   get standing(): Handshake {
     this.known ??= this.newHandshake();
     return this.known;
   }
 
-  /** Whether the node promises, votes and begins ballots. */
+  /** Whether the node is a voter, so that it may promise, vote and start ballots. */
   get takesPart(): boolean {
     return this.known?.takesPart ?? true;
   }
 
-  /** Whether the node accepts messages of another. */
-  listensTo(other: NodeId): boolean {
-    return this.known?.listensTo(other) ?? true;
+  /** Whether the node accepts messages from a peer. */
+  listensTo(peer: NodeId): boolean {
+    return this.known?.listensTo(peer) ?? true;
   }
 
-  /** Hears the greeting of another node. The node may have to stop. */
-  greeted(other: SimulatedNode): void {
-    if (!this.standing.hear(other.id, other.standing.greeting(this.id))) this.crash(0, undefined);
+  /** Receives a peer's handshake message. The node stops if the message shows that it has lost its state. */
+  greeted(peer: SimulatedNode): void {
+    if (!this.standing.hear(peer.id, peer.standing.greeting(this.id))) this.crash(0, undefined);
   }
 
-  /** Fails a sync, and stops the node. The machine goes on. */
+  /** Fails a sync, which stops the process but not the machine. */
   failSync(): void {
     this.disk.failSync();
     this.stop();
   }
 
-  /** Empties the node's folder for its next start. */
+  /** Wipes the node's data directory. */
   empty(): void {
     this.standing.lose();
     this.hasLost = true;
     this.disk = new Disk();
   }
 
-  /** Does something with the node. If its program throws an error, the node stops. */
+  /** Runs `act`. If the protocol code throws, reports a violation and crashes the node. */
   attempt(journal: { violate(type: 'crash', message: string): void }, act: () => boolean): boolean {
     try {
       return act();
     } catch (error) {
-      const said = error instanceof Error ? error.message : String(error);
-      journal.violate('crash', `${this.id} failed: ${said}`);
+      const reason = error instanceof Error ? error.message : String(error);
+      journal.violate('crash', `${this.id} failed: ${reason}`);
       this.crash(0, undefined);
       return true;
     }
   }
 
-  /** Makes a move. Returns false if it is impossible. @param others all nodes, whose greetings may be heard */
-  make(move: MachineMove, others: ReadonlyMap<NodeId, SimulatedNode>): boolean {
+  /**
+   * Applies a move. Returns false if it is not enabled.
+   *
+   * @param nodes all nodes, to look up the sender of a handshake message
+   */
+  make(move: MachineMove, nodes: ReadonlyMap<NodeId, SimulatedNode>): boolean {
     switch (move.move) {
       case 'sync':
         if (!this.up || !this.isDirty) return false;
@@ -126,9 +130,9 @@ export abstract class SimulatedNode {
         else this.restart();
         return true;
       case 'greet': {
-        const greets = others.get(move.from);
-        if (!this.up || greets?.up !== true || greets === this) return false;
-        this.greeted(greets);
+        const sender = nodes.get(move.from);
+        if (!this.up || sender?.up !== true || sender === this) return false;
+        this.greeted(sender);
         return true;
       }
     }
@@ -136,43 +140,40 @@ export abstract class SimulatedNode {
 }
 
 /**
- * A node's progress in meeting the others. When a run begins, all nodes have met, and each knows the ledgers
- * of all.
+ * A node's side of the identity handshake, which detects a lost disk. At the start of a run, every node knows the
+ * ledger identity of every other.
  */
 interface Handshake {
   readonly takesPart: boolean;
   listensTo(from: NodeId): boolean;
   greeting(to: NodeId): Greeting;
-  /** Hears the greeting of another node. Returns false if this node must stop. */
+  /** Receives a peer's handshake message. Returns false if this node must stop. */
   hear(from: NodeId, greeting: Greeting): boolean;
-  /** Gives the node a new ledger. */
+  /** Replaces the node's ledger with an empty one that has a new identity. */
   lose(): void;
-  /** Starts the node again with its ledger. */
+  /** Restores the handshake state from the ledger. */
   restart(): void;
 }
 
-/**
- * Everything that the node writes about others is durable at once. The tests of `@synod/roles` try crashes in
- * between.
- */
+/** Handshake records are durable immediately here. The tests of `@synod/roles` cover crashes during the handshake. */
 function newHandshake(id: NodeId, cluster: Cluster, protocol: Pick<Protocol, 'acquaintance'>): Handshake {
   const { acquaintance = deployedAcquaintance } = protocol;
   const machine = acquaintance(id, cluster);
-  const others = new Set([...cluster.acceptors, ...cluster.proposers].filter((other) => other !== id));
-  let ledgers = 1;
+  const peers = new Set([...cluster.acceptors, ...cluster.proposers].filter((peer) => peer !== id));
+  let ledgerGeneration = 1;
   let records: AcquaintanceRecord[] = [
-    ...Array.from(others, (node) => ({ type: 'known', node, identity: `${node}/1` }) as const),
+    ...Array.from(peers, (node) => ({ type: 'known', node, identity: `${node}/1` }) as const),
     { type: 'met' },
   ];
   let state = machine.restored(`${id}/1`, records);
-  const give = (input: AcquaintanceInput): boolean => {
+  const apply = (input: AcquaintanceInput): boolean => {
     const { state: after, effects } = machine.step(state, input);
     state = after;
     for (const effect of effects) {
       if (effect.type === 'outcast') return false;
       if (effect.type !== 'persist') continue;
       records.push(effect.record);
-      give({ type: 'written', record: effect.record });
+      apply({ type: 'written', record: effect.record });
     }
     return true;
   };
@@ -182,14 +183,14 @@ function newHandshake(id: NodeId, cluster: Cluster, protocol: Pick<Protocol, 'ac
     },
     listensTo: (from) => from === id || machine.listensTo(state, from),
     greeting: (to) => machine.greeting(state, to, 0),
-    hear: (from, greeting) => give({ type: 'greeting', from, greeting, position: 0 }),
+    hear: (from, greeting) => apply({ type: 'greeting', from, greeting, position: 0 }),
     lose() {
-      ledgers += 1;
+      ledgerGeneration += 1;
       records = [];
     },
     restart() {
-      state = machine.restored(`${id}/${ledgers}`, records);
-      give({ type: 'start' });
+      state = machine.restored(`${id}/${ledgerGeneration}`, records);
+      apply({ type: 'start' });
     },
   };
 }

@@ -13,34 +13,35 @@ import {
   type ProposerState,
   type Reported,
 } from '@synod/roles';
-import { find, type InFlight, type Move } from '../paxos/paxos-run.js';
+import { findMessage, type InFlight, type Move } from '../paxos/paxos-run.js';
 import type { Fact, TimedFact, Vote } from './story-fact.js';
 import { lastVote, type NodeView, type View } from './story-state.js';
 
 /**
- * Makes a move and describes its effect.
+ * Applies a move and describes what happened.
  *
- * @param next the move after it. If that is the answer of the disk, the two are told as one
- * @returns undefined if the move was impossible, or there is nothing to tell. `synced`: `next` was made too
+ * @param next the following move. If it syncs this move's records, it is applied too (`synced`), and both are narrated
+ * as one.
+ * @returns undefined if the move is not enabled
  */
-export function applyMove(
+export function applyAndDescribe(
   view: View,
   cluster: Cluster,
   move: Move,
   next: Move | undefined,
-): { readonly told: TimedFact | undefined; readonly synced: boolean } | undefined {
+): { readonly described: TimedFact | undefined; readonly synced: boolean } | undefined {
   const node = 'node' in move ? move.node : move.to;
-  const message = 'type' in move ? view.world.messages[find(view.world.messages, move)] : undefined;
-  const before = view.look(node);
+  const message = 'type' in move ? view.world.messages[findMessage(view.world.messages, move)] : undefined;
+  const before = view.inspect(node);
   if (!view.apply(move)) return undefined;
-  const after = view.look(node);
+  const after = view.inspect(node);
   const fact = factOfMove(cluster, move, message, before, after);
-  if (fact === undefined) return { told: undefined, synced: false };
+  if (fact === undefined) return { described: undefined, synced: false };
   const records = after.unsynced.slice(before.unsynced.length);
-  const asks = records.length > 0 && move.move !== 'crash';
-  if (!asks) return { told: { fact, records: [], when: 'now' }, synced: false };
+  const needsSync = records.length > 0 && move.move !== 'crash';
+  if (!needsSync) return { described: { fact, records: [], when: 'now' }, synced: false };
   const synced = next?.move === 'sync' && next.node === node && view.apply(next);
-  return { told: { fact, records, when: synced ? 'now' : 'waiting' }, synced };
+  return { described: { fact, records, when: synced ? 'now' : 'waiting' }, synced };
 }
 
 function factOfMove(
@@ -105,13 +106,15 @@ function inputOf(
   }
 }
 
-/** The effect of an input on a node, in the role to which it mattered. */
+/** Describes how a node handled an input, from the viewpoint of the role that it affected. */
 function factOfInput(who: NodeId, cluster: Cluster, input: Input, before: NodeState, after: NodeState): Fact {
   const { acceptor, proposer, learner } = before;
-  const asked =
-    input.type === 'message' && input.message.type === 'ask' ? answer(who, input.from, before) : undefined;
+  const response =
+    input.type === 'message' && input.message.type === 'ask'
+      ? queryResponseFact(who, input.from, before)
+      : undefined;
   return (
-    asked ??
+    response ??
     (input.type === 'message' && acceptor !== undefined
       ? acceptorFact(who, acceptor, input.message)
       : undefined) ??
@@ -127,14 +130,14 @@ function factOfInput(who: NodeId, cluster: Cluster, input: Input, before: NodeSt
   );
 }
 
-/** A learner asks this node, which answers with all that it knows. */
-function answer(who: NodeId, to: NodeId, { acceptor, learner }: NodeState): Fact | undefined {
+/** Describes a node's response to a learner's query. */
+function queryResponseFact(who: NodeId, to: NodeId, { acceptor, learner }: NodeState): Fact | undefined {
   const vote = acceptor === undefined ? undefined : lastVote(acceptor);
   const chosen = to === who ? undefined : learner?.chosen?.val;
   return vote === undefined && chosen === undefined ? undefined : { type: 'tells', who, to, vote, chosen };
 }
 
-/** The effect of an input on a learner; undefined if it is not worth a sentence. */
+/** Describes how a learner handled an input. Returns undefined if there is nothing to narrate. */
 function learnerFact(
   who: NodeId,
   cluster: Cluster,
@@ -163,10 +166,7 @@ function learnerFact(
   return { type: 'learns', who, from, bal, val, voters };
 }
 
-/**
- * The effect of a message on an acceptor, given its earlier state; undefined if the message is not for
- * acceptors.
- */
+/** Describes how an acceptor handled a message. Returns undefined if the message is not for acceptors. */
 function acceptorFact(who: NodeId, before: AcceptorState, message: Message): Fact | undefined {
   const vote = lastVote(before);
   if (message.type === '1a') {
@@ -184,7 +184,7 @@ function acceptorFact(who: NodeId, before: AcceptorState, message: Message): Fac
   return undefined;
 }
 
-/** The effect of an input on a proposer; undefined if it is not worth a sentence. */
+/** Describes how a proposer handled an input. Returns undefined if there is nothing to narrate. */
 function proposerFact(
   who: NodeId,
   cluster: Cluster,
@@ -192,14 +192,14 @@ function proposerFact(
   before: ProposerState,
   after: ProposerState,
 ): Fact | undefined {
-  if (after.ballot > before.ballot) return begins(who, input, after);
+  if (after.ballot > before.ballot) return ballotStartFact(who, input, after);
   if (after.phase.type === 'waiting' && before.phase.type !== 'waiting') {
-    const told = input.type === 'message' && input.message.type === 'rejected';
+    const wasRejected = input.type === 'message' && input.message.type === 'rejected';
     return {
       type: 'waits',
       who,
       bal: before.ballot,
-      higher: told ? after.highest : undefined,
+      higher: wasRejected ? after.highest : undefined,
       delay: backoffDelay(cluster.timing, before.attempts, input.chance),
     };
   }
@@ -207,28 +207,28 @@ function proposerFact(
     return { type: 'notes', who, value: input.value, decided: after.phase.type === 'decided' };
   }
   if (input.type === 'timeout' && input.timer.of === 'proposer' && after.timer > before.timer) {
-    const asked = after.phase.type === 'preparing' ? 'promises' : 'votes';
-    return { type: 'asks again', who, bal: after.ballot, for: asked };
+    const requested = after.phase.type === 'preparing' ? 'promises' : 'votes';
+    return { type: 'asks again', who, bal: after.ballot, for: requested };
   }
   if (input.type === 'message' && input.message.type === 'finish')
-    return finishAsked(who, input.from, before);
+    return finishRequestFact(who, input.from, before);
   return input.type === 'message' && input.message.type === '1b' && input.message.bal === before.ballot
-    ? heard(who, input.message, before, after)
+    ? promiseFact(who, input.message, before, after)
     : undefined;
 }
 
-/** A learner asks for a proposal, but the proposer does not begin one. */
-function finishAsked(who: NodeId, from: NodeId, { phase }: ProposerState): Fact | undefined {
+/** Describes a learner's request for a proposal that does not start a ballot. */
+function finishRequestFact(who: NodeId, from: NodeId, { phase }: ProposerState): Fact | undefined {
   if (phase.type === 'decided') return { type: 'tells', who, to: from, vote: undefined, chosen: phase.val };
   return phase.type === 'idle' ? undefined : { type: 'is at it', who, from };
 }
 
-function begins(who: NodeId, input: Input, { ballot: bal, value }: ProposerState): Fact {
+function ballotStartFact(who: NodeId, input: Input, { ballot: bal, value }: ProposerState): Fact {
   const why = input.type === 'propose' ? 'client' : input.type === 'timeout' ? 'time' : 'asker';
   return { type: 'begins', who, bal, why, value };
 }
 
-function heard(
+function promiseFact(
   who: NodeId,
   { acc, bal, mbal, mval }: Message1b,
   before: ProposerState,
@@ -241,7 +241,7 @@ function heard(
   const promises = new Map(before.phase.promises).set(acc, { mbal, mval });
   const answers = Array.from(promises, ([acceptor, vote]) => ({ acceptor, vote: voteOf(vote) }));
   const votes = answers.flatMap(({ vote }) => (vote === undefined ? [] : [vote]));
-  const highest = votes.toSorted((one, other) => other.bal - one.bal)[0];
+  const highest = votes.toSorted((a, b) => b.bal - a.bal)[0];
   return { type: 'proposes', who, from: acc, bal, val: phase.val, wanted, answers, highest };
 }
 

@@ -1,15 +1,15 @@
 import type { LogAction } from '@synod/replica';
 import { type Cluster, type NodeId, quorumSystem } from '@synod/roles';
-import type { LogFlight, LogSchedule } from '../log/log-run.js';
+import type { InFlightPacket, LogSchedule } from '../log/log-run.js';
 import { type LogWorld, type LogWorldOptions, openLogWorld } from '../log/log-world.js';
 import type { LogProtocol } from '../simulation/deployed-protocols.js';
 import { table, wrap } from './sentences.js';
 
-/** A story of the log. Its scenes are played by real members, and each of its sentences is compared with them. */
+/** A narrated scenario of the replicated log. Real replicas run its scenes, and each claim is checked against them. */
 export interface LogStory {
   readonly name: string;
   readonly title: string;
-  /** The lesson in one line. */
+  /** A one-line summary. */
   readonly summary: string;
   readonly cluster: Cluster;
   readonly timing: LogWorldOptions['timing'];
@@ -19,16 +19,16 @@ export interface LogStory {
 
 export type LogStoryPart =
   | { readonly type: 'scene'; readonly play: (world: LogWorld) => void }
-  /** A sentence that is compared with the run. If it is false, the story is not told. */
+  /** A sentence that is checked against the run. Narration throws if it is false. */
   | { readonly type: 'claim'; readonly text: string; readonly holds: (now: LogStoryState) => boolean }
   | { readonly type: 'table'; readonly rows: (now: LogStoryState) => readonly (readonly string[])[] };
 
 const width = 96;
 
 /**
- * Plays a story, and tells it.
+ * Runs a scenario of the replicated log, and returns its narration.
  *
- * @throws an Error that names the story and the sentence, if a claim is false
+ * @throws Error naming the story and the claim, if a claim is false
  */
 export function tellLogStory(
   story: LogStory,
@@ -45,7 +45,7 @@ export function tellLogStory(
   return `${blocks.join('\n\n')}\n`;
 }
 
-/** The schedule of a story. It can be replayed, or changed to see the difference. */
+/** The schedule of a story, which can be replayed or modified. */
 export function logStorySchedule(story: LogStory): LogSchedule {
   return play(story, undefined, () => {}).run().schedule;
 }
@@ -53,42 +53,42 @@ export function logStorySchedule(story: LogStory): LogSchedule {
 function play(
   { cluster, timing, limits, parts }: LogStory,
   protocol: LogProtocol | undefined,
-  tell: (part: LogStoryPart, now: LogStoryState) => void,
+  onPart: (part: LogStoryPart, now: LogStoryState) => void,
 ): LogWorld {
-  const received: LogFlight[] = [];
+  const received: InFlightPacket[] = [];
   const world = openLogWorld(cluster, {
     timing,
     limits,
     protocol,
-    onReceived: (flight) => void received.push(flight),
+    onReceived: (packet) => void received.push(packet),
   });
   for (const part of parts) {
     if (part.type === 'scene') part.play(world);
-    tell(part, logStoryState(world, received));
+    onPart(part, logStoryState(world, received));
   }
   return world;
 }
 
-/** The situation at one point of a story of the log, for its claims and tables. Slots are in their order. */
+/** Queries on the current state of a story, for its claims and tables. Slot lists are sorted. */
 export interface LogStoryState {
   readonly world: LogWorld;
-  /** The command that a ballot has named for a slot; `no-op` for the one that does nothing. */
+  /** The command that was proposed for a slot in a ballot, or `no-op`. */
   readonly named: (bal: number, slot: number) => string | undefined;
-  /** The slots for which an acceptor has voted in a ballot, and those for which a quorum has. */
+  /** The slots in which an acceptor has voted in a ballot. `chosen` lists those in which a quorum has. */
   readonly votes: (acceptor: NodeId, bal: number) => readonly number[];
   readonly chosen: (bal: number) => readonly number[];
   /** The slots for which a node has received the votes of a quorum in a ballot. */
   readonly knows: (node: NodeId, bal: number) => readonly number[];
-  /** The acceptors whose promises of a ballot a node has received, and the slots for which they report votes. */
+  /** The acceptors whose promises for a ballot a node has received. `reported` lists the slots of the votes in them. */
   readonly promised: (node: NodeId, bal: number) => readonly NodeId[];
   readonly reported: (node: NodeId, bal: number) => readonly number[];
 }
 
-/** @param received all messages that have arrived so far */
-function logStoryState(world: LogWorld, received: readonly LogFlight[]): LogStoryState {
+/** @param received all packets delivered so far */
+function logStoryState(world: LogWorld, received: readonly InFlightPacket[]): LogStoryState {
   const { cluster, journal } = world;
   const quorums = quorumSystem(cluster.quorums, cluster.acceptors);
-  const taken = <N extends LogAction['action']>(name: N): readonly (LogAction & { action: N })[] =>
+  const actionsNamed = <N extends LogAction['action']>(name: N): readonly (LogAction & { action: N })[] =>
     journal.events.filter((event): event is typeof event & { action: N } => event.action === name);
   const byQuorum = (votes: readonly { readonly slot: number; readonly by: NodeId }[]): readonly number[] =>
     sorted(votes.map(({ slot }) => slot)).filter((slot) =>
@@ -101,18 +101,18 @@ function logStoryState(world: LogWorld, received: readonly LogFlight[]): LogStor
   return {
     world,
     named(bal, slot) {
-      const found = taken('Phase2a').find(({ params }) => params.b === bal && params.s === slot);
+      const found = actionsNamed('Phase2a').find(({ params }) => params.b === bal && params.s === slot);
       return found === undefined ? undefined : commandOf(world, found.params.v);
     },
     votes: (acceptor, bal) =>
       sorted(
-        taken('Phase2b').flatMap(({ params }) =>
+        actionsNamed('Phase2b').flatMap(({ params }) =>
           params.a === acceptor && params.b === bal ? [params.s] : [],
         ),
       ),
     chosen: (bal) =>
       byQuorum(
-        taken('Phase2b').flatMap(({ params }) =>
+        actionsNamed('Phase2b').flatMap(({ params }) =>
           params.b === bal ? [{ slot: params.s, by: params.a }] : [],
         ),
       ),
@@ -131,40 +131,40 @@ function logStoryState(world: LogWorld, received: readonly LogFlight[]): LogStor
 }
 
 function sorted(slots: readonly number[]): readonly number[] {
-  return [...new Set(slots)].toSorted((one, other) => one - other);
+  return [...new Set(slots)].toSorted((a, b) => a - b);
 }
 
-/** In a story each batch has one command, and the commands are proposed in the order of their slots. */
+/** In a story, each batch has one command, and commands are proposed in slot order. */
 function commandOf({ journal }: LogWorld, name: string): string {
   if (name === 'noop') return 'no-op';
   const slot = Number(name.split('.')[1]);
   return journal.requests.filter(({ command }) => command !== undefined)[slot - 1]?.command ?? name;
 }
 
-/** Everything that may happen to a message: it comes, it is lost, or it stays on its way. */
-type Fate = 'comes' | 'lost' | 'stays';
+/** What happens to a packet: it is delivered, dropped, or left in flight. */
+type DeliveryOutcome = 'comes' | 'lost' | 'stays';
 
 export interface DeliveryOptions {
-  /** By default all messages come. Those to a node that is down are lost. */
-  readonly fate?: (flight: LogFlight) => Fate;
-  /** Whether a node's disk writes. By default all do. */
-  readonly writes?: (node: NodeId) => boolean;
+  /** Decides what happens to each packet. By default all are delivered. Packets to a node that is down are dropped. */
+  readonly outcome?: (packet: InFlightPacket) => DeliveryOutcome;
+  /** Whether a node's syncs complete. By default all do. */
+  readonly syncs?: (node: NodeId) => boolean;
 }
 
-/** Delivers messages and lets disks write, until there is nothing left to do. Time stands still meanwhile. */
+/** Delivers packets and completes syncs until the cluster is quiescent. No ticks occur. */
 export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void {
-  const { fate = () => 'comes', writes = () => true } = options;
-  for (let moved = true; moved; ) {
-    moved = false;
-    for (const flight of world.network.flights) {
-      const meets = world.node(flight.to).up ? fate(flight) : 'lost';
-      if (meets === 'stays') continue;
-      const move = meets === 'lost' ? 'lose' : 'deliver';
-      moved = world.apply({ move, ...world.network.nameOf(flight) }) || moved;
+  const { outcome = () => 'comes', syncs = () => true } = options;
+  for (let progressed = true; progressed; ) {
+    progressed = false;
+    for (const packet of world.network.flights) {
+      const result = world.node(packet.to).up ? outcome(packet) : 'lost';
+      if (result === 'stays') continue;
+      const move = result === 'lost' ? 'lose' : 'deliver';
+      progressed = world.apply({ move, ...world.network.nameOf(packet) }) || progressed;
     }
-    if (moved) continue;
+    if (progressed) continue;
     for (const node of world.cluster.acceptors) {
-      if (writes(node)) moved = world.apply({ move: 'sync', node }) || moved;
+      if (syncs(node)) progressed = world.apply({ move: 'sync', node }) || progressed;
     }
   }
 }

@@ -1,9 +1,9 @@
 import type { Cluster, LedgerRecord, NodeId } from '@synod/roles';
 import type { Move, Run, Schedule } from '../paxos/paxos-run.js';
 import type { Protocol } from '../simulation/deployed-protocols.js';
-import { refuseUnknown } from '../simulator-errors.js';
-import { applyMove } from './fact-of-move.js';
-import { alike, list, type Phrase, sentence, type Words, wrap } from './sentences.js';
+import { validateOptions } from '../simulator-errors.js';
+import { applyAndDescribe } from './fact-of-move.js';
+import { canMerge, list, mergePhrases, type Phrase, type Vocabulary, wrap } from './sentences.js';
 import type { Fact, TimedFact } from './story-fact.js';
 import { openView, type View } from './story-state.js';
 import { parliamentWords, paxosWords } from './story-words.js';
@@ -11,141 +11,147 @@ import { parliamentWords, paxosWords } from './story-words.js';
 export interface NarrateOptions {
   readonly words?: 'paxos' | 'parliament' | undefined;
   readonly protocol?: Protocol | undefined;
-  /** The length of a line in characters (default: 96). */
+  /** The line width in characters. Default: 96. */
   readonly width?: number | undefined;
 }
 
-const names: Record<keyof NarrateOptions, true> = { words: true, protocol: true, width: true };
+const optionNames: Record<keyof NarrateOptions, true> = { words: true, protocol: true, width: true };
 
-/** Tells a schedule in sentences: first the members of the cluster, then each move, and every broken rule. */
+/**
+ * Narrates a schedule in prose: the cluster, each move, and any violation.
+ *
+ * @throws RangeError for an unknown option
+ */
 export function narrateSchedule(schedule: Schedule, options: NarrateOptions = {}): string {
-  refuseUnknown(options, names, 'narrateSchedule');
+  validateOptions(options, optionNames, 'narrateSchedule');
   const { words = 'paxos', width = 96, protocol } = options;
   const { cluster, moves, seed } = schedule;
   const view = openView(cluster, { protocol });
-  let said = 0;
+  let reported = 0;
   const remarks = (): readonly string[] => {
-    const fresh = view.world.violations.slice(said);
-    said += fresh.length;
+    const fresh = view.world.violations.slice(reported);
+    reported += fresh.length;
     return fresh.map(({ type, message }) => `Here something is wrong (${type}): ${message}`);
   };
-  const told = narrator(view, cluster, words === 'paxos' ? paxosWords : parliamentWords, { remarks });
-  const sentences = told.tell(moves).map(({ text }) => wrap(text, width, '  - '));
-  const drawn = seed === undefined ? '' : ` It was drawn from seed ${seed}.`;
-  return `${[wrap(whoTakesPart(cluster) + drawn, width), '', ...sentences, '', wrap(ending(view.world.run()), width)].join('\n')}\n`;
+  const scheduleNarrator = createNarrator(view, cluster, words === 'paxos' ? paxosWords : parliamentWords, {
+    remarks,
+  });
+  const sentences = scheduleNarrator.narrate(moves).map(({ text }) => wrap(text, width, '  - '));
+  const seedNote = seed === undefined ? '' : ` It was drawn from seed ${seed}.`;
+  return `${[wrap(describeCluster(cluster) + seedNote, width), '', ...sentences, '', wrap(describeOutcome(view.world.run()), width)].join('\n')}\n`;
 }
 
-function whoTakesPart({ name, acceptors, proposers, learners, quorums }: Cluster): string {
-  const most = proposers.length;
-  return `Cluster ${name}: acceptors ${list(acceptors)} (quorums: ${quorums.type}); proposers ${list(proposers)}, of whom the first has the ballots 0, ${most}, ${2 * most} and so on; learners ${list(learners)}.`;
+function describeCluster({ name, acceptors, proposers, learners, quorums }: Cluster): string {
+  const stride = proposers.length;
+  return `Cluster ${name}: acceptors ${list(acceptors)} (quorums: ${quorums.type}); proposers ${list(proposers)}, of whom the first has the ballots 0, ${stride}, ${2 * stride} and so on; learners ${list(learners)}.`;
 }
 
-function ending({ learned, violations }: Run): string {
-  const knowing = learned.map(({ node, val }) => `${node} (${val})`);
+function describeOutcome({ learned, violations }: Run): string {
+  const learners = learned.map(({ node, val }) => `${node} (${val})`);
   const known =
-    knowing.length === 0
+    learners.length === 0
       ? 'In the end nobody knows of a chosen value.'
-      : `What was chosen is known to ${list(knowing)}.`;
+      : `What was chosen is known to ${list(learners)}.`;
   return violations.length === 0 ? known : `${known} Wrong: ${violations.length}.`;
 }
 
-/** A record, and the node whose ledger has it. */
+/** A ledger record and the node that wrote it. */
 export interface Entry {
   readonly node: NodeId;
   readonly record: LedgerRecord;
 }
 
-/** A sentence, and the records that were written with it. */
+/** A sentence, and the records written by the moves that it describes. */
 interface Sentence {
   readonly text: string;
   readonly entries: readonly Entry[];
 }
 
-/** Makes moves and tells their effects. */
+/** Applies moves and narrates them. */
 export interface Narrator {
-  /**
-   * Returns sentences, in the order in which things happened. If several nodes did the same one after the
-   * other, one sentence tells it.
-   */
-  tell(moves: readonly Move[]): readonly Sentence[];
+  /** Returns the sentences in chronological order. Consecutive similar events are merged into one sentence. */
+  narrate(moves: readonly Move[]): readonly Sentence[];
 }
 
-/** A sentence before it is joined with similar ones. */
+/** A phrase before it is merged with similar ones. */
 interface NarratedPart {
-  readonly says: Phrase;
+  readonly phrase: Phrase;
   readonly entries: readonly Entry[];
 }
 
-/** Options for a narrator. */
 interface NarratorOptions {
   readonly onFact?: (fact: Fact) => void;
-  /** Returns further remarks. Asked after each move. */
+  /** Called after each move for additional sentences. */
   readonly remarks?: () => readonly string[];
 }
 
-export function narrator(
+export function createNarrator(
   view: View,
   cluster: Cluster,
-  words: Words,
+  words: Vocabulary,
   options: NarratorOptions = {},
 ): Narrator {
   const { onFact, remarks } = options;
-  // The facts of each node that wait for its disk.
+  // For each node, the facts that are waiting for a sync.
   const waiting = new Map<NodeId, readonly TimedFact[]>();
   return {
-    tell(moves) {
+    narrate(moves) {
       const parts: NarratedPart[] = [];
-      for (let at = 0; at < moves.length; at += 1) {
-        const move = moves[at] as Move;
-        const came = applyMove(view, cluster, move, moves[at + 1]);
-        if (came === undefined) continue;
-        if (came.synced) at += 1;
-        parts.push(...phrasesOf(move, came.told, waiting, words));
-        if (came.told !== undefined) onFact?.(came.told.fact);
-        for (const text of remarks?.() ?? []) parts.push({ says: { who: '', one: text }, entries: [] });
+      for (let i = 0; i < moves.length; i += 1) {
+        const move = moves[i] as Move;
+        const result = applyAndDescribe(view, cluster, move, moves[i + 1]);
+        if (result === undefined) continue;
+        if (result.synced) i += 1;
+        parts.push(...phrasesOf(move, result.described, waiting, words));
+        if (result.described !== undefined) onFact?.(result.described.fact);
+        for (const text of remarks?.() ?? [])
+          parts.push({ phrase: { who: '', singular: text }, entries: [] });
       }
-      return sentencesOf(parts);
+      return mergeSentences(parts);
     },
   };
 }
 
-/** The sentences of a move. A fact that waits for the disk is told when the disk has written its records. */
+/** The phrases for one move. A fact that waits for a sync is narrated when the sync completes. */
 function phrasesOf(
   move: Move,
-  told: TimedFact | undefined,
+  timed: TimedFact | undefined,
   waiting: Map<NodeId, readonly TimedFact[]>,
-  words: Words,
+  words: Vocabulary,
 ): readonly NarratedPart[] {
-  if (move.move === 'sync') return late(move.node, waiting, words);
-  if (told === undefined) return [];
-  const { fact, records, when } = told;
+  if (move.move === 'sync') return flushWaiting(move.node, waiting, words);
+  if (timed === undefined) return [];
+  const { fact, records, when } = timed;
   const { who } = fact;
   if (fact.type === 'crashes') waiting.delete(who);
   const before = waiting.get(who);
-  if (when === 'waiting' || (before !== undefined && records.length === 0 && seen.has(fact.type))) {
-    waiting.set(who, [...(before ?? []), told]);
-    return records.length === 0 ? [] : [{ says: words.waits(who, records), entries: [] }];
+  if (
+    when === 'waiting' ||
+    (before !== undefined && records.length === 0 && observableFacts.has(fact.type))
+  ) {
+    waiting.set(who, [...(before ?? []), timed]);
+    return records.length === 0 ? [] : [{ phrase: words.describeUnsynced(who, records), entries: [] }];
   }
-  // Facts that waited for the disk come before those that need not wait.
-  const earlier = records.length > 0 ? late(who, waiting, words) : [];
-  return [...earlier, { says: words.says(fact, records), entries: entriesOf(told) }];
+  // This sync also covers the node's earlier writes, so narrate their facts first.
+  const earlier = records.length > 0 ? flushWaiting(who, waiting, words) : [];
+  return [...earlier, { phrase: words.describe(fact, records), entries: entriesOf(timed) }];
 }
 
-function late(
+function flushWaiting(
   who: NodeId,
   waiting: Map<NodeId, readonly TimedFact[]>,
-  words: Words,
+  words: Vocabulary,
 ): readonly NarratedPart[] {
   const held = waiting.get(who) ?? [];
   waiting.delete(who);
-  return held.map((told) => {
-    const { one } = words.says(told.fact, told.records);
-    return { says: { who: `${words.late} ${who}`, one }, entries: entriesOf(told) };
+  return held.map((timed) => {
+    const { singular } = words.describe(timed.fact, timed.records);
+    return { phrase: { who: `${words.afterSyncPrefix} ${who}`, singular }, entries: entriesOf(timed) };
   });
 }
 
-/** The facts that others or clients notice. They wait for all earlier records of their node. */
-const seen: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
+/** The facts that other nodes or clients can observe. They wait until all earlier writes of their node are synced. */
+const observableFacts: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'begins',
   'promises',
   'refuses',
@@ -164,15 +170,15 @@ function entriesOf({ fact, records }: TimedFact): readonly Entry[] {
   return records.map((record) => ({ node: fact.who, record }));
 }
 
-function sentencesOf(parts: readonly NarratedPart[]): readonly Sentence[] {
+function mergeSentences(parts: readonly NarratedPart[]): readonly Sentence[] {
   const groups: NarratedPart[][] = [];
   for (const part of parts) {
     const last = groups.at(-1);
-    if (last !== undefined && alike([...last, part].map(({ says }) => says))) last.push(part);
+    if (last !== undefined && canMerge([...last, part].map(({ phrase }) => phrase))) last.push(part);
     else groups.push([part]);
   }
   return groups.map((group) => ({
-    text: sentence(group.map(({ says }) => says)),
+    text: mergePhrases(group.map(({ phrase }) => phrase)),
     entries: group.flatMap(({ entries }) => entries),
   }));
 }

@@ -2,28 +2,31 @@ import type { LedgerRecord, NodeId } from '@synod/roles';
 import type { Fact } from './story-fact.js';
 import type { StoryState } from './story-state.js';
 
-/** A sentence that begins with the name of a node. */
+/** A sentence whose subject is a node. */
 export interface Phrase {
   readonly who: NodeId;
-  readonly one: string;
-  /** The same sentence about several nodes. */
-  readonly many?: string;
-  /** The same sentence with several other nodes: `all` has `%` in the place of their names. */
+  readonly singular: string;
+  /** The plural form, for several subjects. */
+  readonly plural?: string;
+  /** The form for several senders. In `all`, `%` is the placeholder for their names. */
   readonly from?: { readonly name: NodeId; readonly all: string };
 }
 
-/** The vocabulary of a narrator. */
-export interface Words {
-  /** @param records the records that were given to the ledger, and are durable */
-  says(fact: Fact, records: readonly LedgerRecord[]): Phrase;
-  /** The sentence about records that are not durable yet. */
-  waits(who: NodeId, records: readonly LedgerRecord[]): Phrase;
-  /** The beginning of a sentence about something that had to wait for the disk. */
-  readonly late: string;
+/** A narration vocabulary. */
+export interface Vocabulary {
+  /** @param records the durable records that were written for this fact */
+  describe(fact: Fact, records: readonly LedgerRecord[]): Phrase;
+  /** Describes records that are not durable yet. */
+  describeUnsynced(who: NodeId, records: readonly LedgerRecord[]): Phrase;
+  /** The prefix of a sentence about an effect that waited for a sync. */
+  readonly afterSyncPrefix: string;
   record(record: LedgerRecord): string;
 }
 
-/** How each kind of fact is told: the sentence without the name of its node. `ledger` says what the node wrote for it. */
+/**
+ * For each kind of fact, a function that returns the sentence without its subject. `ledger` describes the records
+ * written.
+ */
 export type Phrases = {
   readonly [T in Fact['type']]: (
     fact: Fact & { readonly type: T },
@@ -33,8 +36,8 @@ export type Phrases = {
 
 export function phraseOf(phrases: Phrases, fact: Fact, ledger: string): Phrase {
   const phrase = phrases[fact.type] as (fact: Fact, ledger: string) => string | Omit<Phrase, 'who'>;
-  const said = phrase(fact, ledger);
-  return { who: fact.who, ...(typeof said === 'string' ? { one: said } : said) };
+  const result = phrase(fact, ledger);
+  return { who: fact.who, ...(typeof result === 'string' ? { singular: result } : result) };
 }
 
 /** Joins names: `a1`, `a1 and a2`, `a1, a2 and a3`. */
@@ -42,7 +45,7 @@ export function list(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-/** `its own` if something comes from the node itself, otherwise `a1's`. */
+/** `its own` if the sender is the node itself, and otherwise `a1's`. */
 export function whose(
   { who, from }: { readonly who: NodeId; readonly from: NodeId },
   own = 'its own',
@@ -50,42 +53,43 @@ export function whose(
   return from === who ? own : `${from}'s`;
 }
 
-/** Whether sentences can be joined to one. */
-export function alike(some: readonly Phrase[]): boolean {
-  return sameOfSeveral(some) || sameWithSeveral(some);
+/** Whether the phrases can be merged into one sentence. */
+export function canMerge(phrases: readonly Phrase[]): boolean {
+  return differOnlyInSubject(phrases) || differOnlyInSender(phrases);
 }
 
-/** Joins similar sentences to one. */
-export function sentence(some: readonly Phrase[]): string {
-  const [first] = some;
+/** Merges similar phrases into one sentence. */
+export function mergePhrases(phrases: readonly Phrase[]): string {
+  const [first] = phrases;
   if (first === undefined) return '';
-  if (some.length === 1) return `${first.who} ${first.one}`.trim();
-  if (sameOfSeveral(some)) return `${list(some.map(({ who }) => who))} ${first.many}`;
-  const names = list(some.map(({ from }) => from?.name ?? ''));
+  if (phrases.length === 1) return `${first.who} ${first.singular}`.trim();
+  if (differOnlyInSubject(phrases)) return `${list(phrases.map(({ who }) => who))} ${first.plural}`;
+  const names = list(phrases.map(({ from }) => from?.name ?? ''));
   return `${first.who} ${first.from?.all.replace('%', () => names)}`;
 }
 
-function sameOfSeveral(some: readonly Phrase[]): boolean {
-  const [first] = some;
-  const names = new Set(some.map(({ who }) => who));
+function differOnlyInSubject(phrases: readonly Phrase[]): boolean {
+  const [first] = phrases;
+  const names = new Set(phrases.map(({ who }) => who));
   return (
-    names.size === some.length && some.every(({ many, one }) => many !== undefined && one === first?.one)
+    names.size === phrases.length &&
+    phrases.every(({ plural, singular }) => plural !== undefined && singular === first?.singular)
   );
 }
 
-function sameWithSeveral(some: readonly Phrase[]): boolean {
-  const [first] = some;
-  const names = new Set(some.map(({ from }) => from?.name));
+function differOnlyInSender(phrases: readonly Phrase[]): boolean {
+  const [first] = phrases;
+  const names = new Set(phrases.map(({ from }) => from?.name));
   return (
-    names.size === some.length &&
-    some.every(({ who, from }) => who === first?.who && from !== undefined && from.all === first.from?.all)
+    names.size === phrases.length &&
+    phrases.every(({ who, from }) => who === first?.who && from !== undefined && from.all === first.from?.all)
   );
 }
 
 /**
- * Breaks a text into lines of at most `width` characters, unless a word is longer.
+ * Wraps text at `width` characters. A longer word is not broken.
  *
- * @param first the beginning of the first line. All others are indented by its length
+ * @param first the prefix of the first line; the other lines are indented by its length
  */
 export function wrap(text: string, width: number, first = ''): string {
   const lines: string[] = [];
@@ -102,7 +106,7 @@ export function wrap(text: string, width: number, first = ''): string {
 }
 
 /** A table of the acceptors' promises and votes. */
-export function holdings({ vote, maxBal }: StoryState, acceptors: readonly NodeId[]): string {
+export function acceptorTable({ vote, maxBal }: StoryState, acceptors: readonly NodeId[]): string {
   const rows = acceptors.map((acceptor) => {
     const last = vote(acceptor);
     const bal = maxBal(acceptor);
@@ -115,7 +119,7 @@ export function holdings({ vote, maxBal }: StoryState, acceptors: readonly NodeI
   return table([['acceptor', 'last vote', 'takes part in no ballot below'], ...rows]);
 }
 
-/** Writes columns with two spaces between them, and four before the first. */
+/** Formats a table, indented by four spaces, with two spaces between columns. */
 export function table(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(...rows.map((row) => (row[column] ?? '').length)),

@@ -3,7 +3,17 @@ import type { Move } from '../paxos/paxos-run.js';
 import { leaderDies } from './cases/leader-dies.js';
 import { parliament } from './cases/parliament.js';
 import { threeAcceptors } from './cases/three-acceptors.js';
-import { answer, arrives, ask, crash, lose, prepare, reach, rings, storyCluster } from './story-moves.js';
+import {
+  crash,
+  deliver,
+  deliverRequests,
+  deliverResponses,
+  fireTimer,
+  lose,
+  prepare,
+  propose,
+  storyCluster,
+} from './story-moves.js';
 import { claim, moves, prose, type Story } from './tell-story.js';
 
 const freeChoice: Story = {
@@ -14,19 +24,19 @@ const freeChoice: Story = {
   words: 'paxos',
   parts: [
     prose('p1 gets as far as one vote: A has a1, and its messages to a2 and a3 are slow.'),
-    moves(ask('p1', 'A'), prepare(1, 'p1', ['a1', 'a2']), reach('2a', 1, 'p1', ['a1'])),
+    moves(propose('p1', 'A'), prepare(1, 'p1', ['a1', 'a2']), deliverRequests('2a', 1, 'p1', ['a1'])),
     prose('p2, whose client wants K, asks the two others. Neither has voted.'),
-    moves(ask('p2', 'K'), prepare(2, 'p2', ['a2', 'a3'])),
+    moves(propose('p2', 'K'), prepare(2, 'p2', ['a2', 'a3'])),
     claim(
       'a1 has voted for A all the same. Why is K safe? For A, ballot 1 would need a vote of a2 or a3. They had not voted when they promised ballot 2, and after that they do not vote in ballot 1.',
       ({ vote, chosen }) => vote('a1')?.val === 'A' && vote('a2') === undefined && chosen.length === 0,
     ),
     prose('See what becomes of the slow messages of ballot 1:'),
-    moves(reach('2a', 1, 'p1', ['a2', 'a3'])),
+    moves(deliverRequests('2a', 1, 'p1', ['a2', 'a3'])),
     prose(
       'Ballot 2 goes on, and it may have the vote of a1, too: a vote in one ballot does not bind it in a higher one.',
     ),
-    moves(reach('2a', 2, 'p2', ['a2', 'a3', 'a1']), answer('2b', 2, ['a2', 'a3'], 'l')),
+    moves(deliverRequests('2a', 2, 'p2', ['a2', 'a3', 'a1']), deliverResponses('2b', 2, ['a2', 'a3'], 'l')),
     { type: 'holdings' },
     claim(
       'K is chosen, and A never was.',
@@ -35,7 +45,7 @@ const freeChoice: Story = {
   ],
 };
 
-const decided = claim(
+const proposesK = claim(
   'A has two votes and K one, and K it is: how many voted for a value does not matter.',
   ({ facts }) =>
     facts.some(
@@ -55,9 +65,13 @@ const highestBallot: Story = {
   words: 'paxos',
   parts: [
     prose('Three of five acceptors are a majority. Ballot 1 gets two votes for A, ballot 2 one for K.'),
-    moves(ask('p1', 'A'), prepare(1, 'p1', ['a1', 'a2', 'a3']), reach('2a', 1, 'p1', ['a1', 'a2'])),
+    moves(
+      propose('p1', 'A'),
+      prepare(1, 'p1', ['a1', 'a2', 'a3']),
+      deliverRequests('2a', 1, 'p1', ['a1', 'a2']),
+    ),
     moves(lose('2a', 1, ['p1'], ['a3', 'a4', 'a5'])),
-    moves(ask('p2', 'K'), prepare(2, 'p2', ['a3', 'a4', 'a5']), reach('2a', 2, 'p2', ['a3'])),
+    moves(propose('p2', 'K'), prepare(2, 'p2', ['a3', 'a4', 'a5']), deliverRequests('2a', 2, 'p2', ['a3'])),
     { type: 'holdings' },
     claim(
       'Nothing is chosen yet. p3 asks a1, a2 and a3, with M in mind.',
@@ -68,12 +82,15 @@ const highestBallot: Story = {
       name: 'nothing-chosen',
       title: 'Where nothing was chosen',
       parts: [
-        moves(ask('p3', 'M'), prepare(3, 'p3', ['a1', 'a2', 'a3'])),
-        decided,
+        moves(propose('p3', 'M'), prepare(3, 'p3', ['a1', 'a2', 'a3'])),
+        proposesK,
         prose(
           'When K was proposed in ballot 2, a majority had promised ballot 2 without having voted: so A was not chosen in ballot 1, and cannot be any more. The vote for K says as much. Two votes for A say nothing of the kind about ballot 2.',
         ),
-        moves(reach('2a', 3, 'p3', ['a1', 'a2', 'a3']), answer('2b', 3, ['a1', 'a2', 'a3'], 'l')),
+        moves(
+          deliverRequests('2a', 3, 'p3', ['a1', 'a2', 'a3']),
+          deliverResponses('2b', 3, ['a1', 'a2', 'a3'], 'l'),
+        ),
         claim('K is chosen.', ({ chosen }) => chosen.join() === 'K'),
       ],
     },
@@ -83,13 +100,13 @@ const highestBallot: Story = {
       title: 'Where K had been chosen',
       parts: [
         prose('The same again, but this time a4 and a5 get the message of ballot 2, vote, and crash.'),
-        moves(reach('2a', 2, 'p2', ['a4', 'a5']), crash('a4', 'a5')),
+        moves(deliverRequests('2a', 2, 'p2', ['a4', 'a5']), crash('a4', 'a5')),
         claim(
           'K is chosen now. p3 asks the three that are left, and they tell it what they told it above.',
           ({ chosen }) => chosen.join() === 'K',
         ),
-        moves(ask('p3', 'M'), prepare(3, 'p3', ['a1', 'a2', 'a3'])),
-        decided,
+        moves(propose('p3', 'M'), prepare(3, 'p3', ['a1', 'a2', 'a3'])),
+        proposesK,
         prose('Here A would have been wrong: a second value would have been chosen.'),
       ],
     },
@@ -106,18 +123,30 @@ const sixAcceptors: Story = {
   words: 'paxos',
   parts: [
     prose('Of six acceptors it takes four. Three ballots get one or two votes each.'),
-    moves(ask('p1', 'A'), prepare(1, 'p1', ['a1', 'a2', 'a3', 'a4']), reach('2a', 1, 'p1', ['a1', 'a2'])),
+    moves(
+      propose('p1', 'A'),
+      prepare(1, 'p1', ['a1', 'a2', 'a3', 'a4']),
+      deliverRequests('2a', 1, 'p1', ['a1', 'a2']),
+    ),
     moves(lose('2a', 1, ['p1'], ['a3', 'a4', 'a5', 'a6'])),
-    moves(ask('p2', 'K'), prepare(2, 'p2', ['a3', 'a4', 'a5', 'a6']), reach('2a', 2, 'p2', ['a3'])),
+    moves(
+      propose('p2', 'K'),
+      prepare(2, 'p2', ['a3', 'a4', 'a5', 'a6']),
+      deliverRequests('2a', 2, 'p2', ['a3']),
+    ),
     moves(lose('2a', 2, ['p2'], ['a1', 'a2', 'a4', 'a5', 'a6'])),
-    moves(ask('p3', 'L'), prepare(3, 'p3', ['a1', 'a4', 'a5', 'a6']), reach('2a', 3, 'p3', ['a6'])),
+    moves(
+      propose('p3', 'L'),
+      prepare(3, 'p3', ['a1', 'a4', 'a5', 'a6']),
+      deliverRequests('2a', 3, 'p3', ['a6']),
+    ),
     { type: 'holdings' },
     claim(
       'The highest vote of all is that of a6, for A in ballot 3; and most votes are for A, too.',
       ({ vote, chosen }) => vote('a6')?.bal === 3 && vote('a6')?.val === 'A' && chosen.length === 0,
     ),
     prose('p4 asks a1, a2, a3 and a4. It does not hear of a6.'),
-    moves(ask('p4', 'M'), prepare(4, 'p4', ['a1', 'a2', 'a3', 'a4'])),
+    moves(propose('p4', 'M'), prepare(4, 'p4', ['a1', 'a2', 'a3', 'a4'])),
     claim(
       'K, and rightly. That p4 missed the vote of a6 does no harm: for A, ballot 3 would need three votes more, but only a5 can still vote there. The four who were asked take part in ballot 4 and never vote in ballot 3 again.',
       ({ facts, maxBal }) =>
@@ -126,8 +155,8 @@ const sixAcceptors: Story = {
         maxBal('a5') === 3,
     ),
     prose('The rest of ballot 3 comes too late:'),
-    moves(reach('2a', 3, 'p3', ['a1', 'a2', 'a3', 'a4', 'a5'])),
-    moves(reach('2a', 4, 'p4', all), answer('2b', 4, ['a1', 'a2', 'a3', 'a4'], 'l')),
+    moves(deliverRequests('2a', 3, 'p3', ['a1', 'a2', 'a3', 'a4', 'a5'])),
+    moves(deliverRequests('2a', 4, 'p4', all), deliverResponses('2b', 4, ['a1', 'a2', 'a3', 'a4'], 'l')),
     claim('K is chosen.', ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K'),
   ],
 };
@@ -142,7 +171,7 @@ const chosenBeforeKnown: Story = {
     prose(
       'There are five proposers: p4 has the ballots 4, 9, 14 and so on, p2 has 2, 7, 12. p4 proposes K in ballot 4.',
     ),
-    moves(ask('p4', 'K'), prepare(4, 'p4', ['a1', 'a2']), reach('2a', 4, 'p4', ['a1', 'a2'])),
+    moves(propose('p4', 'K'), prepare(4, 'p4', ['a1', 'a2']), deliverRequests('2a', 4, 'p4', ['a1', 'a2'])),
     prose('Both tell the learner of their votes. Neither message arrives.'),
     moves(lose('2b', 4, ['a1', 'a2'], ['l'])),
     { type: 'holdings' },
@@ -152,14 +181,14 @@ const chosenBeforeKnown: Story = {
         chosen.join() === 'K' && ['l', 'p2', 'p4'].every((node) => knows(node) === undefined),
     ),
     prose('Now a client wants M of p2. Its first ballot is 2, and too low:'),
-    moves(ask('p2', 'M'), arrives('1a', 2, 'p2', 'a2'), arrives('rejected', 2, 'a2', 'p2')),
-    moves(rings('p2')),
+    moves(propose('p2', 'M'), deliver('1a', 2, 'p2', 'a2'), deliver('rejected', 2, 'a2', 'p2')),
+    moves(fireTimer('p2')),
     prose('p2 asks a2 and a3. a3 knows of nothing, but any two of three include a1 or a2.'),
     moves(prepare(7, 'p2', ['a2', 'a3'])),
     moves(
-      reach('2a', 7, 'p2', ['a2', 'a3']),
-      answer('2b', 7, ['a2', 'a3'], 'l'),
-      arrives('chosen', 7, 'l', 'p2'),
+      deliverRequests('2a', 7, 'p2', ['a2', 'a3']),
+      deliverResponses('2b', 7, ['a2', 'a3'], 'l'),
+      deliver('chosen', 7, 'l', 'p2'),
     ),
     claim(
       'Ballot 7 began with M in mind and ended with K. The votes of ballot 4 were not wasted: what a majority has voted for is what every later majority reports.',
@@ -170,21 +199,24 @@ const chosenBeforeKnown: Story = {
 
 const two = ['a1', 'a2'];
 
-/** The votes of one proposer's ballot come too late. It waits, and its next ballot overtakes the other's. */
-function overtake(proposer: string, old: number, next: number, chance = 0): readonly Move[] {
-  const refused = [...reach('2a', old, proposer, two), ...answer('rejected', old, two, proposer)];
-  const drawn = refused.map(
+/** A proposer's 2a messages are rejected. It backs off, and its next ballot preempts the other proposer's. */
+function preempt(proposer: string, old: number, next: number, chance = 0): readonly Move[] {
+  const rejected = [
+    ...deliverRequests('2a', old, proposer, two),
+    ...deliverResponses('rejected', old, two, proposer),
+  ];
+  const withChance = rejected.map(
     (move): Move => (move.move === 'deliver' && chance > 0 ? { ...move, chance } : move),
   );
-  return [...drawn, ...rings(proposer), ...prepare(next, proposer, two)];
+  return [...withChance, ...fireTimer(proposer), ...prepare(next, proposer, two)];
 }
 
-/** Both have begun: the ballot 1 of p1 has overtaken the ballot 0 of p0. */
+/** Both proposers have started, and p1's ballot 1 has preempted p0's ballot 0. */
 const opening: readonly Move[] = [
   ...crash('a3'),
-  ...ask('p0', 'A'),
+  ...propose('p0', 'A'),
   ...prepare(0, 'p0', two),
-  ...ask('p1', 'B'),
+  ...propose('p1', 'B'),
   ...prepare(1, 'p1', two),
 ];
 
@@ -199,10 +231,10 @@ const duel: Story = {
       'p0 wants A, p1 wants B. p0 has the even ballots, p1 the odd ones. a3 is down; a1 and a2 are a majority. A message 2a takes 60 ms, any other 5 ms, and a proposer waits 50 ms when it was refused. So the first message of its next ballot is there 60 ms after the refusal was sent, just before the votes of the other can be cast.',
     ),
     moves(opening),
-    moves(overtake('p0', 0, 2), overtake('p1', 1, 3), overtake('p0', 2, 4)),
+    moves(preempt('p0', 0, 2), preempt('p1', 1, 3), preempt('p0', 2, 4)),
     prose('By now each has heard of the other. Keep in mind how things are here, and see what comes next.'),
     { type: 'remember', name: 'round' },
-    moves(overtake('p1', 3, 5), overtake('p0', 4, 6)),
+    moves(preempt('p1', 3, 5), preempt('p0', 4, 6)),
     claim(
       'Now everything is as it was before these last steps: what a1, a2, p0 and p1 hold, and what is on its way between them. Only every ballot number is higher by 2; and so is the count of failures, by 1, which makes no difference while the waiting is always the same.',
       ({ everything, remembered }) => everything(2) === remembered('round'),
@@ -225,9 +257,9 @@ const backOff: Story = {
       'The beginning is that of the story "duel", with messages as slow. But now a proposer waits a time by chance: 50 ms after its first failure, 50 to 100 ms after the second, 50 to 200 ms after the third, and so on up to 2 s.',
     ),
     moves(opening),
-    moves(overtake('p0', 0, 2), overtake('p1', 1, 3), overtake('p0', 2, 4, 0.04)),
+    moves(preempt('p0', 0, 2), preempt('p1', 1, 3), preempt('p0', 2, 4, 0.04)),
     prose('Now p1 is overtaken for the second time, and chance has it wait for long:'),
-    moves(reach('2a', 3, 'p1', ['a1', 'a2']), arrives('rejected', 3, 'a1', 'p1', 0.9)),
+    moves(deliverRequests('2a', 3, 'p1', ['a1', 'a2']), deliver('rejected', 3, 'a1', 'p1', 0.9)),
     claim(
       "p0's messages 2a take 60 ms. p1's next message 1a would be there 10 ms after its waiting: it cannot be in time any more.",
       ({ facts }) => {
@@ -235,8 +267,8 @@ const backOff: Story = {
         return last?.type === 'waits' && last.who === 'p1' && last.delay + 10 > 65;
       },
     ),
-    moves(reach('2a', 4, 'p0', ['a1', 'a2']), answer('2b', 4, ['a1', 'a2'], 'l')),
-    moves(arrives('chosen', 4, 'l', 'p1')),
+    moves(deliverRequests('2a', 4, 'p0', ['a1', 'a2']), deliverResponses('2b', 4, ['a1', 'a2'], 'l')),
+    moves(deliver('chosen', 4, 'l', 'p1')),
     claim(
       'A is chosen, in ballot 4, and p1 knows it before its waiting is over: it begins no other ballot. The times from which chance chooses become longer with every failure, up to 2 s: so where messages take less than that, one of the two gets through sooner or later.',
       ({ chosen, knows }) => chosen.join() === 'A' && knows('p1') === 'A',
@@ -244,7 +276,7 @@ const backOff: Story = {
   ],
 };
 
-/** All stories, in the best order to read them. */
+/** The narrated scenarios of single-decree Paxos, in the recommended reading order. */
 export const stories: readonly Story[] = [
   threeAcceptors,
   freeChoice,

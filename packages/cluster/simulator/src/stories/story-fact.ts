@@ -1,34 +1,34 @@
 import type { LedgerRecord, Message, NodeId } from '@synod/roles';
 
-/** A vote in a report. */
+/** A vote that an acceptor reports. */
 export interface Vote {
   readonly bal: number;
   readonly val: string;
 }
 
-/** An acceptor's answer to a proposer, with its promise. */
+/** An acceptor's promise (1b) to a proposer. */
 export interface Answer {
   readonly acceptor: NodeId;
   /** The last vote, if the acceptor has voted. */
   readonly vote: Vote | undefined;
 }
 
-/** The fields of each kind of fact, besides its type and its node. */
+/** The fields of each kind of fact, apart from `type` and `who`. */
 interface FactFields {
   /**
-   * A proposer begins a ballot, because a client wants `value`, its waiting time is over, or a learner wants
-   * to know (`asker`).
+   * A proposer starts a ballot, because a client proposed `value`, its backoff expired, or a learner requested it
+   * (`asker`).
    */
   readonly begins: Ballot & { readonly why: 'client' | 'time' | 'asker'; readonly value: string | undefined };
-  /** A learner asks a proposer to have a value proposed, and the proposer is already doing so. */
+  /** A learner requests a proposal from a proposer that is already running a ballot. */
   readonly 'is at it': From;
-  /** A client asks a proposer for a value, and the proposer begins no ballot for it. */
+  /** A client proposes a value, and the proposer does not start a ballot for it. */
   readonly notes: { readonly value: string; readonly decided: boolean };
   readonly promises: Ballot & { readonly vote: Vote | undefined; readonly again: boolean };
   readonly refuses: Ballot & { readonly maxBal: number };
   /** A promise arrives, but there is no quorum yet. */
   readonly hears: From & Ballot;
-  /** A promise arrives and completes a quorum. `highest` is the vote that decides, if any was reported. */
+  /** A promise completes a quorum. `highest` is the reported vote with the highest ballot, if any. */
   readonly proposes: From &
     Vote & {
       readonly wanted: string | undefined;
@@ -40,43 +40,43 @@ interface FactFields {
   readonly votes: Vote & { readonly again: boolean };
   /** A vote arrives, but there is no quorum yet. */
   readonly counts: From & Vote;
-  /** A learner knows the chosen value. It has counted the votes (`voters`), or was told by `from`. */
+  /** A learner learns the chosen value, by counting the votes of `voters` or from a `chosen` message of `from`. */
   readonly learns: From & Vote & { readonly voters: readonly NodeId[] | undefined };
   /**
-   * A proposer waits before its next ballot, for `delay` milliseconds. It was told of a higher one, or nobody answered
-   * (`higher` undefined).
+   * A proposer backs off for `delay` milliseconds, after a rejection with the ballot `higher`, or after a timeout
+   * (`higher` is undefined).
    */
   readonly waits: Ballot & { readonly higher: number | undefined; readonly delay: number };
   readonly 'asks again': Ballot & { readonly for: 'promises' | 'votes' };
-  /** A learner asks everybody, and perhaps a proposer (`helper`) to have a value proposed. */
+  /** A learner queries all nodes, and may request a proposal from the proposer `helper`. */
   readonly inquires: { readonly client: boolean; readonly helper: NodeId | undefined };
-  /** A client asks a learner that knows the value. */
+  /** A client queries a learner that has learned the value. */
   readonly knows: { readonly val: string };
-  /** A learner asks. An acceptor answers with its last vote, or a learner with the chosen value. */
+  /** A node responds to a learner's query with its last vote, the chosen value, or both. */
   readonly tells: {
     readonly to: NodeId;
     readonly vote: Vote | undefined;
     readonly chosen: string | undefined;
   };
   readonly 'hears of nothing': Ballot;
-  /** A message arrives and changes nothing any more. */
+  /** A message arrives and has no effect. */
   readonly ignores: From & { readonly message: Message };
-  /** A timer runs out that no role waits for. */
+  /** A stale timer fires. */
   readonly idles: object;
   readonly lost: From & { readonly message: Message };
   readonly doubled: From & { readonly message: Message };
-  /** `forgotten`: the records that the disk did not have. */
+  /** `forgotten` lists the unsynced records. */
   readonly crashes: {
     readonly forgotten: readonly LedgerRecord[];
     readonly kept: number;
     readonly between: 'ledger' | 'trace' | undefined;
     readonly sync?: 'failed' | undefined;
   };
-  /** The node's ledger is gone. */
+  /** The node's ledger is wiped. */
   readonly 'is emptied': object;
-  /** The node hears that its ledger was another one, and stops. */
+  /** The identity handshake shows that the node has lost its state, and it stops. */
   readonly 'is outcast': object;
-  /** The node takes no part, because the others do not know its new ledger. */
+  /** The node ignores an input, because it is not a voter until its peers know its new ledger. */
   readonly 'stands by': object;
   readonly restarts: { readonly records: readonly LedgerRecord[] };
 }
@@ -89,19 +89,19 @@ interface From {
   readonly from: NodeId;
 }
 
-/** The effect of a move, as a sentence can tell it. `who` is the node that it happened to. */
+/** A narratable description of what a move did. `who` is the affected node. */
 export type Fact = {
   [T in keyof FactFields]: { readonly type: T; readonly who: NodeId } & FactFields[T];
 }[keyof FactFields];
 
-/** A fact, its progress, and its records in the ledger. */
+/** A fact with its ledger records and their sync status. */
 export interface TimedFact {
   readonly fact: Fact;
-  /** The records that were given to the ledger. */
+  /** The records that the move wrote. */
   readonly records: readonly LedgerRecord[];
   /**
-   * `now`: it takes place. `waiting`: others cannot hear of it before the disk has the records. `late`: the
-   * disk has them now.
+   * `now`: it takes effect immediately. `waiting`: it is not visible to others until the records are synced. `late`:
+   * they have just been synced.
    */
   readonly when: 'now' | 'waiting' | 'late';
 }

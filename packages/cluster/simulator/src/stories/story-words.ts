@@ -1,15 +1,15 @@
 import type { LedgerRecord, Message } from '@synod/roles';
-import { list, type Phrase, type Phrases, phraseOf, type Words, whose } from './sentences.js';
+import { list, type Phrase, type Phrases, phraseOf, type Vocabulary, whose } from './sentences.js';
 import type { Fact } from './story-fact.js';
 
-/** Tells a story in the words of Paxos.tla and of the roles. */
-export const paxosWords: Words = {
-  says: (fact) => phraseOf(paxosPhrases, fact, ''),
-  waits: (who, records) => ({
+/** The vocabulary of Paxos.tla and the roles. */
+export const paxosWords: Vocabulary = {
+  describe: (fact) => phraseOf(paxosPhrases, fact, ''),
+  describeUnsynced: (who, records) => ({
     who,
-    one: `writes to its ledger (${list(records.map(recordText))}), and says nothing before the disk has it.`,
+    singular: `writes to its ledger (${list(records.map(recordText))}), and says nothing before the disk has it.`,
   }),
-  late: 'The disk has it:',
+  afterSyncPrefix: 'The disk has it:',
   record: recordText,
 };
 
@@ -17,16 +17,16 @@ const paxosPhrases: Phrases = {
   // Proposers
   begins({ bal, why, value }) {
     if (why === 'client') return `is asked for ${value} by a client, and begins ballot ${bal}.`;
-    const wish = value === undefined ? '' : `, with ${value} in mind`;
+    const intent = value === undefined ? '' : `, with ${value} in mind`;
     return why === 'time'
-      ? `has waited long enough, and begins ballot ${bal}${wish}.`
-      : `is asked whether anything was chosen, and begins ballot ${bal} to find out${wish}.`;
+      ? `has waited long enough, and begins ballot ${bal}${intent}.`
+      : `is asked whether anything was chosen, and begins ballot ${bal} to find out${intent}.`;
   },
   notes: ({ value, decided }) =>
     `is asked for ${value} by a client, ${decided ? 'but knows already what was chosen' : 'and is at work already'}.`,
   'is at it': ({ from }) => `is asked by ${from} to have a value proposed, and is at it already.`,
   hears: (fact) => ({
-    one: `hears ${whose(fact)} promise: no quorum yet.`,
+    singular: `hears ${whose(fact)} promise: no quorum yet.`,
     from: { name: fact.from, all: 'hears the promises of %: no quorum yet.' },
   }),
   proposes: proposal,
@@ -42,24 +42,24 @@ const paxosPhrases: Phrases = {
   promises({ vote, bal, again }) {
     const voted = vote === undefined ? 'not voted yet' : `voted for ${vote.val} in ballot ${vote.bal}`;
     const what = `ballot ${bal}${again ? ' again' : ''}`;
-    return { one: `promises ${what}: it has ${voted}.`, many: `promise ${what}: they have ${voted}.` };
+    return { singular: `promises ${what}: it has ${voted}.`, plural: `promise ${what}: they have ${voted}.` };
   },
   refuses: ({ bal, maxBal }) => ({
-    one: `refuses ballot ${bal}: it takes part in ballot ${maxBal}.`,
-    many: `refuse ballot ${bal}: they take part in ballot ${maxBal}.`,
+    singular: `refuses ballot ${bal}: it takes part in ballot ${maxBal}.`,
+    plural: `refuse ballot ${bal}: they take part in ballot ${maxBal}.`,
   }),
   votes({ val, bal, again }) {
     const what = `for ${val} in ballot ${bal}.`;
     return again
-      ? { one: `says again that it has voted ${what}`, many: `say again that they have voted ${what}` }
-      : { one: `votes ${what}`, many: `vote ${what}` };
+      ? { singular: `says again that it has voted ${what}`, plural: `say again that they have voted ${what}` }
+      : { singular: `votes ${what}`, plural: `vote ${what}` };
   },
 
-  // Learners, and the answers to them
+  // Learners, and responses to their queries
   counts(fact) {
     const what = `for ${fact.val} in ballot ${fact.bal}: no quorum yet.`;
     return {
-      one: `counts ${whose(fact)} vote ${what}`,
+      singular: `counts ${whose(fact)} vote ${what}`,
       from: { name: fact.from, all: `counts the votes of % ${what}` },
     };
   },
@@ -67,10 +67,10 @@ const paxosPhrases: Phrases = {
     const { from, bal, val, voters } = fact;
     if (voters === undefined) {
       const what = `told by ${from} that ${val} is chosen.`;
-      return { one: `is ${what}`, many: `are ${what}` };
+      return { singular: `is ${what}`, plural: `are ${what}` };
     }
     const counted = `${whose(fact)} vote for ${val} in ballot ${bal}: with ${list(voters)} that is a quorum. ${val} is chosen.`;
-    return { one: `counts ${counted}`, many: `count ${counted}` };
+    return { singular: `counts ${counted}`, plural: `count ${counted}` };
   },
   inquires({ client, helper }) {
     if (client) return 'is asked by a client what was chosen. It does not know, and asks everybody.';
@@ -93,21 +93,21 @@ const paxosPhrases: Phrases = {
   ignores: ({ message, from }) =>
     message.type === 'ask'
       ? `is asked by ${from} what it knows, and has nothing to tell.`
-      : `has no use for ${named(message)} from ${from}.`,
+      : `has no use for ${describeMessage(message)} from ${from}.`,
   idles: () => 'has nothing to do.',
   lost({ message, from }) {
-    const what = named(message);
+    const what = describeMessage(message);
     return {
-      one: `never gets ${what} from ${from}: it is lost.`,
-      many: `never get ${what} from ${from}: it is lost.`,
+      singular: `never gets ${what} from ${from}: it is lost.`,
+      plural: `never get ${what} from ${from}: it is lost.`,
       from: { name: from, all: `never gets ${what} from %: they are lost.` },
     };
   },
-  doubled: ({ message, from }) => `will get ${named(message)} from ${from} twice.`,
+  doubled: ({ message, from }) => `will get ${describeMessage(message)} from ${from} twice.`,
   'is emptied': () => 'loses its ledger: all that it had promised is gone.',
   'is outcast': () => 'hears that it had another ledger, and stops.',
   'stands by': () => 'takes no part: the others do not know its new ledger.',
-  crashes: (fact) => ({ one: crash(fact), many: crash(fact).replace('crashes', 'crash') }),
+  crashes: (fact) => ({ singular: crash(fact), plural: crash(fact).replace('crashes', 'crash') }),
   restarts: ({ records }) => `starts again. Its ledger says: ${list(records.map(recordText)) || 'nothing'}.`,
 };
 
@@ -122,10 +122,11 @@ function proposal({
 }: Fact & { readonly type: 'proposes' }): string {
   const others = answers.map(({ acceptor }) => acceptor).filter((acceptor) => acceptor !== from);
   const quorum = others.length === 0 ? `${from} alone is` : `${list([...others, from])} are`;
-  const heard = `hears ${whose({ who, from })} promise: ${quorum} a quorum.`;
-  const asks = `asks for votes for ${val} in ballot ${bal}`;
-  if (highest === undefined) return `${heard} None of them has voted: the choice is free, and it ${asks}.`;
-  if (highest.val !== val) return `${heard} It ${asks}.`;
+  const received = `hears ${whose({ who, from })} promise: ${quorum} a quorum.`;
+  const request = `asks for votes for ${val} in ballot ${bal}`;
+  if (highest === undefined)
+    return `${received} None of them has voted: the choice is free, and it ${request}.`;
+  if (highest.val !== val) return `${received} It ${request}.`;
   const votes = answers.filter(({ vote }) => vote !== undefined).length;
   const why =
     votes === 1
@@ -133,26 +134,26 @@ function proposal({
       : `The highest ballot with a vote is ${highest.bal}, for ${val}`;
   const instead =
     wanted === undefined || wanted === val ? '' : `, and not for ${wanted}, which its client wants`;
-  return `${heard} ${why}: it ${asks}${instead}.`;
+  return `${received} ${why}: it ${request}${instead}.`;
 }
 
 function crash({ forgotten, kept, between, sync }: Fact & { readonly type: 'crashes' }): string {
   if (sync === 'failed') {
     return `crashes, for a sync failed: ${list(forgotten.map(recordText))} can be read, and is not on the disk.`;
   }
-  const gone =
+  const lostRecords =
     forgotten.length === 0
       ? '.'
       : `: its disk did not have ${list(forgotten.map(recordText))}, and it is forgotten.`;
   if (between === 'ledger') return 'crashes, after its ledger was written and before its trace was.';
   if (between === 'trace') return 'crashes, after its trace was written and before it sent anything.';
   return kept === 0
-    ? `crashes${gone}`
+    ? `crashes${lostRecords}`
     : `crashes in the middle of writing: of what its disk did not have, ${kept} bytes are there.`;
 }
 
-/** Names a message: `the 1a of ballot 4`. */
-function named(message: Message): string {
+/** Describes a message: `the 1a of ballot 4`. */
+function describeMessage(message: Message): string {
   const { type } = message;
   if (type === 'ask') return 'the question';
   if (type === 'finish') return 'the request to have a value proposed';
@@ -162,34 +163,33 @@ function named(message: Message): string {
   return type === 'nothing' ? `the message that nothing was chosen below ${bal}` : `the ${type} of ${bal}`;
 }
 
-/** Describes a record of a ledger in a few words. */
-function recordText(written: LedgerRecord): string {
-  switch (written.type) {
+/** Describes a ledger record. */
+function recordText(entry: LedgerRecord): string {
+  switch (entry.type) {
     case 'ballot':
-      return `ballot ${written.bal} begun`;
+      return `ballot ${entry.bal} begun`;
     case 'promise':
-      return `ballot ${written.bal} promised`;
+      return `ballot ${entry.bal} promised`;
     case 'vote':
-      return `voted for ${written.val} in ballot ${written.bal}`;
+      return `voted for ${entry.val} in ballot ${entry.bal}`;
   }
 }
 
 /**
- * Tells a story as one of a parliament whose legislators come and go, and whose messengers get lost: Lamport,
- * "The Part-Time Parliament", ACM TOCS 16 (1998). A proposer is the president of a ballot, and an acceptor is
- * a legislator with a ledger.
+ * The vocabulary of Lamport's "The Part-Time Parliament", ACM TOCS 16 (1998). A proposer is the president of a ballot,
+ * and an acceptor is a legislator with a ledger.
  */
-export const parliamentWords: Words = {
-  says: (fact, records) => phraseOf(phrases, fact, wrote(records)),
-  waits: (who, records) => ({
+export const parliamentWords: Vocabulary = {
+  describe: (fact, records) => phraseOf(parliamentPhrases, fact, ledgerSuffix(records)),
+  describeUnsynced: (who, records) => ({
     who,
-    one: `takes up the pen (${lines(records)}), and sends no messenger before the ink is dry.`,
+    singular: `takes up the pen (${ledgerLines(records)}), and sends no messenger before the ink is dry.`,
   }),
-  late: 'The ink is dry:',
+  afterSyncPrefix: 'The ink is dry:',
   record,
 };
 
-const phrases: Phrases = {
+const parliamentPhrases: Phrases = {
   ...paxosPhrases,
   begins({ bal, value }, ledger) {
     const why = value === undefined ? 'is asked what the law is' : `wants to pass "${value}"`;
@@ -208,12 +208,12 @@ const phrases: Phrases = {
   promises({ bal, vote, again }, ledger) {
     const once = again ? ' once more' : '';
     const last = vote === undefined ? 'no vote so far' : `"${vote.val}" in ballot ${vote.bal}`;
-    return both('answers', 'answer', `${once} NextBallot(${bal}) with LastVote: ${last}.${ledger}`);
+    return inflect('answers', 'answer', `${once} NextBallot(${bal}) with LastVote: ${last}.${ledger}`);
   },
   refuses: ({ bal, maxBal }) => `is bound by ballot ${maxBal}, and will have no part in ballot ${bal}.`,
   votes({ bal, val, again }, ledger) {
     const what = ` for "${val}" in ballot ${bal}.${ledger}`;
-    return again ? both('repeats the vote', 'repeat the vote', what) : both('votes', 'vote', what);
+    return again ? inflect('repeats the vote', 'repeat the vote', what) : inflect('votes', 'vote', what);
   },
   counts: (fact) => `counts ${whose(fact, 'their own')} vote for "${fact.val}": not a majority yet.`,
   learns: ({ from, bal, val, voters }) =>
@@ -232,28 +232,28 @@ const phrases: Phrases = {
   restarts: ({ records }) =>
     records.length === 0
       ? 'comes back to the Chamber. The ledger is empty.'
-      : `comes back to the Chamber, and reads the ledger: ${lines(records)}.`,
+      : `comes back to the Chamber, and reads the ledger: ${ledgerLines(records)}.`,
 };
 
-function both(one: string, many: string, rest: string): Omit<Phrase, 'who'> {
-  return { one: one + rest, many: many + rest };
+function inflect(singular: string, plural: string, rest: string): Omit<Phrase, 'who'> {
+  return { singular: singular + rest, plural: plural + rest };
 }
 
-function wrote(records: readonly LedgerRecord[]): string {
-  return records.length === 0 ? '' : ` In the ledger: ${lines(records)}.`;
+function ledgerSuffix(records: readonly LedgerRecord[]): string {
+  return records.length === 0 ? '' : ` In the ledger: ${ledgerLines(records)}.`;
 }
 
-function lines(records: readonly LedgerRecord[]): string {
+function ledgerLines(records: readonly LedgerRecord[]): string {
   return records.map(record).join('; ');
 }
 
-function record(written: LedgerRecord): string {
-  switch (written.type) {
+function record(entry: LedgerRecord): string {
+  switch (entry.type) {
     case 'ballot':
-      return `I called ballot ${written.bal}`;
+      return `I called ballot ${entry.bal}`;
     case 'promise':
-      return `no ballot below ${written.bal} any more`;
+      return `no ballot below ${entry.bal} any more`;
     case 'vote':
-      return `my vote in ballot ${written.bal} is for "${written.val}"`;
+      return `my vote in ballot ${entry.bal} is for "${entry.val}"`;
   }
 }

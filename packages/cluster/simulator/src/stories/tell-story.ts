@@ -2,49 +2,52 @@ import type { Cluster } from '@synod/roles';
 import type { Move, Schedule } from '../paxos/paxos-run.js';
 import { openWorld } from '../paxos/paxos-world.js';
 import type { Protocol } from '../simulation/deployed-protocols.js';
-import { type Entry, type Narrator, narrator } from './narrator.js';
-import { holdings, table, wrap } from './sentences.js';
+import { createNarrator, type Entry, type Narrator } from './narrator.js';
+import { acceptorTable, table, wrap } from './sentences.js';
 import type { Fact } from './story-fact.js';
 import { openView, type StoryState, storyState, type View } from './story-state.js';
 import { parliamentWords, paxosWords } from './story-words.js';
 
 const width = 96;
 
-/** The state of a telling. Each branch begins a new one after the moves made so far. */
-interface Telling {
+/** The state of a narration. Each branch starts a new one by replaying the moves so far. */
+interface Narration {
   readonly story: Story;
   readonly view: View;
   readonly narrator: Narrator;
   readonly facts: Fact[];
-  readonly memory: Map<string, string>;
+  readonly savedStates: Map<string, string>;
   readonly pages: Page[];
-  readonly made: Move[];
+  readonly applied: Move[];
 }
 
 /**
- * Tells a whole story. It replays the schedule, and compares each claim with the run.
+ * Runs a story, checks each claim against the run, and returns the narration.
  *
- * @param options another protocol, to see which stories it breaks
- * @throws an Error that names the story and the sentence, if a claim is false
+ * @param options `protocol` replaces the production implementation, to see which stories a change breaks
+ * @throws Error naming the story and the claim, if a claim is false
  */
 export function tellStory(story: Story, options: { readonly protocol?: Protocol } = {}): string {
   const blocks = [heading(story.title, '=')];
-  const main = begin(story, options);
-  for (const part of joined(story.parts)) {
+  const main = startNarration(story, options);
+  for (const part of mergeMoves(story.parts)) {
     if (part.type !== 'branch') {
-      blocks.push(...block(main, part));
+      blocks.push(...renderPart(main, part));
       continue;
     }
-    const branch = begin(story, options);
-    for (const [name, kept] of main.memory) branch.memory.set(name, kept);
-    tellMoves(branch, main.made);
-    blocks.push(heading(part.title, '-'), ...joined(part.parts).flatMap((inner) => block(branch, inner)));
+    const branch = startNarration(story, options);
+    for (const [name, saved] of main.savedStates) branch.savedStates.set(name, saved);
+    narrateMoves(branch, main.applied);
+    blocks.push(
+      heading(part.title, '-'),
+      ...mergeMoves(part.parts).flatMap((inner) => renderPart(branch, inner)),
+    );
   }
   return `${blocks.join('\n\n')}\n`;
 }
 
-/** Joins moves that follow each other, so that they are told together. */
-function joined<P extends Part>(parts: readonly P[]): readonly P[] {
+/** Merges adjacent `moves` parts, so that they are narrated together. */
+function mergeMoves<P extends Part>(parts: readonly P[]): readonly P[] {
   const all: P[] = [];
   for (const part of parts) {
     const last = all.at(-1);
@@ -55,28 +58,31 @@ function joined<P extends Part>(parts: readonly P[]): readonly P[] {
   return all;
 }
 
-function begin(story: Story, options: { readonly protocol?: Protocol }): Telling {
+function startNarration(story: Story, options: { readonly protocol?: Protocol }): Narration {
   const view = openView(story.cluster, options);
   const facts: Fact[] = [];
   const words = story.words === 'paxos' ? paxosWords : parliamentWords;
-  const told = narrator(view, story.cluster, words, { onFact: (fact) => facts.push(fact) });
-  return { story, view, narrator: told, facts, memory: new Map(), pages: [], made: [] };
+  const narrator = createNarrator(view, story.cluster, words, { onFact: (fact) => facts.push(fact) });
+  return { story, view, narrator, facts, savedStates: new Map(), pages: [], applied: [] };
 }
 
-function block(telling: Telling, part: Exclude<Part, { readonly type: 'branch' }>): readonly string[] {
-  const { story, view, facts, memory, pages } = telling;
-  const now = () => storyState(view, story.cluster, facts, memory);
+function renderPart(
+  narration: Narration,
+  part: Exclude<Part, { readonly type: 'branch' }>,
+): readonly string[] {
+  const { story, view, facts, savedStates, pages } = narration;
+  const now = () => storyState(view, story.cluster, facts, savedStates);
   switch (part.type) {
     case 'prose':
       return [wrap(part.text, width)];
     case 'moves':
-      return [tellMoves(telling, part.moves).join('\n')];
+      return [narrateMoves(narration, part.moves).join('\n')];
     case 'holdings':
-      return [holdings(now(), story.cluster.acceptors)];
+      return [acceptorTable(now(), story.cluster.acceptors)];
     case 'ledgers':
-      return [ledgers(pages, story.cluster)];
+      return [ledgerTable(pages, story.cluster)];
     case 'remember':
-      memory.set(part.name, now().everything());
+      savedStates.set(part.name, now().everything());
       return [];
     case 'claim':
       if (!part.holds(now())) throw new Error(`the story ${story.name} claims what is not so: ${part.text}`);
@@ -84,12 +90,12 @@ function block(telling: Telling, part: Exclude<Part, { readonly type: 'branch' }
   }
 }
 
-function tellMoves(
-  { story, narrator: told, pages, made }: Telling,
+function narrateMoves(
+  { story, narrator, pages, applied }: Narration,
   next: readonly Move[],
 ): readonly string[] {
-  made.push(...next);
-  return told.tell(next).map(({ text, entries }) => {
+  applied.push(...next);
+  return narrator.narrate(next).map(({ text, entries }) => {
     pages.push({ entries });
     return wrap(text, width, story.words === 'paxos' ? '  - ' : `${String(pages.length).padStart(4)}. `);
   });
@@ -99,20 +105,20 @@ function heading(title: string, line: string): string {
   return `${title}\n${line.repeat(title.length)}`;
 }
 
-/** The records that were written with one sentence. */
+/** The records written during one sentence. */
 interface Page {
   readonly entries: readonly Entry[];
 }
 
-/** Lists every ledger line by line, with the number of the sentence in which each record was written. */
-function ledgers(pages: readonly Page[], { acceptors }: Cluster): string {
+/** Tabulates each ledger's records, with the number of the sentence in which each was written. */
+function ledgerTable(pages: readonly Page[], { acceptors }: Cluster): string {
   const lines = acceptors.flatMap((node) => {
-    const written = pages.flatMap(({ entries }, at) =>
-      entries.filter((entry) => entry.node === node).map(({ record }) => [at + 1, record] as const),
+    const written = pages.flatMap(({ entries }, i) =>
+      entries.filter((entry) => entry.node === node).map(({ record }) => [i + 1, record] as const),
     );
     if (written.length === 0) return [[node, '', '(nothing)']];
-    return written.map(([step, record], at) => [
-      at === 0 ? node : '',
+    return written.map(([step, record], i) => [
+      i === 0 ? node : '',
       `${step}`,
       parliamentWords.record(record),
     ]);
@@ -120,31 +126,31 @@ function ledgers(pages: readonly Page[], { acceptors }: Cluster): string {
   return table([['ledger of', 'at', 'what it says'], ...lines]);
 }
 
-/** A story: a schedule, told move by move, and its lesson. */
+/** A narrated scenario: a scripted schedule with commentary and checked claims. */
 export interface Story {
-  /** `three-acceptors` */
+  /** An identifier such as `three-acceptors`. */
   readonly name: string;
   readonly title: string;
-  /** The lesson in one line. */
+  /** A one-line summary. */
   readonly summary: string;
   readonly cluster: Cluster;
   readonly words: 'paxos' | 'parliament';
   readonly parts: readonly Part[];
 }
 
-/** A piece of a story. */
+/** A part of a story. */
 export type Part =
   | { readonly type: 'prose'; readonly text: string }
   | { readonly type: 'moves'; readonly moves: readonly Move[] }
   /** A table of the acceptors' promises and votes. */
   | { readonly type: 'holdings' }
-  /** The content of each ledger, with the time of each record. */
+  /** A table of each ledger's records, and when they were written. */
   | { readonly type: 'ledgers' }
-  /** Remembers the current state under a name, for a later claim. */
+  /** Saves the current state under a name, for a later claim. */
   | { readonly type: 'remember'; readonly name: string }
-  /** A sentence that is compared with the run. If it is false, the story is not told. */
-  | { readonly type: 'claim'; readonly text: string; readonly holds: (standing: StoryState) => boolean }
-  /** One way to go on from here. The parts after it go on from here too. */
+  /** A sentence that is checked against the run. Narration throws if it is false. */
+  | { readonly type: 'claim'; readonly text: string; readonly holds: (state: StoryState) => boolean }
+  /** An alternative continuation. It does not affect the parts that follow it. */
   | {
       readonly type: 'branch';
       readonly name: string;
@@ -156,41 +162,42 @@ export function prose(text: string): Part & { readonly type: 'prose' } {
   return { type: 'prose', text };
 }
 
-export function moves(...made: readonly (readonly Move[])[]): Part & { readonly type: 'moves' } {
-  return { type: 'moves', moves: made.flat() };
+export function moves(...groups: readonly (readonly Move[])[]): Part & { readonly type: 'moves' } {
+  return { type: 'moves', moves: groups.flat() };
 }
 
 export function claim(
   text: string,
-  holds: (standing: StoryState) => boolean,
+  holds: (state: StoryState) => boolean,
 ): Part & { readonly type: 'claim' } {
   return { type: 'claim', text, holds };
 }
 
-/** One way through a story. */
+/** One path through a story. */
 export interface StorySchedule {
-  /** The name of the branch, or of the story if it has none. */
+  /** The branch's name, or the story's if it has no branches. */
   readonly name: string;
   readonly schedule: Schedule;
 }
 
-/** The schedules of a story, one for each branch. They can be replayed, or changed to see the difference. */
+/** The schedules of a story, one per branch. They can be replayed or modified. */
 export function storySchedules(story: Story): readonly StorySchedule[] {
-  const found: StorySchedule[] = [];
-  const made: Move[] = [];
+  const schedules: StorySchedule[] = [];
+  const prefix: Move[] = [];
   for (const part of story.parts) {
-    if (part.type === 'moves') made.push(...part.moves);
-    if (part.type === 'branch') found.push(possible(story, part.name, [...made, ...movesOf(part.parts)]));
+    if (part.type === 'moves') prefix.push(...part.moves);
+    if (part.type === 'branch')
+      schedules.push(enabledSchedule(story, part.name, [...prefix, ...movesOf(part.parts)]));
   }
-  return found.length > 0 ? found : [possible(story, story.name, made)];
+  return schedules.length > 0 ? schedules : [enabledSchedule(story, story.name, prefix)];
 }
 
 function movesOf(parts: readonly Part[]): readonly Move[] {
   return parts.flatMap((part) => (part.type === 'moves' ? part.moves : []));
 }
 
-/** Leaves out moves that change nothing, such as a sync when the disk has nothing to do. */
-function possible({ cluster }: Story, name: string, all: readonly Move[]): StorySchedule {
+/** Drops the moves that are not enabled, such as a sync with nothing to write. */
+function enabledSchedule({ cluster }: Story, name: string, all: readonly Move[]): StorySchedule {
   const world = openWorld(cluster);
   for (const move of all) world.apply(move);
   return { name, schedule: world.run().schedule };

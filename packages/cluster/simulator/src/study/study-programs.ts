@@ -1,35 +1,35 @@
-import { first, majority, type StudyCluster, type StudyProgram } from './study-world.js';
+import { firstValue, majority, type StudyCluster, type StudyProgram } from './study-world.js';
 
-/** The answer is in the program. */
+/** Always returns a constant. */
 const hardCoded: StudyProgram<null> = {
   start: () => null,
   query: (_, { values }) => [values[0]],
 };
 
-interface Kept {
+interface Register {
   readonly value?: string;
 }
 
-/** The first node keeps the value, and each proposal replaces it. */
-const plainVariable: StudyProgram<Kept> = {
+/** The first node stores the value, and each proposal overwrites it. */
+const plainVariable: StudyProgram<Register> = {
   start: () => ({}),
   propose: (state, value, { me, cluster }) => (me === cluster.nodes[0] ? { value } : state),
   query: (up, { nodes }) => [up.get(nodes[0] as string)?.value],
 };
 
-/** The first node keeps the first value that it hears of. */
-const oneLeader: StudyProgram<Kept> = {
+/** The first node stores the first value that it receives. */
+const oneLeader: StudyProgram<Register> = {
   ...plainVariable,
   propose: (state, value, { me, cluster }) =>
     me === cluster.nodes[0] && state.value === undefined ? { value } : state,
 };
 
-interface Copy extends Kept {
+interface ReplicaState extends Register {
   readonly leads: boolean;
 }
 
-/** The leader copies its value to the others, and a node that hears nothing takes over. */
-const failover: StudyProgram<Copy> = {
+/** The leader replicates its value to the others, and any node takes over after a timeout. */
+const failover: StudyProgram<ReplicaState> = {
   start: (me, { nodes }) => ({ leads: me === nodes[0] }),
   propose: (state, value) => (state.leads && state.value === undefined ? { ...state, value } : state),
   hear(state, { leads, value }) {
@@ -39,15 +39,15 @@ const failover: StudyProgram<Copy> = {
   query: (up) => [...up.values()].map(({ leads, value }) => (leads ? value : undefined)),
 };
 
-interface Heard {
-  /** The value that the node proposes itself. */
+interface ExchangeState {
+  /** The node's own proposal. */
   readonly says?: string;
-  /** The values that it knows of, by who proposes them. */
+  /** The proposals that it has received, by proposer. */
   readonly values: { readonly [node: string]: string };
 }
 
-/** Nodes tell each other their values, and each answers by the same rule once it has heard from enough of them. */
-function fixedRule(enough: number): StudyProgram<Heard> {
+/** Nodes exchange their proposals. Each applies the same deterministic rule once it has `threshold` of them. */
+function fixedRule(threshold: number): StudyProgram<ExchangeState> {
   return {
     start: () => ({ values: {} }),
     propose: (state, value, { me }) =>
@@ -59,68 +59,71 @@ function fixedRule(enough: number): StudyProgram<Heard> {
     query: (up, cluster) =>
       [...up.values()].map(({ values }) => {
         const known = Object.values(values);
-        return known.length >= enough ? first(cluster, known) : undefined;
+        return known.length >= threshold ? firstValue(cluster, known) : undefined;
       }),
   };
 }
 
 interface Server {
   readonly value?: string;
-  /** Who serves alone: as a view server has decided, or as one of the two has heard. */
+  /** The sole active server, as decided by a view server or as learned by the primary or the backup. */
   readonly alone?: string;
 }
 
-interface Options {
-  /** Whether each answer needs the word of a view server. */
-  readonly asked: boolean;
-  /** Whether a view server may take a slow node for a crashed one. */
-  readonly guess: boolean;
+interface ViewServerOptions {
+  /** Whether every response needs a view server's confirmation. */
+  readonly confirmsReads: boolean;
+  /** Whether the failure detector is imperfect, so that a view server may suspect a node that is only slow. */
+  readonly maySuspectSlow: boolean;
 }
 
-/** The first node is the primary, the second its backup; the others are view servers, and watch them. */
-function viewServer({ asked, guess }: Options): StudyProgram<Server> {
+/**
+ * Primary-backup replication. The first node is the primary, the second the backup, and the others are view servers
+ * that monitor them.
+ */
+function viewServer({ confirmsReads, maySuspectSlow }: ViewServerOptions): StudyProgram<Server> {
   return {
     start: () => ({}),
     propose(state, value, { me, cluster, up }) {
-      const [primary, backup] = pairOf(cluster);
+      const [primary, backup] = primaryAndBackup(cluster);
       if (state.value !== undefined || !(me === primary || me === backup)) return state;
-      const isPassedOn = me === backup && state.alone === undefined && isTogether(up(primary));
-      return state.alone === me || isPassedOn ? { ...state, value } : state;
+      const isForwarded = me === backup && state.alone === undefined && isPaired(up(primary));
+      return state.alone === me || isForwarded ? { ...state, value } : state;
     },
-    hear(state, news, from, { me, cluster }) {
-      const [primary, backup] = pairOf(cluster);
+    hear(state, remote, from, { me, cluster }) {
+      const [primary, backup] = primaryAndBackup(cluster);
       if (!(me === primary || me === backup) || state.alone !== undefined) return state;
       if (from !== primary && from !== backup) {
-        return news.alone === undefined ? state : { ...state, alone: news.alone };
+        return remote.alone === undefined ? state : { ...state, alone: remote.alone };
       }
       const isConfirmed = me === primary && from === backup && state.value === undefined;
-      return isConfirmed && news.value !== undefined ? { ...state, value: news.value } : state;
+      return isConfirmed && remote.value !== undefined ? { ...state, value: remote.value } : state;
     },
-    timeOut(state, missed, { me, cluster, up }) {
-      const [primary, backup] = pairOf(cluster);
+    timeOut(state, suspect, { me, cluster, up }) {
+      const [primary, backup] = primaryAndBackup(cluster);
       if (me === primary || me === backup || state.alone !== undefined) return state;
-      if (missed !== primary && missed !== backup) return state;
-      const mayMiss = guess || up(missed) === undefined;
-      return mayMiss ? { ...state, alone: missed === primary ? backup : primary } : state;
+      if (suspect !== primary && suspect !== backup) return state;
+      const maySuspect = maySuspectSlow || up(suspect) === undefined;
+      return maySuspect ? { ...state, alone: suspect === primary ? backup : primary } : state;
     },
     query(up, cluster) {
-      const [primary, backup] = pairOf(cluster);
-      const hasWord = cluster.nodes.slice(2).some((node) => up.has(node));
-      if (asked && !hasWord) return [];
+      const [primary, backup] = primaryAndBackup(cluster);
+      const hasViewServer = cluster.nodes.slice(2).some((node) => up.has(node));
+      if (confirmsReads && !hasViewServer) return [];
       return [primary, backup].map((node) => {
         const state = up.get(node);
-        const serves = isTogether(state) ? node === primary : state?.alone === node;
+        const serves = isPaired(state) ? node === primary : state?.alone === node;
         return serves ? state?.value : undefined;
       });
     },
   };
 }
 
-function pairOf({ nodes }: StudyCluster): readonly [string, string] {
+function primaryAndBackup({ nodes }: StudyCluster): readonly [string, string] {
   return [nodes[0] as string, nodes[1] as string];
 }
 
-function isTogether(state: Server | undefined): boolean {
+function isPaired(state: Server | undefined): boolean {
   return state !== undefined && state.alone === undefined;
 }
 
@@ -128,35 +131,35 @@ interface Voter {
   readonly vote?: string;
 }
 
-/** Each node votes for the first value that it hears of. */
+/** Each node votes for the first value that it receives. */
 const majorityVote: StudyProgram<Voter> = {
   start: () => ({}),
   propose: (state, vote) => (state.vote === undefined ? { vote } : state),
   query: (up, cluster) => [majority(votesOf(up), cluster)],
 };
 
-/** Where no value has a majority, and so many votes are missing at the most, a fixed rule decides. */
-function tieBreak(missing: number): StudyProgram<Voter> {
+/** If no value has a majority and at most `maxMissing` votes are missing, a deterministic rule breaks the tie. */
+function tieBreak(maxMissing: number): StudyProgram<Voter> {
   return {
     ...majorityVote,
     query(up, cluster) {
       const votes = votesOf(up);
       const decided = majority(votes, cluster);
       const cast = votes.filter((vote) => vote !== undefined);
-      if (decided !== undefined || cast.length + missing < cluster.nodes.length) return [decided];
+      if (decided !== undefined || cast.length + maxMissing < cluster.nodes.length) return [decided];
       const count = (value: string): number => cast.filter((vote) => vote === value).length;
-      const most = Math.max(...cluster.values.map(count));
+      const maxCount = Math.max(...cluster.values.map(count));
       return [
-        first(
+        firstValue(
           cluster,
-          cluster.values.filter((value) => count(value) === most),
+          cluster.values.filter((value) => count(value) === maxCount),
         ),
       ];
     },
   };
 }
 
-/** A node votes for another value when nothing is decided for a long time, as far as it knows. */
+/** A node may change its vote after a timeout. */
 const revote: StudyProgram<Voter> = {
   ...majorityVote,
   timeOut: (state, vote, { cluster }) =>
@@ -168,14 +171,14 @@ function votesOf(up: ReadonlyMap<string, Voter>): readonly (string | undefined)[
 }
 
 interface Ballots {
-  /** The value that the leader of a ballot has named. */
+  /** The value that a ballot's leader has proposed. */
   readonly named?: string;
-  /** A node's last vote, and the ballot that it was in. */
+  /** A node's last vote. `ballot` is the ballot of that vote. */
   readonly vote?: string;
   readonly ballot: number;
 }
 
-/** The second phase of Paxos alone: leaders name values without asking before. Who leads ballot 2 is called 2. */
+/** Paxos without phase 1: leaders propose without collecting promises. A leader's name is its ballot number. */
 const phaseTwoAlone: StudyProgram<Ballots> = {
   start: () => ({ ballot: 0 }),
   propose: (state, named, { me, cluster }) =>
@@ -204,30 +207,30 @@ interface Vote {
   readonly value?: string;
 }
 
-/** A proposer leads a ballot; a node promises and votes. */
+/** The state of a proposer or an acceptor. */
 interface Paxos {
-  /** The ballot that a proposer leads, or the highest that a node has heard of. */
+  /** A proposer's current ballot, or the highest ballot that an acceptor has seen. */
   readonly ballot: number;
-  /** The votes that the proposer was told of, by who promised. */
+  /** The votes reported to the proposer, by acceptor. */
   readonly promises: { readonly [node: string]: Vote };
   readonly named?: string;
   readonly vote: Vote;
 }
 
 /**
- * Paxos as the study needs it: proposers take the time for the number of a ballot, so that there is always a higher one. What
- * runs in a cluster is `@synod/roles`.
+ * A minimal Paxos for the study; the production implementation is `@synod/roles`. Proposers use the current time as the
+ * ballot number, so a higher ballot always exists.
  */
 const paxos: StudyProgram<Paxos> = {
   start: () => ({ ballot: 0, promises: {}, vote: { ballot: 0 } }),
   timeOut: ({ vote, ...state }, _, { time, me, cluster: { leaders = [] } }) =>
     leaders.includes(me) ? { ballot: time, promises: {}, vote } : { ...state, vote },
-  hear(state, news, from, { me, cluster }) {
+  hear(state, remote, from, { me, cluster }) {
     const { leaders = [], values, nodes } = cluster;
-    if (leaders.includes(from)) return heardFromProposer(state, news);
-    // The answer of a node: it has promised this ballot, or refuses it for a later one.
-    if (news.ballot !== state.ballot || state.named !== undefined) return state;
-    const promises = { ...state.promises, [from]: news.vote };
+    if (leaders.includes(from)) return onProposerMessage(state, remote);
+    // An acceptor's response: it has either promised this ballot or rejected it for a higher one.
+    if (remote.ballot !== state.ballot || state.named !== undefined) return state;
+    const promises = { ...state.promises, [from]: remote.vote };
     if (2 * Object.keys(promises).length <= nodes.length) return { ...state, promises };
     const [latest] = Object.values(promises).toSorted((a, b) => b.ballot - a.ballot);
     return { ...state, promises, named: latest?.value ?? (values[leaders.indexOf(me)] as string) };
@@ -243,7 +246,7 @@ const paxos: StudyProgram<Paxos> = {
   },
 };
 
-function heardFromProposer(state: Paxos, { ballot, named }: Paxos): Paxos {
+function onProposerMessage(state: Paxos, { ballot, named }: Paxos): Paxos {
   if (named === undefined) return ballot > state.ballot ? { ...state, ballot } : state;
   if (ballot < state.ballot || state.vote.ballot === ballot) return state;
   return { ...state, ballot, vote: { ballot, value: named } };
@@ -257,9 +260,9 @@ export const studyPrograms: { readonly [model: string]: StudyProgram<unknown> } 
   FixedRule: fixedRule(1),
   FixedRuleOfAll: fixedRule(2),
   Failover: failover,
-  ViewServer: viewServer({ asked: true, guess: true }),
-  ViewServerSure: viewServer({ asked: false, guess: false }),
-  ViewServerDoubled: viewServer({ asked: false, guess: true }),
+  ViewServer: viewServer({ confirmsReads: true, maySuspectSlow: true }),
+  ViewServerSure: viewServer({ confirmsReads: false, maySuspectSlow: false }),
+  ViewServerDoubled: viewServer({ confirmsReads: false, maySuspectSlow: true }),
   Majority: majorityVote,
   MajorityOfFour: majorityVote,
   MajorityThreeValues: majorityVote,

@@ -10,14 +10,14 @@ const systemOf = (name: string): StudySystem => ({
   faults: 1,
 });
 
-it('finds that a crash before the last vote stops everybody, and nothing shorter', () => {
+it('finds the minimal run in which a crash before the last vote blocks all progress', () => {
   const found = findStudyFailure(systemOf('Majority'), 'no answer', 100);
   const types = found?.moves.map(({ type }) => type).toSorted();
   expect(types).toEqual(['Crash', 'Propose', 'Propose']);
   expect(findStudyFailure(systemOf('Majority'), 'two answers', 100)).toBeUndefined();
 });
 
-it('repeats a run, and leaves out what is impossible', () => {
+it('replayStudy skips disabled moves', () => {
   const moves: readonly StudyMove[] = [
     { type: 'Propose', to: 'n1', of: 'red' },
     { type: 'Propose', to: 'n1', of: 'blue' },
@@ -29,10 +29,10 @@ it('repeats a run, and leaves out what is impossible', () => {
   const run = replayStudy(systemOf('Failover'), ['red', 'blue'], moves);
   expect(hasFailed(systemOf('Failover'), run, 'two answers')).toBe(true);
   expect(hasFailed(systemOf('Failover'), run, 'not proposed')).toBe(false);
-  expect(run.moves).toEqual(moves.filter((_, at) => at !== 1));
+  expect(run.moves).toEqual(moves.filter((_, i) => i !== 1));
 });
 
-it('gives the same run for the same seed', () => {
+it('simulateStudy is deterministic for a seed', () => {
   const system = systemOf('Revote');
   expect(simulateStudy(system, 7)).toEqual(simulateStudy(system, 7));
   expect(simulateStudy(system, 8)).not.toEqual(simulateStudy(system, 7));

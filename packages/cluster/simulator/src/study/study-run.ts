@@ -1,36 +1,36 @@
-import { randomFrom } from '../simulation/seeded-random.js';
+import { seededRandom } from '../simulation/seeded-random.js';
 import { reduce } from '../simulation/shrink-schedule.js';
 import {
   answersIn,
-  moved,
   movesFrom,
   openStudy,
   type StudyMove,
   type StudySystem,
   type StudyWorld,
+  successor,
 } from './study-world.js';
 
-/** The ways in which an algorithm of the study can fail. */
+/** The properties that an algorithm of the study can violate. */
 export type StudyFailure =
-  /** Two clients got different answers. */
+  /** Agreement: two clients received different values. */
   | 'two answers'
-  /** A client got a value that nobody had proposed. */
+  /** Validity: a client received a value that was never proposed. */
   | 'not proposed'
-  /** Nobody has an answer, and nobody can ever get one unless a crashed node comes back. */
+  /** Progress: no client has a result, and none can get one unless a crashed node recovers. */
   | 'no answer';
 
 /** A run of an algorithm. */
 export interface StudyRun {
   readonly proposed: readonly string[];
   readonly moves: readonly StudyMove[];
-  /** The state in which it ends. */
+  /** The final state. */
   readonly world: StudyWorld;
 }
 
-/** More states than this are not looked through for an answer. */
-const mostStates = 20_000;
+/** The limit on the search for a reachable answer. */
+const maxSearchStates = 20_000;
 
-/** Repeats moves. Those that are impossible are left out. */
+/** Replays moves. Skips those that are not enabled. */
 export function replayStudy(
   system: StudySystem,
   proposed: readonly string[],
@@ -39,7 +39,7 @@ export function replayStudy(
   let world = openStudy(system, proposed);
   const taken: StudyMove[] = [];
   for (const move of moves) {
-    const next = moved(system, world, move);
+    const next = successor(system, world, move);
     if (next === undefined) continue;
     world = next;
     taken.push(move);
@@ -47,7 +47,7 @@ export function replayStudy(
   return { proposed, moves: taken, world };
 }
 
-/** Whether a run has failed in a way. */
+/** Whether a run shows the given failure. */
 export function hasFailed(system: StudySystem, { world }: StudyRun, failure: StudyFailure): boolean {
   const { answers, proposed } = world;
   if (failure === 'two answers') return answers.length > 1;
@@ -55,50 +55,53 @@ export function hasFailed(system: StudySystem, { world }: StudyRun, failure: Stu
   return answers.length === 0 && !canAnswer(system, world);
 }
 
-/** Whether somebody can still get an answer without any further crash. */
+/** Whether a state with an answer is reachable without further crashes. */
 function canAnswer(system: StudySystem, world: StudyWorld): boolean {
   const seen = new Set<string>();
-  const left = [world];
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+  const stack = [world];
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (answersIn(system, next).length > 0) return true;
-    const text = JSON.stringify([...next.states]);
-    if (seen.has(text)) continue;
-    seen.add(text);
-    // There are too many states to say that none of them has an answer.
-    if (seen.size > mostStates) return true;
+    const stateKey = JSON.stringify([...next.states]);
+    if (seen.has(stateKey)) continue;
+    seen.add(stateKey);
+    // The search is inconclusive, so do not report a failure.
+    if (seen.size > maxSearchStates) return true;
     for (const move of movesFrom(system, next)) {
-      if (move.type !== 'Crash') left.push(moved(system, next, move) as StudyWorld);
+      if (move.type !== 'Crash') stack.push(successor(system, next, move) as StudyWorld);
     }
   }
   return false;
 }
 
-/** One run: what clients propose, and what happens, come from the seed. It ends when nothing more can happen, or with a failure. */
-export function simulateStudy(system: StudySystem, seed: number, most: number = 40): StudyRun {
-  const random = randomFrom(seed);
+/**
+ * Runs one deterministic simulation, with proposals and moves drawn from the seed. It ends when no move is enabled,
+ * agreement is violated, or `maxMoves` is reached.
+ */
+export function simulateStudy(system: StudySystem, seed: number, maxMoves: number = 40): StudyRun {
+  const random = seededRandom(seed);
   const { values } = system.cluster;
   const drawn = values.filter(() => random.below(4) > 0);
   const proposed = drawn.length === 0 ? values.slice(0, 1) : drawn;
   let world = openStudy(system, proposed);
   const moves: StudyMove[] = [];
-  while (moves.length < most && world.answers.length < 2) {
-    const possible = movesFrom(system, world);
-    const move = possible[random.below(Math.max(1, possible.length))];
+  while (moves.length < maxMoves && world.answers.length < 2) {
+    const enabled = movesFrom(system, world);
+    const move = enabled[random.below(Math.max(1, enabled.length))];
     if (move === undefined) break;
-    world = moved(system, world, move) as StudyWorld;
+    world = successor(system, world, move) as StudyWorld;
     moves.push(move);
   }
   return { proposed, moves, world };
 }
 
-/** A failure that seeds have shown, and the shortest run that has it. */
+/** A shrunk failing run, and the seed that found it. */
 export interface StudyFinding extends StudyRun {
   readonly seed: number;
 }
 
 /**
- * Runs an algorithm with one seed after another until it fails in the given way, and leaves out the moves that do not matter.
- * The shortest of a few findings is taken, because leaving out moves one by one may end at a run that is not the shortest.
+ * Tries successive seeds to find the given failure, and shrinks the failing runs. Returns the shortest of up to eight,
+ * because shrinking finds only a local minimum.
  */
 export function findStudyFailure(
   system: StudySystem,
@@ -111,16 +114,16 @@ export function findStudyFailure(
     const run = simulateStudy(system, seed);
     if (!hasFailed(system, run, failure)) continue;
     count++;
-    const shorter = shrunk(system, run, failure);
+    const shorter = shrinkRun(system, run, failure);
     if (found === undefined || shorter.moves.length < found.moves.length) found = { ...shorter, seed };
   }
   return found;
 }
 
-function shrunk(system: StudySystem, { proposed, moves }: StudyRun, failure: StudyFailure): StudyRun {
-  const left = reduce(moves, (fewer) => {
-    const run = replayStudy(system, proposed, fewer);
+function shrinkRun(system: StudySystem, { proposed, moves }: StudyRun, failure: StudyFailure): StudyRun {
+  const minimal = reduce(moves, (candidate) => {
+    const run = replayStudy(system, proposed, candidate);
     return hasFailed(system, run, failure) ? run.moves : undefined;
   });
-  return replayStudy(system, proposed, left);
+  return replayStudy(system, proposed, minimal);
 }

@@ -1,39 +1,39 @@
-/** The machines of an algorithm, and the values that clients may propose, both in a fixed order. */
+/** The nodes of an algorithm and the values that clients may propose, each in a fixed order. */
 export interface StudyCluster {
   readonly nodes: readonly string[];
   readonly values: readonly string[];
-  /** Those who only lead, where the algorithm has such: they do not crash. */
+  /** Dedicated leaders, if the algorithm has any. They never crash. */
   readonly leaders?: readonly string[];
 }
 
-/** The things that a step of a node may look at besides the node's own state. */
+/** What a node can read during a step, apart from its own state. */
 export interface StepContext<S> {
   readonly me: string;
   readonly cluster: StudyCluster;
-  /** The state of another node if that is up; undefined if it has crashed. */
+  /** The state of another node, or undefined if that node has crashed. */
   readonly up: (node: string) => S | undefined;
-  /** Grows with each move. */
+  /** A logical clock that increases with each move. */
   readonly time: number;
 }
 
 /**
- * An algorithm of the study as a program: one function for each thing that can happen to a node. Each returns the next state, or
- * the same one if the node ignores it. What a node has said it does not take back, so its news is its state: a late message is
- * news that has not been heard yet.
+ * An executable version of one of the study's algorithms, with one handler per event. A handler returns the next state,
+ * or the same state to ignore the event. Nodes never retract information, so a message is modelled as the sender's
+ * current state, and a delayed message as a state that has not been received yet.
  */
 export interface StudyProgram<S> {
   start(me: string, cluster: StudyCluster): S;
   /** A client's proposal arrives. */
-  propose?(state: S, value: string, around: StepContext<S>): S;
-  /** News of another node arrives. */
-  hear?(state: S, news: S, from: string, around: StepContext<S>): S;
-  /** Nothing has happened for a long time. What it is about is a node or a value, or nothing. */
-  timeOut?(state: S, about: string | undefined, around: StepContext<S>): S;
-  /** The answers that a client can get who asks the nodes that are up. */
+  propose?(state: S, value: string, context: StepContext<S>): S;
+  /** The node receives another node's state. */
+  hear?(state: S, remote: S, from: string, context: StepContext<S>): S;
+  /** A timeout fires. `subject` is a node, a value, or undefined. */
+  timeOut?(state: S, subject: string | undefined, context: StepContext<S>): S;
+  /** The results that a client can get by querying the running nodes. */
   query(up: ReadonlyMap<string, S>, cluster: StudyCluster): readonly (string | undefined)[];
 }
 
-/** The value with more than half of all nodes behind it. */
+/** The value that more than half of all nodes voted for. */
 export function majority(
   votes: readonly (string | undefined)[],
   { nodes }: StudyCluster,
@@ -43,39 +43,42 @@ export function majority(
   );
 }
 
-/** A fixed rule that all nodes know: the first of these values. */
-export function first({ values }: StudyCluster, among: readonly (string | undefined)[]): string | undefined {
-  return values.find((value) => among.includes(value));
+/** A deterministic choice that all nodes share: the first candidate in the cluster's order of values. */
+export function firstValue(
+  { values }: StudyCluster,
+  candidates: readonly (string | undefined)[],
+): string | undefined {
+  return values.find((value) => candidates.includes(value));
 }
 
-/** The things that happen in a run of the study, named as the steps of its specifications. */
+/** An event in a run of the study, named after the action in its specification. */
 export interface StudyMove {
   readonly type: 'Propose' | 'Hear' | 'TimeOut' | 'Query' | 'Crash';
-  /** The node that it happens to; of a query, the answer. */
+  /** The affected node. For a query, the result. */
   readonly to: string;
-  /** The value that is proposed, the node that is heard, or what the time-out is about. */
+  /** The proposed value, the sending node, or the subject of the timeout. */
   readonly of?: string | undefined;
 }
 
-/** The joint state of a run. */
+/** The global state of a run. */
 export interface StudyWorld<S = unknown> {
   readonly states: ReadonlyMap<string, S>;
   readonly crashed: readonly string[];
   readonly proposed: readonly string[];
-  /** The values that clients were told. */
+  /** The values that clients have received. */
   readonly answers: readonly string[];
   readonly time: number;
 }
 
-/** A program, with the machines that it runs on. */
+/** An algorithm and the cluster that it runs on. */
 export interface StudySystem<S = unknown> {
   readonly program: StudyProgram<S>;
   readonly cluster: StudyCluster;
-  /** How many nodes may crash. */
+  /** The maximum number of crashes. */
   readonly faults: number;
 }
 
-/** The beginning: clients have made up their minds, and no node has heard of it. */
+/** The initial state: the clients have selected their proposals, and no node has received any. */
 export function openStudy<S>(
   { program, cluster }: StudySystem<S>,
   proposed: readonly string[],
@@ -85,15 +88,15 @@ export function openStudy<S>(
   return { states, crashed: [], proposed, answers: [], time: 0 };
 }
 
-/** The answers that a client can get now, each once. */
+/** The distinct results that a client can get in this state. */
 export function answersIn<S>({ program, cluster }: StudySystem<S>, world: StudyWorld<S>): readonly string[] {
   const up = new Map(cluster.nodes.filter(isUp(world)).map((node) => [node, world.states.get(node) as S]));
   const found = program.query(up, cluster).filter((value): value is string => value !== undefined);
   return [...new Set(found)];
 }
 
-/** The world after a move; undefined if the move is impossible, or changes nothing. */
-export function moved<S>(
+/** The state after a move, or undefined if the move is not enabled or changes nothing. */
+export function successor<S>(
   system: StudySystem<S>,
   world: StudyWorld<S>,
   { type, to, of }: StudyMove,
@@ -121,17 +124,17 @@ function stateAfter<S>(
   state: S,
   { type, to, of }: StudyMove,
 ): S {
-  const around = {
+  const context = {
     me: to,
     cluster,
     time: world.time + 1,
     up: (node: string) => (isUp(world)(node) ? world.states.get(node) : undefined),
   };
   if (type === 'Propose' && of !== undefined && world.proposed.includes(of))
-    return program.propose?.(state, of, around) ?? state;
+    return program.propose?.(state, of, context) ?? state;
   if (type === 'Hear' && of !== undefined && of !== to && world.states.has(of))
-    return program.hear?.(state, world.states.get(of) as S, of, around) ?? state;
-  if (type === 'TimeOut') return program.timeOut?.(state, of, around) ?? state;
+    return program.hear?.(state, world.states.get(of) as S, of, context) ?? state;
+  if (type === 'TimeOut') return program.timeOut?.(state, of, context) ?? state;
   return state;
 }
 
@@ -139,7 +142,7 @@ function isUp({ crashed }: Pick<StudyWorld, 'crashed'>): (node: string) => boole
   return (node) => !crashed.includes(node);
 }
 
-/** The moves that change something. */
+/** The enabled moves that change the state. */
 export function movesFrom<S>(system: StudySystem<S>, world: StudyWorld<S>): readonly StudyMove[] {
   const { nodes, values, leaders = [] } = system.cluster;
   const all = [...nodes, ...leaders];
@@ -147,24 +150,24 @@ export function movesFrom<S>(system: StudySystem<S>, world: StudyWorld<S>): read
     ...all.flatMap((to): readonly StudyMove[] => [
       ...world.proposed.map((of) => ({ type: 'Propose' as const, to, of })),
       ...all.map((of) => ({ type: 'Hear' as const, to, of })),
-      // A time-out is about nothing, a node, or a value; a program that does not care what it is about has it once.
-      ...timeOuts(system, world, to),
+      // If the program ignores the timeout's subject, list the timeout only once.
+      ...timeoutMoves(system, world, to),
       { type: 'Crash', to },
     ]),
     ...values.map((to) => ({ type: 'Query' as const, to })),
   ];
-  return moves.filter((move) => moved(system, world, move) !== undefined);
+  return moves.filter((move) => successor(system, world, move) !== undefined);
 }
 
-function timeOuts<S>(system: StudySystem<S>, world: StudyWorld<S>, to: string): readonly StudyMove[] {
-  const alone: StudyMove = { type: 'TimeOut', to };
-  if (moved(system, world, alone) !== undefined) return [alone];
+function timeoutMoves<S>(system: StudySystem<S>, world: StudyWorld<S>, to: string): readonly StudyMove[] {
+  const withoutSubject: StudyMove = { type: 'TimeOut', to };
+  if (successor(system, world, withoutSubject) !== undefined) return [withoutSubject];
   return [...system.cluster.nodes, ...world.proposed].map((of) => ({ type: 'TimeOut', to, of }));
 }
 
 /**
- * The moves that a step of a specification stands for. Paxos has names of its own: with its first phase, a node hears a proposer,
- * and the proposer hears the node's answer.
+ * The moves that correspond to a specification's action. Paxos has its own action names; its Phase1b is two moves, the
+ * request and the response.
  */
 export function studyMovesOf(action: string, [to = '', of]: readonly string[]): readonly StudyMove[] {
   switch (action) {

@@ -7,31 +7,33 @@ import { describe, expect, it } from 'vitest';
 import { studyPrograms } from './study-programs.js';
 import { findStudyFailure, type StudyFailure } from './study-run.js';
 import {
-  moved,
   movesFrom,
   openStudy,
   type StudyMove,
   type StudySystem,
   type StudyWorld,
   studyMovesOf,
+  successor,
 } from './study-world.js';
 
-const folder = resolve(import.meta.dirname, '../../../../../specs/study');
+const dir = resolve(import.meta.dirname, '../../../../../specs/study');
 
 interface Entry {
   readonly model: string;
-  readonly fails: { readonly [question: string]: number | 'endless' };
+  readonly fails: { readonly [property: string]: number | 'endless' };
 }
 
-const { algorithms } = JSON.parse(readFileSync(`${folder}/study.json`, 'utf8')) as {
+const { algorithms } = JSON.parse(readFileSync(`${dir}/study.json`, 'utf8')) as {
   readonly algorithms: readonly Entry[];
 };
 
 const keysOf = (value: TlaValue | undefined): readonly string[] =>
   value instanceof TlaSet ? value.keys : [];
 
-async function opened(model: string): Promise<{ readonly graph: StateGraph; readonly system: StudySystem }> {
-  const { engine, spec } = await openEngine({ spec: `${folder}/${model}.tla` });
+async function openModel(
+  model: string,
+): Promise<{ readonly graph: StateGraph; readonly system: StudySystem }> {
+  const { engine, spec } = await openEngine({ spec: `${dir}/${model}.tla` });
   const { constants = {}, text } = spec;
   const inOrder = (name: string): readonly string[] => {
     const all = constants[name] as TlaSet;
@@ -40,7 +42,7 @@ async function opened(model: string): Promise<{ readonly graph: StateGraph; read
     for (let left = all; left.size > 0; ) {
       const next = first(left);
       sorted.push(key(next));
-      left = set([...left].filter((one) => one !== next));
+      left = set([...left].filter((item) => item !== next));
     }
     return sorted;
   };
@@ -51,7 +53,7 @@ async function opened(model: string): Promise<{ readonly graph: StateGraph; read
 
 const textOf = ({ type, to, of }: StudyMove): string => `${type} ${to} ${of ?? ''}`;
 
-/** The steps that change something, as moves, with the states that they lead to. */
+/** The non-stuttering transitions from a state, as a map from move to target state. */
 function stepsOf(graph: StateGraph, state: number): ReadonlyMap<string, number> {
   const found = new Map<string, number>();
   for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
@@ -63,8 +65,12 @@ function stepsOf(graph: StateGraph, state: number): ReadonlyMap<string, number> 
   return found;
 }
 
-/** Walks both side by side, from each initial state. @returns the first state in which the program has other steps */
-function difference(graph: StateGraph, system: StudySystem): unknown {
+/**
+ * Explores the specification and the program in lockstep, from each initial state.
+ *
+ * @returns the first state in which their enabled moves differ
+ */
+function firstDifference(graph: StateGraph, system: StudySystem): unknown {
   const seen = new Map<number, StudyWorld>();
   for (const initial of graph.initial) {
     const proposed = keysOf(stateValues(graph, initial)['proposed']);
@@ -73,18 +79,18 @@ function difference(graph: StateGraph, system: StudySystem): unknown {
   for (const [state, world] of seen) {
     const expected = stepsOf(graph, state);
     const moves = movesFrom(system, world);
-    const [has, should] = [moves.map(textOf).toSorted(), [...expected.keys()].toSorted()];
-    if (has.join() !== should.join())
-      return { state: stateValues(graph, state), program: has, specification: should };
+    const [actual, specified] = [moves.map(textOf).toSorted(), [...expected.keys()].toSorted()];
+    if (actual.join() !== specified.join())
+      return { state: stateValues(graph, state), program: actual, specification: specified };
     for (const move of moves) {
       const to = expected.get(textOf(move)) as number;
-      if (!seen.has(to)) seen.set(to, moved(system, world, move) as StudyWorld);
+      if (!seen.has(to)) seen.set(to, successor(system, world, move) as StudyWorld);
     }
   }
   return undefined;
 }
 
-/** These have many states, or no program; the programs are those of others. */
+/** These models are too large or have no program. Their programs are shared with models that are tested. */
 const left = new Set([
   'MajorityThreeValues',
   'MajorityOfFour',
@@ -94,23 +100,23 @@ const left = new Set([
 ]);
 
 describe.each(algorithms.filter(({ model }) => !left.has(model)))('$model', ({ model, fails }) => {
-  it('does in the program what it does in the specification, and fails by chance as search has found', async () => {
-    const { graph, system } = await opened(model);
-    expect(difference(graph, system)).toBeUndefined();
-    const failures: { readonly [question: string]: StudyFailure } = {
+  it('the program matches the specification, and random simulation finds the same shortest failures as model checking', async () => {
+    const { graph, system } = await openModel(model);
+    expect(firstDifference(graph, system)).toBeUndefined();
+    const failures: { readonly [property: string]: StudyFailure } = {
       Agreement: 'two answers',
       Validity: 'not proposed',
       AlwaysPossible: 'no answer',
     };
-    for (const [question, failure] of Object.entries(failures)) {
-      const found = findStudyFailure(system, failure, fails[question] === undefined ? 60 : 300);
-      expect([question, found?.moves.length]).toEqual([question, fails[question]]);
+    for (const [property, failure] of Object.entries(failures)) {
+      const found = findStudyFailure(system, failure, fails[property] === undefined ? 60 : 300);
+      expect([property, found?.moves.length]).toEqual([property, fails[property]]);
     }
   });
 });
 
-it('has a program for each algorithm that fails', () => {
+it('every failing algorithm has a program, and every program has a model', () => {
   const failing = algorithms.filter(({ fails }) => Object.keys(fails).length > 0).map(({ model }) => model);
   expect(failing.filter((model) => studyPrograms[model] === undefined)).toEqual([]);
-  expect(Object.keys(studyPrograms).filter((model) => !existsSync(`${folder}/${model}.tla`))).toEqual([]);
+  expect(Object.keys(studyPrograms).filter((model) => !existsSync(`${dir}/${model}.tla`))).toEqual([]);
 });

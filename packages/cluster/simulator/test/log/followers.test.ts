@@ -1,80 +1,83 @@
 import { expect, it } from 'vitest';
-import { expectLog, nodes, stage } from './stage.js';
+import { createScenario, expectLog, nodes } from './stage.js';
 
-// Things that have broken real systems: those that are about nodes that are behind.
+// Scenarios with lagging followers that have broken real systems.
 
-it('a snapshot sent while the leader changes', () => {
-  const on = stage({ limits: { kept: 0 } });
-  on.run(20);
-  const old = on.leader();
-  const [next = '', late = ''] = nodes.filter((node) => node !== old);
-  for (const node of [old, next]) on.cut.add(`${node}>${late}`);
+it('a stale snapshot that arrives after a leader change is ignored', () => {
+  const scenario = createScenario({ limits: { kept: 0 } });
+  scenario.run(20);
+  const old = scenario.leader();
+  const [next = '', lagging = ''] = nodes.filter((node) => node !== old);
+  for (const node of [old, next]) scenario.blocked.add(`${node}>${lagging}`);
   const commands: string[] = [];
   const propose = (node: string, count: number): void => {
-    for (let left = count; left > 0; left -= 1) {
+    for (let remaining = count; remaining > 0; remaining -= 1) {
       commands.push(`c${commands.length}`);
-      on.propose(node, commands.at(-1) ?? '');
-      on.run(1);
+      scenario.propose(node, commands.at(-1) ?? '');
+      scenario.run(1);
     }
   };
   propose(old, 10);
-  on.world.apply({ move: 'snapshot', node: old });
-  on.held.add('state');
-  on.run(1);
-  on.cut.clear();
-  on.run(3);
+  scenario.world.apply({ move: 'snapshot', node: old });
+  scenario.held.add('state');
+  scenario.run(1);
+  scenario.blocked.clear();
+  scenario.run(3);
   const sent = (): readonly (number | undefined)[] =>
-    on.world.network.flights.flatMap(({ message }) => (message.type === 'state' ? [message.slot] : []));
+    scenario.world.network.flights.flatMap(({ message }) => (message.type === 'state' ? [message.slot] : []));
   expect(sent()).toContain(10);
-  // The leader is gone; the next one has everything, and gives the late node batch after batch.
-  on.world.apply({ move: 'crash', node: old });
-  on.run(60);
-  expect(on.leader()).not.toBe(old);
+  // The leader crashes. Its successor has the whole log, and catches the lagging node up batch by batch.
+  scenario.world.apply({ move: 'crash', node: old });
+  scenario.run(60);
+  expect(scenario.leader()).not.toBe(old);
   propose(next, 5);
-  on.run(1);
-  expect(on.world.node(late).program.index).toBe(15);
-  on.world.apply({ move: 'snapshot', node: late });
-  on.run(1);
-  // Now the old snapshot comes.
-  on.held.clear();
-  on.run(3);
-  expect(on.world.node(late).program.index).toBe(15);
-  on.world.apply({ move: 'crash', node: late });
-  on.world.apply({ move: 'restart', node: late });
-  on.world.apply({ move: 'restart', node: old });
-  on.run(20);
-  propose(late, 1);
-  on.run(5);
-  expectLog(on, nodes, commands);
+  scenario.run(1);
+  expect(scenario.world.node(lagging).program.index).toBe(15);
+  scenario.world.apply({ move: 'snapshot', node: lagging });
+  scenario.run(1);
+  // Now the stale snapshot arrives.
+  scenario.held.clear();
+  scenario.run(3);
+  expect(scenario.world.node(lagging).program.index).toBe(15);
+  scenario.world.apply({ move: 'crash', node: lagging });
+  scenario.world.apply({ move: 'restart', node: lagging });
+  scenario.world.apply({ move: 'restart', node: old });
+  scenario.run(20);
+  propose(lagging, 1);
+  scenario.run(5);
+  expectLog(scenario, nodes, commands);
 });
 
-it('a follower slower than everybody else, without end', () => {
-  const on = stage({ limits: { kept: 5 } });
-  on.run(20);
-  const lead = on.leader();
-  const [other = '', slow = ''] = nodes.filter((node) => node !== lead);
-  const commands = Array.from({ length: 120 }, (_, at) => `c${at}`);
-  let most = 0;
-  for (const [at, command] of commands.entries()) {
-    // Of fifteen ticks it stands still for fourteen, and what the others send it meanwhile is lost.
-    const isStill = at % 15 !== 14;
-    for (const node of [lead, other]) on.cut[isStill ? 'add' : 'delete'](`${node}>${slow}`);
-    on.paused[isStill ? 'add' : 'delete'](slow);
-    on.propose(other, command);
-    on.run(1);
-    // Nobody waits for it,
-    expect([command, on.answer(command)]).toEqual([command, 'executed']);
-    if (at % 10 === 9) for (const node of nodes) on.world.apply({ move: 'snapshot', node });
-    // nobody keeps the log for it,
-    most = Math.max(most, ...[lead, other].map((node) => on.world.node(node).replica.checkpoint().length));
+it('a permanently slow follower neither delays commands nor prevents compaction', () => {
+  const scenario = createScenario({ limits: { kept: 5 } });
+  scenario.run(20);
+  const leader = scenario.leader();
+  const [other = '', slow = ''] = nodes.filter((node) => node !== leader);
+  const commands = Array.from({ length: 120 }, (_, i) => `c${i}`);
+  let maxRecords = 0;
+  for (const [i, command] of commands.entries()) {
+    // The follower is paused for 14 of every 15 ticks, and messages to it are dropped meanwhile.
+    const isPaused = i % 15 !== 14;
+    for (const node of [leader, other]) scenario.blocked[isPaused ? 'add' : 'delete'](`${node}>${slow}`);
+    scenario.paused[isPaused ? 'add' : 'delete'](slow);
+    scenario.propose(other, command);
+    scenario.run(1);
+    // Commands do not wait for it.
+    expect([command, scenario.outcome(command)]).toEqual([command, 'executed']);
+    if (i % 10 === 9) for (const node of nodes) scenario.world.apply({ move: 'snapshot', node });
+    // The other nodes do not retain the log for it.
+    maxRecords = Math.max(
+      maxRecords,
+      ...[leader, other].map((node) => scenario.world.node(node).replica.checkpoint().length),
+    );
   }
-  expect(most).toBeLessThan(40);
-  // and it comes after, by snapshots.
-  const installed = on.world.journal.events.filter(({ action }) => action === 'Install');
+  expect(maxRecords).toBeLessThan(40);
+  // It catches up through snapshots.
+  const installed = scenario.world.journal.events.filter(({ action }) => action === 'Install');
   expect(installed.map(({ process }) => process)).toEqual(installed.map(() => slow));
   expect(installed.length).toBeGreaterThan(3);
-  on.paused.clear();
-  on.cut.clear();
-  on.run(20);
-  expectLog(on, nodes, commands);
+  scenario.paused.clear();
+  scenario.blocked.clear();
+  scenario.run(20);
+  expectLog(scenario, nodes, commands);
 });

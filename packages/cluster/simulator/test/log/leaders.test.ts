@@ -1,95 +1,99 @@
 import { expect, it } from 'vitest';
-import { expectLog, nodes, type Stage, stage } from './stage.js';
+import { createScenario, expectLog, nodes, type Scenario } from './stage.js';
 
-// Things that have broken real systems: those that are about leaders and clocks.
+// Scenarios with leaders and clocks that have broken real systems.
 
-/** A cluster with a leader that has executed a command; and the other two nodes. */
-function led(on: Stage = stage()): { on: Stage; old: string; others: readonly [string, string] } {
-  on.run(20);
-  const old = on.leader();
+/** A cluster whose leader has executed one command. Also returns the leader and the two followers. */
+function withLeader(scenario: Scenario = createScenario()): {
+  scenario: Scenario;
+  old: string;
+  others: readonly [string, string];
+} {
+  scenario.run(20);
+  const old = scenario.leader();
   const [one = '', other = ''] = nodes.filter((node) => node !== old);
-  on.propose(old, 'first');
-  on.run(2);
-  expectLog(on, nodes, ['first']);
-  return { on, old, others: [one, other] };
+  scenario.propose(old, 'first');
+  scenario.run(2);
+  expectLog(scenario, nodes, ['first']);
+  return { scenario, old, others: [one, other] };
 }
 
-it('a paused process comes back and acts on what it knew', () => {
-  const { on, old, others } = led();
-  on.paused.add(old);
-  on.run(40);
-  const next = on.leader();
+it('a deposed leader that resumes after a pause serves neither reads nor writes', () => {
+  const { scenario, old, others } = withLeader();
+  scenario.paused.add(old);
+  scenario.run(40);
+  const next = scenario.leader();
   expect(others).toContain(next);
-  on.propose(next, 'second');
-  on.run(2);
-  const ballots = on.ballots();
-  // It still takes itself for the leader, and a client wants to read what is current.
-  expect(on.world.node(old).replica.status.role).toBe('leading');
-  on.paused.delete(old);
-  on.world.apply({ move: 'read', node: old });
-  on.propose(old, 'third');
-  expect([on.answer(), on.answer('third')]).toEqual([undefined, undefined]);
-  on.run(10);
-  expect(on.answer()).toBe('not-executed');
-  expect([on.leader(), on.ballots()]).toEqual([next, ballots]);
-  on.propose(old, 'fourth');
-  on.run(3);
-  expectLog(on, nodes, ['first', 'second', 'fourth']);
+  scenario.propose(next, 'second');
+  scenario.run(2);
+  const ballots = scenario.ballots();
+  // It still considers itself the leader, and a client submits a linearizable read.
+  expect(scenario.world.node(old).replica.status.role).toBe('leading');
+  scenario.paused.delete(old);
+  scenario.world.apply({ move: 'read', node: old });
+  scenario.propose(old, 'third');
+  expect([scenario.outcome(), scenario.outcome('third')]).toEqual([undefined, undefined]);
+  scenario.run(10);
+  expect(scenario.outcome()).toBe('not-executed');
+  expect([scenario.leader(), scenario.ballots()]).toEqual([next, ballots]);
+  scenario.propose(old, 'fourth');
+  scenario.run(3);
+  expectLog(scenario, nodes, ['first', 'second', 'fourth']);
 });
 
-it('a node that was cut off comes back and unseats a working leader', () => {
-  const { on, old, others } = led();
+it('a node that returns from a partition does not depose a healthy leader', () => {
+  const { scenario, old, others } = withLeader();
   const [lost, other] = others;
-  const ballots = on.ballots();
-  for (const node of [old, other]) on.cut.add(`${lost}>${node}`).add(`${node}>${lost}`);
-  on.run(100);
-  // At first it hears only the follower, and the leader hears it.
-  on.cut.clear();
-  on.cut.add(`${old}>${lost}`);
-  on.run(40);
-  on.cut.clear();
-  on.run(40);
-  expect([on.leader(), on.ballots()]).toEqual([old, ballots]);
-  on.propose(lost, 'second');
-  on.run(3);
-  expectLog(on, nodes, ['first', 'second']);
+  const ballots = scenario.ballots();
+  for (const node of [old, other]) scenario.blocked.add(`${lost}>${node}`).add(`${node}>${lost}`);
+  scenario.run(100);
+  // At first the partition heals except for the link from the leader to this node.
+  scenario.blocked.clear();
+  scenario.blocked.add(`${old}>${lost}`);
+  scenario.run(40);
+  scenario.blocked.clear();
+  scenario.run(40);
+  expect([scenario.leader(), scenario.ballots()]).toEqual([old, ballots]);
+  scenario.propose(lost, 'second');
+  scenario.run(3);
+  expectLog(scenario, nodes, ['first', 'second']);
 });
 
-it('links cut so that two nodes unseat each other for ever', () => {
-  const { on, old, others } = led();
+it('a partial partition does not make two nodes depose each other repeatedly', () => {
+  const { scenario, old, others } = withLeader();
   const [far, between] = others;
-  const ballots = on.ballots();
-  // Each of them hears the third node, and only that one.
-  on.cut.add(`${old}>${far}`).add(`${far}>${old}`);
-  const commands = Array.from({ length: 20 }, (_, at) => `c${at}`);
+  const ballots = scenario.ballots();
+  // Both nodes can reach only the third one.
+  scenario.blocked.add(`${old}>${far}`).add(`${far}>${old}`);
+  const commands = Array.from({ length: 20 }, (_, i) => `c${i}`);
   for (const command of commands) {
-    on.propose(between, command);
-    on.run(15);
-    expect(on.answer(command)).toBe('executed');
+    scenario.propose(between, command);
+    scenario.run(15);
+    expect(scenario.outcome(command)).toBe('executed');
   }
-  expect(on.ballots()).toBe(ballots);
-  expectLog(on, [old, between], ['first', ...commands]);
+  expect(scenario.ballots()).toBe(ballots);
+  expectLog(scenario, [old, between], ['first', ...commands]);
 });
 
-it('clocks that jump', () => {
-  const { on, old, others } = led();
+it('clock jumps neither depose the leader nor allow a stale read', () => {
+  const { scenario, old, others } = withLeader();
   const [fast, other] = others;
-  const ballots = on.ballots();
-  on.jump(fast, 1000);
-  on.run(20);
-  expect([on.leader(), on.ballots()]).toEqual([old, ballots]);
-  // Now the leader's clock stands still, nobody hears it, and for the others much time goes by.
-  for (const node of others) on.cut.add(`${old}>${node}`).add(`${node}>${old}`);
-  on.paused.add(old);
-  on.run(60);
-  expect(others).toContain(on.leader());
-  on.propose(other, 'second');
-  on.run(3);
-  on.paused.delete(old);
-  on.world.apply({ move: 'read', node: old });
-  expect(on.answer()).toBeUndefined();
-  on.run(60);
-  on.cut.clear();
-  on.run(20);
-  expectLog(on, nodes, ['first', 'second']);
+  const ballots = scenario.ballots();
+  scenario.jump(fast, 1000);
+  scenario.run(20);
+  expect([scenario.leader(), scenario.ballots()]).toEqual([old, ballots]);
+  // Now the leader is partitioned and its clock stops, while time passes for the others.
+  for (const node of others) scenario.blocked.add(`${old}>${node}`).add(`${node}>${old}`);
+  scenario.paused.add(old);
+  scenario.run(60);
+  expect(others).toContain(scenario.leader());
+  scenario.propose(other, 'second');
+  scenario.run(3);
+  scenario.paused.delete(old);
+  scenario.world.apply({ move: 'read', node: old });
+  expect(scenario.outcome()).toBeUndefined();
+  scenario.run(60);
+  scenario.blocked.clear();
+  scenario.run(20);
+  expectLog(scenario, nodes, ['first', 'second']);
 });

@@ -15,12 +15,12 @@ import {
   shrinkLog,
   simulateLog,
 } from '../../src/index.js';
-import { expectRight, nodes } from './stage.js';
+import { expectConforms, nodes } from './stage.js';
 
 const run = (seed: number, options: Partial<SimulateLogOptions> = {}): LogRun =>
   simulateLog(seed, { cluster: clusterOf(nodes), faults: allFaults, ...options });
 
-/** A member that has its votes in memory only. */
+/** A seeded bug: the replica loses its votes on restart. */
 const forgetful: LogProtocol = {
   ...deployedLog,
   readRecords(bytes) {
@@ -29,23 +29,23 @@ const forgetful: LogProtocol = {
   },
 };
 
-describe('a simulated log', () => {
-  it('conforms, with all faults and with none', () => {
-    for (let seed = 1; seed <= 8; seed += 1) expectRight(run(seed));
+describe('simulateLog', () => {
+  it('conforms with all faults and with none', () => {
+    for (let seed = 1; seed <= 8; seed += 1) expectConforms(run(seed));
     const calm = run(1, { faults: noFaults, cluster: clusterOf([...nodes, 'n4', 'n5']) });
-    expectRight(calm);
+    expectConforms(calm);
     expect(calm.log.length).toBeGreaterThanOrEqual(5);
   });
 
-  it('is the same for the same seed, and its schedule repeats it from a file', () => {
-    const one = run(17);
-    expect(run(17)).toEqual(one);
-    const schedule = readLogSchedule(logScheduleText(one.schedule));
-    expect(schedule).toEqual(one.schedule);
-    expect(replayLog(schedule)).toEqual(one);
+  it('is deterministic, and replays from a schedule file', () => {
+    const first = run(17);
+    expect(run(17)).toEqual(first);
+    const schedule = readLogSchedule(logScheduleText(first.schedule));
+    expect(schedule).toEqual(first.schedule);
+    expect(replayLog(schedule)).toEqual(first);
   });
 
-  it('finds a member that forgets its votes, in few moves', () => {
+  it('detects a replica that loses its votes, and shrinks the run', () => {
     const isForgotten = ({ violations }: LogRun): boolean => violations[0]?.type === 'durability';
     let seed = 1;
     while (!isForgotten(run(seed, { protocol: forgetful }))) seed += 1;
@@ -62,8 +62,8 @@ describe('the election check', () => {
   const faults = new Set(['crash', 'slow-disk'] as const);
   const withInputs = (change: (input: LogInput) => readonly LogInput[]): LogProtocol => ({
     ...deployedLog,
-    openReplica(...given) {
-      const opened = deployedLog.openReplica(...given);
+    openReplica(...args) {
+      const opened = deployedLog.openReplica(...args);
       const step = opened.replica.step.bind(opened.replica);
       opened.replica.step = (...inputs) => step(...inputs.flatMap(change));
       return opened;
@@ -90,7 +90,7 @@ describe('the election check', () => {
   });
 });
 
-describe('the schedule of a log', () => {
+describe('a log schedule', () => {
   const header = '{"schedule":1,"cluster":CLUSTER,"log":{"timing":{},"limits":{}}}\n'.replace(
     'CLUSTER',
     JSON.stringify(clusterOf(nodes)),
@@ -109,11 +109,11 @@ describe('the schedule of a log', () => {
       'line 2: commands[0] must be a text, and is 7.',
       `${header}{"move":"propose","node":"n1","commands":[7]}`,
     ],
-  ])('is refused with a reason: %s', (message, text) => {
+  ])('is rejected with a reason: %s', (message, text) => {
     expect(() => readLogSchedule(text)).toThrow(message);
   });
 
-  it('is not taken for one of single values', () => {
+  it('is rejected by readSchedule', () => {
     expect(() => readSchedule(header)).toThrow('a cluster that keeps a log');
   });
 });

@@ -5,91 +5,93 @@ import { expect } from 'vitest';
 import { type LogRun, type LogWorld, type LogWorldOptions, openLogWorld } from '../../src/index.js';
 import { deliverAll } from '../../src/stories/log-story.js';
 
-/** Expects that a run breaks no rule, and that it is a behaviour of ReplicatedLog.tla. */
-export function expectRight({ schedule: { cluster }, events, violations }: LogRun): void {
+/** Asserts that a run has no violation and is a behaviour of ReplicatedLog.tla. */
+export function expectConforms({ schedule: { cluster }, events, violations }: LogRun): void {
   expect(violations).toEqual([]);
   const quorums = quorumSystem(cluster.quorums, cluster.acceptors).smallest();
   const window = newWindow({ acceptors: cluster.acceptors, quorums });
-  const refused = events.flatMap((event) => window.take(event) ?? []);
-  expect(refused).toEqual([]);
+  const rejected = events.flatMap((event) => window.take(event) ?? []);
+  expect(rejected).toEqual([]);
 }
 
-/** Expects that all is right, and that each of these nodes has executed these commands. */
-export function expectLog({ world }: Stage, those: readonly string[], commands: readonly string[]): void {
-  expectRight(world.run());
+/** Asserts that the run conforms, and that each of the nodes has executed exactly these commands. */
+export function expectLog({ world }: Scenario, ids: readonly string[], commands: readonly string[]): void {
+  expectConforms(world.run());
   expect(world.journal.log).toEqual(commands);
-  for (const id of those) expect([id, world.node(id).program.index]).toEqual([id, commands.length]);
+  for (const id of ids) expect([id, world.node(id).program.index]).toEqual([id, commands.length]);
 }
 
-/** Three nodes, n1 to n3, and everything that a scenario can stop. */
-export interface Stage {
+/** A three-node cluster, n1 to n3, with controls for scripted faults. */
+export interface Scenario {
   readonly world: LogWorld;
-  /** Links that carry nothing, such as `n1>n2`; processes that stand still; and disks that hang, or fail. */
-  readonly cut: Set<string>;
+  /** Blocked links, such as `n1>n2`. The next three fields list paused processes, hanging disks and failing disks. */
+  readonly blocked: Set<string>;
   readonly paused: Set<string>;
   readonly hanging: Set<string>;
   readonly failing: Set<string>;
-  /** Types of messages that stay on their way. */
+  /** Message types that are held in flight. */
   readonly held: Set<string>;
-  /** Lets ticks go by. In each, all messages come that can, and all disks write. */
+  /** Advances time. In each tick, all deliverable messages arrive and all working disks sync. */
   run(ticks: number): void;
-  /** Lets ticks go by for one node only, without anything else. */
+  /** Advances the clock of one node only. */
   jump(node: string, ticks: number): void;
   propose(node: string, ...commands: readonly string[]): void;
-  /** The answer to a command, or to the last read (without a name). */
-  answer(command?: string): Outcome['type'] | 'none' | undefined;
-  /** The node that leads in the highest ballot. */
+  /** The outcome of a command or, without an argument, of the last read. */
+  outcome(command?: string): Outcome['type'] | 'none' | undefined;
+  /** The leader with the highest ballot. */
   leader(): string;
-  /** The number of ballots that have begun. */
+  /** The number of ballots started so far. */
   ballots(): number;
 }
 
 export const nodes: readonly string[] = ['n1', 'n2', 'n3'];
 
-export function stage(options: LogWorldOptions = {}): Stage {
+export function createScenario(options: LogWorldOptions = {}): Scenario {
   const world = openLogWorld(clusterOf(nodes), options);
-  /** Fails the sync of a node whose disk fails: the node stops. */
+  /** Fails the pending sync of a node with a failing disk, which stops the node. */
   const fails = (node: string): boolean => {
     const { up, isDirty } = world.node(node);
-    return on.failing.has(node) && up && isDirty && world.apply({ move: 'crash', node, sync: 'failed' });
+    return (
+      scenario.failing.has(node) && up && isDirty && world.apply({ move: 'crash', node, sync: 'failed' })
+    );
   };
-  const on: Stage = {
+  const scenario: Scenario = {
     world,
-    cut: new Set(),
+    blocked: new Set(),
     paused: new Set(),
     hanging: new Set(),
     failing: new Set(),
     held: new Set(),
     run(ticks) {
-      for (let left = ticks; left > 0; left -= 1) {
+      for (let remaining = ticks; remaining > 0; remaining -= 1) {
         for (const node of nodes) {
-          if (!on.paused.has(node)) on.jump(node, 1);
-          if (on.failing.has(node)) world.apply({ move: 'restart', node });
+          if (!scenario.paused.has(node)) scenario.jump(node, 1);
+          if (scenario.failing.has(node)) world.apply({ move: 'restart', node });
         }
         deliverAll(world, {
-          fate({ from, to, message }) {
-            if (on.cut.has(`${from}>${to}`)) return 'lost';
-            return on.paused.has(to) || on.held.has(message.type) ? 'stays' : 'comes';
+          outcome({ from, to, message }) {
+            if (scenario.blocked.has(`${from}>${to}`)) return 'lost';
+            return scenario.paused.has(to) || scenario.held.has(message.type) ? 'stays' : 'comes';
           },
-          writes: (node) => !on.paused.has(node) && !on.hanging.has(node) && !fails(node),
+          syncs: (node) => !scenario.paused.has(node) && !scenario.hanging.has(node) && !fails(node),
         });
       }
     },
     jump(node, ticks) {
       const chance = nodes.indexOf(node) / nodes.length;
-      for (let left = ticks; left > 0; left -= 1) world.apply({ move: 'tick', node, chance });
+      for (let remaining = ticks; remaining > 0; remaining -= 1) world.apply({ move: 'tick', node, chance });
     },
     propose(node, ...commands) {
       expect(world.apply({ move: 'propose', node, commands })).toBe(true);
     },
-    answer: (command) =>
+    outcome: (command) =>
       world.journal.requests.findLast((request) => request.command === command)?.outcome?.type,
     leader() {
       const leading = nodes.filter((id) => world.node(id).up && status(id).role === 'leading');
-      return leading.toSorted((one, other) => status(other).ballot - status(one).ballot)[0] ?? 'nobody';
+      return leading.toSorted((a, b) => status(b).ballot - status(a).ballot)[0] ?? 'none';
     },
     ballots: () => world.journal.events.filter(({ action }) => action === 'Phase1a').length,
   };
   const status = (id: string) => world.node(id).replica.status;
-  return on;
+  return scenario;
 }

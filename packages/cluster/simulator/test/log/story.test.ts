@@ -1,36 +1,36 @@
 import { describe, expect, it } from 'vitest';
 import { deployedLog, logStories, logStorySchedule, replayLog, tellLogStory } from '../../src/index.js';
 import type { LogStoryState } from '../../src/stories/log-story.js';
-import { expectRight } from './stage.js';
+import { expectConforms } from './stage.js';
 
 describe.each(logStories.map((story) => [story.name, story] as const))('the story %s', (name, story) => {
-  it('is told as it was (after a change, vitest run packages/cluster/simulator -u writes it anew)', async () => {
+  it('matches its golden file (update with vitest run packages/cluster/simulator -u)', async () => {
     const text = tellLogStory(story);
     expect(Math.max(...text.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(100);
     await expect(text).toMatchFileSnapshot(`../../stories/${name}.txt`);
   });
 
-  it('is a behaviour of ReplicatedLog.tla, and its schedule replays it', () => {
+  it('is a behaviour of ReplicatedLog.tla, and replays from its schedule', () => {
     const schedule = logStorySchedule(story);
     const run = replayLog(schedule);
     expect(run.schedule).toEqual(schedule);
-    expectRight(run);
+    expectConforms(run);
   });
 
-  it('is not told where a claim is false', () => {
+  it('throws if any claim is negated', () => {
     const { length } = story.parts;
-    for (let at = 0; at < length; at += 1) {
-      const parts = story.parts.map((part, place) =>
-        part.type === 'claim' && place === at
+    for (let negated = 0; negated < length; negated += 1) {
+      const parts = story.parts.map((part, index) =>
+        part.type === 'claim' && index === negated
           ? { ...part, holds: (now: LogStoryState) => !part.holds(now) }
           : part,
       );
-      if (story.parts[at]?.type !== 'claim') continue;
+      if (story.parts[negated]?.type !== 'claim') continue;
       expect(() => tellLogStory({ ...story, parts })).toThrow(`the story ${name} claims what is not so`);
     }
   });
 
-  it('is not told of a leader that takes no notice of reported votes', () => {
+  it('throws if the leader ignores reported votes', () => {
     const openReplica: typeof deployedLog.openReplica = (options, recovered) => {
       const opened = deployedLog.openReplica(options, recovered);
       const { replica } = opened;

@@ -1,20 +1,28 @@
 import { type NodeId, safeValue } from '@synod/roles';
-import { answer, ask, crash, lose, prepare, reach, storyCluster } from '../story-moves.js';
+import {
+  crash,
+  deliverRequests,
+  deliverResponses,
+  lose,
+  prepare,
+  propose,
+  storyCluster,
+} from '../story-moves.js';
 import { claim, moves, type Part, prose, type Story } from '../tell-story.js';
 
 const all = ['a1', 'a2', 'a3', 'a4', 'a5'];
 
 /**
- * The leader's 2a reaches some acceptors, and the leader dies. The new leader asks others, and they vote in
- * its ballot.
+ * A branch in which the leader crashes after its 2a has reached the acceptors in `reached`. The new leader then runs
+ * both phases with `quorum`.
  */
-function dies(
+function crashBranch(
   name: string,
   title: string,
   reached: readonly NodeId[],
-  asked: readonly NodeId[],
+  quorum: readonly NodeId[],
   val: string,
-  why: string,
+  explanation: string,
 ): Part {
   const rest = all.filter((acceptor) => !reached.includes(acceptor));
   return {
@@ -22,11 +30,11 @@ function dies(
     name,
     title,
     parts: [
-      moves(reach('2a', 0, 'p0', reached), lose('2a', 0, ['p0'], rest), crash('p0')),
-      moves(ask('p1', 'M'), prepare(1, 'p1', asked)),
-      moves(reach('2a', 1, 'p1', asked), answer('2b', 1, asked, 'l')),
+      moves(deliverRequests('2a', 0, 'p0', reached), lose('2a', 0, ['p0'], rest), crash('p0')),
+      moves(propose('p1', 'M'), prepare(1, 'p1', quorum)),
+      moves(deliverRequests('2a', 1, 'p1', quorum), deliverResponses('2b', 1, quorum, 'l')),
       claim(
-        `${why} ${val} is chosen, and nothing else.`,
+        `${explanation} ${val} is chosen, and nothing else.`,
         ({ chosen, knows }) => chosen.join() === val && knows('l') === val,
       ),
     ],
@@ -41,11 +49,11 @@ export const leaderDies: Story = {
   words: 'paxos',
   parts: [
     prose('p0 leads with ballot 0, and has asked all five acceptors for votes for K. Three are a majority.'),
-    moves(ask('p0', 'K'), prepare(0, 'p0', ['a1', 'a2', 'a3'])),
+    moves(propose('p0', 'K'), prepare(0, 'p0', ['a1', 'a2', 'a3'])),
     prose(
       'It is going to die. p1, whose client wants M, will take over with ballot 1. What it finds depends on how far p0 came.',
     ),
-    dies(
+    crashBranch(
       'nobody',
       'Its 2a reached nobody',
       [],
@@ -53,7 +61,7 @@ export const leaderDies: Story = {
       'M',
       'K has left no trace, so p1 is free.',
     ),
-    dies(
+    crashBranch(
       'one-met',
       'Its 2a reached one acceptor, who is asked',
       ['a1'],
@@ -61,7 +69,7 @@ export const leaderDies: Story = {
       'K',
       'One vote was not enough to choose K, but p1 cannot know that nobody else has voted.',
     ),
-    dies(
+    crashBranch(
       'one-missed',
       'Its 2a reached one acceptor, who is not asked',
       ['a1'],
@@ -69,7 +77,7 @@ export const leaderDies: Story = {
       'M',
       'Ballot 0 has the vote of a1, and may get that of a5: too few.',
     ),
-    dies(
+    crashBranch(
       'two-met',
       'Its 2a reached two acceptors, of whom one is asked',
       ['a1', 'a2'],
@@ -77,7 +85,7 @@ export const leaderDies: Story = {
       'K',
       'One report is as good as two.',
     ),
-    dies(
+    crashBranch(
       'two-missed',
       'Its 2a reached two acceptors, of whom none is asked',
       ['a1', 'a2'],
@@ -91,7 +99,7 @@ export const leaderDies: Story = {
       title: 'After it was chosen, before anyone knew',
       parts: [
         moves(
-          reach('2a', 0, 'p0', ['a1', 'a2', 'a3']),
+          deliverRequests('2a', 0, 'p0', ['a1', 'a2', 'a3']),
           lose('2b', 0, ['a1', 'a2', 'a3'], ['l']),
           crash('p0'),
         ),
@@ -104,13 +112,16 @@ export const leaderDies: Story = {
             quorums.every(
               (quorum) =>
                 safeValue(
-                  quorum.map((one) => ({ mbal: vote(one)?.bal ?? -1, mval: vote(one)?.val })),
+                  quorum.map((acceptor) => ({ mbal: vote(acceptor)?.bal ?? -1, mval: vote(acceptor)?.val })),
                   undefined,
                 ) === 'K',
             ),
         ),
-        moves(ask('p1', 'M'), prepare(1, 'p1', ['a3', 'a4', 'a5'])),
-        moves(reach('2a', 1, 'p1', ['a3', 'a4', 'a5']), answer('2b', 1, ['a3', 'a4', 'a5'], 'l')),
+        moves(propose('p1', 'M'), prepare(1, 'p1', ['a3', 'a4', 'a5'])),
+        moves(
+          deliverRequests('2a', 1, 'p1', ['a3', 'a4', 'a5']),
+          deliverResponses('2b', 1, ['a3', 'a4', 'a5'], 'l'),
+        ),
         claim(
           'K stays chosen, and now it is known.',
           ({ chosen, knows }) => chosen.join() === 'K' && knows('l') === 'K',

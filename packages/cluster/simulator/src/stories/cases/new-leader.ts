@@ -15,8 +15,8 @@ const quorums = [
   ['a2', 'a3'],
 ];
 
-/** The acceptors that hear of each slot from 11 on in ballot 0. */
-const heardBy: Readonly<Record<number, readonly string[]>> = {
+/** The acceptors that receive the 2a of ballot 0, for the slots from 11 on. */
+const receivers: Readonly<Record<number, readonly string[]>> = {
   13: ['a1', 'a2'],
   14: ['a3'],
   15: ['a1', 'a2'],
@@ -29,17 +29,17 @@ const claim = (text: string, holds: (now: LogStoryState) => boolean): LogStoryPa
   holds,
 });
 const scene = (play: (world: LogWorld) => void): LogStoryPart => ({ type: 'scene', play });
-const is = (found: readonly (number | string)[], expected: readonly (number | string)[]): boolean =>
-  found.join() === expected.join();
+const sameList = (actual: readonly (number | string)[], expected: readonly (number | string)[]): boolean =>
+  actual.join() === expected.join();
 const slots = (from: number, to: number): readonly number[] =>
-  Array.from({ length: to - from + 1 }, (_, at) => from + at);
+  Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
 function tick(world: LogWorld, node: string, times: number, chance: number): void {
-  for (let left = times; left > 0; left -= 1) world.apply({ move: 'tick', node, chance });
+  for (let remaining = times; remaining > 0; remaining -= 1) world.apply({ move: 'tick', node, chance });
 }
 
-/** Lets time go by for p, until it leads or no longer does. */
-function until(world: LogWorld, leads: boolean, options: DeliveryOptions = {}): void {
+/** Ticks p until it is the leader (or, if `leads` is false, until it is not). */
+function tickUntil(world: LogWorld, leads: boolean, options: DeliveryOptions = {}): void {
   const isDone = (): boolean => (world.node('p').replica.status.role === 'leading') === leads;
   for (let time = 0; time < 50 && !isDone(); time += 1) {
     tick(world, 'p', 1, 0);
@@ -56,23 +56,23 @@ function propose(world: LogWorld, from: number, to: number): void {
 const executed = ({ world }: LogStoryState, slot: number): boolean =>
   world.cluster.acceptors.every((node) => world.node(node).program.slot === slot);
 
-/** Section 3 of "Paxos Made Simple" (Lamport, 2001), with smaller numbers. */
+/** The example in section 3 of "Paxos Made Simple" (Lamport, 2001), with smaller slot numbers. */
 const newLeader: LogStory = {
   name: 'new-leader',
   title: 'A new leader, and the gaps in the log',
   summary: 'it knows 1-10, 13 and 15 of a log, must keep 14 and 16, and fills 11 and 12',
   cluster: clusterOf(['p', ...acceptors], { name: 'story', quorums: { type: 'explicit', quorums } }),
   timing: { patience: { least: 2, most: 12 } },
-  // As in the paper, everybody is asked for votes.
+  // As in the paper, every 2a goes to all acceptors.
   limits: { inFlight: 16, spare: 3 },
   parts: [
     claim(
       'The servers of a log agree on one command for each slot. p is their leader. The votes of a1, a2 and a3 count, and any two of them are a majority.',
-      ({ world }) => is(world.cluster.acceptors, ['p', ...acceptors]),
+      ({ world }) => sameList(world.cluster.acceptors, ['p', ...acceptors]),
     ),
     scene((world) => {
       for (const node of acceptors) tick(world, node, 3, 0.99);
-      until(world, true);
+      tickUntil(world, true);
       propose(world, 1, 10);
       deliverAll(world);
       tick(world, 'p', 1, 0);
@@ -80,13 +80,14 @@ const newLeader: LogStory = {
     }),
     claim(
       'p has done phase 1 of ballot 0, once for all slots. Since then each command costs phase 2 alone: c1 to c10 are chosen in the slots 1 to 10, and everybody has executed them.',
-      (now) => is(now.chosen(0), slots(1, 10)) && executed(now, 10) && now.reported('p', 0).length === 0,
+      (now) =>
+        sameList(now.chosen(0), slots(1, 10)) && executed(now, 10) && now.reported('p', 0).length === 0,
     ),
     scene((world) => {
       propose(world, 11, 16);
       deliverAll(world, {
-        fate: ({ to, message }) =>
-          message.type === '2a' && heardBy[message.slot]?.includes(to) !== true ? 'lost' : 'comes',
+        outcome: ({ to, message }) =>
+          message.type === '2a' && receivers[message.slot]?.includes(to) !== true ? 'lost' : 'comes',
       });
     }),
     claim(
@@ -96,31 +97,31 @@ const newLeader: LogStory = {
     { type: 'table', rows: (now) => votesTable(now, 0) },
     claim(
       'p has the votes of a majority for the slots 13 and 15. It knows the commands 1 to 10, 13 and 15, and cannot execute the last two: nobody knows what comes before them.',
-      (now) => is(now.knows('p', 0), [...slots(1, 10), 13, 15]) && executed(now, 10),
+      (now) => sameList(now.knows('p', 0), [...slots(1, 10), 13, 15]) && executed(now, 10),
     ),
     scene((world) => {
-      until(world, false, { fate: () => 'lost' });
+      tickUntil(world, false, { outcome: () => 'lost' });
       for (const node of acceptors) tick(world, node, 3, 0.99);
-      // What p names then is told by the next scene.
-      until(world, true, {
-        fate: ({ from, to, message }) =>
+      // Hold back p's new proposals until the next scene.
+      tickUntil(world, true, {
+        outcome: ({ from, to, message }) =>
           message.type === '2a' ? 'stays' : from === 'a2' || to === 'a2' ? 'lost' : 'comes',
       });
     }),
     claim(
       'Then p loses touch with the others, and its time as leader ends. When it hears them again, all but a2, it becomes the new leader, in ballot 4. Again it does phase 1 once, for all slots after the 10 that it has executed: a1 and a3 promise, and report their votes.',
-      (now) => is(now.promised('p', 4), ['a1', 'a3']) && now.named(4, 11) !== undefined,
+      (now) => sameList(now.promised('p', 4), ['a1', 'a3']) && now.named(4, 11) !== undefined,
     ),
     claim(
       'They have voted in the slots 13 to 16. So there is no choice in 14 and 16, where c14 and c16 might be chosen. In 13 and 15 they say what p knows. Nobody has voted in 11 and 12.',
       (now) =>
-        is(now.reported('p', 4), [13, 14, 15, 16]) &&
+        sameList(now.reported('p', 4), [13, 14, 15, 16]) &&
         slots(13, 16).every((slot) => now.named(4, slot) === `c${slot}`),
     ),
     claim(
       'p could put new commands there. But these would come before commands that were proposed earlier, so it fills the gap at once with no-ops, which do nothing.',
       (now) =>
-        is(
+        sameList(
           [11, 12].map((slot) => now.named(4, slot) ?? ''),
           ['no-op', 'no-op'],
         ),
@@ -133,13 +134,13 @@ const newLeader: LogStory = {
     { type: 'table', rows: (now) => votesTable(now, 4) },
     claim(
       'Now all slots are chosen, and everybody executes through 16.',
-      (now) => is(now.chosen(4), slots(11, 16)) && executed(now, 16),
+      (now) => sameList(now.chosen(4), slots(11, 16)) && executed(now, 16),
     ),
     claim(
       'The clients of c11 and c12 are told that their commands were not executed, and never will be: they can propose them again.',
       ({ world }) => {
         const denied = world.journal.requests.filter(({ outcome }) => outcome?.type === 'not-executed');
-        return is(
+        return sameList(
           denied.map(({ command = '' }) => command),
           ['c11', 'c12'],
         );
@@ -152,7 +153,7 @@ const newLeader: LogStory = {
     claim(
       'The next command, c17, costs phase 2 alone again.',
       (now) =>
-        is(now.chosen(4), slots(11, 17)) &&
+        sameList(now.chosen(4), slots(11, 17)) &&
         now.world.journal.events.filter(({ action }) => action === 'Phase1a').length === 2,
     ),
   ],
@@ -169,5 +170,5 @@ function votesTable(now: LogStoryState, bal: number): readonly (readonly string[
   ];
 }
 
-/** All stories of the log. */
+/** The narrated scenarios of the replicated log. */
 export const logStories: readonly LogStory[] = [newLeader];

@@ -1,12 +1,12 @@
 import { clusterOf } from '@synod/roles';
 import type { Move } from '../../paxos/paxos-run.js';
-import { answer, arrives, ask, crash, prepare, reach } from '../story-moves.js';
+import { crash, deliver, deliverRequests, deliverResponses, prepare, propose } from '../story-moves.js';
 import { claim, moves, prose, type Story } from '../tell-story.js';
 
 const bridge = 'Build a bridge';
 
-/** Delivers a question and its answer. Neither names a ballot. */
-function question(from: string, to: string): Move {
+/** Delivers a learner's query, which has no ballot. */
+function deliverQuery(from: string, to: string): Move {
   return { move: 'deliver', from, to, type: 'ask' };
 }
 
@@ -22,16 +22,17 @@ export const parliament: Story = {
     ),
     moves(crash('Cleo')),
     prose('The election. Ben calls a ballot, and must hear from a majority what they voted for last.'),
-    moves(ask('Ben', bridge), prepare(1, 'Ben', ['Ben', 'Ada'])),
+    moves(propose('Ben', bridge), prepare(1, 'Ben', ['Ben', 'Ada'])),
     prose('The bill. The president has it voted on.'),
-    moves(reach('2a', 1, 'Ben', ['Ben', 'Ada'])),
+    moves(deliverRequests('2a', 1, 'Ben', ['Ben', 'Ada'])),
     claim(
       'From here on it is law, though nobody knows: a majority of the ledgers has it.',
       ({ chosen, knows }) =>
-        chosen.join() === bridge && ['Ada', 'Ben', 'Cleo'].every((one) => knows(one) === undefined),
+        chosen.join() === bridge &&
+        ['Ada', 'Ben', 'Cleo'].every((legislator) => knows(legislator) === undefined),
     ),
     prose('The law. Those who voted send word of it.'),
-    moves(answer('2b', 1, ['Ben', 'Ada'], 'Ben')),
+    moves(deliverResponses('2b', 1, ['Ben', 'Ada'], 'Ben')),
     prose(
       'Ada leaves before word has come to her, and comes back later. What she must not forget is in her ledger.',
     ),
@@ -39,19 +40,23 @@ export const parliament: Story = {
     prose('Cleo comes home, and wants another law.'),
     moves(
       [{ move: 'restart', node: 'Cleo' }],
-      ask('Cleo', 'Build a ferry'),
+      propose('Cleo', 'Build a ferry'),
       prepare(2, 'Cleo', ['Cleo', 'Ada']),
     ),
-    moves(reach('2a', 2, 'Cleo', ['Cleo', 'Ada']), answer('2b', 2, ['Cleo', 'Ada'], 'Cleo')),
+    moves(
+      deliverRequests('2a', 2, 'Cleo', ['Cleo', 'Ada']),
+      deliverResponses('2b', 2, ['Cleo', 'Ada'], 'Cleo'),
+    ),
     prose('Ada would like to know what the law is.'),
     moves(
-      [{ move: 'query', node: 'Ada' }, question('Ada', 'Ben')],
-      [arrives('chosen', 1, 'Ben', 'Ada')[0] as Move],
+      [{ move: 'query', node: 'Ada' }, deliverQuery('Ada', 'Ben')],
+      [deliver('chosen', 1, 'Ben', 'Ada')[0] as Move],
     ),
     claim(
       'All three know one law, and it is the first that was passed.',
       ({ chosen, knows }) =>
-        chosen.join() === bridge && ['Ada', 'Ben', 'Cleo'].every((one) => knows(one) === bridge),
+        chosen.join() === bridge &&
+        ['Ada', 'Ben', 'Cleo'].every((legislator) => knows(legislator) === bridge),
     ),
     prose('The ledgers, and with which of the steps above each line was written:'),
     { type: 'ledgers' },
