@@ -1,11 +1,13 @@
-export type { DrivenRoles, PaxosModel } from './driven/driven-roles.js';
-export { type DriveLogOptions, type LogAdapter, type LogModel, logAdapter } from './driven/log-adapter.js';
+export { type DriveLogOptions, type LogAdapter, type LogModel, logAdapter } from './adapters/log.js';
+export type { PaxosModel } from './adapters/model.js';
+export type { DrivenRoles } from './adapters/roles.js';
 export {
   type DriveRolesOptions,
   type PaxosParameters,
   type RolesAdapter,
   rolesAdapter,
-} from './driven/roles-adapter.js';
+} from './adapters/roles.js';
+export { ScheduleError } from './errors.js';
 export type {
   LogAnswers,
   LogEvent,
@@ -14,9 +16,9 @@ export type {
   LogRun,
   LogSchedule,
   LogViolation,
-} from './log/log-run.js';
-export { type LogWorld, type LogWorldOptions, openLogWorld, replayLog } from './log/log-world.js';
-export { type SimulateLogOptions, simulateLog } from './log/simulate-log.js';
+} from './log/run.js';
+export { type SimulateLogOptions, simulateLog } from './log/simulate.js';
+export { type LogWorld, type LogWorldOptions, openLogWorld, replayLog } from './log/world.js';
 export type {
   Clock,
   InFlight,
@@ -26,8 +28,9 @@ export type {
   Schedule,
   SimulatedEvent,
   Violation,
-} from './paxos/paxos-run.js';
-export { outcomeOf, traceOf } from './paxos/paxos-run.js';
+} from './paxos/run.js';
+export { outcomeOf, traceOf } from './paxos/run.js';
+export { type SimulateOptions, simulate } from './paxos/simulate.js';
 export {
   type MoveResult as Happened,
   type NodeView,
@@ -35,25 +38,23 @@ export {
   replay,
   type World,
   type WorldOptions,
-} from './paxos/paxos-world.js';
-export { type SimulateOptions, simulate } from './paxos/simulate-paxos.js';
-export { type Saving, type SavingsOptions, savings } from './savings.js';
-export { logScheduleText, readLogSchedule } from './schedule/log-schedule-file.js';
-export { readSchedule, scheduleText } from './schedule/schedule-file.js';
-export type { Cost } from './simulated-cost.js';
-export { deployed, deployedLog, type LogProtocol, type Protocol } from './simulation/deployed-protocols.js';
+} from './paxos/world.js';
+export type { Cost } from './savings/cost.js';
+export { type Saving, type SavingsOptions, savings } from './savings/optimisations.js';
+export { logScheduleText, readLogSchedule } from './schedule/log.js';
+export { readSchedule, scheduleText } from './schedule/paxos.js';
 export { allFaults, type FaultName, type Faults, faultNames, noFaults } from './simulation/fault-rates.js';
-export { type ShrinkOptions, type Shrunk, shrinkLog, shrinkSchedule } from './simulation/shrink-schedule.js';
-export { ScheduleError } from './simulator-errors.js';
+export { deployed, deployedLog, type LogProtocol, type Protocol } from './simulation/protocols.js';
+export { type ShrinkOptions, type Shrunk, shrinkLog, shrinkSchedule } from './simulation/shrink.js';
 export { logStories } from './stories/cases/new-leader.js';
+export { stories } from './stories/catalog.js';
+export type { Answer, Fact, Vote } from './stories/fact.js';
 export { type LogStory, logStorySchedule, tellLogStory } from './stories/log-story.js';
 export { type NarrateOptions, narrateSchedule } from './stories/narrator.js';
-export { stories } from './stories/stories.js';
-export type { Answer, Fact, Vote } from './stories/story-fact.js';
-export type { StoryState as Standing } from './stories/story-state.js';
-export type { Part, Story } from './stories/tell-story.js';
-export { type StorySchedule, storySchedules, tellStory } from './stories/tell-story.js';
-export { studyPrograms } from './study/study-programs.js';
+export { type StorySchedule, storySchedules, tellStory } from './stories/render.js';
+export type { StoryState as Standing } from './stories/state.js';
+export type { Part, Story } from './stories/story.js';
+export { studyPrograms } from './study/programs.js';
 export {
   findStudyFailure,
   hasFailed,
@@ -62,8 +63,8 @@ export {
   type StudyFinding,
   type StudyRun,
   simulateStudy,
-} from './study/study-run.js';
-export type { StepContext as Surroundings, StudyCluster, StudyProgram } from './study/study-world.js';
+} from './study/run.js';
+export type { StepContext as Surroundings, StudyCluster, StudyProgram } from './study/world.js';
 export {
   answersIn,
   movesFrom,
@@ -71,4 +72,4 @@ export {
   type StudySystem,
   type StudyWorld,
   studyMovesOf,
-} from './study/study-world.js';
+} from './study/world.js';

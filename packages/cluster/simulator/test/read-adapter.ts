@@ -1,6 +1,5 @@
 import type { LogInput, openReplica } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
-import type { MultiPaxosState } from '../src/driven/driven-log-state.js';
 import {
   applyInputs,
   cloneMember,
@@ -13,7 +12,8 @@ import {
   sentMessages,
   startWorld,
   type World,
-} from '../src/driven/log-adapter.js';
+} from '../src/adapters/log.js';
+import type { MultiPaxosState } from '../src/adapters/log-state.js';
 
 /** The variables of Reads.tla. */
 export type ReadState = MultiPaxosState & {

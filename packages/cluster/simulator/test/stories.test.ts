@@ -3,11 +3,12 @@ import { Paxos } from '@synod/paxos';
 import { type Constants, instantiate } from '@synod/spec';
 import { interval, modelValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { traceOf } from '../src/paxos/paxos-run.js';
-import { replay } from '../src/paxos/paxos-world.js';
-import { deployed } from '../src/simulation/deployed-protocols.js';
-import { stories } from '../src/stories/stories.js';
-import { claim, type Part, type Story, storySchedules, tellStory } from '../src/stories/tell-story.js';
+import { traceOf } from '../src/paxos/run.js';
+import { replay } from '../src/paxos/world.js';
+import { deployed } from '../src/simulation/protocols.js';
+import { stories } from '../src/stories/catalog.js';
+import { storySchedules, tellStory } from '../src/stories/render.js';
+import { claim, type Part, type Story } from '../src/stories/story.js';
 
 const storyNamed = (name: string): Story => {
   const story = stories.find((candidate) => candidate.name === name);

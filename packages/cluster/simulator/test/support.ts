@@ -12,7 +12,10 @@ const five = [...three, 'a4', 'a5'];
 /** Clusters that cover each quorum system, each learning mode, and both co-located and separate roles. */
 export const shapes: Readonly<Record<string, Cluster>> = {
   'three nodes, co-located roles': clusterOf(three),
-  'three acceptors, separate roles': clusterOf(three, { proposers: ['p0', 'p1'], learners: ['p0', 'p1', 'l1'] }),
+  'three acceptors, separate roles': clusterOf(three, {
+    proposers: ['p0', 'p1'],
+    learners: ['p0', 'p1', 'l1'],
+  }),
   'five, one distinguished learner': clusterOf(five, {
     proposers: ['p0', 'p1'],
     learners: ['p0', 'p1', 'l1'],

@@ -1,5 +1,5 @@
 import type { ReplicaTiming } from '@synod/replica';
-import type { LogWorld } from './log-world.js';
+import type { LogWorld } from './world.js';
 
 /** The timing of a run after its faults have stopped. */
 export interface ElectionConditions {

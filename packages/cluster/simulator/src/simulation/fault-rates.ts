@@ -1,5 +1,5 @@
 import type { NodeId } from '@synod/roles';
-import { type Random, seededRandom } from './seeded-random.js';
+import { type Random, seededRandom } from './random.js';
 
 const knownFaults = [
   /** Messages are dropped. */

@@ -1,7 +1,8 @@
 import type { Cluster, NodeId } from '@synod/roles';
-import type { InFlightPacket } from '../log/log-run.js';
-import type { InFlight, MessageName, Move } from '../paxos/paxos-run.js';
-import { EventQueue } from './agenda.js';
+import type { InFlightPacket } from '../log/network.js';
+import type { InFlight, MessageName, Move } from '../paxos/run.js';
+import type { Disk } from './disk.js';
+import { EventQueue } from './event-queue.js';
 import {
   drawPartition,
   type FaultName,
@@ -11,8 +12,7 @@ import {
   type Partition,
   syncFailureInjector,
 } from './fault-rates.js';
-import { oneOf, type Random } from './seeded-random.js';
-import type { Disk } from './simulated-disk.js';
+import { oneOf, type Random } from './random.js';
 
 /** The moves common to both kinds of simulation. */
 type SharedMove = Exclude<Move, { readonly move: 'propose' | 'query' | 'timeout' }>;

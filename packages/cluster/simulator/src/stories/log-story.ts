@@ -1,9 +1,10 @@
 import type { LogAction } from '@synod/replica';
 import { type Cluster, type NodeId, quorumSystem } from '@synod/roles';
-import type { InFlightPacket, LogSchedule } from '../log/log-run.js';
-import { type LogWorld, type LogWorldOptions, openLogWorld } from '../log/log-world.js';
-import type { LogProtocol } from '../simulation/deployed-protocols.js';
-import { table, wrap } from './sentences.js';
+import type { InFlightPacket } from '../log/network.js';
+import type { LogSchedule } from '../log/run.js';
+import { type LogWorld, type LogWorldOptions, openLogWorld } from '../log/world.js';
+import type { LogProtocol } from '../simulation/protocols.js';
+import { table, wrap } from './layout.js';
 
 /** A narrated scenario of the replicated log. Real replicas run its scenes, and each claim is checked against them. */
 export interface LogStory {
@@ -139,32 +140,4 @@ function commandOf({ journal }: LogWorld, name: string): string {
   if (name === 'noop') return 'no-op';
   const slot = Number(name.split('.')[1]);
   return journal.requests.filter(({ command }) => command !== undefined)[slot - 1]?.command ?? name;
-}
-
-/** What happens to a packet: it is delivered, dropped, or left in flight. */
-type DeliveryOutcome = 'comes' | 'lost' | 'stays';
-
-export interface DeliveryOptions {
-  /** Decides what happens to each packet. By default all are delivered. Packets to a node that is down are dropped. */
-  readonly outcome?: (packet: InFlightPacket) => DeliveryOutcome;
-  /** Whether a node's syncs complete. By default all do. */
-  readonly syncs?: (node: NodeId) => boolean;
-}
-
-/** Delivers packets and completes syncs until the cluster is quiescent. No ticks occur. */
-export function deliverAll(world: LogWorld, options: DeliveryOptions = {}): void {
-  const { outcome = () => 'comes', syncs = () => true } = options;
-  for (let progressed = true; progressed; ) {
-    progressed = false;
-    for (const packet of world.network.flights) {
-      const result = world.node(packet.to).up ? outcome(packet) : 'lost';
-      if (result === 'stays') continue;
-      const move = result === 'lost' ? 'lose' : 'deliver';
-      progressed = world.apply({ move, ...world.network.nameOf(packet) }) || progressed;
-    }
-    if (progressed) continue;
-    for (const node of world.cluster.acceptors) {
-      if (syncs(node)) progressed = world.apply({ move: 'sync', node }) || progressed;
-    }
-  }
 }

@@ -1,7 +1,7 @@
 import { clusterOf } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
-import type { Move } from '../paxos/paxos-run.js';
-import { deployed } from '../simulation/deployed-protocols.js';
+import type { Move } from '../paxos/run.js';
+import { deployed } from '../simulation/protocols.js';
 import { narrateSchedule } from './narrator.js';
 
 const cluster = clusterOf(['a1', 'a2', 'a3']);

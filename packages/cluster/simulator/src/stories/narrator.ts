@@ -1,12 +1,14 @@
 import type { Cluster, LedgerRecord, NodeId } from '@synod/roles';
-import type { Move, Run, Schedule } from '../paxos/paxos-run.js';
-import type { Protocol } from '../simulation/deployed-protocols.js';
-import { validateOptions } from '../simulator-errors.js';
-import { applyAndDescribe } from './fact-of-move.js';
-import { canMerge, list, mergePhrases, type Phrase, type Vocabulary, wrap } from './sentences.js';
-import type { Fact, TimedFact } from './story-fact.js';
-import { openView, type View } from './story-state.js';
-import { parliamentWords, paxosWords } from './story-words.js';
+import { validateOptions } from '../errors.js';
+import type { Move, Run, Schedule } from '../paxos/run.js';
+import type { Protocol } from '../simulation/protocols.js';
+import { applyAndDescribe } from './describe-move.js';
+import type { Fact, TimedFact } from './fact.js';
+import { wrap } from './layout.js';
+import { parliamentWords } from './parliament-vocabulary.js';
+import { paxosWords } from './paxos-vocabulary.js';
+import { canMerge, list, mergePhrases, type Phrase, type Vocabulary } from './phrases.js';
+import { openView, type View } from './view.js';
 
 export interface NarrateOptions {
   readonly words?: 'paxos' | 'parliament' | undefined;

@@ -1,7 +1,7 @@
 import { replaceSteps } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
 import { deployedLog, type LogProtocol } from '../../src/index.js';
-import { createScenario, expectLog, nodes, type Scenario } from './stage.js';
+import { createScenario, expectLog, nodes, type Scenario } from './scenario.js';
 
 // Disk failures that have broken real systems. Where a safeguard in the host prevents the failure, the scenario also
 // runs without the safeguard, to show that it is needed.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createScenario, expectLog, nodes } from './stage.js';
+import { createScenario, expectLog, nodes } from './scenario.js';
 
 // Scenarios with lagging followers that have broken real systems.
 

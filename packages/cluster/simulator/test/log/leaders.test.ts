@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createScenario, expectLog, nodes, type Scenario } from './stage.js';
+import { createScenario, expectLog, nodes, type Scenario } from './scenario.js';
 
 // Scenarios with leaders and clocks that have broken real systems.
 

@@ -15,7 +15,7 @@ import {
   shrinkLog,
   simulateLog,
 } from '../../src/index.js';
-import { expectConforms, nodes } from './stage.js';
+import { expectConforms, nodes } from './scenario.js';
 
 const run = (seed: number, options: Partial<SimulateLogOptions> = {}): LogRun =>
   simulateLog(seed, { cluster: clusterOf(nodes), faults: allFaults, ...options });

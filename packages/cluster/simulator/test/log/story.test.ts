@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { deployedLog, logStories, logStorySchedule, replayLog, tellLogStory } from '../../src/index.js';
 import type { LogStoryState } from '../../src/stories/log-story.js';
-import { expectConforms } from './stage.js';
+import { expectConforms } from './scenario.js';
 
 describe.each(logStories.map((story) => [story.name, story] as const))('the story %s', (name, story) => {
   it('matches its golden file (update with vitest run packages/cluster/simulator -u)', async () => {

@@ -1,14 +1,6 @@
 import { type NodeId, safeValue } from '@synod/roles';
-import {
-  crash,
-  deliverRequests,
-  deliverResponses,
-  lose,
-  prepare,
-  propose,
-  storyCluster,
-} from '../story-moves.js';
-import { claim, moves, type Part, prose, type Story } from '../tell-story.js';
+import { crash, deliverRequests, deliverResponses, lose, prepare, propose, storyCluster } from '../script.js';
+import { claim, moves, type Part, prose, type Story } from '../story.js';
 
 const all = ['a1', 'a2', 'a3', 'a4', 'a5'];
 

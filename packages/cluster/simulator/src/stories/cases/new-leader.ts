@@ -1,12 +1,7 @@
 import { clusterOf } from '@synod/roles';
-import type { LogWorld } from '../../log/log-world.js';
-import {
-  type DeliveryOptions,
-  deliverAll,
-  type LogStory,
-  type LogStoryPart,
-  type LogStoryState,
-} from '../log-story.js';
+import { type DeliveryOptions, deliverAll } from '../../log/deliver-all.js';
+import type { LogWorld } from '../../log/world.js';
+import { type LogStory, type LogStoryPart, type LogStoryState } from '../log-story.js';
 
 const acceptors = ['a1', 'a2', 'a3'];
 const quorums = [

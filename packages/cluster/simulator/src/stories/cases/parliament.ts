@@ -1,7 +1,7 @@
 import { clusterOf } from '@synod/roles';
-import type { Move } from '../../paxos/paxos-run.js';
-import { crash, deliver, deliverRequests, deliverResponses, prepare, propose } from '../story-moves.js';
-import { claim, moves, prose, type Story } from '../tell-story.js';
+import type { Move } from '../../paxos/run.js';
+import { crash, deliver, deliverRequests, deliverResponses, prepare, propose } from '../script.js';
+import { claim, moves, prose, type Story } from '../story.js';
 
 const bridge = 'Build a bridge';
 

@@ -1,0 +1,73 @@
+import type { LogMessage, ReplicaLimits, ReplicaTiming } from '@synod/replica';
+import { drawFaultRates, type FaultRates, type Faults } from '../simulation/fault-rates.js';
+import type { Random } from '../simulation/random.js';
+
+/** The tick interval in production. */
+export const productionTickMs = 50;
+
+/** The fault rates of one run, and the timing and limits of its replicas. */
+export interface LogFaultRates extends FaultRates {
+  readonly timing: ReplicaTiming;
+  readonly limits: Partial<ReplicaLimits>;
+  /** The mean tick interval while faults are injected. */
+  readonly tickMs: number;
+  /** The number of client submissions. The next two fields count snapshots and process pauses. */
+  readonly submissions: number;
+  readonly snapshots: number;
+  readonly pauses: number;
+}
+
+const messageTypes: readonly (LogMessage['type'] | 'state')[] = [
+  '1a',
+  '1b',
+  '2a',
+  '2b',
+  'rejected',
+  'heartbeat',
+  'alive',
+  'ask',
+  'consent',
+  'fetch',
+  'chosen',
+  'request',
+  'answer',
+  'state',
+];
+
+export function drawLogFaultRates(random: Random, faults: Faults, nodes: number): LogFaultRates {
+  const rates = drawFaultRates(random, faults, nodes, false, messageTypes);
+  const { isChaotic, latencyMs, slowTimers } = rates;
+  const tickMs = (isChaotic ? latencyMs : productionTickMs) * 2 ** slowTimers;
+  const minTimeout = 3 + random.below(4);
+  // Usually cap the loss rates. With so many message types, most runs would otherwise lose nearly all messages of some
+  // type and execute almost nothing.
+  const maxLossRate = random.happens(768) ? 64 : 1024;
+  const loss = Object.entries(rates.loss).map(([type, rate]) => [type, Math.min(rate, maxLossRate)] as const);
+  return {
+    ...rates,
+    loss: Object.fromEntries(loss),
+    tickMs,
+    timing: {
+      heartbeat: 1 + random.below(2),
+      patience: { least: minTimeout, most: minTimeout + 2 + random.below(6) },
+      resend: 2 + random.below(3),
+      outcome: 20 + random.below(80),
+    },
+    limits: {
+      inFlight: 1 << random.below(4),
+      batchBytes: 4 << random.below(6),
+      waitingBytes: random.happens(128) ? 64 : 65_536,
+      kept: random.happens(512) ? 0 : random.below(12),
+      keptBytes: random.happens(256) ? 128 : 65_536,
+      behindBytes: random.happens(256) ? 256 : 65_536,
+    },
+    faultsEndMs: faults.size === 0 ? 0 : tickMs * (20 + random.below(300)),
+    submissions: 1 << random.below(7),
+    snapshots: random.below(1 << random.below(7)),
+    pauses: faults.has('skew') && random.happens(384) ? 1 + random.below(3) : 0,
+    hangs: {
+      rate: faults.has('slow-disk') && random.happens(256) ? 8 << random.below(4) : 0,
+      unitMs: tickMs,
+    },
+  };
+}

@@ -1,0 +1,251 @@
+import type {
+  LogAction,
+  LogEffect,
+  LogInput,
+  LogRecord,
+  LogStep,
+  Replica,
+  ReplicaLimits,
+  ReplicaTiming,
+} from '@synod/replica';
+import type { Cluster, NodeId } from '@synod/roles';
+import { Disk } from '../simulation/disk.js';
+import { SimulatedNode } from '../simulation/node.js';
+import type { LogProtocol } from '../simulation/protocols.js';
+import type { LogChecker } from './checker.js';
+import { checkDurability, newTracedVotes, recordAction, untracedActions } from './durability.js';
+import type { Packet } from './network.js';
+import type { LogSnapshot, MachineState } from './run.js';
+
+/** The services that the world provides to a node. */
+interface LogNodeEnvironment {
+  readonly cluster: Cluster;
+  readonly timing: Partial<ReplicaTiming>;
+  readonly limits: Partial<ReplicaLimits>;
+  readonly protocol: LogProtocol;
+  readonly journal: LogChecker;
+  send(from: NodeId, to: NodeId, message: Packet): void;
+  /** Called when a write needs a sync. */
+  wrote(node: NodeId): void;
+}
+
+interface DeferredEffect {
+  /** The effect is released once this many records are durable. */
+  readonly after: number;
+  readonly effect: LogEffect;
+}
+
+/**
+ * A simulated process: a replica with its disk, state machine and trace. It runs effects in the order that `LogStep`
+ * requires.
+ */
+export class LogNode extends SimulatedNode {
+  replica: Replica;
+  /** The in-memory state of the state machine. */
+  program: MachineState = { slot: 0, index: 0 };
+  /** The latest durable snapshot. `saving` becomes durable with the next sync. */
+  snapshot: LogSnapshot | undefined;
+  private saving: { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined;
+  /** The records of a new WAL segment. The old segment is deleted once this one is durable. */
+  private segment: LogRecord[] | undefined;
+  /** The number of records written. The first `durable` of them are synced. */
+  private written = 0;
+  private durable = 0;
+  private deferred: DeferredEffect[] = [];
+  private loopback: LogInput[] = [];
+  private incarnation = 0;
+  private seq = 0;
+  /** The last slot whose execution is in the trace. */
+  private traced = 0;
+  private tracedVotes = newTracedVotes();
+  private readonly env: LogNodeEnvironment;
+
+  constructor(id: NodeId, env: LogNodeEnvironment) {
+    super(id, env.cluster, env.protocol);
+    this.env = env;
+    this.replica = this.open([]);
+  }
+
+  get isDirty(): boolean {
+    return this.disk.dirty || this.saving !== undefined;
+  }
+
+  step(...inputs: readonly LogInput[]): void {
+    if (!this.takesPart && inputs.some(this.env.protocol.asksToTakePartInLog)) return;
+    this.apply(this.replica.step(...inputs));
+    this.drainLoopback();
+  }
+
+  /** Delivers the messages that the replica has sent to itself. */
+  private drainLoopback(): void {
+    for (let next = this.loopback.shift(); next !== undefined; next = this.loopback.shift()) {
+      this.apply(this.replica.step(next));
+    }
+  }
+
+  private apply({ atOnce, records, afterSync }: LogStep): void {
+    for (const effect of atOnce) this.runEffect(effect);
+    this.write(records);
+    for (const effect of afterSync) this.deferred.push({ after: this.written, effect });
+    this.release();
+  }
+
+  private write(records: readonly LogRecord[]): void {
+    if (records.length === 0) return;
+    for (const record of records) this.disk.write(() => this.env.protocol.encodeRecord(record));
+    this.segment?.push(...records);
+    this.written += records.length;
+    this.env.wrote(this.id);
+  }
+
+  private release(): void {
+    const { deferred, durable } = this;
+    let released = 0;
+    while (released < deferred.length && (deferred[released]?.after ?? 0) <= durable) released += 1;
+    for (const { effect } of deferred.splice(0, released)) this.runEffect(effect);
+  }
+
+  private runEffect(effect: LogEffect): void {
+    const { id, env } = this;
+    switch (effect.type) {
+      case 'action':
+        this.traceAction(effect);
+        return;
+      case 'send':
+        if (effect.to === id) this.loopback.push({ type: 'message', from: id, message: effect.message });
+        else env.send(id, effect.to, effect.message);
+        return;
+      case 'execute':
+        this.program = env.journal.execute(id, this.program, effect.slot, effect.batch, effect.index);
+        return;
+      case 'restore':
+        if (this.snapshot !== undefined) this.program = env.journal.restore(id, this.snapshot, effect);
+        return;
+      case 'send-snapshot':
+        if (this.snapshot !== undefined) env.send(id, effect.to, { type: 'state', ...this.snapshot });
+        return;
+      case 'answer':
+        env.journal.answer(id, effect.id, effect.outcome);
+        return;
+      // Ticks also drive the slow-peer timer, and the simulator never reconfigures a log.
+      case 'remind':
+      case 'end':
+      case 'leader':
+    }
+  }
+
+  private traceAction({ action, params }: LogAction): void {
+    const step = { action, params } as LogAction;
+    this.env.journal.act(this.id, this.seq, step);
+    this.seq += 1;
+    recordAction(this.tracedVotes, step);
+    if (step.action === 'Execute' || step.action === 'Install') this.traced = step.params.s;
+  }
+
+  /** Receives a snapshot from another node. It is installed once it is durable. */
+  receive(snapshot: LogSnapshot): void {
+    const { slot = 0 } = this.saving?.snapshot ?? this.snapshot ?? {};
+    if (snapshot.slot > slot) this.save(snapshot, false);
+  }
+
+  /** Writes a snapshot. `isLocal` is false if it came from another node. */
+  save(snapshot: LogSnapshot, isLocal: boolean): void {
+    this.saving = { snapshot, isLocal };
+    this.env.wrote(this.id);
+  }
+
+  sync(): void {
+    const saved = this.flush();
+    this.release();
+    this.drainLoopback();
+    if (saved === undefined) return;
+    const { slot, index } = saved.snapshot;
+    this.step({ type: saved.isLocal ? 'snapshot' : 'install', slot, index });
+    // The older segment is kept until this one is durable.
+    this.segment = [];
+    this.write(this.replica.checkpoint());
+  }
+
+  /** Makes all pending writes durable. Returns the snapshot that became durable, if any. */
+  private flush(): { readonly snapshot: LogSnapshot; readonly isLocal: boolean } | undefined {
+    this.disk.sync();
+    this.durable = this.written;
+    if (this.segment !== undefined) {
+      this.disk = new Disk();
+      for (const record of this.segment) this.disk.write(() => this.env.protocol.encodeRecord(record));
+      this.disk.sync();
+      this.segment = undefined;
+    }
+    const { saving } = this;
+    this.saving = undefined;
+    if (saving !== undefined) this.snapshot = saving.snapshot;
+    return saving;
+  }
+
+  crash(keptBytes: number, between: 'ledger' | 'trace' | undefined): void {
+    if (between !== undefined) {
+      this.flush();
+      const { durable } = this;
+      for (const { after, effect } of this.deferred) {
+        if (between === 'trace' && after <= durable && effect.type === 'action') this.traceAction(effect);
+      }
+    }
+    this.disk.crash(keptBytes);
+    this.stop();
+  }
+
+  protected stop(): void {
+    this.up = false;
+    this.deferred = [];
+    this.loopback = [];
+    this.saving = undefined;
+    this.segment = undefined;
+    this.env.journal.leave(this.id);
+  }
+
+  restart(): void {
+    const { protocol, cluster, journal } = this.env;
+    const bytes = this.disk.read();
+    const { records, rest } = protocol.readRecords(bytes);
+    if (rest === 'damaged') throw new Error('its ledger is damaged.');
+    const intact = new Disk();
+    for (const record of records) intact.write(() => protocol.encodeRecord(record));
+    this.disk.replace(intact.read(), protocol.replaceSteps);
+    this.up = true;
+    this.known?.restart();
+    for (const action of untracedActions(this.tracedVotes, records, this.id, cluster))
+      this.traceAction(action);
+    this.replica = this.open(records);
+    if (this.hasLost) return;
+    const violation = checkDurability(
+      this.id,
+      this.tracedVotes,
+      this.replica.checkpoint(),
+      this.snapshot?.slot ?? 0,
+    );
+    if (violation !== undefined) journal.violate('durability', violation);
+  }
+
+  private open(records: readonly LogRecord[]): Replica {
+    const { protocol, cluster, timing, limits } = this.env;
+    const { id, snapshot, traced } = this;
+    this.incarnation += 1;
+    this.written = 0;
+    this.durable = 0;
+    this.program = { slot: 0, index: 0 };
+    const { replica, start } = protocol.openReplica(
+      { id, cluster, life: this.incarnation, timing, limits },
+      { snapshot, records, traced, tracedBase: this.tracedVotes.base },
+    );
+    this.replica = replica;
+    this.apply(start);
+    this.drainLoopback();
+    return replica;
+  }
+
+  /** The trace survives, because it is not in the data directory. */
+  override empty(): void {
+    super.empty();
+    this.snapshot = undefined;
+  }
+}

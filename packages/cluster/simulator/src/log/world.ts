@@ -1,0 +1,183 @@
+import type { LogInput, ReplicaLimits, ReplicaTiming } from '@synod/replica';
+import type { Cluster, NodeId } from '@synod/roles';
+import { validateOptions } from '../errors.js';
+import { deployedLog, type LogProtocol } from '../simulation/protocols.js';
+import { LogChecker } from './checker.js';
+import { type InFlightPacket, type LogNetwork, newLogNetwork } from './network.js';
+import { LogNode } from './node.js';
+import { type LogMove, type LogRun, type LogSchedule, type MachineState } from './run.js';
+
+export interface LogWorldOptions {
+  readonly timing?: Partial<ReplicaTiming> | undefined;
+  readonly limits?: Partial<ReplicaLimits> | undefined;
+  readonly protocol?: LogProtocol | undefined;
+  /** Called when a message is sent. `onWrote` is called when a write needs a sync. */
+  readonly onSent?: ((packet: InFlightPacket) => void) | undefined;
+  readonly onWrote?: ((node: NodeId) => void) | undefined;
+  /** Called when a message is delivered to a node that accepts messages from its sender. */
+  readonly onReceived?: ((packet: InFlightPacket) => void) | undefined;
+}
+
+const optionNames: Record<keyof LogWorldOptions, true> = {
+  timing: true,
+  limits: true,
+  protocol: true,
+  onSent: true,
+  onWrote: true,
+  onReceived: true,
+};
+
+/**
+ * A simulated cluster that runs the replicated log: its replicas, disks, state machines and network. It changes only
+ * when a move is applied.
+ */
+export interface LogWorld {
+  readonly cluster: Cluster;
+  readonly network: LogNetwork;
+  readonly journal: LogChecker;
+  /** Applies a move. Returns false, and changes nothing, if the move is not enabled. */
+  apply(move: LogMove): boolean;
+  /** @throws RangeError if there is no such node */
+  node(id: NodeId): LogNode;
+  /** The run so far. */
+  run(seed?: number): LogRun;
+}
+
+const encoder = new TextEncoder();
+
+/**
+ * Creates a simulated cluster with all nodes running.
+ *
+ * @throws RangeError for an unknown option
+ */
+export function openLogWorld(cluster: Cluster, options: LogWorldOptions = {}): LogWorld {
+  validateOptions(options, optionNames, 'openLogWorld');
+  const { timing = {}, limits = {}, protocol = deployedLog, onSent, onWrote, onReceived } = options;
+  const moves: LogMove[] = [];
+  const network = newLogNetwork();
+  const journal = new LogChecker(() => moves.length);
+  const push = (packet: InFlightPacket): void => {
+    network.push(packet);
+    onSent?.(packet);
+  };
+  const env = {
+    cluster,
+    timing,
+    limits,
+    protocol,
+    journal,
+    send: (from: NodeId, to: NodeId, message: InFlightPacket['message']) => push({ from, to, message }),
+    wrote: (node: NodeId) => onWrote?.(node),
+  };
+  const hosts = new Map(cluster.acceptors.map((id) => [id, new LogNode(id, env)]));
+  const node = (id: NodeId): LogNode => {
+    const host = hosts.get(id);
+    if (host === undefined) throw new RangeError(`there is no node ${id} in the cluster ${cluster.name}.`);
+    return host;
+  };
+  const context = { hosts, network, journal, push, received: onReceived ?? (() => {}) };
+  return {
+    cluster,
+    network,
+    journal,
+    node,
+    apply(move) {
+      const host = hosts.get('node' in move ? move.node : move.to);
+      if (host === undefined || !host.attempt(journal, () => applyMove(context, host, move))) return false;
+      moves.push(move);
+      return true;
+    },
+    run(seed) {
+      const { events, log, answers, violations } = journal;
+      const seedField = seed === undefined ? {} : { seed };
+      const schedule = { cluster, timing, limits, moves: [...moves], ...seedField };
+      return { schedule, events: [...events], log: [...log], answers, violations: [...violations] };
+    },
+  };
+}
+
+/** Replays a schedule. Skips moves that are not enabled. */
+export function replayLog(
+  { cluster, timing, limits, moves, seed }: LogSchedule,
+  options: Pick<LogWorldOptions, 'protocol'> = {},
+): LogRun {
+  const world = openLogWorld(cluster, { timing, limits, ...options });
+  for (const move of moves) world.apply(move);
+  return world.run(seed);
+}
+
+interface MoveContext {
+  readonly hosts: ReadonlyMap<NodeId, LogNode>;
+  readonly network: LogNetwork;
+  readonly journal: LogChecker;
+  readonly push: (packet: InFlightPacket) => void;
+  readonly received: (packet: InFlightPacket) => void;
+}
+
+/** @param host the move's node, or the receiver of its message */
+function applyMove(context: MoveContext, host: LogNode, move: LogMove): boolean {
+  const { hosts, network, journal, push } = context;
+  switch (move.move) {
+    case 'propose':
+      return host.up && submit(host, journal, move.commands);
+    case 'read':
+      return host.up && submit(host, journal, [undefined]);
+    case 'tick':
+      if (host.up) host.step({ type: 'tick', chance: move.chance ?? 0 });
+      return host.up;
+    case 'deliver':
+      return deliver(context, host, network.find(move));
+    case 'lose': {
+      const packet = network.find(move);
+      return packet !== undefined && network.take(packet);
+    }
+    case 'duplicate': {
+      const packet = network.find(move);
+      if (packet !== undefined) push({ ...packet });
+      return packet !== undefined;
+    }
+    case 'snapshot':
+      return host.up && saveSnapshot(host, journal, move.behind ?? 0);
+    default:
+      return host.make(move, hosts);
+  }
+}
+
+function submit(host: LogNode, journal: LogChecker, commands: readonly (string | undefined)[]): boolean {
+  const inputs = commands.flatMap((command): LogInput[] => {
+    const id = journal.ask(host.id, command);
+    if (id === undefined) return [];
+    return [
+      command === undefined
+        ? { type: 'barrier', id }
+        : { type: 'propose', id, command: encoder.encode(command) },
+    ];
+  });
+  // At a node that is not a voter yet, the requests stay pending.
+  if (inputs.length > 0) host.step(...inputs);
+  return inputs.length > 0;
+}
+
+function deliver(
+  { network, received }: MoveContext,
+  host: LogNode,
+  packet: InFlightPacket | undefined,
+): boolean {
+  if (packet === undefined || !host.up || !network.take(packet)) return false;
+  const { from, message } = packet;
+  if (!host.listensTo(from)) return true;
+  received(packet);
+  if (message.type === 'state') host.receive(message);
+  else host.step({ type: 'message', from, message });
+  return true;
+}
+
+/** Snapshots the state as of `behind` slots ago, as a lagging state machine would. */
+function saveSnapshot(host: LogNode, { slots }: LogChecker, behind: number): boolean {
+  const slot = host.program.slot - behind;
+  const index = slots[slot - 1]?.index;
+  const state: MachineState | undefined = index === undefined ? undefined : { slot, index };
+  if (state === undefined || slot <= (host.snapshot?.slot ?? 0)) return false;
+  host.save({ ...state, state }, true);
+  return true;
+}

@@ -1,0 +1,57 @@
+import { type Action, actionEvent, type Cluster, learnedEvent, type NodeId } from '@synod/roles';
+import { isChosen, PaxosMapping } from './refinement.js';
+import type { Clock, Run, SimulatedEvent, Violation } from './run.js';
+
+/** The origin of a trace event: its node, its sequence number and its vector clock. */
+export interface EventOrigin {
+  readonly process: NodeId;
+  readonly seq: number;
+  readonly clock: Clock;
+}
+
+/** Records a run of single-decree Paxos, and checks each safety property whenever an event could violate it. */
+export class PaxosChecker {
+  readonly mapped: PaxosMapping;
+  readonly events: SimulatedEvent[] = [];
+  readonly learned: Run['learned'][number][] = [];
+  readonly proposed: string[] = [];
+  readonly violations: Violation[] = [];
+  private readonly moves: () => number;
+  private readonly recordsFullState: boolean;
+
+  /**
+   * @param moves returns the number of moves made before the current one
+   * @param recordsFullState whether each event includes the whole mapped state
+   */
+  constructor(cluster: Cluster, moves: () => number, recordsFullState: boolean) {
+    this.mapped = new PaxosMapping(cluster);
+    this.moves = moves;
+    this.recordsFullState = recordsFullState;
+  }
+
+  action({ process, seq, clock }: EventOrigin, action: Action): void {
+    const violation = this.mapped.take(action);
+    if (violation !== undefined) this.violate('refinement', violation);
+    const { params = {}, state: localState = {} } = actionEvent(action);
+    const state = this.recordsFullState ? { ...this.mapped.state() } : localState;
+    this.events.push({ action: action.action, params, state, process, seq, clock });
+  }
+
+  learn(origin: EventOrigin, bal: number, val: string): void {
+    const { process: node } = origin;
+    const state = this.recordsFullState ? { state: { ...this.mapped.state() } } : {};
+    this.events.push({ ...learnedEvent(val), ...state, ...origin });
+    const conflicting = this.learned.find((before) => before.val !== val);
+    this.learned.push({ node, val, bal });
+    const knows = `${node} knows that ${val} is chosen,`;
+    if (conflicting !== undefined)
+      this.violate('agreement', `${knows} ${conflicting.node} knew ${conflicting.val}.`);
+    if (!this.proposed.includes(val)) this.violate('validity', `${knows} which nobody proposed.`);
+    if (!isChosen(this.mapped, val)) this.violate('refinement', `${knows} and no quorum voted for it.`);
+  }
+
+  violate(type: Violation['type'], message: string): void {
+    if (this.violations.some((before) => before.type === type)) return;
+    this.violations.push({ type, message, moves: this.moves() + 1 });
+  }
+}

@@ -1,0 +1,226 @@
+import type { Cluster, Effect, LedgerRecord, Message, NodeId, PaxosState } from '@synod/roles';
+import { validateOptions } from '../errors.js';
+import { deployed, type Protocol } from '../simulation/protocols.js';
+import { PaxosChecker } from './checker.js';
+import { clusterInfo } from './cluster-info.js';
+import { type NodeEnvironment, PaxosNode } from './node.js';
+import {
+  findMessage,
+  type InFlight,
+  type MessageName,
+  type Move,
+  type Run,
+  type Schedule,
+  type SimulatedEvent,
+  type Violation,
+} from './run.js';
+
+/** The result of a move. */
+export interface MoveResult {
+  /** The message that the move refers to. */
+  readonly message: Message | undefined;
+  /** The records written to the node's disk. */
+  readonly written: readonly LedgerRecord[];
+  /** The effects that ran, in order, including those that were waiting for a sync. */
+  readonly effects: readonly Exclude<Effect, { readonly type: 'persist' }>[];
+  /** The events added to the trace. */
+  readonly events: readonly SimulatedEvent[];
+}
+
+export interface WorldOptions {
+  /**
+   * How much state each event records: its own node's (`own`, the default) or the whole state (`all`). The whole state
+   * is valid only with the total order of events.
+   */
+  readonly observe?: 'own' | 'all' | undefined;
+  readonly protocol?: Protocol | undefined;
+  /** Called after each move that was applied. */
+  readonly onMove?: ((move: Move, result: MoveResult) => void) | undefined;
+}
+
+const optionNames: Record<keyof WorldOptions, true> = { observe: true, protocol: true, onMove: true };
+
+/** A read-only view of a node. */
+export type NodeView = Readonly<
+  Pick<PaxosNode, 'id' | 'up' | 'takesPart' | 'state' | 'disk' | 'waiting' | 'timer' | 'records'>
+>;
+
+/**
+ * A simulated cluster that runs single-decree Paxos: its nodes, disks and network. It changes only when a move is
+ * applied.
+ */
+export interface World {
+  readonly cluster: Cluster;
+  readonly nodes: readonly NodeId[];
+  /** The in-flight messages, oldest first. */
+  readonly messages: readonly InFlight[];
+  readonly violations: readonly Violation[];
+  /** Applies a move. Returns false, and changes nothing, if the move is not enabled. */
+  apply(move: Move): boolean;
+  /** @throws RangeError if there is no such node */
+  node(id: NodeId): NodeView;
+  /** The Paxos.tla state that corresponds to the cluster. */
+  state(): PaxosState;
+  /** The run so far. */
+  run(seed?: number): Run;
+}
+
+/** Notifies a scheduler of sends, timers and writes, so that it can schedule their completion. */
+export interface Hooks {
+  sent(packet: InFlight): void;
+  timer(node: NodeId, role: 'proposer' | 'learner', id: number, delay: number): void;
+  wrote(node: NodeId): void;
+}
+
+const noHooks: Hooks = { sent: () => {}, timer: () => {}, wrote: () => {} };
+
+/**
+ * Creates a simulated cluster with all nodes running.
+ *
+ * @throws RangeError for an unknown option
+ */
+export function openWorld(cluster: Cluster, options: WorldOptions = {}): World {
+  return openWorldWithHooks(cluster, options, noHooks);
+}
+
+export function openWorldWithHooks(cluster: Cluster, options: WorldOptions, hooks: Hooks): World {
+  validateOptions(options, optionNames, 'openWorld');
+  const { protocol = deployed, observe = 'own', onMove } = options;
+  const { nodes } = clusterInfo(cluster);
+  const moves: Move[] = [];
+  const messages: InFlight[] = [];
+  const journal = new PaxosChecker(cluster, () => moves.length, observe === 'all');
+  let written: LedgerRecord[] = [];
+  let effects: MoveResult['effects'][number][] = [];
+  const push = (packet: InFlight): void => {
+    messages.push(packet);
+    hooks.sent(packet);
+  };
+  const env: NodeEnvironment = {
+    journal,
+    send: (from, to, message, clock) => push({ from, to, message, clock }),
+    timer: (node, role, id, delay) => hooks.timer(node, role, id, delay),
+    wrote(node, record) {
+      if (onMove !== undefined) written.push(record);
+      hooks.wrote(node);
+    },
+    took(_, effect) {
+      if (onMove !== undefined) effects.push(effect);
+    },
+  };
+  const hosts = new Map(nodes.map((id) => [id, new PaxosNode(id, cluster, protocol, env)]));
+  const context = { hosts, cluster, messages, push, journal };
+  const node = (id: NodeId): PaxosNode => {
+    const host = hosts.get(id);
+    if (host === undefined) throw new RangeError(`there is no node ${id} in the cluster ${cluster.name}.`);
+    return host;
+  };
+  return {
+    cluster,
+    nodes,
+    messages,
+    violations: journal.violations,
+    apply(move) {
+      const { length } = journal.events;
+      written = [];
+      effects = [];
+      const target =
+        onMove !== undefined && 'type' in move ? messages[findMessage(messages, move)] : undefined;
+      const host = hosts.get('node' in move ? move.node : move.to);
+      if (host === undefined || !host.attempt(journal, () => applyMove(context, host, move))) return false;
+      moves.push(move);
+      onMove?.(move, { message: target?.message, written, effects, events: journal.events.slice(length) });
+      return true;
+    },
+    node,
+    state: () => journal.mapped.state(),
+    run: (seed) => buildRun(cluster, moves, journal, seed),
+  };
+}
+
+function buildRun(
+  cluster: Cluster,
+  moves: readonly Move[],
+  journal: PaxosChecker,
+  seed: number | undefined,
+): Run {
+  const { header } = clusterInfo(cluster);
+  const { Acceptor, Quorum } = header.constants;
+  const proposed = [...journal.proposed];
+  return {
+    schedule: { cluster, moves: [...moves], ...(seed === undefined ? {} : { seed }) },
+    header: { ...header, constants: { Acceptor, Value: proposed, Quorum } },
+    events: [...journal.events],
+    learned: [...journal.learned],
+    proposed,
+    violations: [...journal.violations],
+  };
+}
+
+/** Replays a schedule. Skips moves that are not enabled. */
+export function replay({ cluster, moves, seed }: Schedule, options: WorldOptions = {}): Run {
+  const world = openWorld(cluster, options);
+  for (const move of moves) world.apply(move);
+  return world.run(seed);
+}
+
+/** The state that a move can change. */
+interface MoveContext {
+  readonly hosts: ReadonlyMap<NodeId, PaxosNode>;
+  readonly cluster: Cluster;
+  readonly messages: InFlight[];
+  readonly push: (packet: InFlight) => void;
+  readonly journal: PaxosChecker;
+}
+
+/** @param host the move's node, or the receiver of its message */
+function applyMove(context: MoveContext, host: PaxosNode, move: Move): boolean {
+  const { hosts, cluster, messages, push, journal } = context;
+  switch (move.move) {
+    case 'propose':
+      if (!host.up || !cluster.proposers.includes(host.id)) return false;
+      if (!journal.proposed.includes(move.value)) journal.proposed.push(move.value);
+      host.step({ type: 'propose', value: move.value, chance: move.chance ?? 0 });
+      return true;
+    case 'query':
+      if (!host.up || !cluster.learners.includes(host.id)) return false;
+      host.step({ type: 'query', chance: move.chance ?? 0 });
+      return true;
+    case 'timeout':
+      return timeout(host, move.of, move.chance ?? 0);
+    case 'deliver':
+      return deliver(host, messages, move, move.chance ?? 0);
+    case 'lose':
+      return removeMessage(messages, move) !== undefined;
+    case 'duplicate': {
+      const packet = messages[findMessage(messages, move)];
+      if (packet !== undefined) push({ ...packet });
+      return packet !== undefined;
+    }
+    case 'crash':
+      return (move.sync !== 'failed' || host.isDirty) && host.make(move, hosts);
+    default:
+      return host.make(move, hosts);
+  }
+}
+
+function timeout(host: PaxosNode, role: 'proposer' | 'learner', chance: number): boolean {
+  const id = host.timer(role);
+  if (!host.up || id === undefined) return false;
+  host.step({ type: 'timeout', timer: { of: role, id }, chance });
+  return true;
+}
+
+function deliver(host: PaxosNode, messages: InFlight[], name: MessageName, chance: number): boolean {
+  const packet = host.up ? removeMessage(messages, name) : undefined;
+  if (packet === undefined) return false;
+  if (!host.listensTo(packet.from)) return true;
+  host.receive(packet.clock);
+  host.step({ type: 'message', from: packet.from, message: packet.message, chance });
+  return true;
+}
+
+function removeMessage(messages: InFlight[], name: MessageName): InFlight | undefined {
+  const index = findMessage(messages, name);
+  return index === -1 ? undefined : messages.splice(index, 1)[0];
+}

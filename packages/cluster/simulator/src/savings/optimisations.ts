@@ -1,0 +1,235 @@
+import type { LogInput, LogStep, Replica } from '@synod/replica';
+import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
+import { validateOptions } from '../errors.js';
+import { deployed, deployedLog, type LogProtocol, type Protocol } from '../simulation/protocols.js';
+import { seededRandom } from '../simulation/random.js';
+import { type Cost, costOfCommand, costOfValue, messageDelayMs, type ValueScenario } from './cost.js';
+
+/** A Paxos optimisation, and the cost of consensus without and with it. */
+export interface Saving {
+  readonly optimisation: string;
+  /** The scenario in which both costs were measured. */
+  readonly situation: string;
+  readonly without: Cost;
+  readonly with: Cost;
+}
+
+export interface SavingsOptions {
+  /** The number of seeds over which randomized scenarios are averaged. */
+  readonly runs: number;
+}
+
+const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const [first, second] = ['n1', 'n2'];
+const cluster = clusterOf(nodes);
+/** The number of commands over which phase 1 is amortized. */
+const commands = 10;
+
+/**
+ * Measures the messages and message delays that each Paxos optimisation saves in a simulated five-node cluster.
+ *
+ * @throws RangeError for an unknown option
+ */
+export function savings(options: SavingsOptions): readonly Saving[] {
+  const { runs } = options;
+  validateOptions(options, { runs: true } satisfies Record<keyof SavingsOptions, true>, 'savings');
+  return [distinguishedProposer(runs), rejections(), phase1Once(), votesToAll(), smallerQuorums()];
+}
+
+function distinguishedProposer(runs: number): Saving {
+  const cost = (nodeOf: (node: NodeId) => NodeId): Cost =>
+    average(runs, (seed) => costOfValue({ cluster, moves: clients(seed, nodeOf) }, seed));
+  return {
+    optimisation: 'one proposer for all clients',
+    situation: 'five clients come within four delays',
+    without: cost((node) => node),
+    with: cost(() => first),
+  };
+}
+
+/** One client per node. The first proposes at time 0, and the others at random times during its ballot. */
+function clients(seed: number, nodeOf: (node: NodeId) => NodeId): ValueScenario['moves'] {
+  const random = seededRandom(seed);
+  const start = random.below(nodes.length);
+  return nodes.map((node, i) => ({
+    time: i === start ? 0 : random.below(4 * messageDelayMs),
+    move: { move: 'propose', node: nodeOf(node), value: `value of ${node}` },
+  }));
+}
+
+/** The mean cost over seeds 1..runs, rounded to three decimals. */
+function average(runs: number, cost: (seed: number) => Cost): Cost {
+  const costs = Array.from({ length: runs }, (_, i) => cost(i + 1));
+  const mean = (field: keyof Cost): number => {
+    const sum = costs.reduce((total, sample) => total + sample[field], 0);
+    return Math.round((1000 * sum) / runs) / 1000;
+  };
+  return { messages: mean('messages'), delays: mean('delays') };
+}
+
+function rejections(): Saving {
+  // The first node misses the second node's ballot, which is higher than its own will be.
+  const moves: ValueScenario['moves'] = [
+    { time: -2.5 * messageDelayMs, move: { move: 'propose', node: second, value: 'lost' } },
+    { time: -2 * messageDelayMs, move: { move: 'lose', from: second, to: first, type: '1a' } },
+    { time: -messageDelayMs, move: { move: 'crash', node: second } },
+    { time: 0, move: { move: 'propose', node: first, value: 'new' } },
+  ];
+  return {
+    optimisation: 'acceptors that refuse',
+    situation: 'a proposer has crashed in a higher ballot',
+    without: costOfValue({ cluster, moves, protocol: silentAcceptors }, 0),
+    with: costOfValue({ cluster, moves }, 0),
+  };
+}
+
+function phase1Once(): Saving {
+  return {
+    optimisation: 'phase 1 once for all slots',
+    situation: 'a command of a log, on average of ten',
+    without: costOfCommand({ cluster, protocol: logWithPhase1('each time') }, commands),
+    with: costOfCommand({ cluster, protocol: logWithPhase1('once') }, commands),
+  };
+}
+
+function votesToAll(): Saving {
+  const cost = (learning: Cluster['learning']): Cost => {
+    const moves = [{ time: 0, move: { move: 'propose', node: first, value: 'new' } }] as const;
+    return costOfValue({ cluster: { ...cluster, learning }, moves }, 0);
+  };
+  return {
+    optimisation: 'votes sent to all learners',
+    situation: 'one client',
+    without: cost({ type: 'distinguished', learner: first }),
+    with: cost({ type: 'all' }),
+  };
+}
+
+/** The first two nodes are close to each other, and the other three are far away. */
+const isNear = (node: NodeId): boolean => node === first || node === second;
+const distance = (from: NodeId, to: NodeId): number => (isNear(from) === isNear(to) ? 1 : 3);
+
+function smallerQuorums(): Saving {
+  return {
+    optimisation: 'smaller quorums for phase 2',
+    situation: 'the same log, with three nodes far away',
+    without: costWithQuorums(3, 3),
+    with: costWithQuorums(4, 2),
+  };
+}
+
+/**
+ * The cost of a command with the given phase 1 and phase 2 quorum sizes. The leader is thrifty: it sends each 2a to one
+ * quorum only.
+ */
+function costWithQuorums(promises: number, votes: number): Cost {
+  const open = openFlexible(combinations(promises, nodes), combinations(votes, nodes));
+  const protocol = logWithPhase1('once', open);
+  return costOfCommand({ cluster, protocol, limits: { spare: 0 }, distance }, commands);
+}
+
+/** All subsets of the given size. */
+function combinations(size: number, candidates: readonly NodeId[]): readonly (readonly NodeId[])[] {
+  const [head, ...others] = candidates;
+  if (size === 0) return [[]];
+  if (head === undefined) return [];
+  return [...combinations(size - 1, others).map((set) => [head, ...set]), ...combinations(size, others)];
+}
+
+/** Acceptors that ignore a stale ballot instead of rejecting it. */
+const silentAcceptors: Protocol = {
+  ...deployed,
+  node(id, field) {
+    const role = deployed.node(id, field);
+    return {
+      ...role,
+      step(state, input) {
+        const step = role.step(state, input);
+        const effects = step.effects.filter(
+          (effect) => effect.type !== 'send' || effect.message.type !== 'rejected',
+        );
+        return { ...step, effects };
+      },
+    };
+  },
+};
+
+/** How often a leader runs phase 1: once, or for every command. */
+type Phase1 = 'once' | 'each time';
+
+const paxosTypes = new Set(['1a', '1b', '2a', '2b']);
+
+/**
+ * A log whose leader starts phase 1 on its first client request. Only Paxos messages are sent, because the cost of
+ * heartbeats and catch-up does not depend on the commands.
+ */
+function logWithPhase1(
+  when: Phase1,
+  openReplica: LogProtocol['openReplica'] = deployedLog.openReplica,
+): LogProtocol {
+  return {
+    ...deployedLog,
+    openReplica(options, recovered) {
+      const { replica, start } = openReplica(options, recovered);
+      const step = (...inputs: readonly LogInput[]): LogStep => {
+        const startInputs = inputs.some(({ type }) => type === 'propose')
+          ? startBallot(options.id, replica, when)
+          : [];
+        const { atOnce, ...rest } = replica.step(...startInputs, ...inputs);
+        const paxosEffects = atOnce.filter(
+          (effect) => effect.type !== 'send' || paxosTypes.has(effect.message.type),
+        );
+        return { ...rest, atOnce: paxosEffects };
+      };
+      return { replica: withStep(replica, step), start };
+    },
+  };
+}
+
+/**
+ * The input that makes a replica start a ballot. If there is a leader, it must be a leadership transfer, here from the
+ * leader to itself.
+ */
+function startBallot(id: NodeId, { status }: Replica, when: Phase1): readonly LogInput[] {
+  if (status.leader === undefined) return [{ type: 'lead' }];
+  return when === 'once'
+    ? []
+    : [{ type: 'message', from: id, message: { type: 'lead', bal: status.ballot } }];
+}
+
+/**
+ * Replicas with separate phase 1 and phase 2 quorums, as in FlexiblePaxos.tla. A replica has only one quorum system, so
+ * this swaps it according to the messages in each step.
+ */
+function openFlexible(
+  promises: readonly (readonly NodeId[])[],
+  votes: readonly (readonly NodeId[])[],
+): LogProtocol['openReplica'] {
+  return (options, recovered) => {
+    let activeQuorums = promises;
+    const quorums = {
+      type: 'explicit',
+      get quorums() {
+        return activeQuorums;
+      },
+    } as const;
+    const flexible = { ...options.cluster, quorums };
+    const { replica, start } = deployedLog.openReplica({ ...options, cluster: flexible }, recovered);
+    const step = (...inputs: readonly LogInput[]): LogStep => {
+      const isVote = inputs.some((input) => input.type === 'message' && input.message.type === '2b');
+      activeQuorums = isVote ? votes : promises;
+      return replica.step(...inputs);
+    };
+    return { replica: withStep(replica, step), start };
+  };
+}
+
+function withStep(replica: Replica, step: Replica['step']): Replica {
+  return {
+    step,
+    checkpoint: () => replica.checkpoint(),
+    get status() {
+      return replica.status;
+    },
+  };
+}

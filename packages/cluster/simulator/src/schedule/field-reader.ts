@@ -1,0 +1,94 @@
+import { ScheduleError } from '../errors.js';
+
+/** Reads and validates the fields of a JSON object in a schedule. `end` rejects any field that was not read. */
+export interface FieldReader {
+  string(name: string): string;
+  integer(name: string, min: number): number;
+  nonNegative(name: string): number;
+  oneOf<T extends string>(name: string, choices: readonly T[]): T;
+  strings(name: string): readonly string[];
+  /** Reads a nested object. `read` must read all of its fields. */
+  object<T>(name: string, read: (fields: FieldReader) => T): T;
+  list<T>(name: string, readItem: (value: unknown, where: string) => T): readonly T[];
+  has(name: string): boolean;
+  value(name: string): unknown;
+  names(): readonly string[];
+  /** Throws if any field has not been read. */
+  end(): void;
+}
+
+/** @param prefix the object's path for error messages, with a trailing dot; empty at the top level */
+export function fieldReader(value: unknown, line: number, prefix = ''): FieldReader {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    const what = prefix === '' ? 'a line' : prefix.slice(0, -1);
+    throw new ScheduleError('field', `${what} must be an object {"…": …}.`, line);
+  }
+  const all = new Map<string, unknown>(Object.entries(value));
+  const consumed = new Set<string>();
+  const get = (name: string): unknown => {
+    consumed.add(name);
+    return all.get(name);
+  };
+  const invalid = (name: string, expected: string): ScheduleError =>
+    new ScheduleError(
+      'field',
+      `${prefix}${name} must be ${expected}, and ${describeValue(all.get(name))}.`,
+      line,
+    );
+  const fields: FieldReader = {
+    has: (name) => all.has(name),
+    value: get,
+    names: () => [...all.keys()],
+    string(name) {
+      const found = get(name);
+      if (typeof found !== 'string') throw invalid(name, 'a text');
+      return found;
+    },
+    integer(name, min) {
+      const found = get(name);
+      if (!Number.isSafeInteger(found) || (found as number) < min) {
+        throw invalid(name, `a whole number from ${min} up`);
+      }
+      return found as number;
+    },
+    nonNegative(name) {
+      const found = get(name);
+      if (typeof found !== 'number' || !(found >= 0)) throw invalid(name, 'a number from 0 up');
+      return found;
+    },
+    oneOf(name, choices) {
+      const found = choices.find((item) => item === get(name));
+      if (found === undefined) throw invalid(name, `one of ${choices.join(', ')}`);
+      return found;
+    },
+    strings: (name) => fields.list(name, (item, at) => expectString(item, at, line)),
+    object(name, read) {
+      const inner = fieldReader(get(name), line, `${prefix}${name}.`);
+      const found = read(inner);
+      inner.end();
+      return found;
+    },
+    list(name, each) {
+      const found = get(name);
+      if (!Array.isArray(found)) throw invalid(name, 'a list');
+      return found.map((item, at) => each(item, `${prefix}${name}[${at}]`));
+    },
+    end() {
+      const unknown = [...all.keys()].find((name) => !consumed.has(name));
+      if (unknown === undefined) return;
+      throw new ScheduleError('field', `${prefix}${unknown} is not a field that is known here.`, line);
+    },
+  };
+  return fields;
+}
+
+export function expectString(value: unknown, path: string, line: number): string {
+  if (typeof value === 'string') return value;
+  throw new ScheduleError('field', `${path} must be a text, and ${describeValue(value)}.`, line);
+}
+
+function describeValue(value: unknown): string {
+  if (value === undefined) return 'is missing';
+  const text = JSON.stringify(value);
+  return `is ${text.length > 40 ? `${text.slice(0, 40)}…` : text}`;
+}

@@ -1,0 +1,68 @@
+import { defaultReplicaLimits, defaultReplicaTiming } from '@synod/replica';
+import { ScheduleError } from '../errors.js';
+import type { LogMove, LogSchedule } from '../log/run.js';
+import type { FieldReader } from './field-reader.js';
+import { type MoveFields, machineMoves, openSchedule, readMoves } from './format.js';
+
+/**
+ * Serializes a schedule of the replicated log, like `scheduleText`. The header line also contains the timing and
+ * limits.
+ */
+export function logScheduleText({ cluster, timing, limits, moves, seed }: LogSchedule): string {
+  return [{ schedule: 1, seed, cluster, log: { timing, limits } }, ...moves]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join('');
+}
+
+/**
+ * Parses a schedule of the replicated log. Unknown fields are errors.
+ *
+ * @throws ScheduleError with the line and the invalid field
+ */
+export function readLogSchedule(text: string): LogSchedule {
+  const opened = openSchedule(text);
+  const { header, seed, cluster } = opened;
+  if (!header.has('log')) {
+    const message = 'this is a schedule of a cluster that chooses single values: leave --log out.';
+    throw new ScheduleError('log', message, 1);
+  }
+  const log = header.object('log', (fields) => ({
+    timing: fields.object('timing', readTiming),
+    limits: fields.object('limits', (limits) => readIntegers(limits, Object.keys(defaultReplicaLimits), 0)),
+  }));
+  header.end();
+  return { cluster, ...log, moves: readMoves(opened, moveFields), ...seed };
+}
+
+function readTiming(fields: FieldReader): LogSchedule['timing'] {
+  const rest = Object.keys(defaultReplicaTiming).filter((name) => name !== 'patience');
+  return {
+    ...readIntegers(fields, [...rest, 'startup'], 1),
+    ...(fields.has('patience') && {
+      patience: fields.object('patience', (times) => ({
+        least: times.integer('least', 1),
+        most: times.integer('most', 1),
+      })),
+    }),
+  };
+}
+
+function readIntegers(
+  fields: FieldReader,
+  names: readonly string[],
+  min: number,
+): Readonly<Record<string, number>> {
+  const present = names.filter((name) => fields.has(name));
+  return Object.fromEntries(present.map((name) => [name, fields.integer(name, min)]));
+}
+
+const moveFields: MoveFields<LogMove> = {
+  propose: ['node', 'commands'],
+  read: ['node'],
+  tick: ['node', 'chance?'],
+  deliver: ['from', 'to', 'type', 'bal?', 'slot?', 'nth?'],
+  lose: ['from', 'to', 'type', 'bal?', 'slot?', 'nth?'],
+  duplicate: ['from', 'to', 'type', 'bal?', 'slot?', 'nth?'],
+  snapshot: ['node', 'behind?'],
+  ...machineMoves,
+};

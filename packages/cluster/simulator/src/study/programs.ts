@@ -1,0 +1,274 @@
+import { firstValue, majority, type StudyCluster, type StudyProgram } from './world.js';
+
+/** Always returns a constant. */
+const hardCoded: StudyProgram<null> = {
+  start: () => null,
+  query: (_, { values }) => [values[0]],
+};
+
+interface Register {
+  readonly value?: string;
+}
+
+/** The first node stores the value, and each proposal overwrites it. */
+const plainVariable: StudyProgram<Register> = {
+  start: () => ({}),
+  propose: (state, value, { me, cluster }) => (me === cluster.nodes[0] ? { value } : state),
+  query: (up, { nodes }) => [up.get(nodes[0] as string)?.value],
+};
+
+/** The first node stores the first value that it receives. */
+const oneLeader: StudyProgram<Register> = {
+  ...plainVariable,
+  propose: (state, value, { me, cluster }) =>
+    me === cluster.nodes[0] && state.value === undefined ? { value } : state,
+};
+
+interface ReplicaState extends Register {
+  readonly leads: boolean;
+}
+
+/** The leader replicates its value to the others, and any node takes over after a timeout. */
+const failover: StudyProgram<ReplicaState> = {
+  start: (me, { nodes }) => ({ leads: me === nodes[0] }),
+  propose: (state, value) => (state.leads && state.value === undefined ? { ...state, value } : state),
+  hear(state, { leads, value }) {
+    return leads && value !== undefined && state.value === undefined ? { ...state, value } : state;
+  },
+  timeOut: (state) => (state.leads ? state : { ...state, leads: true }),
+  query: (up) => [...up.values()].map(({ leads, value }) => (leads ? value : undefined)),
+};
+
+interface ExchangeState {
+  /** The node's own proposal. */
+  readonly says?: string;
+  /** The proposals that it has received, by proposer. */
+  readonly values: { readonly [node: string]: string };
+}
+
+/** Nodes exchange their proposals. Each applies the same deterministic rule once it has `threshold` of them. */
+function fixedRule(threshold: number): StudyProgram<ExchangeState> {
+  return {
+    start: () => ({ values: {} }),
+    propose: (state, value, { me }) =>
+      state.says === undefined ? { says: value, values: { ...state.values, [me]: value } } : state,
+    hear: (state, { says }, from) =>
+      says === undefined || from in state.values
+        ? state
+        : { ...state, values: { ...state.values, [from]: says } },
+    query: (up, cluster) =>
+      [...up.values()].map(({ values }) => {
+        const known = Object.values(values);
+        return known.length >= threshold ? firstValue(cluster, known) : undefined;
+      }),
+  };
+}
+
+interface Server {
+  readonly value?: string;
+  /** The sole active server, as decided by a view server or as learned by the primary or the backup. */
+  readonly alone?: string;
+}
+
+interface ViewServerOptions {
+  /** Whether every response needs a view server's confirmation. */
+  readonly confirmsReads: boolean;
+  /** Whether the failure detector is imperfect, so that a view server may suspect a node that is only slow. */
+  readonly maySuspectSlow: boolean;
+}
+
+/**
+ * Primary-backup replication. The first node is the primary, the second the backup, and the others are view servers
+ * that monitor them.
+ */
+function viewServer({ confirmsReads, maySuspectSlow }: ViewServerOptions): StudyProgram<Server> {
+  return {
+    start: () => ({}),
+    propose(state, value, { me, cluster, up }) {
+      const [primary, backup] = primaryAndBackup(cluster);
+      if (state.value !== undefined || !(me === primary || me === backup)) return state;
+      const isForwarded = me === backup && state.alone === undefined && isPaired(up(primary));
+      return state.alone === me || isForwarded ? { ...state, value } : state;
+    },
+    hear(state, remote, from, { me, cluster }) {
+      const [primary, backup] = primaryAndBackup(cluster);
+      if (!(me === primary || me === backup) || state.alone !== undefined) return state;
+      if (from !== primary && from !== backup) {
+        return remote.alone === undefined ? state : { ...state, alone: remote.alone };
+      }
+      const isConfirmed = me === primary && from === backup && state.value === undefined;
+      return isConfirmed && remote.value !== undefined ? { ...state, value: remote.value } : state;
+    },
+    timeOut(state, suspect, { me, cluster, up }) {
+      const [primary, backup] = primaryAndBackup(cluster);
+      if (me === primary || me === backup || state.alone !== undefined) return state;
+      if (suspect !== primary && suspect !== backup) return state;
+      const maySuspect = maySuspectSlow || up(suspect) === undefined;
+      return maySuspect ? { ...state, alone: suspect === primary ? backup : primary } : state;
+    },
+    query(up, cluster) {
+      const [primary, backup] = primaryAndBackup(cluster);
+      const hasViewServer = cluster.nodes.slice(2).some((node) => up.has(node));
+      if (confirmsReads && !hasViewServer) return [];
+      return [primary, backup].map((node) => {
+        const state = up.get(node);
+        const serves = isPaired(state) ? node === primary : state?.alone === node;
+        return serves ? state?.value : undefined;
+      });
+    },
+  };
+}
+
+function primaryAndBackup({ nodes }: StudyCluster): readonly [string, string] {
+  return [nodes[0] as string, nodes[1] as string];
+}
+
+function isPaired(state: Server | undefined): boolean {
+  return state !== undefined && state.alone === undefined;
+}
+
+interface Voter {
+  readonly vote?: string;
+}
+
+/** Each node votes for the first value that it receives. */
+const majorityVote: StudyProgram<Voter> = {
+  start: () => ({}),
+  propose: (state, vote) => (state.vote === undefined ? { vote } : state),
+  query: (up, cluster) => [majority(votesOf(up), cluster)],
+};
+
+/** If no value has a majority and at most `maxMissing` votes are missing, a deterministic rule breaks the tie. */
+function tieBreak(maxMissing: number): StudyProgram<Voter> {
+  return {
+    ...majorityVote,
+    query(up, cluster) {
+      const votes = votesOf(up);
+      const decided = majority(votes, cluster);
+      const cast = votes.filter((vote) => vote !== undefined);
+      if (decided !== undefined || cast.length + maxMissing < cluster.nodes.length) return [decided];
+      const count = (value: string): number => cast.filter((vote) => vote === value).length;
+      const maxCount = Math.max(...cluster.values.map(count));
+      return [
+        firstValue(
+          cluster,
+          cluster.values.filter((value) => count(value) === maxCount),
+        ),
+      ];
+    },
+  };
+}
+
+/** A node may change its vote after a timeout. */
+const revote: StudyProgram<Voter> = {
+  ...majorityVote,
+  timeOut: (state, vote, { cluster }) =>
+    state.vote === undefined || vote === undefined || !cluster.values.includes(vote) ? state : { vote },
+};
+
+function votesOf(up: ReadonlyMap<string, Voter>): readonly (string | undefined)[] {
+  return [...up.values()].map(({ vote }) => vote);
+}
+
+interface Ballots {
+  /** The value that a ballot's leader has proposed. */
+  readonly named?: string;
+  /** A node's last vote. `ballot` is the ballot of that vote. */
+  readonly vote?: string;
+  readonly ballot: number;
+}
+
+/** Paxos without phase 1: leaders propose without collecting promises. A leader's name is its ballot number. */
+const phaseTwoAlone: StudyProgram<Ballots> = {
+  start: () => ({ ballot: 0 }),
+  propose: (state, named, { me, cluster }) =>
+    isLeader(cluster, me) && state.named === undefined ? { ...state, named } : state,
+  hear(state, { named }, from, { me, cluster }) {
+    if (isLeader(cluster, me) || named === undefined || Number(from) <= state.ballot) return state;
+    return { ballot: Number(from), vote: named };
+  },
+  query(up, cluster) {
+    const ballots = new Set([...up.values()].map(({ ballot }) => ballot));
+    return [...ballots].map((ballot) =>
+      majority(
+        [...up.values()].map((state) => (state.ballot === ballot ? state.vote : undefined)),
+        cluster,
+      ),
+    );
+  },
+};
+
+function isLeader({ leaders = [] }: StudyCluster, me: string): boolean {
+  return leaders.includes(me);
+}
+
+interface Vote {
+  readonly ballot: number;
+  readonly value?: string;
+}
+
+/** The state of a proposer or an acceptor. */
+interface Paxos {
+  /** A proposer's current ballot, or the highest ballot that an acceptor has seen. */
+  readonly ballot: number;
+  /** The votes reported to the proposer, by acceptor. */
+  readonly promises: { readonly [node: string]: Vote };
+  readonly named?: string;
+  readonly vote: Vote;
+}
+
+/**
+ * A minimal Paxos for the study; the production implementation is `@synod/roles`. Proposers use the current time as the
+ * ballot number, so a higher ballot always exists.
+ */
+const paxos: StudyProgram<Paxos> = {
+  start: () => ({ ballot: 0, promises: {}, vote: { ballot: 0 } }),
+  timeOut: ({ vote, ...state }, _, { time, me, cluster: { leaders = [] } }) =>
+    leaders.includes(me) ? { ballot: time, promises: {}, vote } : { ...state, vote },
+  hear(state, remote, from, { me, cluster }) {
+    const { leaders = [], values, nodes } = cluster;
+    if (leaders.includes(from)) return onProposerMessage(state, remote);
+    // An acceptor's response: it has either promised this ballot or rejected it for a higher one.
+    if (remote.ballot !== state.ballot || state.named !== undefined) return state;
+    const promises = { ...state.promises, [from]: remote.vote };
+    if (2 * Object.keys(promises).length <= nodes.length) return { ...state, promises };
+    const [latest] = Object.values(promises).toSorted((a, b) => b.ballot - a.ballot);
+    return { ...state, promises, named: latest?.value ?? (values[leaders.indexOf(me)] as string) };
+  },
+  query(up, cluster) {
+    const votes = [...up.values()].map(({ vote }) => vote);
+    return votes.map(({ ballot }) =>
+      majority(
+        votes.map((vote) => (vote.ballot === ballot ? vote.value : undefined)),
+        cluster,
+      ),
+    );
+  },
+};
+
+function onProposerMessage(state: Paxos, { ballot, named }: Paxos): Paxos {
+  if (named === undefined) return ballot > state.ballot ? { ...state, ballot } : state;
+  if (ballot < state.ballot || state.vote.ballot === ballot) return state;
+  return { ...state, ballot, vote: { ballot, value: named } };
+}
+
+/** The algorithms of the study as programs, by the names of their models in `specs/study`. */
+export const studyPrograms: { readonly [model: string]: StudyProgram<unknown> } = {
+  HardCoded: hardCoded,
+  PlainVariable: plainVariable,
+  OneLeader: oneLeader,
+  FixedRule: fixedRule(1),
+  FixedRuleOfAll: fixedRule(2),
+  Failover: failover,
+  ViewServer: viewServer({ confirmsReads: true, maySuspectSlow: true }),
+  ViewServerSure: viewServer({ confirmsReads: false, maySuspectSlow: false }),
+  ViewServerDoubled: viewServer({ confirmsReads: false, maySuspectSlow: true }),
+  Majority: majorityVote,
+  MajorityOfFour: majorityVote,
+  MajorityThreeValues: majorityVote,
+  TieBreak: tieBreak(0),
+  TieBreakEarly: tieBreak(1),
+  Revote: revote,
+  PhaseTwoAlone: phaseTwoAlone,
+  MCEndlessPaxos: paxos,
+};
