@@ -1,6 +1,6 @@
 import { outcomeReader, type TlcOutcome } from '@synod/tla';
-import type { Tlc } from './find-tlc.js';
-import { runTlc } from './run-tlc.js';
+import type { Tlc } from './find.js';
+import { runTlc } from './run.js';
 
 /** Checks a model with TLC. One worker and a fixed fingerprint function make the outcome reproducible. */
 export async function checkWithTlc(

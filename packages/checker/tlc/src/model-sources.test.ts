@@ -21,24 +21,24 @@ describe('referencedModules', () => {
 });
 
 describe('sourcesOf', () => {
-  it('follows the modules as far as the folder goes', async () => {
+  it('follows module references within the directory', async () => {
     const names = (await sourcesOf('MCPaxosOne', specs)).map(({ name }) => name);
     expect(names).toEqual(['Consensus.tla', 'MCPaxosOne.cfg', 'MCPaxosOne.tla', 'Paxos.tla', 'Voting.tla']);
   });
 
-  it('gives TLC what it reads: it stops at a byte-order mark, at a no-break space, and says nothing', async () => {
-    const folder = await mkdtemp(join(tmpdir(), 'synod-sources-'));
+  it('normalizes byte-order marks and no-break spaces, at which TLC silently stops reading', async () => {
+    const dir = await mkdtemp(join(tmpdir(), 'synod-sources-'));
     try {
-      await writeFile(join(folder, 'M.tla'), Buffer.from('\ufeff---- MODULE M ----\n====', 'utf16le'));
-      await writeFile(join(folder, 'M.cfg'), '\ufeffCONSTANT A = "\u00a0" \\* "\n\u00a0 INVARIANT B');
-      const contents = (await sourcesOf('M', folder)).map(({ content }) => Buffer.from(content).toString());
+      await writeFile(join(dir, 'M.tla'), Buffer.from('\ufeff---- MODULE M ----\n====', 'utf16le'));
+      await writeFile(join(dir, 'M.cfg'), '\ufeffCONSTANT A = "\u00a0" \\* "\n\u00a0 INVARIANT B');
+      const contents = (await sourcesOf('M', dir)).map(({ content }) => Buffer.from(content).toString());
       expect(contents).toEqual(['CONSTANT A = "\u00a0"     \n  INVARIANT B', '---- MODULE M ----\n====']);
     } finally {
-      await rm(folder, { recursive: true });
+      await rm(dir, { recursive: true });
     }
   });
 
-  it('names the file that a model lacks', async () => {
+  it('names a missing file', async () => {
     await expect(sourcesOf('MCPaxosTwo', specs)).rejects.toMatchObject({
       code: 'no-model',
       place: { file: expect.stringContaining('MCPaxosTwo.tla') },

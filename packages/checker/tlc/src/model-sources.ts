@@ -3,20 +3,20 @@ import { readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { decodeText, InputError } from '@synod/tla';
 import { specFile } from '@synod/tla/node';
-import { withoutComments, withPlainBlanks } from './spec-text.js';
+import { normalizeWhitespace, withoutComments } from './spec-text.js';
 
-/** A file that a model is made of, as it was when it was read. */
+/** A snapshot of one of a model's source files. */
 export interface SourceFile {
-  /** Its name in the folder of the specifications; of a cfg file that lies elsewhere, the way from there. */
+  /** The path relative to the specifications' directory. */
   readonly name: string;
-  /** The bytes that TLC is given of it. It reads UTF-8 without a mark only. */
+  /** The bytes to pass to TLC, which reads only UTF-8 without a byte-order mark. */
   readonly content: Uint8Array;
   readonly text: string;
-  /** Of the file itself. */
+  /** The hash of the original file. */
   readonly sha256: string;
 }
 
-/** The modules that a module's text names after EXTENDS or INSTANCE, each once, in the order of the text. */
+/** The distinct modules that a module names in EXTENDS, followed by those that it names in INSTANCE. */
 export function referencedModules(text: string): readonly string[] {
   const code = withoutComments(text, { strings: 'blank' });
   const extended = Array.from(
@@ -28,45 +28,46 @@ export function referencedModules(text: string): readonly string[] {
 }
 
 /**
- * The files of a model: its cfg, its module, and every module that this one reaches through EXTENDS and
- * INSTANCE and that `specFile` of `@synod/tla` finds. Others are TLC's own, and TLC complains if they are not.
+ * Reads a model's files: its cfg, its module, and all modules that it reaches through EXTENDS and INSTANCE and that
+ * `specFile` of `@synod/tla` finds. Other modules are assumed to be TLC's standard modules; TLC reports any that is
+ * not.
  *
- * @param cfgFile the path of the cfg file, if it is not the one of the model's name in the folder
- * @returns the files in the order of their names
+ * @param cfgFile the path of the cfg file; by default, the model's name with `.cfg` in `dir`
+ * @returns the files, sorted by name
  * @throws InputError `no-model` if the model's module or cfg is missing
  */
 export async function sourcesOf(
   model: string,
-  folder: string,
+  dir: string,
   cfgFile?: string,
 ): Promise<readonly SourceFile[]> {
-  const cfgName = cfgFile === undefined ? `${model}.cfg` : relative(folder, cfgFile).replaceAll(sep, '/');
+  const cfgName = cfgFile === undefined ? `${model}.cfg` : relative(dir, cfgFile).replaceAll(sep, '/');
   const found = new Map<string, SourceFile>();
-  const awaited = [`${model}.tla`];
-  for (let name = awaited.pop(); name !== undefined; name = awaited.pop()) {
+  const pending = [`${model}.tla`];
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
     if (found.has(name)) continue;
-    const file = await readSource(folder, name);
+    const file = await readSource(dir, name);
     if (file === undefined) continue;
     found.set(name, file);
-    awaited.push(...referencedModules(file.text).map((module) => `${module}.tla`));
+    pending.push(...referencedModules(file.text).map((module) => `${module}.tla`));
   }
-  const cfg = await readSource(folder, cfgName);
+  const cfg = await readSource(dir, cfgName);
   if (cfg !== undefined) found.set(cfg.name, cfg);
   for (const name of [`${model}.tla`, cfgName]) {
     if (found.has(name)) continue;
     const message = `the model ${model} needs this file, and it does not exist: correct the model's name, or write it`;
-    throw new InputError('no-model', message, { file: join(folder, name) });
+    throw new InputError('no-model', message, { file: join(dir, name) });
   }
   return [...found.values()].toSorted((left, right) => (left.name < right.name ? -1 : 1));
 }
 
-/** One file of the folder; nothing if there is none of that name. */
-async function readSource(folder: string, name: string): Promise<SourceFile | undefined> {
+/** Reads one source file. Resolves to undefined if it does not exist. */
+async function readSource(dir: string, name: string): Promise<SourceFile | undefined> {
   try {
-    const file = specFile(folder, name);
+    const file = specFile(dir, name);
     const bytes = await readFile(file);
     const text = decodeText(bytes, { file });
-    const content = Buffer.from(name.endsWith('.cfg') ? withPlainBlanks(text) : text);
+    const content = Buffer.from(name.endsWith('.cfg') ? normalizeWhitespace(text) : text);
     return { name, content, text, sha256: sha256(bytes) };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
@@ -74,7 +75,7 @@ async function readSource(folder: string, name: string): Promise<SourceFile | un
   }
 }
 
-/** SHA-256 of some bytes, or of a text as UTF-8, in lower-case hexadecimal. */
+/** The SHA-256 of bytes or of a UTF-8 string, in lower-case hexadecimal. */
 export function sha256(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex');
 }

@@ -1,5 +1,5 @@
-import type { Tlc } from './find-tlc.js';
-import { exitMeaning, type RunTlcRequest, runTlc } from './run-tlc.js';
+import type { Tlc } from './find.js';
+import { exitMeaning, type RunTlcRequest, runTlc } from './run.js';
 import { withScratch } from './scratch.js';
 
 /** The operations that trace validation needs. The conformance package declares the same shape and receives it as an argument. */

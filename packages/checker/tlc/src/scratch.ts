@@ -7,13 +7,13 @@ import { untilInterrupted } from '@synod/signals/internal';
  * Runs a task in a temporary directory and removes the directory afterwards. A termination signal aborts `signal`, and the
  * process exits only after the cleanup.
  */
-export function withScratch<T>(work: (folder: string, signal: AbortSignal) => Promise<T>): Promise<T> {
+export function withScratch<T>(work: (dir: string, signal: AbortSignal) => Promise<T>): Promise<T> {
   return untilInterrupted(async (signal) => {
-    const folder = await mkdtemp(join(tmpdir(), 'synod-'));
+    const dir = await mkdtemp(join(tmpdir(), 'synod-'));
     try {
-      return await work(folder, signal);
+      return await work(dir, signal);
     } finally {
-      await rm(folder, { recursive: true, force: true });
+      await rm(dir, { recursive: true, force: true });
     }
   });
 }

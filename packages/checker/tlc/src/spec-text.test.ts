@@ -18,15 +18,15 @@ describe('withoutComments', () => {
     expect(withoutComments(text)).toBe(expected);
   });
 
-  it('blanks strings too if asked', () => {
+  it('optionally blanks strings too', () => {
     expect(withoutComments('a "EXTENDS b" c', { strings: 'blank' })).toBe('a             c');
   });
 
-  it('leaves every line where it was', () => {
-    const piece = fc.constantFrom('(*', '*)', '\\*', '"', '\n', 'a', ' ', '\\');
+  it('preserves line lengths', () => {
+    const token = fc.constantFrom('(*', '*)', '\\*', '"', '\n', 'a', ' ', '\\');
     fc.assert(
-      fc.property(fc.array(piece), (pieces) => {
-        const text = pieces.join('');
+      fc.property(fc.array(token), (tokens) => {
+        const text = tokens.join('');
         expect(lengths(withoutComments(text, { strings: 'blank' }))).toEqual(lengths(text));
       }),
     );
@@ -34,7 +34,7 @@ describe('withoutComments', () => {
 });
 
 describe('identifiers', () => {
-  it('are the words outside comments and strings, numbers aside', () => {
+  it('returns the words outside comments and strings, except numbers', () => {
     expect([...identifiers('Phase1a_0 == "str" /\\ 0..12 \\* word\n1b')]).toEqual(['Phase1a_0', '1b']);
   });
 });

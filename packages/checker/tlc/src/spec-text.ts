@@ -1,8 +1,8 @@
 import { endOfComment } from '@synod/tla';
 
 /**
- * A `.tla` or `.cfg` text with its comments, and if asked for its strings, blanked out. Every other character
- * stays at its offset and on its line.
+ * Replaces the comments of a `.tla` or `.cfg` text, and optionally its strings, with spaces. Offsets and line numbers
+ * are preserved.
  */
 export function withoutComments(text: string, options: { readonly strings?: 'keep' | 'blank' } = {}): string {
   const marks = /\\\*[^\r\n]*|"(?:[^"\\\n]|\\.)*"?|\(\*/g;
@@ -20,17 +20,17 @@ export function withoutComments(text: string, options: { readonly strings?: 'kee
   return result + text.slice(from);
 }
 
-const unusualBlanks = /[^\S \t\r\n]/g;
+const unusualWhitespace = /[^\S \t\r\n]/g;
 
-/** A cfg file's text with ordinary blanks. At any other, TLC stops reading and says nothing. */
-export function withPlainBlanks(text: string): string {
-  if (text.search(unusualBlanks) < 0) return text;
+/** Replaces unusual whitespace in a cfg file with spaces, because TLC silently stops reading at it. */
+export function normalizeWhitespace(text: string): string {
+  if (text.search(unusualWhitespace) < 0) return text;
   return withoutComments(text).replace(/"(?:[^"\\\r\n]|\\.)*"|[^"]+/g, (part) =>
-    part.startsWith('"') ? part : part.replace(unusualBlanks, ' '),
+    part.startsWith('"') ? part : part.replace(unusualWhitespace, ' '),
   );
 }
 
-/** The words of a `.tla` or `.cfg` text, outside comments and strings, that may be identifiers. */
+/** The possible identifiers in a `.tla` or `.cfg` text, outside comments and strings. */
 export function identifiers(text: string): ReadonlySet<string> {
   return new Set(withoutComments(text, { strings: 'blank' }).match(/\w*[A-Za-z]\w*/g) ?? []);
 }

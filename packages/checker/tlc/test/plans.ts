@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { ExportedOperator } from '@synod/tla/node';
-import type { ExportPlan } from '../src/export-wrapper.js';
+import type { ExportPlan } from '../src/export/plan.js';
 
 export const specsFolder: string = fileURLToPath(new URL('../../../../specs', import.meta.url));
 
@@ -11,7 +11,7 @@ const constants: { readonly [formal: string]: string } = {
   Q: 'Quorum',
 };
 
-/** An operator whose formals are letters: `operator('V!SafeAt', 'bv')`. */
+/** An operator with single-letter formals: `operator('V!SafeAt', 'bv')`. */
 function operator(name: string, formals: string = ''): ExportedOperator {
   return {
     name,

@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { findTlc } from '../src/find-tlc.js';
-import { temporaryFolder } from './folder.js';
+import { findTlc } from '../src/find.js';
+import { temporaryDir } from './temporary-dir.js';
 
 const found = await findTlc({ offline: true }).then(
   () => true,
   () => false,
 );
 
-it.skipIf(!found)('what the README shows does what it says', { timeout: 60_000 }, () => {
+it.skipIf(!found)('the README example prints what the README says', { timeout: 60_000 }, () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
   const code = /```js\n([^`]*)```/.exec(readme)?.[1] ?? '';
   expect(code).toContain("'traces/tlc/MCConsensus'");
@@ -21,7 +21,7 @@ it.skipIf(!found)('what the README shows does what it says', { timeout: 60_000 }
       JSON.stringify(new URL('../../tla/dist/node/index.js', import.meta.url).href),
     )
     .replaceAll("'@synod/tlc'", JSON.stringify(new URL('../dist/index.js', import.meta.url).href))
-    .replaceAll("'traces/tlc/MCConsensus'", JSON.stringify(join(temporaryFolder(), 'MCConsensus')));
+    .replaceAll("'traces/tlc/MCConsensus'", JSON.stringify(join(temporaryDir(), 'MCConsensus')));
   const run = spawnSync(process.execPath, ['--input-type=module', '-e', runnable], {
     cwd: fileURLToPath(new URL('../../../..', import.meta.url)),
     encoding: 'utf8',

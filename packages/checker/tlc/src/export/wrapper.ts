@@ -10,11 +10,12 @@ import {
   TlaSet,
   type TlaValue,
 } from '@synod/tla';
-import type { ActionInstance, ExportedOperator, Figures, StepLabel } from '@synod/tla/node';
-import type { SourceFile } from './model-sources.js';
-import { identifiers } from './spec-text.js';
+import type { ActionInstance, ExportedOperator, StepLabel } from '@synod/tla/node';
+import type { SourceFile } from '../model-sources.js';
+import { identifiers } from '../spec-text.js';
+import type { ExportPlan } from './plan.js';
 
-/** A module and its cfg, generated to make TLC write what it finds. */
+/** A generated module and cfg file that make TLC export a model's state graph. */
 export interface Wrapper {
   /** The module's name. */
   readonly name: string;
@@ -24,19 +25,18 @@ export interface Wrapper {
 }
 
 /**
- * Writes the module that exports a model. It extends the model's own and gives each instance of an action a
- * name, by which TLC then labels the step; its invariant prints each state with the operators' values; and its
- * action constraint has TLC confirm that each step so named is a step of Next. That none is missing shows in
- * the number of steps.
+ * Generates the wrapper module, which extends the model's module. It names each action instance, so that TLC labels
+ * transitions with it. Its invariant prints each state with the operators' values, and its action constraint asserts
+ * that each transition is a Next step. A missing transition shows up in the counts.
  *
- * @param sources the files of the model, see {@link sourcesOf}
+ * @param sources the model's files; see {@link sourcesOf}
  * @throws InputError `wrong-cfg`, `unsupported-cfg`, `unknown-constant`
  */
 export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]): Wrapper {
   const cfg = modelCfg(plan, sources);
   const taken = new Set(sources.flatMap(({ text }) => [...identifiers(text)]));
-  const fresh = (wanted: string): string => {
-    let name = wanted;
+  const fresh = (preferred: string): string => {
+    let name = preferred;
     while (taken.has(name)) name += '_';
     taken.add(name);
     return name;
@@ -45,12 +45,12 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   const labels = plan.instances.map((instance) => ({ label: fresh(labelOf(instance)), instance }));
   const names = { next: fresh('ExportNext'), emit: fresh('EmitS'), within: fresh('StepOfNext') };
   const definitions: string[] = [];
-  // A cfg takes a name only.
-  const named = (formula: string, wanted: string): string => {
+  // A cfg file accepts only names, so define one for a formula.
+  const named = (formula: string, preferred: string): string => {
     if (/^\w+$/.test(formula)) return formula;
-    const given = fresh(wanted);
-    definitions.push(`${given} == ${formula}`);
-    return given;
+    const definedName = fresh(preferred);
+    definitions.push(`${definedName} == ${formula}`);
+    return definedName;
   };
   const init = named(cfg.init ?? plan.init ?? 'Init', 'ModelInit');
   const next = named(cfg.next ?? plan.next ?? 'Next', 'ModelNext');
@@ -59,15 +59,17 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   const emitted = [
     '"S"',
     `<<${plan.variables.join(', ')}>>`,
-    ...plan.operators.map((operator) => valueOf(operator, bound)),
+    ...plan.operators.map((operator) => operatorExpression(operator, bound)),
   ];
   const steps = labels.map(({ label }) => label).join(' \\/ ');
   const module = [
     `---- MODULE ${name} ----`,
     `EXTENDS ${plan.model}, TLC`,
     ...(modelValues.length === 0 ? [] : [`CONSTANTS ${modelValues.join(', ')}`]),
-    // TLC labels a step by a named conjunction, and looks through a name for anything else.
-    ...labels.map(({ label, instance }) => `${label} == TRUE /\\ ${instance.formula ?? applied(instance)}`),
+    // TLC uses a definition's name as the label only if its body is a conjunction. It expands any other body.
+    ...labels.map(
+      ({ label, instance }) => `${label} == TRUE /\\ ${instance.formula ?? actionCall(instance)}`,
+    ),
     ...definitions,
     `${names.next} == ${steps || `FALSE /\\ UNCHANGED <<${plan.variables.join(', ')}>>`}`,
     `${names.emit} == PrintT(<<${emitted.join(',\n  ')}>>)`,
@@ -94,7 +96,7 @@ export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]):
   };
 }
 
-/** The model's cfg, if the whole graph can be exported under it. */
+/** Parses the model's cfg file, and checks that it allows an exact export of the whole graph. */
 export function modelCfg(plan: ExportPlan, sources: readonly SourceFile[]): Config {
   const source = sources.find(({ name }) => name.endsWith('.cfg'));
   const file = source?.name ?? `${plan.model}.cfg`;
@@ -107,7 +109,7 @@ export function modelCfg(plan: ExportPlan, sources: readonly SourceFile[]): Conf
   }
   const modules = sources.filter(({ name }) => name.endsWith('.tla'));
   const known = new Set(modules.flatMap(({ text }) => [...identifiers(text)]));
-  // TLC takes such a line for granted, and a misspelt constant with it.
+  // TLC silently accepts an assignment to an unknown name, which would hide a misspelt constant.
   const unknown = Object.keys(cfg.constants).find((name) => name.split('!').some((part) => !known.has(part)));
   if (unknown !== undefined) {
     const message = `${unknown} is not a constant of ${modules.map(({ name }) => name).join(', ')}: correct its name, or take it out`;
@@ -120,17 +122,17 @@ function labelOf({ action, parameters }: ActionInstance): string {
   return [action, ...parameters].map((part) => part.replace(/\W+/g, '_').replace(/^_|_$/g, '')).join('_');
 }
 
-function applied({ action, parameters }: ActionInstance): string {
+function actionCall({ action, parameters }: ActionInstance): string {
   return parameters.length === 0 ? action : `${action}(${parameters.join(', ')})`;
 }
 
-/** The TLA+ expression of what is written for an operator. */
-function valueOf({ name, formals }: ExportedOperator, bound: (formal: string) => string): string {
+/** The TLA+ expression whose value is exported for an operator. */
+function operatorExpression({ name, formals }: ExportedOperator, bound: (formal: string) => string): string {
   if (formals.length === 0) return name;
   const names = formals.map((formal) => bound(formal.name));
   const domain = formals.map((formal) => formal.constant).join(' \\X ');
   const call = `${name}(${names.join(', ')})`;
-  // For one formal, <<x>> \in S would need a set of 1-tuples, which \X does not make.
+  // With one formal, `<<x>> \in S` would need a set of 1-tuples, which `\X` cannot build.
   const [only] = names;
   if (only !== undefined && names.length === 1) {
     const outer = bound(`${only}_`);
@@ -139,7 +141,7 @@ function valueOf({ name, formals }: ExportedOperator, bound: (formal: string) =>
   return `{<<${names.join(', ')}>> \\in ${domain} : ${call}}`;
 }
 
-/** The lines with which a cfg gives the constants their values again, canonical: `Value = {v1, v2}`. */
+/** The cfg's constant assignments and substitutions in canonical form, such as `Value = {v1, v2}`. */
 export function constantLines({ constants, substitutions }: Config): readonly string[] {
   const assigned = Object.entries(constants).map(([name, value]) => {
     const text = configValue(value);
@@ -152,7 +154,7 @@ export function constantLines({ constants, substitutions }: Config): readonly st
   return [...assigned, ...substituted];
 }
 
-/** The names that stand in values and are not constants: model values that only the cfg knows. */
+/** The model values that occur only in the cfg file, and are not also the names of constants. */
 export function modelValuesOf({ constants, substitutions }: Config): readonly string[] {
   const names = new Set<string>();
   for (const value of Object.values(constants)) addModelValues(value, names);
@@ -166,36 +168,4 @@ function addModelValues(value: TlaValue, names: Set<string>): void {
   if (typeof value === 'symbol') names.add(nameOf(value));
   else if (value instanceof TlaSet) for (const element of value) addModelValues(element, names);
   else if (isTuple(value)) for (const element of value) addModelValues(element, names);
-}
-
-/** The parts of a model to export. All names and parameters are TLA+ text. */
-export interface ExportPlan {
-  /** The model's name: `MCPaxosTiny` for `MCPaxosTiny.tla` and `MCPaxosTiny.cfg`. */
-  readonly model: string;
-  /** The folder in which these and the modules that they use lie. */
-  readonly specsFolder: string;
-  /** The path of its cfg file, if it is not the one of the model's name in this folder. */
-  readonly cfg?: string;
-  /** The module that the model is of: `Paxos`. */
-  readonly module: string;
-  /** Its variables, in the order in which states are to be written. */
-  readonly variables: readonly string[];
-  /** The initial predicate and the next-state relation, where the cfg does not name them: `Init` and `Next` by default. */
-  readonly init?: string;
-  readonly next?: string;
-  /** The steps: every action with every choice of parameters. Together they must be Next. */
-  readonly instances: readonly ExportedInstance[];
-  readonly operators: readonly ExportedOperator[];
-  /**
-   * The figures that TLC must find, if they are known; `generated` counts as TLC does, including initial
-   * states. Without them, the instances must give the same figures as TLC's run of the model itself. If that
-   * run is left out, the reader of the export must make sure that the instances cover all of Next.
-   */
-  readonly expected?: Figures;
-}
-
-/** An instance of an action, and which steps it takes. */
-export interface ExportedInstance extends ActionInstance {
-  /** The formula of these steps; nothing if it is the action applied to the parameters. */
-  readonly formula?: string;
 }

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { program, temporaryFolder } from '../test/folder.js';
-import { exitMeaning, isViolation, passThrough, runTlc } from './run-tlc.js';
+import { fakeProgram, temporaryDir } from '../test/temporary-dir.js';
+import { exitMeaning, isViolation, passThrough, runTlc } from './run.js';
 
-/** Stands in for Java: says what it was given, leaves a file where TLC would, and ends as told. */
-const talkative = `
+/** A fake `java` that prints its arguments, creates a file in the metadir as TLC would, and exits with code 12. */
+const fakeJava = `
 for a in "$@"; do
   case $previous in -metadir) mkdir -p "$a"; touch "$a/fingerprints";; esac
   echo "$a"; previous=$a
@@ -18,16 +18,16 @@ exit 12`;
 async function run(
   tlcArguments: readonly string[],
 ): Promise<{ readonly code: number; readonly lines: string[] }> {
-  const folder = temporaryFolder();
-  const tlc = { jar: 'tla.jar', java: program(join(folder, 'java'), talkative) };
+  const dir = temporaryDir();
+  const tlc = { jar: 'tla.jar', java: fakeProgram(join(dir, 'java'), fakeJava) };
   const lines: string[] = [];
   const onLine = (line: string): number => lines.push(line);
-  const code = await runTlc({ tlc, arguments: tlcArguments, cwd: folder, stdio: 'pipe', onLine });
+  const code = await runTlc({ tlc, arguments: tlcArguments, cwd: dir, stdio: 'pipe', onLine });
   return { code, lines };
 }
 
 describe('runTlc', () => {
-  it('gives TLC a folder of its own, and removes it', async () => {
+  it('gives TLC a temporary metadir, and removes it', async () => {
     const { code, lines } = await run(['-deadlock', 'Spec']);
     expect(code).toBe(12);
     const metadir = lines[lines.indexOf('-metadir') + 1] ?? '';
@@ -48,33 +48,33 @@ describe('runTlc', () => {
   });
 
   it.each([['-metadir'], ['-checkpoint'], ['-recover']])(
-    'leaves it to somebody who says %s',
+    'adds no metadir if the caller passes %s',
     async (option) => {
-      const folder = join(temporaryFolder(), 'mine');
-      const { lines } = await run([option, folder, 'Spec']);
+      const dir = join(temporaryDir(), 'mine');
+      const { lines } = await run([option, dir, 'Spec']);
       expect(lines.slice(lines.indexOf('tlc2.TLC') + 1).filter((line) => !line.startsWith('LC_'))).toEqual([
         option,
-        folder,
+        dir,
         'Spec',
       ]);
-      expect(existsSync(join(folder, 'fingerprints'))).toBe(option === '-metadir');
+      expect(existsSync(join(dir, 'fingerprints'))).toBe(option === '-metadir');
     },
   );
 
-  it('ends TLC when told to', async () => {
-    const folder = temporaryFolder();
-    const tlc = { jar: 'tla.jar', java: program(join(folder, 'java'), 'echo ready; exec sleep 600') };
+  it('terminates TLC when the signal is aborted', async () => {
+    const dir = temporaryDir();
+    const tlc = { jar: 'tla.jar', java: fakeProgram(join(dir, 'java'), 'echo ready; exec sleep 600') };
     const controller = new AbortController();
     const onLine = (): void => controller.abort();
-    const request = { tlc, arguments: [], cwd: folder, stdio: 'pipe' as const, onLine };
+    const request = { tlc, arguments: [], cwd: dir, stdio: 'pipe' as const, onLine };
     expect(await runTlc({ ...request, signal: controller.signal })).toBe(143);
     expect(await runTlc({ ...request, signal: controller.signal })).toBe(143);
   });
 
-  it.each(['SIGINT', 'SIGTERM'] as const)('tidies up when its process gets %s', async (signal) => {
-    const folder = temporaryFolder();
-    const java = program(
-      join(folder, 'java'),
+  it.each(['SIGINT', 'SIGTERM'] as const)('cleans up when the process receives %s', async (signal) => {
+    const dir = temporaryDir();
+    const java = fakeProgram(
+      join(dir, 'java'),
       'for a in "$@"; do case $previous in -metadir) mkdir -p "$a"; echo "$a $$";; esac; previous=$a; done; exec sleep 600',
     );
     const entry = new URL('../dist/index.js', import.meta.url).href;
@@ -93,13 +93,13 @@ describe('runTlc', () => {
 });
 
 describe('passThrough', () => {
-  it('gives the exit code, and adds no workers', async () => {
-    const folder = temporaryFolder();
-    const said = join(folder, 'said');
-    const java = program(join(folder, 'java'), `echo "$@" > ${said}; exit 13`);
-    expect(await passThrough({ jar: 'x', java }, ['-simulate', 'Spec'], folder)).toBe(13);
-    expect(readFileSync(said, 'utf8')).toMatch(/tlc2\.TLC -metadir \S+ -simulate Spec\n$/);
-    expect(readFileSync(said, 'utf8')).not.toContain('-workers');
+  it('returns the exit code, and does not add -workers', async () => {
+    const dir = temporaryDir();
+    const argumentsFile = join(dir, 'said');
+    const java = fakeProgram(join(dir, 'java'), `echo "$@" > ${argumentsFile}; exit 13`);
+    expect(await passThrough({ jar: 'x', java }, ['-simulate', 'Spec'], dir)).toBe(13);
+    expect(readFileSync(argumentsFile, 'utf8')).toMatch(/tlc2\.TLC -metadir \S+ -simulate Spec\n$/);
+    expect(readFileSync(argumentsFile, 'utf8')).not.toContain('-workers');
   });
 });
 

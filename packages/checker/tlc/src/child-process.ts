@@ -4,27 +4,27 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import type { Environment } from './environment.js';
 
-/** How a program is started. */
+/** A child process to run. */
 export interface ProcessRequest {
   readonly command: string;
   readonly arguments: readonly string[];
   readonly cwd: string;
   readonly environment: Environment;
-  /** `inherit`: the program talks to the terminal itself. `pipe`: its lines, of both outputs, go to `onLine`. */
+  /** `inherit`: the process uses this process's stdio. `pipe`: the lines of stdout and stderr go to `onLine`. */
   readonly stdio: 'inherit' | 'pipe';
   readonly onLine?: ((line: string) => void) | undefined;
-  /** Ends the program. */
+  /** Terminates the process. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** How long an ended program may take to go before it is killed outright. */
-const gracePeriod = 5000;
+/** The time between SIGTERM and SIGKILL. */
+const killGraceMs = 5000;
 
 /**
- * Runs a program to its end.
+ * Runs a child process until it exits.
  *
- * @returns its exit code; 128 and the signal's number if a signal ended it, as in a shell
- * @throws Error (of the operating system) if it cannot be started
+ * @returns its exit code or, as in a shell, 128 plus the number of the signal that terminated it
+ * @throws Error from the operating system if it cannot be started
  */
 export async function runProcess(request: ProcessRequest): Promise<number> {
   if (request.signal?.aborted === true) return 128 + constants.signals.SIGTERM;
@@ -33,12 +33,12 @@ export async function runProcess(request: ProcessRequest): Promise<number> {
     env: { ...request.environment },
     stdio: request.stdio === 'inherit' ? 'inherit' : ['ignore', 'pipe', 'pipe'],
   });
-  let killer: NodeJS.Timeout | undefined;
-  const end = (): void => {
+  let killTimer: NodeJS.Timeout | undefined;
+  const terminate = (): void => {
     child.kill('SIGTERM');
-    killer = setTimeout(() => child.kill('SIGKILL'), gracePeriod);
+    killTimer = setTimeout(() => child.kill('SIGKILL'), killGraceMs);
   };
-  request.signal?.addEventListener('abort', end, { once: true });
+  request.signal?.addEventListener('abort', terminate, { once: true });
   try {
     const exit = new Promise<number>((resolve, reject) => {
       child.once('error', reject);
@@ -53,8 +53,8 @@ export async function runProcess(request: ProcessRequest): Promise<number> {
     ]);
     return code;
   } finally {
-    clearTimeout(killer);
-    request.signal?.removeEventListener('abort', end);
+    clearTimeout(killTimer);
+    request.signal?.removeEventListener('abort', terminate);
   }
 }
 

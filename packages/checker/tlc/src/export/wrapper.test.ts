@@ -1,8 +1,9 @@
 import { parseConfig } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { consensusPlan, paxosPlan } from '../test/plans.js';
-import { constantLines, type ExportPlan, exportWrapper, modelValuesOf } from './export-wrapper.js';
-import { type SourceFile, sha256, sourcesOf } from './model-sources.js';
+import { consensusPlan, paxosPlan } from '../../test/plans.js';
+import { type SourceFile, sha256, sourcesOf } from '../model-sources.js';
+import { type ExportPlan } from './plan.js';
+import { constantLines, exportWrapper, modelValuesOf } from './wrapper.js';
 
 function source(name: string, text: string): SourceFile {
   return { name, text, content: Buffer.from(text), sha256: sha256(text) };
@@ -19,12 +20,12 @@ const plan: ExportPlan = {
 };
 const module = source('M.tla', '---- MODULE M ----\nCONSTANT C\nx_ == Go_1\nEmitS == {b \\in C : b}\n====');
 
-function wrapped(cfg: string, more: Partial<ExportPlan> = {}): ReturnType<typeof exportWrapper> {
-  return exportWrapper({ ...plan, ...more }, [module, source('M.cfg', cfg)]);
+function wrapped(cfg: string, overrides: Partial<ExportPlan> = {}): ReturnType<typeof exportWrapper> {
+  return exportWrapper({ ...plan, ...overrides }, [module, source('M.cfg', cfg)]);
 }
 
 describe('exportWrapper', () => {
-  it('takes the formulas that a plan gives, unless the cfg names one', () => {
+  it("uses the plan's formulas unless the cfg names one", () => {
     const formula = '(\\E c \\in C : ((c = 1) /\\ Go(c)))';
     const instances = [{ action: 'Go', parameters: ['1'], formula }];
     const formulas = { init: 'x = "0" /\\ y = 0', next: 'Go(1) \\/ Halt' };
@@ -41,7 +42,7 @@ ExportNext == Go_1_
     expect(wrapped('INIT Start', formulas).cfg).toContain('INIT Start\n');
   });
 
-  it('writes a module and its cfg', async () => {
+  it('generates a module and its cfg', async () => {
     const wrapper = exportWrapper(paxosPlan, await sourcesOf('MCPaxosOne', paxosPlan.specsFolder));
     expect(wrapper.name).toBe('MCPaxosOneExport');
     expect(wrapper.module).toBe(String.raw`---- MODULE MCPaxosOneExport ----
@@ -81,13 +82,13 @@ CHECK_DEADLOCK FALSE
     expect(wrapper.labels[3]).toEqual({ label: 'Phase2a_0_v1', action: 'Phase2a', parameters: ['0', 'v1'] });
   });
 
-  it('gives Next itself another name', async () => {
+  it('uses a fresh label for Next itself', async () => {
     const wrapper = exportWrapper(consensusPlan, await sourcesOf('MCConsensus', consensusPlan.specsFolder));
     expect(wrapper.labels).toEqual([{ label: 'Next_', action: 'Next', parameters: [] }]);
     expect(wrapper.module).toContain('\nNext_ == TRUE /\\ Next\nExportNext == Next_\n');
   });
 
-  it('takes no name that the modules use, and none twice', () => {
+  it('generates unique names that the modules do not use', () => {
     const instances = ['1', '-1', '{1}'].map((parameter) => ({ action: 'Go', parameters: [parameter] }));
     const operators = [{ name: 'Good', formals: [{ name: 'b', constant: 'C' }] }];
     const { labels, module: text } = wrapped('CONSTANT C = {x__}', { instances, operators });
@@ -97,7 +98,7 @@ CHECK_DEADLOCK FALSE
     expect(text).toContain('{<<b__>> : b__ \\in {b_ \\in C : Good(b_)}}');
   });
 
-  it('makes a model without steps, and takes Init and Next from the cfg', () => {
+  it('handles a model without actions, and takes Init and Next from the cfg', () => {
     const { cfg, module: text } = wrapped('INIT TypeOK NEXT Stop');
     expect(text).toContain('ExportNext == FALSE /\\ UNCHANGED <<x, y>>\n');
     expect(text).toContain('Assert(Stop, ');
@@ -111,7 +112,7 @@ CHECK_DEADLOCK FALSE
     ['VIEW v', 'inexact', 'With VIEW v'],
     ['ACTION_CONSTRAINT A', 'unsupported-cfg', 'the constraint A hides'],
     ['CONSTANT\nD = 1', 'unknown-constant', 'D is not a constant of M.tla: correct its name'],
-  ])('refuses %j', (cfg, code, message) => {
+  ])('rejects %j', (cfg, code, message) => {
     expect(() => wrapped(cfg)).toThrow(
       expect.objectContaining({ code, place: expect.objectContaining({ file: 'M.cfg' }) }),
     );
@@ -129,7 +130,7 @@ const config = parseConfig(
   'M.cfg',
 );
 
-it('gives the constants their values again', () => {
+it("constantLines reproduces the cfg's assignments", () => {
   expect(constantLines(config)).toEqual([
     'Value = {v1, v2}',
     'Quorum = {{a1, a2}, {a2, a3}}',
@@ -141,6 +142,6 @@ it('gives the constants their values again', () => {
   ]);
 });
 
-it('finds the model values that no constant is called, each once', () => {
+it('modelValuesOf lists the distinct model values that are not constant names', () => {
   expect(modelValuesOf(config)).toEqual(['v1', 'v2', 'a1', 'a2', 'a3']);
 });

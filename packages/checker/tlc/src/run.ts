@@ -2,44 +2,43 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { untilInterrupted } from '@synod/signals/internal';
-import type { Tlc } from './find-tlc.js';
-import { type ProcessRequest, runProcess } from './run-process.js';
+import { type ProcessRequest, runProcess } from './child-process.js';
+import type { Tlc } from './find.js';
 
 /** One run of TLC. */
 export interface RunTlcRequest {
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
-  /** Further options for Java, after `javaOptions`. */
+  /** Additional JVM options. */
   readonly java?: readonly string[];
-  /** TLC's own arguments, options and the module's name. */
+  /** TLC's arguments: options and the module name. */
   readonly arguments: readonly string[];
   readonly cwd: string;
   readonly stdio: 'inherit' | 'pipe';
-  /** With `pipe`: hears each line of TLC's output, without its end. */
+  /** With `pipe`, receives each line of TLC's output, without the newline. */
   readonly onLine?: (line: string) => void;
-  /** Ends TLC. */
+  /** Terminates TLC. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The options of Java before the class. They are the same for every run, so that they can be printed. */
+/** The JVM options for every run. They are constant, so they can be recorded in a manifest. */
 export const javaOptions: readonly string[] = ['-XX:+UseParallelGC'];
 export const mainClass = 'tlc2.TLC';
 
 /**
- * Runs TLC to its end. Its own files, which it would leave in a folder `states` beside the specification, are
- * kept in a temporary folder and removed, unless an argument says where they are to go (`-metadir`) or that
- * they matter (`-checkpoint`, `-recover`). If this process is told to end meanwhile, TLC ends, the folder
- * goes, and then the process does.
+ * Runs TLC until it exits. TLC's working files, which it normally leaves in `states/` next to the specification, go to
+ * a temporary directory that is removed afterwards, unless the arguments include `-metadir`, `-checkpoint` or
+ * `-recover`. On a termination signal, TLC is stopped and the directory is removed before this process exits.
  *
- * @returns TLC's exit code (see {@link exitMeaning}); 128 and a signal's number if a signal ended it
+ * @returns TLC's exit code (see {@link exitMeaning}), or 128 plus the number of the signal that terminated it
  */
 export async function runTlc(request: RunTlcRequest): Promise<number> {
   return untilInterrupted((signal) => runTlcUntil({ ...request, signal }), request.signal);
 }
 
 /**
- * TLC for somebody who knows it: arguments, output and exit code are passed through. Nothing is added that
- * could change what TLC prints; in particular not `-workers auto`, with which dumps lose their order and a
- * counterexample need not be the shortest.
+ * Runs TLC with its arguments, output and exit code passed through. No option that could change the output is added. In
+ * particular, `-workers auto` would make the order of dumps nondeterministic, and counterexamples might not be the
+ * shortest.
  *
  * @returns TLC's exit code
  */
@@ -51,20 +50,20 @@ export async function passThrough(
   return runTlc({ tlc, arguments: tlcArguments, cwd, stdio: 'inherit' });
 }
 
-const ownFolder = new Set(['-metadir', '-checkpoint', '-recover']);
+const metadirOptions = new Set(['-metadir', '-checkpoint', '-recover']);
 
-/** {@link runTlc} for a caller that itself tidies up when the process is told to end. */
+/** {@link runTlc} for a caller that handles termination signals itself. */
 export async function runTlcUntil(request: RunTlcRequest): Promise<number> {
   const scratch = await mkdtemp(join(tmpdir(), 'synod-tlc-'));
   try {
-    // TLC unpacks the standard modules where Java keeps temporary files: two runs must not share that place.
+    // TLC extracts the standard modules to Java's temporary directory, so concurrent runs must not share it.
     const temporary = join(scratch, 'java');
     await mkdir(temporary);
-    const has = request.arguments.some((argument) => ownFolder.has(argument));
-    const added = has ? [] : ['-metadir', join(scratch, 'states')];
+    const keepsMetadir = request.arguments.some((argument) => metadirOptions.has(argument));
+    const added = keepsMetadir ? [] : ['-metadir', join(scratch, 'states')];
     const options = [...javaOptions, ...(request.java ?? [])];
     const java = [...options, `-Djava.io.tmpdir=${temporary}`, '-cp', request.tlc.jar, mainClass];
-    const start: ProcessRequest = {
+    const processRequest: ProcessRequest = {
       command: request.tlc.java,
       arguments: [...java, ...added, ...request.arguments],
       cwd: request.cwd,
@@ -74,7 +73,7 @@ export async function runTlcUntil(request: RunTlcRequest): Promise<number> {
       onLine: request.onLine,
       signal: request.signal,
     };
-    return await runProcess(start);
+    return await runProcess(processRequest);
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
@@ -98,12 +97,12 @@ const meanings: { readonly [code: number]: string } = {
   255: 'the cfg file is missing or malformed, or TLC itself failed',
 };
 
-/** The meaning of TLC's exit code, as the end of a sentence. */
+/** Describes TLC's exit code in a short clause. */
 export function exitMeaning(code: number): string {
   return meanings[code] ?? (code > 128 && code < 150 ? 'TLC was ended by a signal' : `exit code ${code}`);
 }
 
-/** Whether the exit code says that the specification is wrong, rather than that TLC could not tell. */
+/** Whether the exit code reports a violation, as opposed to success or a failure to check the model. */
 export function isViolation(code: number): boolean {
   return code >= 10 && code <= 14;
 }

@@ -1,0 +1,54 @@
+import { InputError } from '@synod/tla';
+
+/** The size of an export: the nodes and edges in the DOT file, and the state lines. */
+export interface WrittenCounts {
+  nodes: number;
+  edges: number;
+  states: number;
+}
+
+const quote = '"'.charCodeAt(0);
+const minus = '-'.charCodeAt(0);
+const edgeMark = Buffer.from(' -> ');
+const labelMark = Buffer.from(' [label="');
+
+/** Counts the nodes and edges in the lines of TLC's DOT output, and checks that every edge has one of the labels. */
+export function dotCounter(
+  labels: Iterable<string>,
+  counts: Pick<WrittenCounts, 'nodes' | 'edges'>,
+): (line: Buffer) => void {
+  const known = new Set(labels);
+  return (line) => {
+    const first = line[0] ?? 0;
+    if (first !== minus && !(first >= 48 && first <= 57)) return;
+    const label = line.indexOf(labelMark);
+    // Look for the arrow only before the label, which may contain one as text.
+    const isEdge = line.subarray(0, label < 0 ? undefined : label).includes(edgeMark);
+    if (!isEdge) {
+      counts.nodes++;
+      return;
+    }
+    counts.edges++;
+    const from = label + labelMark.length;
+    const name = label < 0 ? '' : line.toString('utf8', from, line.indexOf(quote, from));
+    if (known.has(name)) return;
+    throw new InputError(
+      'unknown-label',
+      `TLC labels a step "${name}", which is not a label of this export: report it, with the version of TLC`,
+    );
+  };
+}
+
+const stateMark = Buffer.from('<<"S", ');
+
+/** Counts the state lines that the wrapper module prints. */
+export function stateCounter(counts: Pick<WrittenCounts, 'states'>): (line: Buffer) => void {
+  return (line) => {
+    if (!line.subarray(0, stateMark.length).equals(stateMark)) {
+      const start = line.toString('utf8', 0, 60);
+      const message = `the specification itself prints something ("${start}"), which cannot be told from states: take the print out`;
+      throw new InputError('foreign-output', message);
+    }
+    counts.states++;
+  };
+}
