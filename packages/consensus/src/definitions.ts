@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { isSubset, set, TlaSet } from '@synod/tla';
 import type { Constants, State } from './state.js';
 
@@ -13,7 +13,7 @@ export function* Init(): Iterable<State> {
   yield { chosen: set([]) };                     // chosen = {}
 }
 
-/** The only step: it chooses one value, once. @spec Consensus!Next */
+/** The only action: chooses one value, once. @spec Consensus!Next */
 export function* Next(k: Constants, s: State): Iterable<State> {
   if (!(s.chosen.size === 0)) return;            // /\ chosen = {}
   for (const v of k.Value) {                     // /\ \E v \in Value :
@@ -21,7 +21,7 @@ export function* Next(k: Constants, s: State): Iterable<State> {
   }
 }
 
-/** Agreement: never two values. @spec Consensus!Inv */
+/** Agreement: at most one value is chosen. @spec Consensus!Inv */
 export function Inv(k: Constants, s: State): boolean {
   return TypeOK(k, s)                            // /\ TypeOK
     && s.chosen.size <= 1;                       // /\ Cardinality(chosen) <= 1

@@ -2,7 +2,7 @@ import { readConstants, type Specification, scalar, setOf, steps } from '@synod/
 import { Init, Inv, Next, TypeOK } from './definitions.js';
 import type { ConsensusVocabulary, Constants, State } from './state.js';
 
-/** The module Consensus as a specification that engines can run. Its one action is Next itself. */
+/** The Consensus module as an executable specification. Its only action is Next. */
 export const Consensus: Specification<Constants, State, ConsensusVocabulary> = {
   name: 'Consensus',
   constantNames: ['Value'],

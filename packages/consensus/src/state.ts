@@ -17,7 +17,7 @@ export type State = {
   readonly chosen: TlaSet<Value>;
 };
 
-/** The actions of Consensus with their parameters as traces name them, and its variables. */
+/** The trace signature of Consensus: its actions with their parameters, and its variables. */
 export type ConsensusVocabulary = {
   readonly actions: {
     readonly Next: Readonly<Record<string, never>>;

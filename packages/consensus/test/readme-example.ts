@@ -11,5 +11,5 @@ export function agreement(): readonly [states: number, holds: boolean] {
   return [states.length, states.every((state) => Inv(k, state))];
 }
 
-/** The states that can follow one in which nothing is chosen. */
+/** The successors of the state in which nothing is chosen. */
 export const first: readonly State[] = [...Next(k, { chosen: set([]) })];

@@ -1,7 +1,18 @@
 import { instantiate, type Specification, type TransitionSystem } from '@synod/spec';
 import { isTuple, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { m1a, m1b, m2a, m2b, none, only, snapshot, state, type Variables, vote } from '../test/two.js';
+import {
+  constantsFor,
+  m1a,
+  m1b,
+  m2a,
+  m2b,
+  none,
+  snapshot,
+  state,
+  type Variables,
+  vote,
+} from '../test/two.js';
 import { MultiPaxos } from './MultiPaxos/index.js';
 import { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 import { ReplicatedLog } from './ReplicatedLog/index.js';
@@ -9,10 +20,10 @@ import { ReplicatedLog } from './ReplicatedLog/index.js';
 /** An operator, and a state in which a single conjunct of it is false. */
 type Row = readonly [title: string, operator: string, state: Variables];
 
-const ofBoth: readonly Row[] = [
-  ['a promise of a ballot that is none', 'TypeOK', { maxBal: [-1, 7] }],
+const commonRows: readonly Row[] = [
+  ['a promise of a ballot outside Ballot', 'TypeOK', { maxBal: [-1, 7] }],
   [
-    'a last vote in a ballot that is none',
+    'a last vote in a ballot outside Ballot',
     'TypeOK',
     {
       accepted: [
@@ -22,7 +33,7 @@ const ofBoth: readonly Row[] = [
     },
   ],
   [
-    'a last vote for a command that is none',
+    'a last vote for a command outside Command',
     'TypeOK',
     {
       accepted: [
@@ -42,7 +53,7 @@ const ofBoth: readonly Row[] = [
     },
   ],
   [
-    'a last vote for a command in no ballot',
+    'a last vote for a command in ballot -1',
     'TypeOK',
     {
       accepted: [
@@ -51,41 +62,41 @@ const ofBoth: readonly Row[] = [
       ],
     },
   ],
-  ['a good message and a bad one', 'TypeOK', { msgs: [m1a(0), m1a(7)] }],
-  ['a 1b message of nobody', 'TypeOK', { msgs: [m1b('a9', 1)] }],
-  ['a 1b message of a ballot that is none', 'TypeOK', { msgs: [m1b('a1', 7)] }],
-  ['a 1b message with a vote that is none', 'TypeOK', { msgs: [m1b('a1', 1, [vote(7, 'v1'), none])] }],
-  ['a 2a message of a ballot that is none', 'TypeOK', { msgs: [m2a(7, 1, 'v1')] }],
-  ['a 2a message for a slot that is none', 'TypeOK', { msgs: [m2a(0, 7, 'v1')] }],
-  ['a 2a message for a command that is none', 'TypeOK', { msgs: [m2a(0, 1, 'v9')] }],
-  ['a 2b message of nobody', 'TypeOK', { msgs: [m2b('a9', 0, 1, 'v1')] }],
-  ['a 2b message of a ballot that is none', 'TypeOK', { msgs: [m2b('a1', 7, 1, 'v1')] }],
-  ['a 2b message for a slot that is none', 'TypeOK', { msgs: [m2b('a1', 0, 7, 'v1')] }],
-  ['a 2b message for a command that is none', 'TypeOK', { msgs: [m2b('a1', 0, 1, 'v9')] }],
-  ['a message of no kind', 'TypeOK', { msgs: ['[type |-> "3a", bal |-> 0]'] }],
+  ['one valid and one invalid message', 'TypeOK', { msgs: [m1a(0), m1a(7)] }],
+  ['a 1b message from a non-acceptor', 'TypeOK', { msgs: [m1b('a9', 1)] }],
+  ['a 1b message of a ballot outside Ballot', 'TypeOK', { msgs: [m1b('a1', 7)] }],
+  ['a 1b message with an invalid vote', 'TypeOK', { msgs: [m1b('a1', 1, [vote(7, 'v1'), none])] }],
+  ['a 2a message of a ballot outside Ballot', 'TypeOK', { msgs: [m2a(7, 1, 'v1')] }],
+  ['a 2a message for a slot outside Slot', 'TypeOK', { msgs: [m2a(0, 7, 'v1')] }],
+  ['a 2a message for a command outside Command', 'TypeOK', { msgs: [m2a(0, 1, 'v9')] }],
+  ['a 2b message from a non-acceptor', 'TypeOK', { msgs: [m2b('a9', 0, 1, 'v1')] }],
+  ['a 2b message of a ballot outside Ballot', 'TypeOK', { msgs: [m2b('a1', 7, 1, 'v1')] }],
+  ['a 2b message for a slot outside Slot', 'TypeOK', { msgs: [m2b('a1', 0, 7, 'v1')] }],
+  ['a 2b message for a command outside Command', 'TypeOK', { msgs: [m2b('a1', 0, 1, 'v9')] }],
+  ['a message of an unknown type', 'TypeOK', { msgs: ['[type |-> "3a", bal |-> 0]'] }],
   [
     'two commands chosen for a slot',
     'Agreement',
     { msgs: [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1'), m2b('a1', 1, 1, 'v2'), m2b('a2', 1, 1, 'v2')] },
   ],
   [
-    'a command named that is not safe',
+    'an unsafe proposal',
     'NamedSafe',
     { msgs: [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1'), m1a(0), m2a(1, 1, 'v2')] },
   ],
   [
-    'two commands named for a slot in one ballot',
+    'two proposals for a slot in one ballot',
     'OneCommandPerBallot',
     { msgs: [m2a(0, 1, 'v1'), m2a(0, 1, 'v2')] },
   ],
   [
-    'two commands named for a slot, and a vote for another',
+    'two proposals for a slot, and a vote in another slot',
     'OneCommandPerBallot',
     { msgs: [m2b('a1', 0, 2, 'v1'), m2a(0, 1, 'v1'), m2a(0, 1, 'v2')] },
   ],
-  ['the invariant: a promise of a ballot that is none', 'Inv', { maxBal: [-1, 7] }],
+  ['Inv: a promise of a ballot outside Ballot', 'Inv', { maxBal: [-1, 7] }],
   [
-    'the invariant: two commands chosen for a slot',
+    'Inv: two commands chosen for a slot',
     'Inv',
     {
       accepted: [
@@ -96,7 +107,7 @@ const ofBoth: readonly Row[] = [
     },
   ],
   [
-    'the invariant: a command named that is not safe',
+    'Inv: an unsafe proposal',
     'Inv',
     {
       accepted: [
@@ -106,35 +117,31 @@ const ofBoth: readonly Row[] = [
       msgs: [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1'), m2a(1, 1, 'v2')],
     },
   ],
-  [
-    'the invariant: two commands named for a slot in one ballot',
-    'Inv',
-    { msgs: [m2a(0, 1, 'v1'), m2a(0, 1, 'v2')] },
-  ],
+  ['Inv: two proposals for a slot in one ballot', 'Inv', { msgs: [m2a(0, 1, 'v1'), m2a(0, 1, 'v2')] }],
 ];
 
-const ofReplicatedLog: readonly Row[] = [
-  ['a command executed that is none', 'TypeOK', { done: ['<<>>', '<<v1, v9>>'] }],
+const replicatedLogRows: readonly Row[] = [
+  ['an executed command outside Command', 'TypeOK', { done: ['<<>>', '<<v1, v9>>'] }],
   ['more commands executed than there are slots', 'TypeOK', { done: ['<<>>', '<<v1, v1, v1>>'] }],
-  ['slots forgotten that are none', 'TypeOK', { base: [0, 7] }],
-  ['a 1b message with slots forgotten that are none', 'TypeOK', { msgs: [m1b('a1', 1, [none, none], 7)] }],
-  ['a snapshot of a command that is none', 'TypeOK', { msgs: [snapshot('<<v9>>')] }],
-  ['a command executed that is not chosen', 'ExecutedChosen', { done: ['<<>>', '<<v1>>'] }],
+  ['a base outside Slot', 'TypeOK', { base: [0, 7] }],
+  ['a 1b message with a base outside Slot', 'TypeOK', { msgs: [m1b('a1', 1, [none, none], 7)] }],
+  ['a snapshot of a command outside Command', 'TypeOK', { msgs: [snapshot('<<v9>>')] }],
+  ['an executed command that is not chosen', 'ExecutedChosen', { done: ['<<>>', '<<v1>>'] }],
   [
-    'two commands executed, of which the second is not chosen',
+    'two executed commands, the second not chosen',
     'ExecutedChosen',
     { done: ['<<>>', '<<v1, v1>>'], msgs: [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1')] },
   ],
-  ['a slot forgotten where nothing is chosen', 'ForgottenChosen', { base: [0, 1] }],
+  ['a compacted slot with no chosen command', 'ForgottenChosen', { base: [0, 1] }],
   [
-    'two slots forgotten, and nothing chosen for the second',
+    'two compacted slots, the second with no chosen command',
     'ForgottenChosen',
     { base: [0, 2], msgs: [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1')] },
   ],
-  ['a slot forgotten that is not executed', 'ForgottenExecuted', { base: [0, 1] }],
-  ['a vote that is not kept', 'VotesKept', { msgs: [m2b('a2', 0, 1, 'v1')] }],
+  ['a compacted slot that is not executed', 'ForgottenExecuted', { base: [0, 1] }],
+  ['a vote that is missing from accepted', 'VotesKept', { msgs: [m2b('a2', 0, 1, 'v1')] }],
   [
-    'a vote kept that nobody has cast',
+    'a stored vote that was never cast',
     'VotesKept',
     {
       accepted: [
@@ -144,7 +151,7 @@ const ofReplicatedLog: readonly Row[] = [
     },
   ],
   [
-    'another vote kept than the last one',
+    'a stored vote that is not the last one',
     'VotesKept',
     {
       accepted: [
@@ -155,7 +162,7 @@ const ofReplicatedLog: readonly Row[] = [
     },
   ],
   [
-    'another command kept than was voted for',
+    'a stored vote for the wrong command',
     'VotesKept',
     {
       accepted: [
@@ -165,14 +172,10 @@ const ofReplicatedLog: readonly Row[] = [
       msgs: [m2b('a2', 0, 1, 'v1')],
     },
   ],
-  ['the invariant: a command executed that is not chosen', 'Inv', { done: ['<<>>', '<<v1>>'] }],
+  ['Inv: an executed command that is not chosen', 'Inv', { done: ['<<>>', '<<v1>>'] }],
+  ['Inv: a compacted slot with no chosen command', 'Inv', { done: ['<<>>', '<<>>'], base: [0, 1] }],
   [
-    'the invariant: a slot forgotten where nothing is chosen',
-    'Inv',
-    { done: ['<<>>', '<<>>'], base: [0, 1] },
-  ],
-  [
-    'the invariant: a slot forgotten that is not executed',
+    'Inv: a compacted slot that is not executed',
     'Inv',
     {
       accepted: [
@@ -183,10 +186,10 @@ const ofReplicatedLog: readonly Row[] = [
       msgs: [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1')],
     },
   ],
-  ['the invariant: a vote that is not kept', 'Inv', { msgs: [m2b('a2', 0, 1, 'v1')] }],
+  ['Inv: a vote that is missing from accepted', 'Inv', { msgs: [m2b('a2', 0, 1, 'v1')] }],
 ];
 
-/** The value of an operator with its arguments: `Named(0, 1)`. */
+/** Evaluates an operator call such as `Named(0, 1)`. */
 function valueOf(system: TransitionSystem, call: string, variables: Variables): unknown {
   const [, name, text = ''] = /^(\w+)(?:\((.*)\))?$/.exec(call) ?? [];
   const parameters = parseValue(`<<${text}>>`);
@@ -195,17 +198,17 @@ function valueOf(system: TransitionSystem, call: string, variables: Variables): 
 }
 
 describe.each([
-  ['MultiPaxos', MultiPaxos, ofBoth],
-  ['ReplicatedLog', ReplicatedLog, [...ofBoth, ...ofReplicatedLog]],
+  ['MultiPaxos', MultiPaxos, commonRows],
+  ['ReplicatedLog', ReplicatedLog, [...commonRows, ...replicatedLogRows]],
 ] as const)('an operator of %s is false', (_, specification: Specification, rows) => {
-  const system = instantiate(specification, only(specification.constantNames));
+  const system = instantiate(specification, constantsFor(specification.constantNames));
 
   it.each(rows)('%s: %s', (_title, operator, variables) => {
     expect([valueOf(system, operator, {}), valueOf(system, operator, variables)]).toEqual([true, false]);
   });
 });
 
-const judged: readonly (readonly [...Row, expected: boolean])[] = [
+const evaluations: readonly (readonly [...Row, expected: boolean])[] = [
   [
     'the command of the highest vote is allowed',
     'Allows(2, {a1, a2}, 1, v2)',
@@ -219,14 +222,14 @@ const judged: readonly (readonly [...Row, expected: boolean])[] = [
     false,
   ],
   [
-    'a vote for another command is not a second one named',
+    'a vote for another command is not a second proposal',
     'OneCommandPerBallot',
     { msgs: [m2a(0, 1, 'v1'), m2b('a1', 0, 1, 'v2')] },
     true,
   ],
-  ['a vote alone names nothing', 'Named(0, 1)', { msgs: [m2b('a1', 0, 1, 'v1')] }, false],
+  ['a vote is not a proposal', 'Named(0, 1)', { msgs: [m2b('a1', 0, 1, 'v1')] }, false],
   [
-    'what only looks like a vote chooses nothing',
+    'messages of another type do not count as votes',
     'Agreement',
     {
       msgs: [
@@ -240,10 +243,10 @@ const judged: readonly (readonly [...Row, expected: boolean])[] = [
   ],
 ];
 
-it('a slot that only the second of a quorum has forgotten', () => {
-  const system = instantiate(ReplicatedLog, only(ReplicatedLog.constantNames));
-  const forgetful = m1b('a2', 1, [none, none]).replace('base |-> 0', 'base |-> 1');
-  const msgs = [m1b('a1', 1, [none, none]), forgetful];
+it('Forgotten is true if only the second member of a quorum has compacted the slot', () => {
+  const system = instantiate(ReplicatedLog, constantsFor(ReplicatedLog.constantNames));
+  const compacted = m1b('a2', 1, [none, none]).replace('base |-> 0', 'base |-> 1');
+  const msgs = [m1b('a1', 1, [none, none]), compacted];
   expect(valueOf(system, 'Forgotten(1, {a1, a2}, 1)', { msgs })).toBe(true);
 });
 
@@ -251,31 +254,31 @@ describe.each([
   ['MultiPaxos', MultiPaxos],
   ['ReplicatedLog', ReplicatedLog],
 ] as const)('in %s', (_, specification: Specification) => {
-  const system = instantiate(specification, only(specification.constantNames));
+  const system = instantiate(specification, constantsFor(specification.constantNames));
 
-  it.each(judged)('%s: %s', (_title, operator, variables, expected) => {
+  it.each(evaluations)('%s: %s', (_title, operator, variables, expected) => {
     expect(valueOf(system, operator, variables)).toBe(expected);
   });
 });
 
-type Refused = readonly [title: string, constants: { readonly [name: string]: string }];
+type InvalidConstants = readonly [title: string, constants: { readonly [name: string]: string }];
 
-const slots: readonly Refused[] = [
-  ['two quorums without a common member', { Quorum: '{{a1}, {a2}}' }],
-  ['a slot left out', { Slot: '{2}' }],
-  ['a slot in the middle left out', { Slot: '{1, 3}' }],
+const slots: readonly InvalidConstants[] = [
+  ['two disjoint quorums', { Quorum: '{{a1}, {a2}}' }],
+  ['Slot without slot 1', { Slot: '{2}' }],
+  ['a gap in Slot', { Slot: '{1, 3}' }],
   ['slot 0', { Slot: '{0, 1}' }],
   ['None is a command', { None: 'v1' }],
 ];
-const withNoop: readonly Refused[] = [...slots, ['Noop is no command', { Noop: 'idle' }]];
+const withNoop: readonly InvalidConstants[] = [...slots, ['Noop is not a command', { Noop: 'idle' }]];
 
 describe.each([
   ['MultiPaxos', MultiPaxos, slots],
   ['MultiPaxosLeader', MultiPaxosLeader, withNoop],
   ['ReplicatedLog', ReplicatedLog, withNoop],
-] as const)('%s refuses constants', (name, specification: Specification, rows) => {
-  it.each(rows)('%s', (_title, changed) => {
-    expect(() => instantiate(specification, only(specification.constantNames, changed))).toThrow(
+] as const)('%s rejects invalid constants', (name, specification: Specification, rows) => {
+  it.each(rows)('%s', (_title, overrides) => {
+    expect(() => instantiate(specification, constantsFor(specification.constantNames, overrides))).toThrow(
       expect.objectContaining({ code: 'assumption', message: expect.stringContaining(`of ${name}:`) }),
     );
   });

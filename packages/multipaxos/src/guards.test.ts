@@ -1,28 +1,39 @@
 import { instantiate, type Specification } from '@synod/spec';
 import { isTuple, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { m1a, m1b, m2a, m2b, none, only, snapshot, state, type Variables, vote } from '../test/two.js';
+import {
+  constantsFor,
+  m1a,
+  m1b,
+  m2a,
+  m2b,
+  none,
+  snapshot,
+  state,
+  type Variables,
+  vote,
+} from '../test/two.js';
 import { MultiPaxos } from './MultiPaxos/index.js';
 import { MultiPaxosLeader } from './MultiPaxosLeader/index.js';
 import { ReplicatedLog } from './ReplicatedLog/index.js';
 
-/** How many steps an action has in a state: `Phase1b(a1, 1)`. */
-function ways(
+/** Counts the successors of a state under an action call such as `Phase1b(a1, 1)`. */
+function countSuccessors(
   specification: Specification,
   call: string,
   variables: Variables,
-  changed?: { readonly [constant: string]: string },
+  overrides?: { readonly [constant: string]: string },
 ): number {
   const [, action = '', text = ''] = /^(\w+)\((.*)\)$/.exec(call) ?? [];
   const parameters = parseValue(`<<${text}>>`);
-  const system = instantiate(specification, only(specification.constantNames, changed));
+  const system = instantiate(specification, constantsFor(specification.constantNames, overrides));
   return [...system.perform(state(variables), action, isTuple(parameters) ? parameters : [])].length;
 }
 
-/** The conjunct, the action, a state in which it is possible, and one that differs so that this conjunct alone is false. */
+/** A conjunct, its action, a state in which the action is enabled, and a state in which only that conjunct is false. */
 type Row = readonly [conjunct: string, call: string, possible: Variables, not: Variables];
 
-const answers = [m1b('a1', 1), m1b('a2', 1)];
+const promises = [m1b('a1', 1), m1b('a2', 1)];
 const voted = [m1b('a1', 2, [vote(0, 'v1'), none]), m1b('a2', 2, [vote(1, 'v2'), none])];
 const chosen = [m2b('a1', 0, 1, 'v1'), m2b('a2', 0, 1, 'v1')];
 
@@ -43,9 +54,9 @@ const phases: readonly Row[] = [
   ],
 ];
 
-const naming: readonly Row[] = [
-  ['~ Named(b, s)', 'Phase2a(1, 1, v1)', { msgs: answers }, { msgs: [...answers, m2a(1, 1, 'v2')] }],
-  ['Answered(b, Q)', 'Phase2a(1, 1, v1)', { msgs: answers }, { msgs: [m1b('a1', 1), m1b('a2', 2)] }],
+const proposing: readonly Row[] = [
+  ['~ Named(b, s)', 'Phase2a(1, 1, v1)', { msgs: promises }, { msgs: [...promises, m2a(1, 1, 'v2')] }],
+  ['Answered(b, Q)', 'Phase2a(1, 1, v1)', { msgs: promises }, { msgs: [m1b('a1', 1), m1b('a2', 2)] }],
   [
     'r.val = v',
     'Phase2a(2, 1, v2)',
@@ -65,19 +76,19 @@ const order: readonly Row[] = [
     'v # Noop',
     'Phase2a(1, 1, noop)',
     { msgs: [m1b('a1', 1), m1b('a2', 1, [none, vote(0, 'v1')])] },
-    { msgs: answers },
+    { msgs: promises },
   ],
   [
     'v = Noop',
     'Phase2a(1, 1, v1)',
-    { msgs: answers },
+    { msgs: promises },
     { msgs: [m1b('a1', 1), m1b('a2', 1, [none, vote(0, 'v1')])] },
   ],
   [
     'Named(b, t)',
     'Phase2a(1, 2, v1)',
-    { msgs: [...answers, m2a(1, 1, 'v1')] },
-    { msgs: [...answers, m2a(0, 1, 'v1')] },
+    { msgs: [...promises, m2a(1, 1, 'v1')] },
+    { msgs: [...promises, m2a(0, 1, 'v1')] },
   ],
 ];
 
@@ -85,7 +96,7 @@ const executing: readonly Row[] = [
   [
     '~ Forgotten(b, Q, s)',
     'Phase2a(1, 1, v1)',
-    { msgs: answers },
+    { msgs: promises },
     { msgs: [m1b('a1', 1), m1b('a2', 1, [none, none], 1)] },
   ],
   [
@@ -123,22 +134,25 @@ const executing: readonly Row[] = [
 ];
 
 describe.each([
-  ['MultiPaxos', MultiPaxos, [...phases, ...naming]],
-  ['MultiPaxosLeader', MultiPaxosLeader, [...phases, ...naming, ...order]],
-  ['ReplicatedLog', ReplicatedLog, [...phases, ...naming, ...order, ...executing]],
+  ['MultiPaxos', MultiPaxos, [...phases, ...proposing]],
+  ['MultiPaxosLeader', MultiPaxosLeader, [...phases, ...proposing, ...order]],
+  ['ReplicatedLog', ReplicatedLog, [...phases, ...proposing, ...order, ...executing]],
 ] as const)('each guard of %s alone disables its action', (_, specification: Specification, rows) => {
-  it.each(rows)('%s: %s', (_conjunct, call, possible, not) => {
-    expect([ways(specification, call, possible), ways(specification, call, not)]).toEqual([1, 0]);
+  it.each(rows)('%s: %s', (_conjunct, call, enabled, disabled) => {
+    expect([
+      countSuccessors(specification, call, enabled),
+      countSuccessors(specification, call, disabled),
+    ]).toEqual([1, 0]);
   });
 });
 
-it('Phase2a: one of two quorums has answered', () => {
-  const changed = { Quorum: '{{a1}, {a1, a2}}' };
-  expect(ways(ReplicatedLog, 'Phase2a(1, 1, v1)', { msgs: [m1b('a1', 1)] }, changed)).toBe(1);
+it('Phase2a: only one of two quorums has promised', () => {
+  const overrides = { Quorum: '{{a1}, {a1, a2}}' };
+  expect(countSuccessors(ReplicatedLog, 'Phase2a(1, 1, v1)', { msgs: [m1b('a1', 1)] }, overrides)).toBe(1);
 });
 
-it('Phase2a: of two slots in front, the second has no command', () => {
+it('Phase2a: the second of two earlier slots has no proposal', () => {
   const three = [none, `${none}, ${none}`] as const;
   const msgs = [m1b('a1', 1, three), m1b('a2', 1, three), m2a(1, 1, 'v1')];
-  expect(ways(ReplicatedLog, 'Phase2a(1, 3, v1)', { msgs }, { Slot: '{1, 2, 3}' })).toBe(0);
+  expect(countSuccessors(ReplicatedLog, 'Phase2a(1, 3, v1)', { msgs }, { Slot: '{1, 2, 3}' })).toBe(0);
 });

@@ -13,7 +13,7 @@ const model = instantiate(MultiPaxos, {
   None: modelValue('None'),
 });
 
-/** Every log that can be chosen, however messages come. */
+/** Every log that can be chosen, under any order of message delivery. */
 export function logs(): readonly string[] {
   const log = model.operators.find(({ name }) => name === 'log');
   const { states } = explore(model);

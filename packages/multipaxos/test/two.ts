@@ -1,8 +1,8 @@
 import { parseConfig, parseValue, set, type TlaValue } from '@synod/tla';
 import type { Constants, State } from '../src/ReplicatedLog/index.js';
 
-/** The constants of a test model: two acceptors, who choose together, unless a test changes them. */
-function constants(changed: { readonly [name: string]: string } = {}): Constants {
+/** The constants of a test model: two acceptors that form the only quorum, unless overridden. */
+function constants(overrides: { readonly [name: string]: string } = {}): Constants {
   const texts = {
     Command: '{v1, v2, noop}',
     Noop: 'noop',
@@ -11,25 +11,25 @@ function constants(changed: { readonly [name: string]: string } = {}): Constants
     Ballot: '{0, 1, 2}',
     Slot: '{1, 2}',
     None: 'None',
-    ...changed,
+    ...overrides,
   };
   const lines = Object.entries(texts).map(([name, text]) => `${name} = ${text}`);
   return parseConfig(`CONSTANTS ${lines.join(' ')}`, 'test.cfg').constants as unknown as Constants;
 }
 
-/** The constants of another module, which has these of them. */
-export function only(
+/** The subset of those constants that a module declares. */
+export function constantsFor(
   names: readonly string[],
-  changed?: { readonly [name: string]: string },
+  overrides?: { readonly [name: string]: string },
 ): { readonly [name: string]: TlaValue } {
-  const all = Object.entries(constants(changed)) as [string, TlaValue][];
+  const all = Object.entries(constants(overrides)) as [string, TlaValue][];
   return Object.fromEntries(all.filter(([name]) => names.includes(name)));
 }
 
-/** The text of an acceptor's last votes, for slots 1 and 2. */
+/** An acceptor's last votes in slots 1 and 2, as TLA+ text. */
 type Votes = readonly [string, string];
 
-/** The variables of a state, as text: for a1 and for a2. */
+/** The variables of a state, as TLA+ text. Pairs hold the values for a1 and a2. */
 export interface Variables {
   readonly maxBal?: readonly [number, number];
   readonly accepted?: readonly [Votes, Votes];
@@ -63,7 +63,7 @@ export function state(variables: Variables = {}): State {
   } as unknown as State;
 }
 
-// The messages, as text.
+// Message constructors that return TLA+ text.
 
 export const m1a = (bal: number): string => `[type |-> "1a", bal |-> ${bal}]`;
 

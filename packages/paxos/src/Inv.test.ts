@@ -36,29 +36,23 @@ describe('Inv is FALSE', () => {
   it.each<[string, Variables]>([
     ['Inv: TypeOK alone is false', { msgs: [m1a(7)] }],
     [
-      'Inv: a last vote above the highest ballot taken part in',
+      'Inv: a last vote above maxBal',
       { ...voted, maxBal: [-1, 0, 0], msgs: [m2a(0, 'v1'), m2b('a1', 0, 'v1')] },
     ],
     ['Inv: a value without a last vote', { maxVal: ['v1', 'None', 'None'] }],
     ['Inv: a last vote that was not cast', { ...voted, maxBal: [0, 0, 0] }],
-    ['Inv: a promise that was not kept in mind', { msgs: [m1a(0), m1b('a1', 1)] }],
-    ['Inv: a vote reported that was not cast', { maxBal: [1, 1, 1], msgs: [m1b('a1', 1, 0, 'v1')] }],
-    ['Inv: a value named that no quorum shows to be safe', { msgs: [m1a(0), m2a(1, 'v1')] }],
+    ['Inv: a promise above maxBal', { msgs: [m1a(0), m1b('a1', 1)] }],
+    ['Inv: a reported vote that was not cast', { maxBal: [1, 1, 1], msgs: [m1b('a1', 1, 0, 'v1')] }],
+    ['Inv: a proposal that no quorum shows to be safe', { msgs: [m1a(0), m2a(1, 'v1')] }],
+    ['Inv: two proposals in one ballot', { maxBal: [0, 0, 0], msgs: [m1a(0), m2a(0, 'v1'), m2a(0, 'v2')] }],
+    ['Inv: a 2b message above maxVBal', { maxBal: [0, 0, 0], msgs: [m2a(0, 'v1'), m2b('a1', 0, 'v1')] }],
+    ['Inv: a vote for a value that was not proposed', { ...voted, msgs: [m2b('a1', 0, 'v1')] }],
     [
-      'Inv: two values named in one ballot',
-      { maxBal: [0, 0, 0], msgs: [m1a(0), m2a(0, 'v1'), m2a(0, 'v2')] },
-    ],
-    [
-      'Inv: a vote announced above the last vote',
-      { maxBal: [0, 0, 0], msgs: [m2a(0, 'v1'), m2b('a1', 0, 'v1')] },
-    ],
-    ['Inv: a vote for a value that was not named', { ...voted, msgs: [m2b('a1', 0, 'v1')] }],
-    [
-      'Inv: a vote for a value that was named in another ballot',
+      'Inv: a vote for a value that was proposed in another ballot',
       { ...voted, msgs: [m2a(1, 'v1'), m2b('a1', 0, 'v1')] },
     ],
     [
-      'Inv: a vote for another value than the one named',
+      'Inv: a vote for a value other than the proposed one',
       { ...voted, msgs: [m2a(0, 'v2'), m2b('a1', 0, 'v1')] },
     ],
   ])('%s', (_, variables) => {

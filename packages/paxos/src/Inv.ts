@@ -1,11 +1,11 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { at, exists, forAll, implies } from '@synod/tla';
 import { ShowsSafeAt } from '@synod/voting';
 import type { Constants, State } from './state.js';
 import { TypeOK } from './TypeOK.js';
 import { V } from './votes.js';
 
-/** The invariant that makes each Phase2b a vote that Voting allows. @spec Paxos!Inv */
+/** The inductive invariant, which makes each Phase2b step a VoteFor step of Voting. @spec Paxos!Inv */
 export function Inv(k: Constants, s: State): boolean {
   const above = V(k, s);
   return TypeOK(k, s)                                                       // /\ TypeOK

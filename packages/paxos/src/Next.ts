@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { type Step, steps } from '@synod/spec';
 import { Phase1a } from './Phase1a.js';
 import { Phase1b } from './Phase1b.js';

@@ -1,10 +1,10 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { UNCHANGED } from '@synod/spec';
 import type { Ballot } from '@synod/voting';
 import { Send } from './Send.js';
 import type { State } from './state.js';
 
-/** Ballot b begins. @spec Paxos!Phase1a */
+/** The leader of ballot b starts it (prepare). @spec Paxos!Phase1a */
 export function* Phase1a(s: State, b: Ballot): Iterable<State> {
   yield {
     msgs: Send(s, { type: '1a', bal: b }),                                  // /\ Send([type |-> "1a", bal |-> b])

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { UNCHANGED } from '@synod/spec';
 import { at, except } from '@synod/tla';
 import type { Acceptor } from '@synod/voting';

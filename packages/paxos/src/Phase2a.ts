@@ -1,11 +1,11 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { UNCHANGED } from '@synod/spec';
 import { exists, filter, forAll } from '@synod/tla';
 import type { Ballot, Value } from '@synod/voting';
 import { Send } from './Send.js';
 import type { Constants, Message1b, State } from './state.js';
 
-/** The leader of ballot b asks for votes for v, which a quorum shows to be safe. @spec Paxos!Phase2a */
+/** The leader of ballot b proposes v, which a quorum's promises show to be safe. @spec Paxos!Phase2a */
 export function* Phase2a(k: Constants, s: State, b: Ballot, v: Value): Iterable<State> {
   if (exists(s.msgs, (m) => m.type === '2a' && m.bal === b)) return;        // /\ ~ \E m \in msgs : m.type = "2a" /\ m.bal = b
   for (const Q of k.Quorum) {                                               // /\ \E Q \in Quorum :

@@ -1,8 +1,8 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { including, type TlaSet } from '@synod/tla';
 import type { Message, State } from './state.js';
 
-/** Adds a message to `msgs`. A message that was sent before changes nothing. @spec Paxos!Send */
+/** Adds a message to `msgs`. Resending a message changes nothing. @spec Paxos!Send */
 export function Send(s: State, m: Message): TlaSet<Message> {
   return including(s.msgs, m);                                              // msgs' = msgs \cup {m}
 }

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { forAll, isFunctionOn } from '@synod/tla';
 import type { Constants, Message, State } from './state.js';
 

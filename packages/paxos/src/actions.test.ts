@@ -28,7 +28,7 @@ function expected(...after: readonly Variables[]): readonly string[] {
   return texts(after.map(state));
 }
 
-it('Init: nobody has taken part in anything, and nothing has been sent', () => {
+it('Init: no acceptor has promised or voted, and no message has been sent', () => {
   expect(texts(Init(k))).toEqual(expected({}));
 });
 
@@ -45,7 +45,7 @@ describe('Send', () => {
 });
 
 describe('Phase1a', () => {
-  it('sends 1a, and nothing else changes; it has no guard', () => {
+  it('is always enabled, and only sends a 1a', () => {
     const before: Variables = { maxBal: [1, 0, 2], maxVBal: [0, -1, -1], maxVal: ['v1', 'None', 'None'] };
     const after = texts(Phase1a(state({ ...before, msgs: [m2a(0, 'v1')] }), 1 as Ballot));
     expect(after).toEqual(expected({ ...before, msgs: [m2a(0, 'v1'), m1a(1)] }));
@@ -67,7 +67,7 @@ describe('Phase1b', () => {
     expect(phase1b({ ...vote, maxBal: [0, 1, -1], msgs: [m1a(2)] })).toEqual(expected(after));
   });
 
-  it('has a way for each 1a message of a higher ballot', () => {
+  it('yields one successor for each 1a message with a higher ballot', () => {
     const msgs = [m1a(0), m1a(1), m1a(2)];
     expect(phase1b({ maxBal: [0, 0, 0], msgs })).toEqual(
       expected(
@@ -79,8 +79,8 @@ describe('Phase1b', () => {
 
   it.each([
     ['Phase1b: a message that is not a 1a', m2a(1, 'v1')],
-    ['Phase1b: the promise of another', m1b('a2', 1)],
-    ['Phase1b: the vote of another', m2b('a2', 1, 'v1')],
+    ['Phase1b: a 1b from another acceptor', m1b('a2', 1)],
+    ['Phase1b: a 2b from another acceptor', m2b('a2', 1, 'v1')],
   ])('%s alone disables it: /\\ m.type = "1a"', (_, other) => {
     expect(phase1b({ msgs: [other] })).toEqual([]);
     expect(phase1b({ msgs: [other, m1a(1)] })).toHaveLength(1);
@@ -96,52 +96,62 @@ describe('Phase2a', () => {
     texts(Phase2a(k, state({ maxBal: [2, 2, 2], msgs }), b as Ballot, parseValue(v) as Value));
   const free = [m1b('a1', 1), m1b('a2', 1)];
 
-  it('names any value where a quorum reports no votes, and nothing else changes', () => {
+  it('proposes any value if a quorum reports no votes, and changes nothing else', () => {
     for (const v of ['v1', 'v2', 'v3']) {
       const after: Variables = { maxBal: [2, 2, 2], msgs: [...free, m2a(1, v)] };
       expect(phase2a(1, v, free)).toEqual(expected(after));
     }
   });
 
-  it('has a way for each quorum that answered', () => {
+  it('yields one successor for each quorum that has promised', () => {
     expect(phase2a(1, 'v1', [...free, m1b('a3', 1)])).toHaveLength(3);
   });
 
-  it('a value named before alone disables it: /\\ ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b', () => {
+  it('an earlier proposal alone disables it: /\\ ~ \\E m \\in msgs : m.type = "2a" /\\ m.bal = b', () => {
     expect(phase2a(1, 'v1', [...free, m2a(1, 'v1')])).toEqual([]);
     expect(phase2a(1, 'v1', [...free, m2a(1, 'v2')])).toEqual([]);
-    // A message of another ballot does not stop it, nor does a vote in this ballot.
+    // Neither a proposal in another ballot nor a vote in this ballot disables it.
     expect(phase2a(1, 'v1', [...free, m2a(0, 'v1')])).toHaveLength(1);
     expect(phase2a(1, 'v1', [...free, m2b('a1', 1, 'v1')])).toHaveLength(1);
   });
 
   it.each<[string, number, string, readonly string[]]>([
-    ['only one has answered', 1, 'v1', [m1b('a1', 1)]],
-    ['one of two answered in another ballot', 1, 'v1', [m1b('a1', 1), m1b('a2', 2)]],
+    ['a single promise', 1, 'v1', [m1b('a1', 1)]],
+    ['promises for two different ballots', 1, 'v1', [m1b('a1', 1), m1b('a2', 2)]],
     ['Phase2a: messages of a quorum that are not 1b', 0, 'v2', [m2b('a1', 0, 'v1'), m2b('a2', 0, 'v1')]],
-    ['one has answered twice', 2, 'v1', [m1b('a1', 2), m1b('a1', 2, 0, 'v1')]],
-  ])('%s, which alone disables it: /\\ \\A a \\in Q : \\E m \\in Q1b : m.acc = a', (_, b, v, msgs) => {
+    ['two promises from one acceptor', 2, 'v1', [m1b('a1', 2), m1b('a1', 2, 0, 'v1')]],
+  ])('is disabled by %s: /\\ \\A a \\in Q : \\E m \\in Q1b : m.acc = a', (_, b, v, msgs) => {
     expect(phase2a(b, v, msgs)).toEqual([]);
   });
 
   const votedTwice = [m1b('a1', 2, 0, 'v1'), m1b('a2', 2, 1, 'v2')];
-  const votedTwiceOtherwise = [m1b('a1', 2, 1, 'v2'), m1b('a2', 2, 0, 'v1')];
+  const votedTwiceSwapped = [m1b('a1', 2, 1, 'v2'), m1b('a2', 2, 0, 'v1')];
 
   it.each<[string, string, readonly string[], number]>([
-    ['Phase2a: one of a quorum has voted for another', 'v2', [m1b('a1', 2), m1b('a2', 2, 0, 'v1')], 0],
-    ['Phase2a: one of a quorum has voted for the value', 'v1', [m1b('a1', 2), m1b('a2', 2, 0, 'v1')], 1],
-    ['Phase2a: a quorum has voted in two ballots, and the value is of the lower one', 'v1', votedTwice, 0],
-    ['Phase2a: a quorum has voted in two ballots, and the value is of the higher one', 'v2', votedTwice, 1],
-    ['Phase2a: the same, the other way round, lower', 'v1', votedTwiceOtherwise, 0],
-    ['Phase2a: the same, the other way round, higher', 'v2', votedTwiceOtherwise, 1],
+    ['Phase2a: a quorum member has voted for another value', 'v2', [m1b('a1', 2), m1b('a2', 2, 0, 'v1')], 0],
+    ['Phase2a: a quorum member has voted for the value', 'v1', [m1b('a1', 2), m1b('a2', 2, 0, 'v1')], 1],
+    [
+      'Phase2a: a quorum has voted in two ballots, and the value is that of the lower one',
+      'v1',
+      votedTwice,
+      0,
+    ],
+    [
+      'Phase2a: a quorum has voted in two ballots, and the value is that of the higher one',
+      'v2',
+      votedTwice,
+      1,
+    ],
+    ['Phase2a: the same with the acceptors swapped, lower ballot', 'v1', votedTwiceSwapped, 0],
+    ['Phase2a: the same with the acceptors swapped, higher ballot', 'v2', votedTwiceSwapped, 1],
     ['Phase2a: a value that none of them voted for', 'v3', votedTwice, 0],
-  ])('%s', (_, v, msgs, ways) => {
-    expect(phase2a(2, v, msgs)).toHaveLength(ways);
+  ])('%s', (_, v, msgs, successors) => {
+    expect(phase2a(2, v, msgs)).toHaveLength(successors);
   });
 
-  it('what an acceptor outside the quorum reports does not count', () => {
+  it('ignores votes reported by acceptors outside the quorum', () => {
     const msgs = [m1b('a1', 2), m1b('a2', 2), m1b('a3', 2, 1, 'v1')];
-    // Only in the quorum {a1, a2} has nobody voted.
+    // {a1, a2} is the only quorum without a vote.
     expect([phase2a(2, 'v2', msgs).length, phase2a(2, 'v1', msgs).length]).toEqual([1, 3]);
   });
 });
@@ -149,7 +159,7 @@ describe('Phase2a', () => {
 describe('Phase2b', () => {
   const phase2b = (variables: Variables): readonly string[] => texts(Phase2b(state(variables), a1));
 
-  it('votes as it is told, and promises to take part in no lower ballot', () => {
+  it('votes for the proposed value, and raises maxBal', () => {
     const others: Each = [0, 2, -1];
     const before: Variables = { maxBal: others, maxVBal: [0, 1, -1], maxVal: ['v1', 'v3', 'None'] };
     const after: Variables = {
@@ -161,7 +171,7 @@ describe('Phase2b', () => {
     expect(phase2b({ ...before, msgs: [m2a(1, 'v2')] })).toEqual(expected(after));
   });
 
-  it('votes in the very ballot it has promised to take part in', () => {
+  it('votes in the ballot that it has promised', () => {
     expect(phase2b({ maxBal: [1, -1, -1], msgs: [m2a(1, 'v2')] })).toHaveLength(1);
   });
 
@@ -177,7 +187,7 @@ describe('Phase2b', () => {
     expect(phase2b({ maxBal: [2, -1, -1], msgs: [m2a(1, 'v1')] })).toEqual([]);
   });
 
-  it('has a way for each 2a message', () => {
+  it('yields one successor for each 2a message', () => {
     expect(phase2b({ msgs: [m2a(0, 'v1'), m2a(1, 'v2')] })).toHaveLength(2);
   });
 });

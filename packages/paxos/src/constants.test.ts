@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { type Assignment, constants } from '../test/three.js';
 import { NoneAssumption, constants as read } from './constants.js';
 
-describe('the constants of Paxos are refused', () => {
+describe('Paxos rejects invalid constants', () => {
   it.each<[string, Assignment, string]>([
-    ['two quorums without a common member', { Quorum: '{{a1}, {a2}}' }, 'QuorumAssumption'],
-    ['a ballot left out', { Ballot: '{0, 2}' }, 'BallotAssumption'],
+    ['two disjoint quorums', { Quorum: '{{a1}, {a2}}' }, 'QuorumAssumption'],
+    ['a gap in Ballot', { Ballot: '{0, 2}' }, 'BallotAssumption'],
     ['None is a value', { None: 'v1' }, 'NoneAssumption'],
   ])('%s', (_, assignment, assumption) => {
     const k = constants(assignment);
@@ -25,14 +25,14 @@ describe('the constants of Paxos are refused', () => {
     ['Quorum', '{a1, a2}'],
     ['Ballot', '{b1}'],
     ['None', '{v1}'],
-  ])('%s is of another shape: %s', (name, text) => {
+  ])('%s has the wrong shape: %s', (name, text) => {
     expect(() => read({ ...constants(), [name]: parseValue(text) })).toThrow(
       expect.objectContaining({ code: 'bad-constant' }),
     );
   });
 });
 
-it('the constants of Paxos are accepted', () => {
+it('Paxos accepts valid constants', () => {
   const k = constants();
   expect(read(k)).toEqual(k);
   expect(NoneAssumption(k)).toBe(true);

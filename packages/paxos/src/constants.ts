@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { type Constants as Assignment, assume, integer, readConstants, scalar, setOf } from '@synod/spec';
 import { assumeVoting } from '@synod/voting';
 import type { Constants } from './state.js';

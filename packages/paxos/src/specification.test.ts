@@ -8,22 +8,22 @@ import { Paxos } from './specification.js';
 const one: Assignment = { Value: '{v1}', Acceptor: '{a1}', Quorum: '{{a1}}', Ballot: '{0, 1}' };
 const tiny: Assignment = { Value: '{v1, v2}', Ballot: '{0, 1}' };
 
-describe('Paxos as a system', () => {
+describe('the Paxos specification', () => {
   it.each<[string, Assignment, readonly number[]]>([
     ['one acceptor, one value, two ballots', one, [25, 81, 9]],
     ['three acceptors, two values, two ballots', tiny, [3921, 22_994, 17]],
-  ])('with %s has its states, steps and depth', (_, assignment, expected) => {
+  ])('with %s has the expected states, transitions and depth', (_, assignment, expected) => {
     const { graph } = explore(instantiate(Paxos, constants(assignment)));
     expect([graph.size, graph.targets.length, depth(shortestPaths(graph))]).toEqual(expected);
   });
 
-  it('has the names of the module', () => {
+  it("uses the module's names", () => {
     expect(Paxos.constantNames).toEqual(['Value', 'Acceptor', 'Quorum', 'Ballot', 'None']);
     expect(Paxos.variables).toEqual(['maxBal', 'maxVBal', 'maxVal', 'msgs']);
     expect(Object.keys(Paxos.actions)).toEqual(['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b']);
   });
 
-  it('takes every step of every action, and says which', () => {
+  it('Next yields every step of every action, with its label', () => {
     const s = state({ msgs: [m1a(1), m1b('a2', 0), m1b('a3', 0), m2a(1, 'v1')] });
     const taken = Array.from(Next(constants(tiny), s), ({ action, parameters }) =>
       [action, ...parameters.map(key)].join(' '),
@@ -37,7 +37,7 @@ describe('Paxos as a system', () => {
     ]);
   });
 
-  it('performs its actions with the parameters in the order of the formals', () => {
+  it('takes action parameters in the order of the formals', () => {
     const system = instantiate(Paxos, constants(tiny));
     const s = state({ msgs: [m1b('a2', 0), m1b('a3', 0)] });
     const after = [...system.perform(s, 'Phase2a', [0, Symbol.for('v2')])];
@@ -46,7 +46,7 @@ describe('Paxos as a system', () => {
     expect(texts(answers)).toEqual(texts([state({ maxBal: [0, -1, -1], msgs: [m1a(0), m1b('a1', 0)] })]));
   });
 
-  it('is seen as Voting', () => {
+  it('maps to Voting', () => {
     const refinement = instantiate(Paxos, constants(tiny)).refinements.at(0);
     expect([refinement?.name, refinement?.above.name]).toEqual(['V', 'Voting']);
     const seen = refinement?.above.decode(refinement.map(state({ maxBal: [1, 0, -1] }))) ?? [];

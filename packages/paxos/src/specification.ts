@@ -12,7 +12,7 @@ import type { Constants, PaxosVocabulary, State } from './state.js';
 import { TypeOK } from './TypeOK.js';
 import { V, votes } from './votes.js';
 
-/** The module Paxos as a specification that engines can run. Its refinement is `V == INSTANCE Voting`. */
+/** The Paxos module as an executable specification. It refines Voting: `V == INSTANCE Voting`. */
 export const Paxos: Specification<Constants, State, PaxosVocabulary> = {
   name: 'Paxos',
   constantNames: ['Value', 'Acceptor', 'Quorum', 'Ballot', 'None'],

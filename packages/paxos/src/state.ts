@@ -6,10 +6,10 @@ declare const none: unique symbol;
 /** The type of the constant None. */
 export type None = (symbol | string | number) & { readonly [none]: never };
 
-/** Asks the acceptors to take part in ballot `bal`. */
+/** Prepare: requests a promise for ballot `bal`. */
 export type Message1a = { readonly type: '1a'; readonly bal: Ballot };
 
-/** The promise of `acc`, with its last vote: `mval` in ballot `mbal`, or None and -1. */
+/** Promise: `acc` reports its last vote, `mval` in ballot `mbal` (None and -1 if it has not voted). */
 export type Message1b = {
   readonly type: '1b';
   readonly acc: Acceptor;
@@ -18,10 +18,10 @@ export type Message1b = {
   readonly mval: Value | None;
 };
 
-/** Asks the acceptors to vote for `val` in ballot `bal`. */
+/** Accept: proposes `val` in ballot `bal`. */
 export type Message2a = { readonly type: '2a'; readonly bal: Ballot; readonly val: Value };
 
-/** Announces that `acc` voted for `val` in ballot `bal`. */
+/** Accepted: `acc` voted for `val` in ballot `bal`. */
 export type Message2b = {
   readonly type: '2b';
   readonly acc: Acceptor;
@@ -34,23 +34,23 @@ export type Message = Message1a | Message1b | Message2a | Message2b;
 
 /** The constants of Paxos. */
 export type Constants = VotingConstants & {
-  /** The value that stands for "no value" where an acceptor has not voted. @spec Paxos!None */
+  /** The placeholder value of an acceptor that has not voted. @spec Paxos!None */
   readonly None: None;
 };
 
 /** The variables of Paxos. */
 export type State = {
-  /** The highest ballot that each acceptor has taken part in. @spec Paxos!maxBal */
+  /** The highest ballot in which each acceptor has promised or voted. @spec Paxos!maxBal */
   readonly maxBal: TlaFunction<Acceptor, BallotOrNone>;
-  /** The ballot of its last vote, or -1. @spec Paxos!maxVBal */
+  /** The ballot of each acceptor's last vote, or -1. @spec Paxos!maxVBal */
   readonly maxVBal: TlaFunction<Acceptor, BallotOrNone>;
-  /** The value of that vote, or None. @spec Paxos!maxVal */
+  /** The value of each acceptor's last vote, or None. @spec Paxos!maxVal */
   readonly maxVal: TlaFunction<Acceptor, Value | None>;
   /** All messages sent so far. @spec Paxos!msgs */
   readonly msgs: TlaSet<Message>;
 };
 
-/** The actions of Paxos with their parameters as traces name them, and its variables. */
+/** The trace signature of Paxos: its actions with their parameters, and its variables. */
 export type PaxosVocabulary = {
   readonly actions: {
     readonly Phase1a: { readonly b: number };

@@ -11,7 +11,7 @@ const k = Paxos.constants({
   None: modelValue('None'),
 });
 
-/** The state after the first step with this label that changes something. */
+/** Takes the first non-stuttering step with this label. */
 function after(state: State, label: string): State {
   for (const step of Next(k, state)) {
     const name = `${step.action}(${step.parameters.map(key).join(', ')})`;

@@ -1,10 +1,10 @@
 import { key, parseValue, set } from '@synod/tla';
 import type { Constants, Message, State } from '../src/state.js';
 
-/** The constants of a test model, as text. */
+/** The constants of a test model, as TLA+ text. */
 export type Assignment = { readonly [name in keyof Constants]?: string };
 
-/** Three acceptors, any two of which are a quorum, three values and three ballots. A test may change them. */
+/** Three acceptors with majority quorums, three values and three ballots, unless overridden. */
 export function constants(assignment: Assignment = {}): Constants {
   const texts = {
     Value: '{v1, v2, v3}',
@@ -18,12 +18,12 @@ export function constants(assignment: Assignment = {}): Constants {
   return Object.fromEntries(values) as unknown as Constants;
 }
 
-/** A text or number for each of a1, a2 and a3. */
+/** One value for each of a1, a2 and a3. */
 export type Each = readonly [a1: string | number, a2: string | number, a3: string | number];
 
 const each = ([a1, a2, a3]: Each): string => `(a1 :> ${a1} @@ a2 :> ${a2} @@ a3 :> ${a3})`;
 
-/** The variables of a state, as text. */
+/** The variables of a state, as TLA+ text. */
 export interface Variables {
   readonly maxBal?: Each;
   readonly maxVBal?: Each;
@@ -43,14 +43,14 @@ export function state(variables: Variables = {}): State {
   } as unknown as State;
 }
 
-/** Writes states as text, so that they can be compared and read. */
+/** Formats states for comparison. */
 export function texts(states: Iterable<State>): readonly string[] {
   return Array.from(states, ({ maxBal, maxVBal, maxVal, msgs }) =>
     [maxBal, maxVBal, maxVal, msgs].map(key).join(' '),
   );
 }
 
-// The messages, as text.
+// Message constructors that return TLA+ text.
 
 export const m1a = (bal: number): string => `[type |-> "1a", bal |-> ${bal}]`;
 
@@ -62,7 +62,7 @@ export const m2a = (bal: number, val: string): string => `[type |-> "2a", bal |-
 export const m2b = (acc: string, bal: number, val: string): string =>
   `[type |-> "2b", acc |-> ${acc}, bal |-> ${bal}, val |-> ${val}]`;
 
-/** Reads a message from its text. */
+/** Parses a message. */
 export function message(text: string): Message {
   return parseValue(text) as unknown as Message;
 }

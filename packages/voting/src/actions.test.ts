@@ -6,7 +6,7 @@ const k = constants();
 const a1 = acceptor('a1');
 const none: Each = ['{}', '{}', '{}'];
 
-it('Init: nobody has voted or promised anything', () => {
+it('Init: no acceptor has voted or promised', () => {
   expect(texts(Init(k))).toEqual([text(none, [-1, -1, -1])]);
 });
 
@@ -31,29 +31,29 @@ describe('VoteFor', () => {
   const voteFor = (votes: Each, maxBal: Each, b: number, v = 'v1'): readonly string[] =>
     texts(VoteFor(k, state(votes, maxBal), a1, ballot(b), value(v)));
 
-  it('casts a vote and promises to vote below no more', () => {
+  it('casts a vote', () => {
     const after = text(['{<<0, v1>>}', '{}', '{}'], [0, 0, -1]);
     expect(voteFor(none, [0, 0, -1], 0)).toEqual([after]);
     const further = text(['{<<0, v1>>, <<1, v1>>}', '{<<0, v1>>}', '{}'], [1, 1, -1]);
     expect(voteFor(['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [1, 1, -1], 1)).toEqual([further]);
   });
 
-  it('raises the promise to the ballot that is voted in', () => {
+  it('raises maxBal to the ballot of the vote', () => {
     const after = text(['{<<1, v1>>}', '{}', '{}'], [1, 1, 1]);
     expect(voteFor(none, [0, 1, 1], 1)).toEqual([after]);
   });
 
-  it('has a way for each quorum that shows the value to be safe', () => {
+  it('yields one successor for each quorum that shows the value to be safe', () => {
     expect(voteFor(none, [0, 0, -1], 0)).toHaveLength(1);
     expect(voteFor(none, [0, 0, 0], 0)).toHaveLength(3);
   });
 
-  it('is disabled by a promise of a higher ballot alone: /\\ maxBal[a] <= b', () => {
+  it('is disabled by a promise for a higher ballot: /\\ maxBal[a] <= b', () => {
     expect(voteFor(none, [1, 0, 0], 0)).toEqual([]);
     expect(voteFor(none, [0, 0, 0], 0)).not.toEqual([]);
   });
 
-  it('is disabled by an own vote in the ballot alone: /\\ \\A vt \\in votes[a] : vt[1] # b', () => {
+  it("is disabled by the acceptor's own vote in the ballot: /\\ \\A vt \\in votes[a] : vt[1] # b", () => {
     expect(voteFor(['{<<0, v1>>}', '{}', '{}'], [0, 0, 0], 0)).toEqual([]);
     expect(voteFor(['{<<0, v1>>, <<1, v1>>}', '{}', '{}'], [1, 1, 1], 1)).toEqual([]);
     expect(voteFor(['{<<0, v1>>}', '{}', '{}'], [1, 1, 1], 1)).not.toEqual([]);
@@ -63,11 +63,11 @@ describe('VoteFor', () => {
     ['{}', '{<<0, v2>>}', '{}'],
     ['{}', '{}', '{<<0, v2>>}'],
     ['{}', '{<<0, v1>>, <<0, v2>>}', '{}'],
-  ])("is disabled by another's vote for another value in the ballot alone: %s %s %s", (...votes) => {
+  ])("is disabled by another acceptor's vote for a different value in the ballot: %s %s %s", (...votes) => {
     expect(voteFor(votes, [0, 0, 0], 0)).toEqual([]);
   });
 
-  it("is not disabled by others' votes for the value, or for another in another ballot", () => {
+  it('is not disabled by votes for the same value, or by votes in other ballots', () => {
     expect(voteFor(['{}', '{<<0, v1>>}', '{<<0, v1>>}'], [0, 0, 0], 0)).toHaveLength(3);
     expect(voteFor(['{}', '{<<1, v2>>}', '{}'], [0, 1, 1], 0)).toHaveLength(3);
   });
@@ -80,7 +80,7 @@ describe('VoteFor', () => {
   });
 });
 
-it('Next: all steps of both actions, each with its parameters', () => {
+it('Next yields every step of both actions, with its parameters', () => {
   const labels = Array.from(Next(k, state(none, [0, 0, 2])), (step) => [step.action, ...step.parameters]);
   const [a2, a3] = [acceptor('a2'), acceptor('a3')];
   const [v1, v2, v3] = [value('v1'), value('v2'), value('v3')];

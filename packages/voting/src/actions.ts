@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import type { Value } from '@synod/consensus';
 import { type Step, steps, UNCHANGED } from '@synod/spec';
 import { at, except, forAll, functionOn, implies, including, set } from '@synod/tla';

@@ -4,9 +4,9 @@ import { type Assignment, constants } from '../test/three.js';
 import { BallotAssumption, ballots, QuorumAssumption } from './assumptions.js';
 import { constants as read } from './constants.js';
 
-describe('the constants of Voting are refused', () => {
+describe('Voting rejects invalid constants', () => {
   it.each<[string, Assignment, string]>([
-    ['two quorums without a common member', { Quorum: '{{a1}, {a2}, {a1, a2, a3}}' }, 'QuorumAssumption'],
+    ['two disjoint quorums', { Quorum: '{{a1}, {a2}, {a1, a2, a3}}' }, 'QuorumAssumption'],
     [
       'a quorum with a member that is not an acceptor',
       { Quorum: '{{a1, a2}, {a1, a4}}' },
@@ -14,7 +14,7 @@ describe('the constants of Voting are refused', () => {
     ],
     ['an empty quorum', { Quorum: '{{}}' }, 'QuorumAssumption'],
     ['a ballot below 0', { Ballot: '{-1, 0}' }, 'BallotAssumption'],
-    ['a ballot left out', { Ballot: '{0, 2}' }, 'BallotAssumption'],
+    ['a gap in Ballot', { Ballot: '{0, 2}' }, 'BallotAssumption'],
     ['no ballot 0', { Ballot: '{1}' }, 'BallotAssumption'],
   ])('%s', (_, assignment, assumption) => {
     const k = constants(assignment);
@@ -34,17 +34,17 @@ describe('the constants of Voting are refused', () => {
     ['Acceptor', '{{a1}}'],
     ['Quorum', '{a1, a2}'],
     ['Ballot', '{b1}'],
-  ])('%s is of another shape: %s', (name, text) => {
+  ])('%s has the wrong shape: %s', (name, text) => {
     expect(() => read({ ...constants(), [name]: parseValue(text) })).toThrow(
       expect.objectContaining({ code: 'bad-constant' }),
     );
   });
 });
 
-describe('the constants of Voting are accepted', () => {
+describe('Voting accepts valid constants', () => {
   it.each<[string, Assignment]>([
     ['majorities', {}],
-    ['one quorum of all', { Quorum: '{{a1, a2, a3}}' }],
+    ['a single quorum of all acceptors', { Quorum: '{{a1, a2, a3}}' }],
     ['weights', { Quorum: '{{a1}, {a1, a2}, {a1, a3}}' }],
     ['no ballots at all', { Ballot: '{}' }],
     ['one ballot', { Ballot: '{0}' }],
@@ -54,6 +54,6 @@ describe('the constants of Voting are accepted', () => {
   });
 });
 
-it('ballots from low to high', () => {
+it('ballots enumerates an inclusive range', () => {
   expect([[...ballots(0, 2)], [...ballots(-1, -1)], [...ballots(0, -1)]]).toEqual([[0, 1, 2], [-1], []]);
 });

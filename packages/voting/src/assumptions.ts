@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { forAll, intersection, isSubset, range } from '@synod/tla';
 import type { Ballot, Constants } from './state.js';
 

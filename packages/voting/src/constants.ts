@@ -19,7 +19,7 @@ export function constants(assignment: Assignment): Constants {
   return k;
 }
 
-/** Checks the assumptions of Voting about its constants. Paxos makes the same ones. */
+/** Checks Voting's assumptions about its constants. Paxos makes the same assumptions. */
 export function assumeVoting(module: string, k: Constants): void {
   assume(
     module,

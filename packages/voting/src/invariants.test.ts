@@ -26,10 +26,14 @@ describe('the invariants are TRUE', () => {
 
 describe('an invariant is FALSE', () => {
   it.each<[string, Each, Each]>([
-    ['TypeOK: a vote in a ballot that is none', ['{<<0, v1>>, <<7, v1>>}', '{}', '{}'], at0],
-    ['TypeOK: a vote for a value that is none', ['{<<0, v9>>}', '{}', '{}'], at0],
-    ['TypeOK: a promise of a ballot that is none', none, [0, 7, -1]],
-    ['VotesSafe: a vote while others may still vote below', ['{<<1, v1>>}', '{}', '{}'], [1, -1, -1]],
+    ['TypeOK: a vote in a ballot outside Ballot', ['{<<0, v1>>, <<7, v1>>}', '{}', '{}'], at0],
+    ['TypeOK: a vote for a value outside Value', ['{<<0, v9>>}', '{}', '{}'], at0],
+    ['TypeOK: a promise of a ballot outside Ballot', none, [0, 7, -1]],
+    [
+      'VotesSafe: a vote while others can still vote in a lower ballot',
+      ['{<<1, v1>>}', '{}', '{}'],
+      [1, -1, -1],
+    ],
     ['OneVote: two votes of one acceptor in one ballot', ['{<<0, v1>>, <<0, v2>>}', '{}', '{}'], at0],
     ['OneValuePerBallot: votes of two acceptors for two values', ['{<<0, v1>>}', '{<<0, v2>>}', '{}'], at0],
     ['Inv: TypeOK alone is false', none, [0, 7, -1]],
@@ -44,7 +48,7 @@ describe('an invariant is FALSE', () => {
     ['TypeOK', none, [0, 7, -1]],
     ['VotesSafe', ['{<<1, v1>>}', '{}', '{}'], [1, -1, -1]],
     ['OneValuePerBallot', ['{<<0, v1>>}', '{<<0, v2>>}', '{}'], at0],
-  ])('and of the conjuncts of Inv %s alone is', (name, votes, maxBal) => {
+  ])('%s is the only false conjunct of Inv', (name, votes, maxBal) => {
     const s = state(votes, maxBal);
     const conjuncts = { TypeOK, VotesSafe, OneValuePerBallot };
     const broken = Object.entries(conjuncts).filter(([, conjunct]) => !conjunct(k, s));
@@ -52,8 +56,8 @@ describe('an invariant is FALSE', () => {
   });
 });
 
-describe('TypeOK asks for functions', () => {
-  it('on all acceptors, and on no others', () => {
+describe('TypeOK checks domains', () => {
+  it("is false if the functions' domain differs from Acceptor", () => {
     const two = constants({ Acceptor: '{a1, a2}' });
     const four = constants({ Acceptor: '{a1, a2, a3, a4}' });
     expect([TypeOK(two, state(none, at0)), TypeOK(four, state(none, at0))]).toEqual([false, false]);

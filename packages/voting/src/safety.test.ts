@@ -19,22 +19,27 @@ describe('DidNotVoteAt', () => {
 
 describe('CannotVoteAt', () => {
   it.each([
-    ['has promised higher and not voted', '{}', 2, true],
-    ['has promised no higher', '{}', 1, false],
+    ['has promised a higher ballot and not voted', '{}', 2, true],
+    ['has not promised a higher ballot', '{}', 1, false],
     ['has voted', '{<<1, v1>>}', 2, false],
-  ] as const)('one that %s: %s, %i', (_, votes, maxBal, expected) => {
+  ] as const)('an acceptor that %s: %s, %i', (_, votes, maxBal, expected) => {
     expect(CannotVoteAt(k, state([votes, '{}', '{}'], [maxBal, -1, -1]), a1, ballot(1))).toBe(expected);
   });
 });
 
 describe('NoneOtherChoosableAt', () => {
   it.each<[string, Each, Each, boolean]>([
-    ['all of a quorum voted for v', ['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [0, 0, -1], true],
-    ['all of a quorum cannot vote any more', none, [1, -1, 1], true],
-    ['one of a quorum voted for v, the other cannot vote', ['{<<0, v1>>}', '{}', '{}'], [0, 1, -1], true],
+    ['all members of a quorum voted for v', ['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [0, 0, -1], true],
+    ['all members of a quorum cannot vote any more', none, [1, -1, 1], true],
+    [
+      'one quorum member voted for v, and the other cannot vote',
+      ['{<<0, v1>>}', '{}', '{}'],
+      [0, 1, -1],
+      true,
+    ],
     ['only one acceptor', ['{<<0, v1>>}', '{}', '{}'], [0, 0, -1], false],
-    ['a quorum that voted for another', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [0, 0, 1], false],
-    ['nobody', none, [0, 0, 0], false],
+    ['a quorum that voted for another value', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [0, 0, 1], false],
+    ['no acceptor', none, [0, 0, 0], false],
   ])('%s', (_, votes, maxBal, expected) => {
     expect(NoneOtherChoosableAt(k, state(votes, maxBal), ballot(0), v1)).toBe(expected);
   });
@@ -44,10 +49,10 @@ describe('SafeAt', () => {
   it.each<[string, Each, Each, number, boolean]>([
     ['ballot 0, whatever has happened', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [0, 0, 0], 0, true],
     ['a quorum has promised', none, [1, 1, -1], 1, true],
-    ['nobody has promised', none, [0, 0, 0], 1, false],
+    ['no acceptor has promised', none, [0, 0, 0], 1, false],
     ['ballot 0 is closed, and ballot 1 open', none, [1, 1, -1], 2, false],
     ['ballot 0 chose it, and ballot 1 is closed', ['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [2, 2, 2], 2, true],
-    ['ballot 0 chose another', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [2, 2, 2], 2, false],
+    ['ballot 0 chose another value', ['{<<0, v2>>}', '{<<0, v2>>}', '{}'], [2, 2, 2], 2, false],
   ])('%s', (_, votes, maxBal, b, expected) => {
     expect(SafeAt(k, state(votes, maxBal), ballot(b), v1)).toBe(expected);
   });
@@ -57,25 +62,25 @@ describe('ShowsSafeAt', () => {
   const shows = (votes: Each, maxBal: Each, b: number, v = v1): boolean =>
     ShowsSafeAt(k, state(votes, maxBal), quorum('{a1, a2}'), ballot(b), v);
 
-  it('a quorum that has promised and not voted shows every value', () => {
+  it('a quorum that has promised and not voted shows that every value is safe', () => {
     expect([shows(none, [1, 1, -1], 1), shows(none, [1, 1, -1], 1, v2)]).toEqual([true, true]);
     expect(shows(none, [2, 1, -1], 1)).toBe(true);
     expect(shows(none, [0, 0, -1], 0)).toBe(true);
   });
 
-  it('one that has not promised keeps the quorum from it: /\\ \\A a \\in Q : maxBal[a] >= b', () => {
+  it('every member must have promised: /\\ \\A a \\in Q : maxBal[a] >= b', () => {
     expect(shows(none, [1, 0, 1], 1)).toBe(false);
     expect(shows(none, [0, 1, 1], 1)).toBe(false);
   });
 
-  it('a vote in the highest ballot is for the value: /\\ (c # -1) => \\E a \\in Q : VotedFor(a, c, v)', () => {
+  it('the highest vote must be for the value: /\\ (c # -1) => \\E a \\in Q : VotedFor(a, c, v)', () => {
     const votes: Each = ['{<<0, v1>>}', '{}', '{<<0, v2>>}'];
     expect(shows(votes, [1, 1, 1], 1)).toBe(true);
     // An acceptor outside the quorum cast the vote for v2.
     expect(shows(votes, [1, 1, 1], 1, v2)).toBe(false);
   });
 
-  it('nobody voted above it: /\\ \\A d \\in (c+1)..(b-1), a \\in Q : DidNotVoteAt(a, d)', () => {
+  it('no member may have voted after it: /\\ \\A d \\in (c+1)..(b-1), a \\in Q : DidNotVoteAt(a, d)', () => {
     const votes: Each = ['{<<0, v1>>}', '{<<1, v2>>}', '{}'];
     expect(shows(votes, [2, 2, 2], 2)).toBe(false);
     expect(shows(votes, [2, 2, 2], 2, v2)).toBe(true);

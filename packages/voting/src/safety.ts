@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import type { Value } from '@synod/consensus';
 import { operator } from '@synod/spec';
 import { at, exists, forAll } from '@synod/tla';

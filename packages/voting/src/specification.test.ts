@@ -7,22 +7,22 @@ import { Voting } from './specification.js';
 const one: Assignment = { Value: '{v1}', Acceptor: '{a1}', Quorum: '{{a1}}', Ballot: '{0, 1}' };
 const two: Assignment = { Value: '{v1, v2}', Acceptor: '{a1, a2}', Quorum: '{{a1, a2}}', Ballot: '{0, 1}' };
 
-describe('Voting as a system', () => {
+describe('the Voting specification', () => {
   it.each<[string, Assignment, readonly number[]]>([
     ['one acceptor, one value, two ballots', one, [7, 7, 5]],
     ['two acceptors, two values, two ballots', two, [57, 90, 9]],
-  ])('with %s has its states, steps and depth', (_, assignment, expected) => {
+  ])('with %s has the expected states, transitions and depth', (_, assignment, expected) => {
     const { graph } = explore(instantiate(Voting, constants(assignment)));
     expect([graph.size, graph.targets.length, depth(shortestPaths(graph))]).toEqual(expected);
   });
 
-  it('has the names of the module', () => {
+  it("uses the module's names", () => {
     expect(Voting.constantNames).toEqual(['Value', 'Acceptor', 'Quorum', 'Ballot']);
     expect(Voting.variables).toEqual(['votes', 'maxBal']);
     expect(Object.keys(Voting.actions)).toEqual(['IncreaseMaxBal', 'VoteFor']);
   });
 
-  it('performs its actions with the parameters in the order of the formals', () => {
+  it('takes action parameters in the order of the formals', () => {
     const system = instantiate(Voting, constants());
     const s = state(['{}', '{}', '{}'], [0, 0, -1]);
     const [a1, v2] = [Symbol.for('a1'), Symbol.for('v2')];
@@ -36,7 +36,7 @@ describe('Voting as a system', () => {
     ]);
   });
 
-  it('is seen as Consensus with the values that are chosen', () => {
+  it('maps to Consensus through the chosen values', () => {
     const refinement = instantiate(Voting, constants()).refinements.at(0);
     const s = state(['{<<0, v1>>}', '{<<0, v1>>}', '{}'], [0, 0, 0]);
     expect(refinement?.name).toBe('C');
@@ -48,13 +48,13 @@ describe('Voting as a system', () => {
 describe('the type-correct states', () => {
   const system = instantiate(Voting, constants(two));
 
-  it('are all there are, each once, and satisfy TypeOK', () => {
+  it('are complete and distinct, and satisfy TypeOK', () => {
     const { graph } = explore(startWhere(system, 'TypeOK', false));
     // Each of the two acceptors has any set of the four votes, and one of two ballots or none.
     expect([graph.size, graph.initial.length]).toEqual([(2 ** 4 * 3) ** 2, (2 ** 4 * 3) ** 2]);
   });
 
-  it('are kept by Next where Inv holds', () => {
+  it('show that Inv is inductive', () => {
     const { graph } = explore(startWhere(system, 'Inv', true));
     expect(graph.size).toBe(graph.initial.length);
   });

@@ -7,7 +7,7 @@ import type { Acceptor, Ballot, Constants, State, VotingVocabulary } from './sta
 import { typeCorrect } from './type-correct.js';
 import { C } from './votes.js';
 
-/** The module Voting as a specification that engines can run. Its refinement is `C == INSTANCE Consensus`. */
+/** The Voting module as an executable specification. It refines Consensus: `C == INSTANCE Consensus`. */
 export const Voting: Specification<Constants, State, VotingVocabulary> = {
   name: 'Voting',
   constantNames: ['Value', 'Acceptor', 'Quorum', 'Ballot'],

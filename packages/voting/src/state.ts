@@ -7,13 +7,13 @@ declare const ballot: unique symbol;
 /** A process that votes. */
 export type Acceptor = (symbol | string | number) & { readonly [acceptor]: never };
 
-/** The number of a ballot: 0, 1, 2, … */
+/** A ballot number: 0, 1, 2, … */
 export type Ballot = number & { readonly [ballot]: never };
 
 /** A ballot, or -1 for "none yet", which is below all ballots. */
 export type BallotOrNone = Ballot | -1;
 
-/** A set of acceptors large enough to choose. */
+/** A set of acceptors whose votes suffice to choose a value. */
 export type Quorum = TlaSet<Acceptor>;
 
 /** A vote: its ballot and its value. */
@@ -25,13 +25,13 @@ export type Constants = {
   readonly Value: TlaSet<Value>;
   /** The processes that vote. @spec Voting!Acceptor */
   readonly Acceptor: TlaSet<Acceptor>;
-  /** Sets of acceptors, each large enough to choose. @spec Voting!Quorum */
+  /** The quorums. Any two of them intersect. @spec Voting!Quorum */
   readonly Quorum: TlaSet<Quorum>;
-  /** The numbers of the ballots. @spec Voting!Ballot */
+  /** The ballot numbers. @spec Voting!Ballot */
   readonly Ballot: TlaSet<Ballot>;
 };
 
-/** An operator of Voting that is TRUE or FALSE. */
+/** A Boolean-valued operator of Voting. */
 export type Predicate<Formals extends readonly unknown[] = []> = (
   k: Constants,
   s: State,
@@ -42,11 +42,11 @@ export type Predicate<Formals extends readonly unknown[] = []> = (
 export type State = {
   /** The votes of each acceptor. @spec Voting!votes */
   readonly votes: TlaFunction<Acceptor, TlaSet<Vote>>;
-  /** The ballot below which each acceptor votes no more. @spec Voting!maxBal */
+  /** Each acceptor has promised not to vote in any ballot below this one. @spec Voting!maxBal */
   readonly maxBal: TlaFunction<Acceptor, BallotOrNone>;
 };
 
-/** The actions of Voting with their parameters as traces name them, and its variables. */
+/** The trace signature of Voting: its actions with their parameters, and its variables. */
 export type VotingVocabulary = {
   readonly actions: {
     readonly IncreaseMaxBal: { readonly a: string; readonly b: number };

@@ -21,7 +21,7 @@ describe('the theorems', () => {
   });
 });
 
-describe('what a theorem supposes is needed', () => {
+describe('the hypotheses of the theorems are necessary', () => {
   it.each<[string, Each, Each, boolean, Assignment?]>([
     [
       'VotesSafeImpliesConsistency: two values are chosen, by unsafe votes',
@@ -36,7 +36,7 @@ describe('what a theorem supposes is needed', () => {
       true,
     ],
     [
-      'VotesSafeImpliesConsistency: two values are chosen, by quorums that do not meet',
+      'VotesSafeImpliesConsistency: two values are chosen, by disjoint quorums',
       ['{<<0, v1>>}', '{<<0, v2>>}', '{}'],
       [0, 0, -1],
       false,
@@ -53,7 +53,7 @@ describe('what a theorem supposes is needed', () => {
     expect(theorems[name](constants(assignment), state(votes, maxBal))).toBe(expected);
   });
 
-  it('without quorums that meet, two values come to be chosen', () => {
+  it('two values can be chosen if quorums do not intersect', () => {
     const k = constants({
       Acceptor: '{a1, a2}',
       Quorum: '{{a1}, {a2}}',

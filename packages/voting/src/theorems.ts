@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { operator } from '@synod/spec';
 import { equal, exists, forAll, implies, set } from '@synod/tla';
 import { Inv, OneVote, VotesSafe } from './invariants.js';

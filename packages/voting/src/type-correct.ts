@@ -1,7 +1,7 @@
 import { functionOn, product, set, type TlaFunction, type TlaSet, type TlaValue } from '@synod/tla';
 import type { Acceptor, BallotOrNone, Constants, State, Vote } from './state.js';
 
-/** Every state that satisfies TypeOK, reachable or not: any set of votes and any ballot or none, for each acceptor. */
+/** Enumerates all states that satisfy TypeOK, reachable or not: every set of votes and maxBal for each acceptor. */
 export function* typeCorrect(k: Constants): Iterable<State> {
   const votes: Vote[] = [...k.Ballot].flatMap((b) => [...k.Value].map((v): Vote => [b, v]));
   const ballots: readonly BallotOrNone[] = [-1, ...k.Ballot];

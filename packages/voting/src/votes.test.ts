@@ -27,7 +27,7 @@ describe('ChosenAt', () => {
     expect(ChosenAt(k, s, ballot(b), value(v))).toBe(expected);
   });
 
-  it('asks every member of one quorum, not some member of each', () => {
+  it('requires every member of one quorum, not some member of each', () => {
     const one = constants({ Quorum: '{{a1, a2}, {a2, a3}}' });
     expect(ChosenAt(one, s, ballot(0), value('v1'))).toBe(true);
     expect(ChosenAt(constants({ Quorum: '{{a2, a3}}' }), s, ballot(0), value('v1'))).toBe(false);
@@ -36,7 +36,7 @@ describe('ChosenAt', () => {
 
 describe('chosen', () => {
   it.each([
-    ['nobody has voted', ['{}', '{}', '{}'], '{}'],
+    ['no acceptor has voted', ['{}', '{}', '{}'], '{}'],
     ['one acceptor is not a quorum', ['{<<0, v1>>}', '{}', '{}'], '{}'],
     ['a quorum in different ballots', ['{<<0, v1>>}', '{<<1, v1>>}', '{}'], '{}'],
     ['a quorum in one ballot', ['{}', '{<<2, v2>>}', '{<<2, v2>>}'], '{v2}'],

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import type { State as ConsensusState, Value } from '@synod/consensus';
 import { operator } from '@synod/spec';
 import { at, exists, filter, forAll, type TlaSet } from '@synod/tla';
@@ -15,13 +15,13 @@ export const ChosenAt: Predicate<[b: Ballot, v: Value]> = operator((k, s, b, v) 
     forAll(Q, (a) => VotedFor(s, a, b, v)));                                //    \A a \in Q : VotedFor(a, b, v)
 });
 
-/** The values that are chosen: the variable of Consensus. @spec Voting!chosen */
+/** The chosen values, which implement the variable of Consensus. @spec Voting!chosen */
 export function chosen(k: Constants, s: State): TlaSet<Value> {
   return filter(k.Value, (v) =>                                             // {v \in Value :
     exists(k.Ballot, (b) => ChosenAt(k, s, b, v)));                         //    \E b \in Ballot : ChosenAt(b, v)}
 }
 
-/** Maps a state to a state of Consensus, by the operator `chosen`. @spec Voting!C */
+/** The refinement mapping to Consensus. @spec Voting!C */
 export function C(k: Constants, s: State): ConsensusState {
   return { chosen: chosen(k, s) };                                          // INSTANCE Consensus
 }

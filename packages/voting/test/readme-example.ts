@@ -4,7 +4,7 @@ import { chosen, Voting } from '@synod/voting';
 
 const [a1, a2, a3] = [modelValue('a1'), modelValue('a2'), modelValue('a3')];
 
-// Any sets of acceptors may be quorums if each two of them have a member in common.
+// Any sets of acceptors can be quorums, provided that every two of them intersect.
 const constants = {
   Value: set([modelValue('v1'), modelValue('v2')]),
   Acceptor: set([a1, a2, a3]),

@@ -2,7 +2,7 @@ import type { Value } from '@synod/consensus';
 import { key, parseValue } from '@synod/tla';
 import type { Acceptor, Ballot, Constants, Quorum, State } from '../src/state.js';
 
-/** The constants of a test model, as text. */
+/** The constants of a test model, as TLA+ text. */
 export interface Assignment {
   readonly Value?: string;
   readonly Acceptor?: string;
@@ -10,7 +10,7 @@ export interface Assignment {
   readonly Ballot?: string;
 }
 
-/** Three acceptors, any two of which are a quorum, three values and three ballots. A test may change them. */
+/** Three acceptors with majority quorums, three values and three ballots, unless overridden. */
 export function constants(assignment: Assignment = {}): Constants {
   const { Value = '{v1, v2, v3}', Acceptor = '{a1, a2, a3}', Ballot = '{0, 1, 2}' } = assignment;
   const { Quorum = '{{a1, a2}, {a1, a3}, {a2, a3}}' } = assignment;
@@ -19,22 +19,22 @@ export function constants(assignment: Assignment = {}): Constants {
   return Object.fromEntries(values) as Constants;
 }
 
-/** A text or number for each of a1, a2 and a3. */
+/** One value for each of a1, a2 and a3. */
 export type Each = readonly [a1: string | number, a2: string | number, a3: string | number];
 
 const each = ([a1, a2, a3]: Each): string => `(a1 :> ${a1} @@ a2 :> ${a2} @@ a3 :> ${a3})`;
 
-/** Makes a state of the votes and the promise of each acceptor. */
+/** Builds a state from each acceptor's votes and maxBal. */
 export function state(votes: Each, maxBal: Each): State {
   return { votes: parseValue(each(votes)), maxBal: parseValue(each(maxBal)) } as State;
 }
 
-/** Writes states as text: the votes and the promise of each acceptor. */
+/** Formats states for comparison. */
 export function texts(states: Iterable<State>): readonly string[] {
   return Array.from(states, ({ votes, maxBal }) => `votes ${key(votes)} maxBal ${key(maxBal)}`);
 }
 
-/** The text of one state. */
+/** Formats one state as {@link texts} does. */
 export function text(votes: Each, maxBal: Each): string {
   return `votes ${each(votes)} maxBal ${each(maxBal)}`;
 }

@@ -2,9 +2,9 @@ import type { LogEvent } from '@synod/multipaxos';
 import { ReplicatedLog } from '@synod/multipaxos';
 import { explore, instantiate, type StateGraph } from '@synod/spec';
 import { modelValue, set } from '@synod/tla';
-import { refusal } from '../../../multipaxos/src/window/guards.js';
-import { initial } from '../../../multipaxos/src/window/state.js';
-import { apply, violation } from '../../../multipaxos/src/window/window.js';
+import { checkGuards } from '../../../multipaxos/src/window/guards.js';
+import { initialState } from '../../../multipaxos/src/window/state.js';
+import { apply, checkInvariants } from '../../../multipaxos/src/window/validator.js';
 import { allEvents, eventOf, type Sets, textOf } from './events.js';
 
 /** The result of trying every event in every state on both the window and ReplicatedLog. */
@@ -47,7 +47,7 @@ export function compareWithGraph(sets: Sets, graph: StateGraph, spare: number): 
   /** A shortest path to each visited state. */
   const paths = new Map<number, readonly LogEvent[]>(graph.initial.map((state) => [state, []]));
   for (const [number, path] of paths) {
-    const state = initial(sets.constants, { spare, most: 100 });
+    const state = initialState(sets.constants, { spare, most: 100 });
     for (const event of path) apply(state, event);
     const allowed = new Set<number>();
     for (let at = graph.offsets[number] ?? 0; at < (graph.offsets[number + 1] ?? 0); at += 1) {
@@ -57,7 +57,7 @@ export function compareWithGraph(sets: Sets, graph: StateGraph, spare: number): 
       if (!paths.has(target)) paths.set(target, [...path, events[event] as LogEvent]);
     }
     for (const [at, event] of events.entries()) {
-      const problem = refusal(state, event) ?? violation(state, event);
+      const problem = checkGuards(state, event) ?? checkInvariants(state, event);
       if (problem?.type === 'unjudged') unjudged += 1;
       else if ((problem === undefined) !== allowed.has(at))
         wrong.push(`${path.map(textOf).join(' ')} | ${textOf(event)}: ${JSON.stringify(problem)}`);

@@ -9,9 +9,9 @@ import {
 import { newWindow } from '@synod/multipaxos';
 import { InputError } from '@synod/tla';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { refusal } from '../../../multipaxos/src/window/guards.js';
-import { initial } from '../../../multipaxos/src/window/state.js';
-import { apply } from '../../../multipaxos/src/window/window.js';
+import { checkGuards } from '../../../multipaxos/src/window/guards.js';
+import { initialState } from '../../../multipaxos/src/window/state.js';
+import { apply } from '../../../multipaxos/src/window/validator.js';
 import { Merge } from '../../src/log-runs/merge.js';
 import type { LoggedEvent } from '../../src/log-runs/read.js';
 import { compareWithGraph, graphOf } from './compare.js';
@@ -62,14 +62,14 @@ describe('the slot window, compared with the compiled module with three acceptor
     const pick = seededRandom(7);
     const wrong: string[] = [];
     for (let run = 0; run < 40; run += 1) {
-      const state = initial(constants, { spare: run % 2 === 0 ? 0 : 3, most: 100 });
+      const state = initialState(constants, { spare: run % 2 === 0 ? 0 : 3, most: 100 });
       let at = space.initial[0] as number;
       for (let length = 0; length < 35; length += 1) {
         const steps = new Map(
           Array.from(space.steps(at, anyStep), ({ label, to }) => [textOf(eventOf(label)), { label, to }]),
         );
         for (const event of events) {
-          const problem = refusal(state, event);
+          const problem = checkGuards(state, event);
           if (problem?.type !== 'unjudged' && (problem === undefined) !== steps.has(textOf(event)))
             wrong.push(`run ${run}, step ${length}: ${textOf(event)}: ${JSON.stringify(problem)}`);
         }

@@ -5,7 +5,7 @@ import type { Constants, State } from './state.js';
 
 const k = { Command: parseValue('{v1, v2}'), MaxLen: 2 } as Constants;
 
-/** A state, from the text of `log`. */
+/** Builds a state from the TLA+ text of `log`. */
 function log(text: string): State {
   return { log: parseValue(text) } as unknown as State;
 }
@@ -31,8 +31,8 @@ it.each<[string, typeof Next, string, readonly string[]]>([
 });
 
 it.each([
-  ['TypeOK: as many commands as there may be', '<<v2, v1>>', true],
-  ['TypeOK: a command that is none', '<<v9>>', false],
+  ['TypeOK: a log of maximum length', '<<v2, v1>>', true],
+  ['TypeOK: a command outside Command', '<<v9>>', false],
   ['TypeOK: too many commands', '<<v1, v1, v1>>', false],
 ] as const)('%s', (_, text, expected) => {
   expect(TypeOK(k, log(text))).toBe(expected);

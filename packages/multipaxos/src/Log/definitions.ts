@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { equal, exists, product, range } from '@synod/tla';
 import type { Command, Constants, State } from './state.js';
 
@@ -18,7 +18,7 @@ export function* Init(): Iterable<State> {
   yield { log: [] };                                                        // log = <<>>
 }
 
-/** The log grows, by one command or by several. @spec Log!Next */
+/** Appends one or more commands. @spec Log!Next */
 export function* Next(k: Constants, s: State): Iterable<State> {
   for (const n of range(1, k.MaxLen - s.log.length)) {                      // \E n \in 1..(MaxLen - Len(log)) :
     for (const added of Lists(k, n)) {                                      //    \E new \in Lists(n) :
@@ -27,7 +27,7 @@ export function* Next(k: Constants, s: State): Iterable<State> {
   }
 }
 
-/** The log grows by one command. @spec Log!NextOne */
+/** Appends one command. @spec Log!NextOne */
 export function* NextOne(k: Constants, s: State): Iterable<State> {
   for (const c of k.Command) {                                              // \E c \in Command :
     if (!(s.log.length < k.MaxLen)) continue;                               //    Len(log) < MaxLen

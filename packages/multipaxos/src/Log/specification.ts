@@ -2,7 +2,7 @@ import { integer, readConstants, type Specification, scalar, setOf, steps } from
 import { Init, Next, NextOne, TypeOK } from './definitions.js';
 import type { Constants, LogVocabulary, State } from './state.js';
 
-/** The module Log as a specification that engines can run: its formula `Spec`. Its one action is Next itself. */
+/** The formula `Spec` of the Log module as an executable specification. Its only action is Next. */
 export const Log: Specification<Constants, State, LogVocabulary> = {
   name: 'Log',
   constantNames: ['Command', 'MaxLen'],
@@ -17,7 +17,7 @@ export const Log: Specification<Constants, State, LogVocabulary> = {
   refinements: [],
 };
 
-/** The same with the formula `SpecOne`: the log of a machine, which executes one command after the other. */
+/** The formula `SpecOne`: a log that grows by one command at a time, as a state machine executes it. */
 export const LogByOne: Specification<Constants, State> = {
   ...Log,
   nextName: 'NextOne',

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { type Step, steps, UNCHANGED } from '@synod/spec';
 import { at, except, exists, functionOn, including, set, type TlaSet, type TlaValue } from '@synod/tla';
 import type { Acceptor, Ballot } from '@synod/voting';
@@ -17,12 +17,12 @@ export function* Init(k: Constants): Iterable<State> {
   };
 }
 
-/** Adds a message to `msgs`. A message that was sent before changes nothing. @spec MultiPaxos!Send */
+/** Adds a message to `msgs`. Resending a message changes nothing. @spec MultiPaxos!Send */
 export function Send<M extends TlaValue>(state: { readonly msgs: TlaSet<M> }, m: NoInfer<M>): TlaSet<M> {
   return including(state.msgs, m);                                          // msgs' = msgs \cup {m}
 }
 
-/** Ballot b begins, for all slots. @spec MultiPaxos!Phase1a */
+/** The leader of ballot b starts it, for all slots. @spec MultiPaxos!Phase1a */
 export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   yield {
     msgs: Send(state, { type: '1a', bal: b }),                              // /\ Send([type |-> "1a", bal |-> b])
@@ -30,7 +30,7 @@ export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   };
 }
 
-/** Acceptor a promises, whatever the slot, and reports its last vote for each slot. @spec MultiPaxos!Phase1b */
+/** Acceptor a promises for all slots, and reports its last vote in each. @spec MultiPaxos!Phase1b */
 export function* Phase1b(state: State, a: Acceptor, b: Ballot): Iterable<State> {
   if (!state.msgs.has({ type: '1a', bal: b })) return;                      // /\ [type |-> "1a", bal |-> b] \in msgs
   if (!(b > at(state.maxBal, a))) return;                                   // /\ b > maxBal[a]
@@ -42,7 +42,7 @@ export function* Phase1b(state: State, a: Acceptor, b: Ballot): Iterable<State> 
   };
 }
 
-/** The leader of b names v for slot s, which a quorum shows to be safe there. @spec MultiPaxos!Phase2a */
+/** The leader of b proposes v for slot s, which a quorum shows to be safe. @spec MultiPaxos!Phase2a */
 export function* Phase2a(k: Constants, state: State, b: Ballot, s: Slot, v: Command): Iterable<State> {
   if (Named(k, state, b, s)) return;                                        // /\ ~ Named(b, s)
   if (!exists(k.Quorum, (Q) =>                                              // /\ \E Q \in Quorum :
@@ -53,7 +53,7 @@ export function* Phase2a(k: Constants, state: State, b: Ballot, s: Slot, v: Comm
   };
 }
 
-/** Acceptor a votes for the command that is named for slot s. @spec MultiPaxos!Phase2b */
+/** Acceptor a votes for the command proposed for slot s. @spec MultiPaxos!Phase2b */
 export function* Phase2b(state: State, a: Acceptor, b: Ballot, s: Slot, v: Command): Iterable<State> {
   if (!state.msgs.has({ type: '2a', bal: b, slot: s, val: v })) return;     // /\ [type |-> "2a", bal |-> b, slot |-> s, val |-> v] \in msgs
   if (!(b >= at(state.maxBal, a))) return;                                  // /\ b >= maxBal[a]

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { type Constants as Assignment, assume, integer, readConstants, type Shape, scalar, setOf } from '@synod/spec';
 import { forAll, range } from '@synod/tla';
 import { assumeVoting, type Constants as VotingConstants } from '@synod/voting';
@@ -26,13 +26,13 @@ export function constants(assignment: Assignment): Constants {
   return k;
 }
 
-/** Checks what MultiPaxos assumes of quorums, ballots and slots. ReplicatedLog makes the same assumptions. */
+/** Checks the assumptions of MultiPaxos about quorums, ballots and slots. ReplicatedLog shares them. */
 export function assumeSlots(module: string, k: Constants): void {
   assumeVoting(module, ofVoting(k));
   assume(module, 'SlotAssumption', SlotAssumption(k), 'Slot must hold 1 to some number, none left out');
 }
 
-/** The constants of the module Voting, for which commands are values. */
+/** The constants of Voting, with the commands as its values. */
 export function ofVoting({ Command: Value, Acceptor, Quorum, Ballot }: Constants): VotingConstants {
   return { Value, Acceptor, Quorum, Ballot };
 }

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { operator } from '@synod/spec';
 import { forAll } from '@synod/tla';
 import { SafeAt } from '@synod/voting';
@@ -7,13 +7,13 @@ import { Chosen, V } from './slots.js';
 import type { Predicate, Sent, Voted } from './state.js';
 import { TypeOK } from './types.js';
 
-/** Never two commands for one slot. @spec MultiPaxos!Agreement */
+/** At most one command is chosen for each slot. @spec MultiPaxos!Agreement */
 export const Agreement: Predicate<Voted> = operator((k, state) => {
   return forAll(k.Slot, (s) => forAll(Chosen(k, state, s), (v) =>           // \A s \in Slot : \A v,
     forAll(Chosen(k, state, s), (w) => v === w)));                          //    w \in Chosen(s) : v = w
 });
 
-/** Leaders name only what is safe in the sense of Voting. @spec MultiPaxos!NamedSafe */
+/** Every proposal (2a) is safe in the sense of Voting. @spec MultiPaxos!NamedSafe */
 export const NamedSafe: Predicate<Voted> = operator((k, state) => {
   return forAll(state.msgs, (m) => !(m.type === '2a')                       // \A m \in msgs : m.type = "2a" =>
     || SafeAt(ofVoting(k), V(k, state, m.slot), m.bal, m.val));             //    V(m.slot)!SafeAt(m.bal, m.val)

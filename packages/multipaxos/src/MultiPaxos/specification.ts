@@ -13,8 +13,8 @@ const bQ = { b: 'Ballot', Q: 'Quorum' };
 const bs = { b: 'Ballot', s: 'Slot' };
 
 /**
- * The module MultiPaxos as a specification that engines can run. It refines Voting in each slot, and Log. The operators
- * of Voting are compared in its own models, so that here its steps are enough.
+ * The MultiPaxos module as an executable specification. It refines Voting in each slot, and Log. Only Voting's steps
+ * are checked here, because its operators are checked in its own models.
  */
 export const MultiPaxos: Specification<Constants, State, MultiPaxosVocabulary> = {
   name: 'MultiPaxos',

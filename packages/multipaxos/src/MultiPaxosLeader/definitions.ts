@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { operator, type Step, steps } from '@synod/spec';
 import { exists, forAll, range } from '@synod/tla';
 import type { Ballot, Quorum } from '@synod/voting';
@@ -13,7 +13,7 @@ export function NoopAssumption(k: Constants): boolean {
   return k.Command.has(k.Noop);                                             // Noop \in Command
 }
 
-/** Somebody in Q has voted for a slot behind s. @spec MultiPaxosLeader!Gap */
+/** A member of Q has reported a vote in a slot after s. @spec MultiPaxosLeader!Gap */
 export const Gap: Predicate<State, [b: Ballot, Q: Quorum, s: Slot]> = operator((k, state, b, Q, s) => {
   return exists(k.Slot, (t) =>                                              // \E t \in Slot :
     t > s && Reported(k, state, b, Q, t).size !== 0);                       //    t > s /\ Reported(b, Q, t) # {}
@@ -27,7 +27,7 @@ export function InOrder(k: Constants, state: State, b: Ballot, Q: Quorum, s: Slo
     Named(k, state, b, t));                                                 //         Named(b, t)
 }
 
-/** A good leader names v for slot s. @spec MultiPaxosLeader!Propose */
+/** Phase2a, restricted to proposing in slot order and filling gaps with no-ops. @spec MultiPaxosLeader!Propose */
 export function* Propose(k: Constants, state: State, b: Ballot, s: Slot, v: Command): Iterable<State> {
   if (!exists(k.Quorum, (Q) => Answered(k, state, b, Q)                     // /\ \E Q \in Quorum : /\ Answered(b, Q)
     && Allows(k, state, b, Q, s, v)                                         //                      /\ Allows(b, Q, s, v)

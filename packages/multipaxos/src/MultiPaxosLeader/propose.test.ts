@@ -14,34 +14,34 @@ const system = instantiate(
 
 const none = '[bal |-> -1, val |-> None]';
 const v1 = '[bal |-> 0, val |-> v1]';
-const named = '[type |-> "2a", bal |-> 1, slot |-> 1, val |-> v1]';
+const proposed = '[type |-> "2a", bal |-> 1, slot |-> 1, val |-> v1]';
 
-/** The answer of an acceptor in ballot 1, with its last votes for slots 1, 2 and 3. */
-function answer(acceptor: string, one = none, two = none): string {
-  return `[type |-> "1b", acc |-> ${acceptor}, bal |-> 1, votes |-> <<${one}, ${two}, ${none}>>]`;
+/** An acceptor's 1b message in ballot 1, with its last votes in slots 1 and 2. It has not voted in slot 3. */
+function promise(acceptor: string, slot1 = none, slot2 = none): string {
+  return `[type |-> "1b", acc |-> ${acceptor}, bal |-> 1, votes |-> <<${slot1}, ${slot2}, ${none}>>]`;
 }
 
 it.each<[string, string, readonly string[], boolean]>([
-  ['Propose: one of two quorums has answered', '1, 1, v1', [answer('a1'), answer('a2')], true],
+  ['Propose: only one of two quorums has promised', '1, 1, v1', [promise('a1'), promise('a2')], true],
   [
-    'Propose: a quorum that has not answered knows of no gap',
+    'Propose: only an incomplete quorum shows no gap',
     '1, 1, v1',
-    [answer('a1', none, v1), answer('a2')],
+    [promise('a1', none, v1), promise('a2')],
     false,
   ],
   [
-    'Propose: one quorum reports another command, and the other one no gap',
+    'Propose: one quorum reports another command, and the other shows no gap',
     '1, 1, noop',
-    [answer('a1', v1), answer('a2'), answer('a3')],
+    [promise('a1', v1), promise('a2'), promise('a3')],
     false,
   ],
   [
-    'Propose: of two slots in front, the second has no command',
+    'Propose: the second of two earlier slots has no proposal',
     '1, 3, v1',
-    [answer('a1'), answer('a2'), named],
+    [promise('a1'), promise('a2'), proposed],
     false,
   ],
-])('%s', (_, call, messages, isPossible) => {
+])('%s', (_, call, messages, isEnabled) => {
   const votes = `<<${none}, ${none}, ${none}>>`;
   const values = [
     '(a1 :> 1 @@ a2 :> 1 @@ a3 :> 1)',
@@ -54,5 +54,5 @@ it.each<[string, string, readonly string[], boolean]>([
     'Phase2a',
     isTuple(parameters) ? parameters : [],
   );
-  expect([...after].length > 0).toBe(isPossible);
+  expect([...after].length > 0).toBe(isEnabled);
 });

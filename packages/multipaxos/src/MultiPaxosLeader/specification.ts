@@ -34,7 +34,7 @@ function constants(assignment: Assignment): Constants {
   return k;
 }
 
-/** The module MultiPaxosLeader as a specification that engines can run. It refines MultiPaxos, which it extends. */
+/** The MultiPaxosLeader module as an executable specification. It extends and refines MultiPaxos. */
 export const MultiPaxosLeader: Specification<Constants, State, MultiPaxosVocabulary> = {
   name: 'MultiPaxosLeader',
   constantNames: [...MultiPaxos.constantNames, 'Noop'],
@@ -45,7 +45,7 @@ export const MultiPaxosLeader: Specification<Constants, State, MultiPaxosVocabul
   Next: LeaderNext,
   actions: {
     ...MultiPaxos.actions,
-    // TLC looks through the guards of Propose, and calls its steps Phase2a.
+    // TLC labels the steps of Propose with the action after its guards, Phase2a.
     Phase2a: {
       definition: 'Propose',
       formals: { b: 'Ballot', s: 'Slot', v: 'Command' },

@@ -1,8 +1,8 @@
 import type { Command } from '../Log/index.js';
 import type { Constants as PaxosConstants } from '../MultiPaxos/index.js';
 
-/** The constants of MultiPaxosLeader: those of MultiPaxos, and the command that does nothing. */
+/** The constants of MultiPaxos, and the no-op command. */
 export type Constants = PaxosConstants & {
-  /** The command that does nothing. @spec MultiPaxosLeader!Noop */
+  /** The no-op command, which fills gaps. @spec MultiPaxosLeader!Noop */
   readonly Noop: Command;
 };

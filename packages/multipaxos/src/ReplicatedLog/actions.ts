@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { type Step, steps, UNCHANGED } from '@synod/spec';
 import { at, except, exists, functionOn, set } from '@synod/tla';
 import type { Acceptor, Ballot } from '@synod/voting';
@@ -19,7 +19,7 @@ export function* Init(k: Constants): Iterable<State> {
   };
 }
 
-/** Ballot b begins, for all slots. @spec ReplicatedLog!Phase1a */
+/** The leader of ballot b starts it, for all slots. @spec ReplicatedLog!Phase1a */
 export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   yield {
     msgs: Send(state, { type: '1a', bal: b }),                              // /\ Send([type |-> "1a", bal |-> b])
@@ -27,7 +27,7 @@ export function* Phase1a(state: State, b: Ballot): Iterable<State> {
   };
 }
 
-/** Acceptor a promises, and reports its last votes and what it has forgotten. @spec ReplicatedLog!Phase1b */
+/** Acceptor a promises, and reports its last votes and how far it has compacted. @spec ReplicatedLog!Phase1b */
 export function* Phase1b(state: State, a: Acceptor, b: Ballot): Iterable<State> {
   if (!state.msgs.has({ type: '1a', bal: b })) return;                      // /\ [type |-> "1a", bal |-> b] \in msgs
   if (!(b > at(state.maxBal, a))) return;                                   // /\ b > maxBal[a]
@@ -39,7 +39,7 @@ export function* Phase1b(state: State, a: Acceptor, b: Ballot): Iterable<State> 
   };
 }
 
-/** The leader of b names v for slot s. @spec ReplicatedLog!Phase2a */
+/** The leader of b proposes v for slot s. @spec ReplicatedLog!Phase2a */
 export function* Phase2a(k: Constants, state: State, b: Ballot, s: Slot, v: Command): Iterable<State> {
   if (Named(k, state, b, s)) return;                                        // /\ ~ Named(b, s)
   if (!exists(k.Quorum, (Q) =>                                              // /\ \E Q \in Quorum :
@@ -50,7 +50,7 @@ export function* Phase2a(k: Constants, state: State, b: Ballot, s: Slot, v: Comm
   };
 }
 
-/** Acceptor a votes for the command that is named for slot s, unless it has forgotten the slot. @spec ReplicatedLog!Phase2b */
+/** Acceptor a votes for the command proposed for slot s, unless it has compacted s. @spec ReplicatedLog!Phase2b */
 export function* Phase2b(state: State, a: Acceptor, b: Ballot, s: Slot, v: Command): Iterable<State> {
   if (!state.msgs.has({ type: '2a', bal: b, slot: s, val: v })) return;     // /\ [type |-> "2a", bal |-> b, slot |-> s, val |-> v] \in msgs
   if (!(b >= at(state.maxBal, a))) return;                                  // /\ b >= maxBal[a]

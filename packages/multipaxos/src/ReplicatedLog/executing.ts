@@ -1,11 +1,11 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { UNCHANGED } from '@synod/spec';
 import { at, except, functionOn, type TlaFunction } from '@synod/tla';
 import type { Acceptor } from '@synod/voting';
 import { Chosen, type Command, NoVote, Send, type Slot, type Vote } from '../MultiPaxos/index.js';
 import type { Constants, State } from './state.js';
 
-/** Machine a executes the command of the next slot, once one is chosen. @spec ReplicatedLog!Execute */
+/** Replica a executes the command chosen for its next slot. @spec ReplicatedLog!Execute */
 export function* Execute(k: Constants, state: State, a: Acceptor, s: Slot, v: Command): Iterable<State> {
   if (!(s === at(state.done, a).length + 1)) return;                        // /\ s = Len(done[a]) + 1
   if (!Chosen(k, state, s).has(v)) return;                                  // /\ v \in Chosen(s)
@@ -15,12 +15,12 @@ export function* Execute(k: Constants, state: State, a: Acceptor, s: Slot, v: Co
   };
 }
 
-/** Votes without those for the first s slots. @spec ReplicatedLog!Forget */
+/** Compaction: discards the votes in the first s slots. @spec ReplicatedLog!Forget */
 export function Forget(k: Constants, f: TlaFunction<Slot, Vote>, s: Slot): TlaFunction<Slot, Vote> {
   return functionOn(k.Slot, (t) => t <= s ? NoVote(k) : at(f, t));          // [t \in Slot |-> IF t <= s THEN NoVote ELSE f[t]]
 }
 
-/** Machine a takes a snapshot of the first s slots, and forgets its votes for them. @spec ReplicatedLog!Snapshot */
+/** Replica a takes a snapshot of the first s slots, and discards its votes in them. @spec ReplicatedLog!Snapshot */
 export function* Snapshot(k: Constants, state: State, a: Acceptor, s: Slot): Iterable<State> {
   if (!(s > at(state.base, a))) return;                                     // /\ s > base[a]
   if (!(s <= at(state.done, a).length)) return;                             // /\ s <= Len(done[a])
@@ -34,7 +34,7 @@ export function* Snapshot(k: Constants, state: State, a: Acceptor, s: Slot): Ite
   };
 }
 
-/** Machine a takes over the snapshot of another one that is further. @spec ReplicatedLog!Install */
+/** Replica a installs a snapshot from a replica that is ahead of it. @spec ReplicatedLog!Install */
 export function* Install(k: Constants, state: State, a: Acceptor, s: Slot): Iterable<State> {
   if (!(s > at(state.done, a).length)) return;                              // /\ s > Len(done[a])
   for (const m of state.msgs) {                                             // /\ \E m \in msgs :

@@ -1,4 +1,4 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { operator } from '@synod/spec';
 import { at, equal, forAll, implies, range } from '@synod/tla';
 import { Agreement, Chosen, NamedSafe, NoVote, OneCommandPerBallot, type Slot, VotesIn } from '../MultiPaxos/index.js';
@@ -24,7 +24,7 @@ export const ForgottenExecuted: Predicate = operator((k, state) => {
   return forAll(k.Acceptor, (a) => at(state.base, a) <= at(state.done, a).length); // \A a \in Acceptor : base[a] <= Len(done[a])
 });
 
-/** Of a slot that it has not forgotten, an acceptor knows its last vote. @spec ReplicatedLog!VotesKept */
+/** An acceptor retains its last vote in every slot that it has not compacted. @spec ReplicatedLog!VotesKept */
 export const VotesKept: Predicate = operator((k, state) => {
   return forAll(k.Acceptor, (a) => forAll(k.Slot, (s) => {                  // \A a \in Acceptor, s \in Slot :
     const W = at(VotesIn(k, state, s), a);                                  //    LET W == VotesIn(s)[a]

@@ -33,8 +33,8 @@ const bQs = { b: 'Ballot', Q: 'Quorum', s: 'Slot' };
 const logConstants = (k: Constants): object => ({ Command: k.Command, MaxLen: LastSlot(k) });
 
 /**
- * The module ReplicatedLog as a specification that engines can run. It refines Voting in each slot, Log as it is chosen and
- * as it is executed, and MultiPaxos.
+ * The ReplicatedLog module as an executable specification. It refines Voting in each slot, Log (both as chosen and as
+ * executed), and MultiPaxos.
  */
 export const ReplicatedLog: Specification<Constants, State, ReplicatedLogVocabulary> = {
   name: 'ReplicatedLog',

@@ -12,43 +12,43 @@ import type {
   Vote,
 } from '../MultiPaxos/index.js';
 
-/** The promise of `acc`, which has forgotten its votes for the slots up to `base`. */
+/** A promise from `acc`, which has compacted the slots up to `base`. */
 export type Message1b = Promise1b & { readonly base: Slot | 0 };
 
-/** The snapshot of the first slots of a log: their commands themselves. */
+/** A snapshot, modelled as the prefix of the log that it covers. */
 export type MessageSnapshot = { readonly type: 'snapshot'; readonly log: readonly Command[] };
 
 /** @spec ReplicatedLog!Message */
 export type Message = Message1a | Message1b | Message2a | Message2b | MessageSnapshot;
 
-/** The constants of ReplicatedLog: those of MultiPaxos, and the command that does nothing. */
+/** The constants of MultiPaxos, and the no-op command. */
 export type Constants = PaxosConstants & {
-  /** The command that does nothing. @spec ReplicatedLog!Noop */
+  /** The no-op command, which fills gaps. @spec ReplicatedLog!Noop */
   readonly Noop: Command;
 };
 
 /** The variables of ReplicatedLog. */
 export type State = {
-  /** The highest ballot that each acceptor has taken part in. @spec ReplicatedLog!maxBal */
+  /** The highest ballot in which each acceptor has promised or voted. @spec ReplicatedLog!maxBal */
   readonly maxBal: TlaFunction<Acceptor, BallotOrNone>;
   /** The last vote of each acceptor for each slot. @spec ReplicatedLog!accepted */
   readonly accepted: TlaFunction<Acceptor, TlaFunction<Slot, Vote>>;
   /** The commands that each acceptor has executed, in order. @spec ReplicatedLog!done */
   readonly done: TlaFunction<Acceptor, readonly Command[]>;
-  /** Each acceptor has forgotten its votes for the slots up to this one. @spec ReplicatedLog!base */
+  /** The last slot whose votes each acceptor has compacted. @spec ReplicatedLog!base */
   readonly base: TlaFunction<Acceptor, Slot | 0>;
   /** All messages sent so far. @spec ReplicatedLog!msgs */
   readonly msgs: TlaSet<Message>;
 };
 
-/** An operator that is TRUE or FALSE. */
+/** A Boolean-valued operator. */
 export type Predicate<Formals extends readonly unknown[] = []> = (
   k: Constants,
   state: State,
   ...formals: Formals
 ) => boolean;
 
-/** The actions of ReplicatedLog with their parameters as traces name them, and its variables. */
+/** The trace signature of ReplicatedLog: its actions with their parameters, and its variables. */
 export type ReplicatedLogVocabulary = {
   readonly actions: MultiPaxosVocabulary['actions'] & {
     readonly Execute: { readonly a: string; readonly s: number; readonly v: string };

@@ -1,10 +1,10 @@
-// biome-ignore-all format: the specification's text stands beside the code, aligned
+// biome-ignore-all format: the TLA+ text is aligned next to the code
 import { operator } from '@synod/spec';
 import { forAll, isFunctionOn } from '@synod/tla';
 import { type Command, isMessage as isPaxosMessage, isVote } from '../MultiPaxos/index.js';
 import type { Constants, Message, Predicate } from './state.js';
 
-/** `list \in Prefix`: the first slots of a log, for some number of slots. @spec ReplicatedLog!Prefix */
+/** `list \in Prefix`: a sequence of commands that fits in the slots. @spec ReplicatedLog!Prefix */
 export function isPrefix(k: Constants, list: readonly Command[]): boolean {
   return forAll(list, (v) => k.Command.has(v))                              // UNION {[1..n -> Command] :
     && (list.length === 0 || k.Slot.has(list.length));                      //    n \in {0} \cup Slot}

@@ -10,12 +10,12 @@ const actions = {
 
 type Formals = typeof actions;
 
-/** The parameters of Phase2a: a ballot names a command for a slot. */
+/** The parameters of Phase2a: ballot `b` proposes command `v` for slot `s`. */
 export type Proposal = { readonly b: number; readonly s: number; readonly v: string };
-/** Those of Phase2b, which has all that there are. */
+/** The parameters of Phase2b. Those of every other action are a subset. */
 export type SlotVote = Proposal & { readonly a: string };
 
-/** A step of ReplicatedLog.tla, with all of its parameters under the names of the module. */
+/** An action of ReplicatedLog.tla with all its parameters, named as in the module. */
 export type LogEvent = {
   [Action in keyof Formals]: {
     readonly action: Action;
@@ -23,40 +23,40 @@ export type LogEvent = {
   };
 }[keyof Formals];
 
-/** The parameters of each action of ReplicatedLog.tla, in the order of the module. */
+/** The parameter names of each action of ReplicatedLog.tla, in the module's order. */
 export const formals: { readonly [action in keyof Formals]: readonly (keyof SlotVote)[] } = actions;
 
-/** A condition of the module that is false, in the module's own words, and the facts that make it so. */
+/** A guard that is false, as TLA+ text, and an explanation. */
 export interface FalseGuard {
   readonly guard: string;
   readonly because: string;
 }
 
-/** Why an event can't be the next step. */
+/** Why an event cannot be accepted as the next step. */
 export type Problem =
-  /** The module doesn't allow it here: these guards of the action are false. */
+  /** The action is not enabled, because these guards are false. */
   | { readonly type: 'refused'; readonly guards: readonly FalseGuard[] }
-  /** The module allows it, but then an invariant of the module is false. */
+  /** The action is enabled, but it violates an invariant. */
   | { readonly type: 'violated'; readonly invariant: string; readonly because: string }
-  /** It depends on a slot that the window has dropped, so nobody can tell. */
+  /** Inconclusive: the result depends on a slot that has left the window. */
   | { readonly type: 'unjudged'; readonly because: string };
 
-/** The constants of ReplicatedLog.tla. `Ballot` and `Slot` are all numbers, and `Command` is every name. */
+/** The constants of ReplicatedLog.tla. `Ballot`, `Slot` and `Command` are unbounded. */
 export interface LogConstants {
   readonly acceptors: readonly string[];
-  /** Every set that can choose. A set that isn't named is no quorum, even if it contains one. */
+  /** All quorums. A superset of a quorum is not a quorum unless it is also listed. */
   readonly quorums: readonly (readonly string[])[];
-  /** The name of the command that does nothing. */
+  /** The name of the no-op command. Default: `noop`. */
   readonly noop?: string;
 }
 
-/** How many slots are kept. */
+/** Limits on the number of slots in the window. */
 export interface WindowLimits {
-  /** Slots that everybody has forgotten: a leader that was paused may still name something for them. */
+  /** How many slots to retain after all acceptors have compacted them. A paused leader may still propose for them. */
   readonly spare: number;
   /**
-   * All slots. A member that is away for long would need every slot since it left. It gets a snapshot when it
-   * comes back, so the oldest chosen slots are dropped beyond this number.
+   * The maximum number of slots. Beyond it, the oldest chosen slots are dropped even if a member has not compacted
+   * them. A member that was away for that long catches up from a snapshot.
    */
   readonly most: number;
 }

@@ -10,7 +10,7 @@ export const assumptions: readonly StateWitness[] = [
   {
     module: 'Voting',
     why: assumed,
-    test: { file, title: 'two quorums without a common member' },
+    test: { file, title: 'two disjoint quorums' },
     constants: { ...three, Quorum: '{{a1}, {a2}, {a1, a2, a3}}' },
     call: 'constants',
     mutants: [
@@ -50,7 +50,7 @@ export const assumptions: readonly StateWitness[] = [
   {
     module: 'Voting',
     why: assumed,
-    test: { file, title: 'a ballot left out' },
+    test: { file, title: 'a gap in Ballot' },
     constants: { ...three, Ballot: '{0, 2}' },
     call: 'constants',
     mutants: [
@@ -81,7 +81,7 @@ export const assumptions: readonly StateWitness[] = [
   {
     module: 'Paxos',
     why: assumed,
-    test: { file: paxosFile, title: 'two quorums without a common member' },
+    test: { file: paxosFile, title: 'two disjoint quorums' },
     constants: { ...three, None: 'None', Quorum: '{{a1}, {a2}}' },
     call: 'constants',
     mutants: ["Paxos!constants:assumeVoting('Paxos',k)→left out"],

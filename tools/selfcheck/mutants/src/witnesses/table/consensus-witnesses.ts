@@ -9,7 +9,7 @@ export const consensus: readonly StateWitness[] = [
   {
     module: 'Consensus',
     why: typed,
-    test: { file, title: 'TypeOK: a value that nobody may propose' },
+    test: { file, title: 'TypeOK: a value outside Value' },
     constants,
     state: { chosen: '{v4}' },
     call: 'TypeOK',
@@ -43,7 +43,7 @@ export const consensus: readonly StateWitness[] = [
   {
     module: 'Consensus',
     why: invariant,
-    test: { file, title: 'Inv: a value that nobody may propose' },
+    test: { file, title: 'Inv: a value outside Value' },
     constants,
     state: { chosen: '{v4}' },
     call: 'Inv',

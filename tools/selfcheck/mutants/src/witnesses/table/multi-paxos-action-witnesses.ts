@@ -71,7 +71,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a slot left out',
+      title: 'Slot without slot 1',
       module: 'MultiPaxos',
       call: 'constants',
       constants: { Slot: '{2}' },
@@ -97,7 +97,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a slot in the middle left out',
+      title: 'a gap in Slot',
       module: 'MultiPaxos',
       call: 'constants',
       constants: { Slot: '{1, 3}' },
@@ -107,7 +107,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'two quorums without a common member',
+      title: 'two disjoint quorums',
       module: 'MultiPaxos',
       call: 'constants',
       constants: { Quorum: '{{a1}, {a2}}' },
@@ -117,7 +117,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'Noop is no command',
+      title: 'Noop is not a command',
       module: 'MultiPaxosLeader',
       call: 'constants',
       constants: { Noop: 'idle' },
@@ -136,7 +136,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'two quorums without a common member',
+      title: 'two disjoint quorums',
       module: 'MultiPaxosLeader',
       call: 'constants',
       constants: { Quorum: '{{a1}, {a2}}' },
@@ -152,7 +152,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
   ]),
   ...logWitnesses(oneQuorum, [
     {
-      title: 'Propose: of two slots in front, the second has no command',
+      title: 'Propose: the second of two earlier slots has no proposal',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 3, v1)',
       file: 'MultiPaxosLeader/propose',
@@ -172,7 +172,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxosLeader!InOrder:forAll(range(1,s-1))→the first only'],
     },
     {
-      title: 'Propose: one quorum reports another command, and the other one no gap',
+      title: 'Propose: one quorum reports another command, and the other shows no gap',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 1, noop)',
       file: 'MultiPaxosLeader/propose',
@@ -192,7 +192,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxosLeader!Propose:Allows(k,state,b,Q,s,v)→dropped'],
     },
     {
-      title: 'Propose: a quorum that has not answered knows of no gap',
+      title: 'Propose: only an incomplete quorum shows no gap',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 1, v1)',
       file: 'MultiPaxosLeader/propose',
@@ -212,7 +212,7 @@ export const multiPaxosActions: readonly StateWitness[] = [
       mutants: ['MultiPaxosLeader!Propose:Answered(k,state,b,Q)→dropped'],
     },
     {
-      title: 'Propose: one of two quorums has answered',
+      title: 'Propose: only one of two quorums has promised',
       module: 'MultiPaxosLeader',
       call: 'Phase2a(1, 1, v1)',
       file: 'MultiPaxosLeader/propose',

@@ -23,7 +23,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'the invariant: two commands chosen for a slot',
+      title: 'Inv: two commands chosen for a slot',
       module: 'MultiPaxos',
       call: 'Inv',
       state: {
@@ -34,7 +34,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       mutants: ['MultiPaxos!Inv:Agreement(k,state)→dropped'],
     },
     {
-      title: 'the invariant: a command named that is not safe',
+      title: 'Inv: an unsafe proposal',
       module: 'MultiPaxos',
       call: 'Inv',
       state: {
@@ -45,7 +45,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       mutants: ['MultiPaxos!Inv:NamedSafe(k,state)→dropped'],
     },
     {
-      title: 'the invariant: two commands named for a slot in one ballot',
+      title: 'Inv: two proposals for a slot in one ballot',
       module: 'MultiPaxos',
       call: 'Inv',
       state: {
@@ -54,7 +54,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       mutants: ['MultiPaxos!Inv:OneCommandPerBallot(k,state)→dropped'],
     },
     {
-      title: 'the invariant: a promise of a ballot that is none',
+      title: 'Inv: a promise of a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'Inv',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },
@@ -64,7 +64,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a command named that is not safe',
+      title: 'an unsafe proposal',
       module: 'MultiPaxos',
       call: 'NamedSafe',
       state: {
@@ -77,7 +77,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'two commands named for a slot in one ballot',
+      title: 'two proposals for a slot in one ballot',
       module: 'MultiPaxos',
       call: 'OneCommandPerBallot',
       state: {
@@ -93,7 +93,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'two commands named for a slot, and a vote for another',
+      title: 'two proposals for a slot, and a vote in another slot',
       module: 'MultiPaxos',
       call: 'OneCommandPerBallot',
       state: {
@@ -125,14 +125,14 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
   ]),
   ...logWitnesses(announced, [
     {
-      title: 'a vote alone names nothing',
+      title: 'a vote is not a proposal',
       module: 'MultiPaxos',
       call: 'Named(0, 1)',
       state: { msgs: '{[type |-> "2b", acc |-> a1, bal |-> 0, slot |-> 1, val |-> v1]}' },
       mutants: ["MultiPaxos!Named:m.type==='2a'→dropped"],
     },
     {
-      title: 'a vote for another command is not a second one named',
+      title: 'a vote for another command is not a second proposal',
       module: 'MultiPaxos',
       call: 'OneCommandPerBallot',
       state: {
@@ -144,7 +144,7 @@ export const multiPaxosInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'what only looks like a vote chooses nothing',
+      title: 'messages of another type do not count as votes',
       module: 'MultiPaxos',
       call: 'Agreement',
       state: {

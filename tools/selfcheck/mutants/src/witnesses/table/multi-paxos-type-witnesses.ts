@@ -6,7 +6,7 @@ import { typed } from './witness-reasons.js';
 export const multiPaxosTypes: readonly StateWitness[] = [
   ...logWitnesses(typed, [
     {
-      title: 'TypeOK: a command that is none',
+      title: 'TypeOK: a command outside Command',
       module: 'Log',
       call: 'TypeOK',
       state: { log: '<<v9>>' },
@@ -16,7 +16,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a good message and a bad one',
+      title: 'one valid and one invalid message',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "1a", bal |-> 0], [type |-> "1a", bal |-> 7]}' },
@@ -28,7 +28,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a last vote in a ballot that is none',
+      title: 'a last vote in a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {
@@ -45,7 +45,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a promise of a ballot that is none',
+      title: 'a promise of a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },
@@ -56,7 +56,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 1b message with a vote that is none',
+      title: 'a 1b message with an invalid vote',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {
@@ -69,7 +69,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 1b message of nobody',
+      title: 'a 1b message from a non-acceptor',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {
@@ -81,7 +81,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 2a message of a ballot that is none',
+      title: 'a 2a message of a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2a", bal |-> 7, slot |-> 1, val |-> v1]}' },
@@ -91,7 +91,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 2b message of nobody',
+      title: 'a 2b message from a non-acceptor',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2b", acc |-> a9, bal |-> 0, slot |-> 1, val |-> v1]}' },
@@ -101,7 +101,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 1b message of a ballot that is none',
+      title: 'a 1b message of a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {
@@ -110,49 +110,49 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       mutants: ['MultiPaxos!isMessage:k.Ballot.has(m.bal)→dropped'],
     },
     {
-      title: 'a 2b message of a ballot that is none',
+      title: 'a 2b message of a ballot outside Ballot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2b", acc |-> a1, bal |-> 7, slot |-> 1, val |-> v1]}' },
       mutants: ['MultiPaxos!isMessage:k.Ballot.has(m.bal)→dropped#3'],
     },
     {
-      title: 'a 2a message for a command that is none',
+      title: 'a 2a message for a command outside Command',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2a", bal |-> 0, slot |-> 1, val |-> v9]}' },
       mutants: ['MultiPaxos!isMessage:k.Command.has(m.val)→dropped'],
     },
     {
-      title: 'a 2b message for a command that is none',
+      title: 'a 2b message for a command outside Command',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2b", acc |-> a1, bal |-> 0, slot |-> 1, val |-> v9]}' },
       mutants: ['MultiPaxos!isMessage:k.Command.has(m.val)→dropped#2'],
     },
     {
-      title: 'a 2a message for a slot that is none',
+      title: 'a 2a message for a slot outside Slot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2a", bal |-> 0, slot |-> 7, val |-> v1]}' },
       mutants: ['MultiPaxos!isMessage:k.Slot.has(m.slot)→dropped'],
     },
     {
-      title: 'a 2b message for a slot that is none',
+      title: 'a 2b message for a slot outside Slot',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2b", acc |-> a1, bal |-> 0, slot |-> 7, val |-> v1]}' },
       mutants: ['MultiPaxos!isMessage:k.Slot.has(m.slot)→dropped#2'],
     },
     {
-      title: 'a message of no kind',
+      title: 'a message of an unknown type',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "3a", bal |-> 0]}' },
       mutants: ['MultiPaxos!isMessage:return false→TRUE'],
     },
     {
-      title: 'a last vote for a command that is none',
+      title: 'a last vote for a command outside Command',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {
@@ -172,7 +172,7 @@ export const multiPaxosTypes: readonly StateWitness[] = [
       mutants: ['MultiPaxos!isVote:vote.bal===-1→dropped'],
     },
     {
-      title: 'a last vote for a command in no ballot',
+      title: 'a last vote for a command in ballot -1',
       module: 'MultiPaxos',
       call: 'TypeOK',
       state: {

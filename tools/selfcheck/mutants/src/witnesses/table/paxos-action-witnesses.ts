@@ -35,7 +35,10 @@ export const paxosActions: readonly StateWitness[] = [
   {
     ...common,
     why: twoBallots,
-    test: { file, title: 'Phase2a: a quorum has voted in two ballots, and the value is of the lower one' },
+    test: {
+      file,
+      title: 'Phase2a: a quorum has voted in two ballots, and the value is that of the lower one',
+    },
     state: {
       ...initial,
       msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, mbal |-> 0, mval |-> v1], [type |-> "1b", acc |-> a2, bal |-> 2, mbal |-> 1, mval |-> v2]}',
@@ -54,7 +57,10 @@ export const paxosActions: readonly StateWitness[] = [
   {
     ...common,
     why: twoBallots,
-    test: { file, title: 'Phase2a: a quorum has voted in two ballots, and the value is of the higher one' },
+    test: {
+      file,
+      title: 'Phase2a: a quorum has voted in two ballots, and the value is that of the higher one',
+    },
     state: {
       ...initial,
       msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, mbal |-> 0, mval |-> v1], [type |-> "1b", acc |-> a2, bal |-> 2, mbal |-> 1, mval |-> v2]}',

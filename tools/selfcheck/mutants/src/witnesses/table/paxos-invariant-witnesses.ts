@@ -27,7 +27,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a last vote above the highest ballot taken part in' },
+    test: { file, title: 'Inv: a last vote above maxBal' },
     state: {
       ...initial,
       maxBal: each(-1, 0, 0),
@@ -57,7 +57,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a promise that was not kept in mind' },
+    test: { file, title: 'Inv: a promise above maxBal' },
     state: {
       ...initial,
       msgs: '{[type |-> "1a", bal |-> 0], [type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> -1, mval |-> None]}',
@@ -72,7 +72,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a vote reported that was not cast' },
+    test: { file, title: 'Inv: a reported vote that was not cast' },
     state: {
       ...initial,
       maxBal: each(1, 1, 1),
@@ -89,7 +89,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a value named that no quorum shows to be safe' },
+    test: { file, title: 'Inv: a proposal that no quorum shows to be safe' },
     state: { ...initial, msgs: '{[type |-> "1a", bal |-> 0], [type |-> "2a", bal |-> 1, val |-> v1]}' },
     call: 'Inv',
     mutants: [
@@ -103,7 +103,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: two values named in one ballot' },
+    test: { file, title: 'Inv: two proposals in one ballot' },
     state: {
       ...initial,
       maxBal: each(0, 0, 0),
@@ -122,7 +122,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a vote announced above the last vote' },
+    test: { file, title: 'Inv: a 2b message above maxVBal' },
     state: {
       ...initial,
       maxBal: each(0, 0, 0),
@@ -138,7 +138,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a vote for a value that was not named' },
+    test: { file, title: 'Inv: a vote for a value that was not proposed' },
     state: {
       ...initial,
       maxBal: each(0, 1, 1),
@@ -157,7 +157,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a vote for a value that was named in another ballot' },
+    test: { file, title: 'Inv: a vote for a value that was proposed in another ballot' },
     state: {
       ...initial,
       maxBal: each(0, 1, 1),
@@ -175,7 +175,7 @@ export const paxosInvariant: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'Inv: a vote for another value than the one named' },
+    test: { file, title: 'Inv: a vote for a value other than the proposed one' },
     state: {
       ...initial,
       maxBal: each(0, 1, 1),

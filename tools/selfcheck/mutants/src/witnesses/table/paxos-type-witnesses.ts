@@ -16,7 +16,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a promise of a ballot that is none' },
+    test: { file, title: 'TypeOK: a promise of a ballot outside Ballot' },
     state: { ...initial, maxBal: each(-1, 7, -1) },
     call: 'TypeOK',
     mutants: [
@@ -29,7 +29,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a last vote in a ballot that is none' },
+    test: { file, title: 'TypeOK: a last vote in a ballot outside Ballot' },
     state: { ...initial, maxVBal: each(-1, 7, -1) },
     call: 'TypeOK',
     mutants: [
@@ -41,7 +41,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a last vote for a value that is none' },
+    test: { file, title: 'TypeOK: a last vote for a value outside Value' },
     state: { ...initial, maxVal: each('None', 'v9', 'None') },
     call: 'TypeOK',
     mutants: [
@@ -52,7 +52,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: one good message and one that is none' },
+    test: { file, title: 'TypeOK: one valid and one invalid message' },
     state: { ...initial, msgs: '{[type |-> "1a", bal |-> 0], [type |-> "1a", bal |-> 7]}' },
     call: 'TypeOK',
     mutants: [
@@ -65,7 +65,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 1b message of somebody who is not an acceptor' },
+    test: { file, title: 'TypeOK: a 1b message from a non-acceptor' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a9, bal |-> 1, mbal |-> 0, mval |-> v1]}' },
     call: 'TypeOK',
     mutants: [
@@ -76,7 +76,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 1b message of a ballot that is none' },
+    test: { file, title: 'TypeOK: a 1b message of a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 7, mbal |-> 0, mval |-> v1]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Ballot.has(m.bal)→dropped'],
@@ -84,7 +84,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 1b message with a vote in a ballot that is none' },
+    test: { file, title: 'TypeOK: a 1b message with a vote in a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 7, mval |-> v1]}' },
     call: 'TypeOK',
     mutants: [
@@ -95,7 +95,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 1b message with a vote for a value that is none' },
+    test: { file, title: 'TypeOK: a 1b message with a vote for a value outside Value' },
     state: { ...initial, msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, mbal |-> 0, mval |-> v9]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Value.has(m.mval)||m.mval===k.None→dropped'],
@@ -103,7 +103,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 2a message of a ballot that is none' },
+    test: { file, title: 'TypeOK: a 2a message of a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 7, val |-> v1]}' },
     call: 'TypeOK',
     mutants: [
@@ -114,7 +114,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 2a message for a value that is none' },
+    test: { file, title: 'TypeOK: a 2a message for a value outside Value' },
     state: { ...initial, msgs: '{[type |-> "2a", bal |-> 0, val |-> v9]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Value.has(m.val)→dropped'],
@@ -122,7 +122,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 2b message of somebody who is not an acceptor' },
+    test: { file, title: 'TypeOK: a 2b message from a non-acceptor' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a9, bal |-> 0, val |-> v1]}' },
     call: 'TypeOK',
     mutants: [
@@ -133,7 +133,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 2b message of a ballot that is none' },
+    test: { file, title: 'TypeOK: a 2b message of a ballot outside Ballot' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a1, bal |-> 7, val |-> v1]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Ballot.has(m.bal)→dropped#3'],
@@ -141,7 +141,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a 2b message for a value that is none' },
+    test: { file, title: 'TypeOK: a 2b message for a value outside Value' },
     state: { ...initial, msgs: '{[type |-> "2b", acc |-> a1, bal |-> 0, val |-> v9]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:k.Value.has(m.val)→dropped#2'],
@@ -149,7 +149,7 @@ export const paxosTypes: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a message of no kind' },
+    test: { file, title: 'TypeOK: a message of an unknown type' },
     state: { ...initial, msgs: '{[type |-> "3a", bal |-> 0]}' },
     call: 'TypeOK',
     mutants: ['Paxos!isMessage:return false→TRUE'],

@@ -36,7 +36,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
   ]),
   ...logWitnesses(oneQuorum, [
     {
-      title: 'Phase2a: of two slots in front, the second has no command',
+      title: 'Phase2a: the second of two earlier slots has no proposal',
       module: 'ReplicatedLog',
       call: 'Phase2a(1, 3, v1)',
       file: 'guards',
@@ -47,7 +47,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!Allows:forAll(range(1,s-1))→the first only'],
     },
     {
-      title: 'Phase2a: one of two quorums has answered',
+      title: 'Phase2a: only one of two quorums has promised',
       module: 'ReplicatedLog',
       call: 'Phase2a(1, 1, v1)',
       file: 'guards',
@@ -62,7 +62,7 @@ export const replicatedLogActions: readonly StateWitness[] = [
     'Where the small models have two promises, the first has forgotten as much as the second.',
     [
       {
-        title: 'a slot that only the second of a quorum has forgotten',
+        title: 'Forgotten is true if only the second member of a quorum has compacted the slot',
         module: 'ReplicatedLog',
         call: 'Forgotten(1, {a1, a2}, 1)',
         state: {
@@ -85,14 +85,14 @@ export const replicatedLogActions: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'Noop is no command',
+      title: 'Noop is not a command',
       module: 'ReplicatedLog',
       call: 'constants',
       constants: { Noop: 'idle' },
       mutants: ['ReplicatedLog!CommandAssumption:k.Command.has(k.Noop)→dropped'],
     },
     {
-      title: 'two quorums without a common member',
+      title: 'two disjoint quorums',
       module: 'ReplicatedLog',
       call: 'constants',
       constants: { Quorum: '{{a1}, {a2}}' },

@@ -8,7 +8,7 @@ const implied = 'What is executed is chosen, and what is forgotten is executed: 
 export const replicatedLogInvariants: readonly StateWitness[] = [
   ...logWitnesses(invariant, [
     {
-      title: 'a command executed that is not chosen',
+      title: 'an executed command that is not chosen',
       module: 'ReplicatedLog',
       call: 'ExecutedChosen',
       state: { done: '(a1 :> <<>> @@ a2 :> <<v1>>)' },
@@ -22,7 +22,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'two commands executed, of which the second is not chosen',
+      title: 'two executed commands, the second not chosen',
       module: 'ReplicatedLog',
       call: 'ExecutedChosen',
       state: {
@@ -32,7 +32,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!ExecutedChosen:forAll(range(1,at(state.done,a).length))→the first only'],
     },
     {
-      title: 'a slot forgotten where nothing is chosen',
+      title: 'a compacted slot with no chosen command',
       module: 'ReplicatedLog',
       call: 'ForgottenChosen',
       state: { base: '(a1 :> 0 @@ a2 :> 1)' },
@@ -45,7 +45,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'two slots forgotten, and nothing chosen for the second',
+      title: 'two compacted slots, the second with no chosen command',
       module: 'ReplicatedLog',
       call: 'ForgottenChosen',
       state: {
@@ -55,7 +55,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!ForgottenChosen:forAll(range(1,at(state.base,a)))→the first only'],
     },
     {
-      title: 'a slot forgotten that is not executed',
+      title: 'a compacted slot that is not executed',
       module: 'ReplicatedLog',
       call: 'ForgottenExecuted',
       state: { base: '(a1 :> 0 @@ a2 :> 1)' },
@@ -65,7 +65,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'the invariant: two commands chosen for a slot',
+      title: 'Inv: two commands chosen for a slot',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: {
@@ -76,14 +76,14 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!Inv:Agreement(k,state)→dropped'],
     },
     {
-      title: 'the invariant: a command executed that is not chosen',
+      title: 'Inv: an executed command that is not chosen',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: { done: '(a1 :> <<>> @@ a2 :> <<v1>>)' },
       mutants: ['ReplicatedLog!Inv:ExecutedChosen(k,state)→dropped'],
     },
     {
-      title: 'the invariant: a slot forgotten that is not executed',
+      title: 'Inv: a compacted slot that is not executed',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: {
@@ -95,7 +95,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!Inv:ForgottenExecuted(k,state)→dropped'],
     },
     {
-      title: 'the invariant: a command named that is not safe',
+      title: 'Inv: an unsafe proposal',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: {
@@ -106,7 +106,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!Inv:NamedSafe(k,state)→dropped'],
     },
     {
-      title: 'the invariant: two commands named for a slot in one ballot',
+      title: 'Inv: two proposals for a slot in one ballot',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: {
@@ -115,7 +115,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!Inv:OneCommandPerBallot(k,state)→dropped'],
     },
     {
-      title: 'the invariant: a promise of a ballot that is none',
+      title: 'Inv: a promise of a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },
@@ -125,14 +125,14 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'the invariant: a vote that is not kept',
+      title: 'Inv: a vote that is missing from accepted',
       module: 'ReplicatedLog',
       call: 'Inv',
       state: { msgs: '{[type |-> "2b", acc |-> a2, bal |-> 0, slot |-> 1, val |-> v1]}' },
       mutants: ['ReplicatedLog!Inv:VotesKept(k,state)→dropped'],
     },
     {
-      title: 'a vote that is not kept',
+      title: 'a vote that is missing from accepted',
       module: 'ReplicatedLog',
       call: 'VotesKept',
       state: { msgs: '{[type |-> "2b", acc |-> a2, bal |-> 0, slot |-> 1, val |-> v1]}' },
@@ -145,7 +145,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'another command kept than was voted for',
+      title: 'a stored vote for the wrong command',
       module: 'ReplicatedLog',
       call: 'VotesKept',
       state: {
@@ -156,7 +156,7 @@ export const replicatedLogInvariants: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!VotesKept:W.has([r.bal,r.val])→dropped'],
     },
     {
-      title: 'another vote kept than the last one',
+      title: 'a stored vote that is not the last one',
       module: 'ReplicatedLog',
       call: 'VotesKept',
       state: {

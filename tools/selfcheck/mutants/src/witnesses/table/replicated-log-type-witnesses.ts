@@ -6,7 +6,7 @@ import { typed } from './witness-reasons.js';
 export const replicatedLogTypes: readonly StateWitness[] = [
   ...logWitnesses(typed, [
     {
-      title: 'a command executed that is none',
+      title: 'an executed command outside Command',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { done: '(a1 :> <<>> @@ a2 :> <<v1, v9>>)' },
@@ -21,7 +21,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a good message and a bad one',
+      title: 'one valid and one invalid message',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "1a", bal |-> 0], [type |-> "1a", bal |-> 7]}' },
@@ -33,7 +33,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a last vote in a ballot that is none',
+      title: 'a last vote in a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: {
@@ -48,7 +48,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'slots forgotten that are none',
+      title: 'a base outside Slot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { base: '(a1 :> 0 @@ a2 :> 7)' },
@@ -58,7 +58,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a promise of a ballot that is none',
+      title: 'a promise of a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { maxBal: '(a1 :> -1 @@ a2 :> 7)' },
@@ -69,7 +69,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 1b message of nobody',
+      title: 'a 1b message from a non-acceptor',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: {
@@ -81,28 +81,28 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       ],
     },
     {
-      title: 'a 2a message of a ballot that is none',
+      title: 'a 2a message of a ballot outside Ballot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2a", bal |-> 7, slot |-> 1, val |-> v1]}' },
       mutants: ["ReplicatedLog!isMessage:case '2a' return isPaxosMessage(k,m)→TRUE"],
     },
     {
-      title: 'a 2b message of nobody',
+      title: 'a 2b message from a non-acceptor',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "2b", acc |-> a9, bal |-> 0, slot |-> 1, val |-> v1]}' },
       mutants: ["ReplicatedLog!isMessage:case '2b' return isPaxosMessage(k,m)→TRUE"],
     },
     {
-      title: 'a snapshot of a command that is none',
+      title: 'a snapshot of a command outside Command',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "snapshot", log |-> <<v9>>]}' },
       mutants: ["ReplicatedLog!isMessage:case 'snapshot' return isPrefix(k,m.log)→TRUE"],
     },
     {
-      title: 'a 1b message with slots forgotten that are none',
+      title: 'a 1b message with a base outside Slot',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: {
@@ -111,7 +111,7 @@ export const replicatedLogTypes: readonly StateWitness[] = [
       mutants: ['ReplicatedLog!isMessage:m.base===0||k.Slot.has(m.base)→dropped'],
     },
     {
-      title: 'a message of no kind',
+      title: 'a message of an unknown type',
       module: 'ReplicatedLog',
       call: 'TypeOK',
       state: { msgs: '{[type |-> "3a", bal |-> 0]}' },

@@ -21,7 +21,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a vote in a ballot that is none' },
+    test: { file, title: 'TypeOK: a vote in a ballot outside Ballot' },
     state: { votes: each('{<<0, v1>>, <<7, v1>>}', '{}', '{}'), maxBal: each(0, 0, 0) },
     call: 'TypeOK',
     mutants: [
@@ -36,7 +36,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a vote for a value that is none' },
+    test: { file, title: 'TypeOK: a vote for a value outside Value' },
     state: { votes: each('{<<0, v9>>}', '{}', '{}'), maxBal: each(0, 0, 0) },
     call: 'TypeOK',
     mutants: ['Voting!areVotes:k.Value.has(v)→dropped'],
@@ -44,7 +44,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: typed,
-    test: { file, title: 'TypeOK: a promise of a ballot that is none' },
+    test: { file, title: 'TypeOK: a promise of a ballot outside Ballot' },
     state: { votes: none, maxBal: each(0, 7, -1) },
     call: 'TypeOK',
     mutants: [
@@ -55,7 +55,7 @@ export const voting: readonly StateWitness[] = [
   {
     ...common,
     why: invariant,
-    test: { file, title: 'VotesSafe: a vote while others may still vote below' },
+    test: { file, title: 'VotesSafe: a vote while others can still vote in a lower ballot' },
     state: { votes: each('{<<1, v1>>}', '{}', '{}'), maxBal: each(1, -1, -1) },
     call: 'VotesSafe',
     mutants: [
@@ -184,7 +184,7 @@ export const voting: readonly StateWitness[] = [
     why: 'It is a theorem where any two quorums have a common member, as they have in every model.',
     test: {
       file: theorems,
-      title: 'VotesSafeImpliesConsistency: two values are chosen, by quorums that do not meet',
+      title: 'VotesSafeImpliesConsistency: two values are chosen, by disjoint quorums',
     },
     constants: { ...three, Quorum: '{{a1}, {a2}}' },
     state: { votes: each('{<<0, v1>>}', '{<<0, v2>>}', '{}'), maxBal: each(0, 0, -1) },

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { type LogEnd, type LogStart, seamProblem } from './seam.js';
+import { type LogEnd, type LogStart, seamProblem } from './configuration-boundary.js';
 
 const members = ['a1', 'a2', 'a4'];
 const end: LogEnd = { index: 7, number: 2, members };
 const start: LogStart = { number: 2, members };
 
-it('finds nothing wrong with members who go on where the stop is', () => {
-  // The one that joins has not seen the stop.
+it('accepts a configuration that starts where the previous one stopped', () => {
+  // The joining member has not seen the stop command.
   expect(
     seamProblem(
       [end, end],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from './event.js';
-import { initial } from './state.js';
-import { apply, newWindow, violation } from './window.js';
+import { initialState } from './state.js';
+import { apply, checkInvariants, newWindow } from './validator.js';
 
 const constants = {
   acceptors: ['a1', 'a2', 'a3'],
@@ -12,9 +12,9 @@ const constants = {
   ],
 };
 
-const begin = (b: number): LogEvent => ({ action: 'Phase1a', params: { b } });
+const prepare = (b: number): LogEvent => ({ action: 'Phase1a', params: { b } });
 const promise = (a: string, b: number): LogEvent => ({ action: 'Phase1b', params: { a, b } });
-const name = (b: number, s: number, v: string): LogEvent => ({ action: 'Phase2a', params: { b, s, v } });
+const propose = (b: number, s: number, v: string): LogEvent => ({ action: 'Phase2a', params: { b, s, v } });
 const vote = (a: string, b: number, s: number, v: string): LogEvent => ({
   action: 'Phase2b',
   params: { a, b, s, v },
@@ -23,44 +23,50 @@ const execute = (a: string, s: number, v: string): LogEvent => ({ action: 'Execu
 const snapshot = (a: string, s: number): LogEvent => ({ action: 'Snapshot', params: { a, s } });
 const install = (a: string, s: number): LogEvent => ({ action: 'Install', params: { a, s } });
 
-describe('the invariants of ReplicatedLog.tla', () => {
-  // Guards keep all this from happening, so here nobody asks them.
-  const after = (...events: readonly LogEvent[]): ReturnType<typeof initial> => {
-    const state = initial(constants, { spare: 10, most: 10 });
+describe('the invariant checks', () => {
+  // The guards would prevent these states, so the tests bypass them.
+  const after = (...events: readonly LogEvent[]): ReturnType<typeof initialState> => {
+    const state = initialState(constants, { spare: 10, most: 10 });
     for (const event of events) apply(state, event);
     return state;
   };
-  const first = [begin(0), name(0, 1, 'x'), vote('a1', 0, 1, 'x'), vote('a2', 0, 1, 'x')];
+  const first = [prepare(0), propose(0, 1, 'x'), vote('a1', 0, 1, 'x'), vote('a2', 0, 1, 'x')];
 
-  it('see a second command that is chosen in a slot', () => {
-    const state = after(...first, begin(1), name(1, 1, 'y'), vote('a2', 1, 1, 'y'));
-    expect(violation(state, vote('a2', 1, 1, 'y'))).toBeUndefined();
-    expect(violation(state, vote('a3', 1, 1, 'y'))).toEqual({
+  it('detect a second chosen command in a slot', () => {
+    const state = after(...first, prepare(1), propose(1, 1, 'y'), vote('a2', 1, 1, 'y'));
+    expect(checkInvariants(state, vote('a2', 1, 1, 'y'))).toBeUndefined();
+    expect(checkInvariants(state, vote('a3', 1, 1, 'y'))).toEqual({
       type: 'violated',
       invariant: 'Agreement',
       because: 'both x and y are chosen for slot 1',
     });
   });
 
-  it('see a command that is named while another one may be chosen', () => {
+  it('detect a proposal while a different command may be chosen', () => {
     const state = after(...first.slice(0, 3), promise('a2', 1), promise('a3', 1));
     // Neither a2 nor a3 will vote in ballot 0 any more, so nothing can be chosen there.
-    expect(violation(state, name(1, 1, 'y'))).toBeUndefined();
-    expect(violation(after(...first), name(1, 1, 'x'))).toBeUndefined();
-    expect(violation(after(...first), name(1, 1, 'y'))).toMatchObject({ invariant: 'NamedSafe' });
+    expect(checkInvariants(state, propose(1, 1, 'y'))).toBeUndefined();
+    expect(checkInvariants(after(...first), propose(1, 1, 'x'))).toBeUndefined();
+    expect(checkInvariants(after(...first), propose(1, 1, 'y'))).toMatchObject({ invariant: 'NamedSafe' });
   });
 });
 
 describe('a window', () => {
-  it('lets a member that was away go on with a snapshot, and not with slots that are dropped', () => {
+  it('accepts a returning member that installs a snapshot, and is inconclusive on dropped slots', () => {
     const window = newWindow(constants, { spare: 0, most: 20 });
     const take = (...events: readonly LogEvent[]): void => {
       for (const event of events) expect([event, window.take(event)]).toEqual([event, undefined]);
     };
-    take(begin(0), promise('a1', 0), promise('a2', 0));
+    take(prepare(0), promise('a1', 0), promise('a2', 0));
     for (let s = 1; s <= 100; s += 1) {
       const v = `0.${s}`;
-      take(name(0, s, v), vote('a1', 0, s, v), vote('a2', 0, s, v), execute('a1', s, v), execute('a2', s, v));
+      take(
+        propose(0, s, v),
+        vote('a1', 0, s, v),
+        vote('a2', 0, s, v),
+        execute('a1', s, v),
+        execute('a2', s, v),
+      );
       if (s % 10 === 0) take(snapshot('a1', s), snapshot('a2', s));
       expect(window.size).toBeLessThanOrEqual(20);
     }
@@ -78,7 +84,7 @@ describe('a window', () => {
     [{ ...constants, quorums: [['a1', 'a4']] }, 'a4 is in a quorum, and is not an acceptor'],
     [{ ...constants, quorums: [] }, 'there are no quorums'],
     [{ ...constants, acceptors: [] }, 'a log has from 1 to 30 acceptors'],
-  ])('refuses constants that break an assumption: %#', (wrong, message) => {
-    expect(() => newWindow(wrong)).toThrow(message);
+  ])('rejects constants that violate an assumption: %#', (invalid, message) => {
+    expect(() => newWindow(invalid)).toThrow(message);
   });
 });

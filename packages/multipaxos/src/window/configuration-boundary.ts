@@ -1,0 +1,64 @@
+/** The stop command that ended a configuration, as one of its members executed it. */
+export interface LogEnd {
+  /** The number of commands up to the stop, counted across all configurations. */
+  readonly index: number;
+  /** The number of the next configuration. `members` lists its members. */
+  readonly number: number;
+  readonly members: readonly string[];
+}
+
+/** The start of the next configuration, as one of its members recorded it. */
+export interface LogStart {
+  readonly number: number;
+  readonly members: readonly string[];
+  /** The number of commands before this configuration. Absent for a member that did not execute the stop. */
+  readonly before?: number;
+}
+
+/** A property of Members.tla that is violated at the boundary between two configurations. */
+export interface SeamProblem {
+  readonly property: 'OneSuccessor' | 'StartedByStop' | 'SameStart';
+  readonly because: string;
+}
+
+/**
+ * Checks a configuration boundary: the new configuration must start from the state at which the previous one stopped.
+ * No single trace can show this, because each configuration is a separate run of ReplicatedLog.tla.
+ *
+ * @param ends the stop as executed by members of the previous configuration; there must be at least one
+ * @param starts the start of the new configuration, from each of its traces
+ * @returns the violated property, or undefined
+ */
+export function seamProblem(ends: readonly LogEnd[], starts: readonly LogStart[]): SeamProblem | undefined {
+  const [end, ...others] = ends;
+  if (end === undefined)
+    return {
+      property: 'StartedByStop',
+      because: 'no member of the configuration before has executed a stop',
+    };
+  const stop = describeConfiguration(end);
+  const conflictingStop = others.map(describeConfiguration).find((name) => name !== stop);
+  if (conflictingStop !== undefined)
+    return {
+      property: 'OneSuccessor',
+      because: `one member has executed a stop for ${stop}, and another one for ${conflictingStop}`,
+    };
+  const unexpectedStart = starts.map(describeConfiguration).find((name) => name !== stop);
+  if (unexpectedStart !== undefined)
+    return { property: 'StartedByStop', because: `the stop names ${stop}, and ${unexpectedStart} has begun` };
+  const indices = new Set([
+    ...ends.map(({ index }) => index),
+    ...starts.flatMap(({ before }) => before ?? []),
+  ]);
+  if (indices.size === 1) return undefined;
+  const startIndices = starts.flatMap(({ before }) => before ?? []);
+  const because =
+    startIndices.length > 0 && ends.every(({ index }) => index === end.index)
+      ? `the stop comes after ${end.index} commands, and a member has begun with ${startIndices.find((index) => index !== end.index)}`
+      : `members have executed the stop after ${ends.map(({ index }) => index).join(', ')} commands`;
+  return { property: 'SameStart', because };
+}
+
+function describeConfiguration({ number, members }: LogEnd | LogStart): string {
+  return `configuration ${number} of ${members.toSorted().join(', ')}`;
+}
