@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { synod } from '../synod.js';
 
-it('tells programs that an assertion fails, beside what it said before of errors', async () => {
+it('reports a failed assertion in JSON, and keeps the error fields', async () => {
   const cwd = join(import.meta.dirname, '../cases/pcal-assert');
   const { status, stdout, stderr } = await synod(['explore', 'Bank.tla', '--json'], { cwd });
   expect(JSON.parse(stdout)).toMatchObject({

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { explored } from './in-process.js';
+import { explore } from './in-process.js';
 
-it('could not tell where fairness compares a set with a record, though no loop depends on it', async () => {
+it('is inconclusive if fairness compares a set with a record, even if no loop depends on it', async () => {
   const units = `Init == x = {}
 Put == x' = [item |-> 1]
 Next == Put \\/ UNCHANGED x
 Spec == Init /\\ [][Next]_x /\\ WF_<<x>>(Put)
 Often == []<>(x # 3)`;
-  const { status, stdout } = await explored(units, 'SPECIFICATION Spec PROPERTY Often');
+  const { status, stdout } = await explore(units, 'SPECIFICATION Spec PROPERTY Often');
   expect(status).toBe(2);
   expect(stdout).toMatch(/not checked[^]*Often/);
   const fine = units.replace("x' = [item |-> 1]", "x' = {1}").replace('x # 3', 'x # {3}');
-  expect(await explored(fine, 'SPECIFICATION Spec PROPERTY Often')).toMatchObject({ status: 0 });
+  expect(await explore(fine, 'SPECIFICATION Spec PROPERTY Often')).toMatchObject({ status: 0 });
 });

@@ -6,8 +6,8 @@ import type { ExploreFlags } from '../../src/checker/explore/flags.js';
 import { exploreCommand } from '../../src/checker/explore/handler.js';
 import type { Run } from '../synod.js';
 
-/** Explores a module with these units, and x for its variable, in this process: what it prints, and its exit code. */
-export async function explored(
+/** Runs `synod explore` in this process on a module with the variable x and the given definitions. */
+export async function explore(
   units: string,
   cfg: string,
   options: Partial<ExploreFlags> = {},

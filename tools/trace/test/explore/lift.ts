@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll } from 'vitest';
 import { type Run, synod } from '../synod.js';
 
-/** A lift between floors, with a door: what people write when they begin. */
+/** A lift with a door: a typical beginner's specification. */
 const module = `---- MODULE Lift ----
 EXTENDS Naturals
 CONSTANTS Floors, Top
@@ -36,7 +36,7 @@ const file = join(folder, 'Lift.tla');
 writeFileSync(file, module.replace('EXTENDS Naturals', 'EXTENDS Naturals, TLC'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Explores the lift under a cfg, as somebody would. */
+/** Runs `synod explore` on the lift with the given cfg text. */
 export async function lift(cfg: string, ...options: readonly string[]): Promise<Run> {
   const config = join(folder, 'a.cfg');
   writeFileSync(config, cfg.includes('Top') ? cfg : `CONSTANTS Floors = {f1, f2, f3} Top = 3\n${cfg}`);

@@ -7,7 +7,7 @@ import { synod } from '../synod.js';
 const folder = mkdtempSync(join(tmpdir(), 'synod-log-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A specification that goes through a log by itself, as those of etcd and CCF do. The figures are TLC's. */
+/** A specification that reads a log itself, like those of etcd and CCF. The expected counts come from TLC. */
 const module = `---- MODULE Door ----
 EXTENDS Naturals, Sequences, TLC, Json, IOUtils
 ASSUME TLCGet("config").mode = "bfs" /\\ TLCGet("config").worker = 1 /\\ TLCSet(0, 0)
@@ -28,7 +28,7 @@ Accepted == TLCGet("stats").diameter - 1 = Len(Log)
 Enough == l = Len(Log) => TLCSet("exit", TRUE)
 ====`;
 
-async function explored(
+async function explore(
   events: readonly string[],
   cfg: string,
 ): Promise<{ status: number | null; stdout: string }> {
@@ -46,7 +46,7 @@ describe('a specification that reads a log', () => {
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
     'holds where the log is matched: %s',
     async (cfg) => {
-      const { status, stdout } = await explored(right, cfg);
+      const { status, stdout } = await explore(right, cfg);
       expect(stdout).toContain('5, 5 generated, depth 5');
       expect(status).toBe(0);
     },
@@ -55,7 +55,7 @@ describe('a specification that reads a log', () => {
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
     'says which line no step takes, and why: %s',
     async (cfg) => {
-      const { status, stdout } = await explored(wrong, cfg);
+      const { status, stdout } = await explore(wrong, cfg);
       expect(stdout).toContain('the log is matched up to line 2 of 4: no step takes Log[3]');
       expect(stdout).toContain('[event |-> "open"]');
       expect(stdout).toContain('false: ~open');
@@ -63,8 +63,8 @@ describe('a specification that reads a log', () => {
     },
   );
 
-  it('ends when it says so', async () => {
-    const { status, stdout } = await explored(right, 'CONSTRAINT Enough');
+  it('stops at TLCSet("exit", TRUE)', async () => {
+    const { status, stdout } = await explore(right, 'CONSTRAINT Enough');
     expect(stdout).toContain('ended by TLCSet("exit", TRUE)');
     expect(stdout).toContain('4, 4 generated, depth 4');
     expect(status).toBe(0);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { explored } from './in-process.js';
+import { explore } from './in-process.js';
 
 const count = `Init == x = 0
 Next == x < 3 /\\ x' = x + 1
@@ -17,37 +17,37 @@ interface Result {
 
 async function told(units: string, cfg: string): Promise<Result> {
   const whole = `${cfg.includes('SPECIFICATION') ? 'CHECK_DEADLOCK FALSE' : model}\n${cfg}`;
-  const { status, stdout } = await explored(`${count}\n${units}`, whole, { json: true });
+  const { status, stdout } = await explore(`${count}\n${units}`, whole, { json: true });
   const result = JSON.parse(stdout) as Result;
   expect(result.exitCode).toBe(status);
   return result;
 }
 
-describe('what a cfg file asks for and exploring cannot tell', () => {
+describe('temporal properties', () => {
   const units = `Ends == <>(x = 3)
 Answered == (x = 0) ~> (x = 2)
 Low == [](x < 9)
 Both == Low /\\ Ends
 Fair == WF_x(Next)`;
 
-  it.each(['Ends', 'Answered', 'Both', 'Fair'])('%s holds only if something is fair', async (name) => {
+  it.each(['Ends', 'Answered', 'Both', 'Fair'])('%s holds only under fairness', async (name) => {
     const result = await told(units, `PROPERTY Low ${name}`);
     expect(result).toMatchObject({ exitCode: 1, outcome: 'property', name, path: [{ state: { x: '0' } }] });
     const fair = await told(`${units}\nSure == Spec /\\ Fair`, `PROPERTY Low ${name} SPECIFICATION Sure`);
     expect(fair).toMatchObject({ exitCode: 0, checked: { properties: ['Low', name] }, unchecked: [] });
   });
 
-  // The view takes the states 1 and 2 for one, in which Next seems to turn for ever.
-  it('is told of the states themselves where a VIEW has fewer', async () => {
+  // The view merges states 1 and 2 into one, on which Next appears to loop forever.
+  it('are checked on the unreduced graph if a VIEW merges states', async () => {
     const more = `${units}\nSure == Spec /\\ Fair\nSeen == x \\in {1, 2}`;
     const result = await told(more, 'PROPERTY Ends VIEW Seen SPECIFICATION Sure');
     expect(result).toMatchObject({ exitCode: 0, checked: { properties: ['Ends'] } });
   });
 
-  it('stands in the last line, and on standard error', async () => {
+  it('are listed in the summary and on standard error if they cannot be checked', async () => {
     const endless = `${units}\nMore == x' = x + 1\nOne == 1`;
     const cfg = 'INIT Init NEXT More VIEW One CHECK_DEADLOCK FALSE PROPERTY Low Ends';
-    const { status, stdout, stderr } = await explored(`${count}\n${endless}`, cfg);
+    const { status, stdout, stderr } = await explore(`${count}\n${endless}`, cfg);
     expect(status).toBe(2);
     expect(stdout.split('\n').at(-1)).toMatch(
       /^not checked: property Ends: with VIEW states stand for others/,
@@ -58,14 +58,14 @@ Fair == WF_x(Next)`;
     );
   });
 
-  it('does not hide what is wrong', async () => {
+  it('do not hide a safety violation', async () => {
     const result = await told(`${units}\nHigh == x < 2`, 'PROPERTY Ends INVARIANT High');
     expect(result).toMatchObject({ exitCode: 1, outcome: 'invariant', unchecked: [{ name: 'Ends' }] });
   });
 
-  it('is not asked for with --check invariants', async () => {
+  it('are skipped with --check invariants', async () => {
     const check = { invariants: true, refinement: false };
-    const { status } = await explored(`${count}\n${units}`, `${model} PROPERTY Ends`, {
+    const { status } = await explore(`${count}\n${units}`, `${model} PROPERTY Ends`, {
       check,
     });
     expect(status).toBe(0);
@@ -91,7 +91,7 @@ describe('POSTCONDITION', () => {
     expect(unchecked.map(({ name }) => name)).toEqual(exitCode < 2 ? [] : ['P']);
   });
 
-  it('may be several: they are evaluated until one is false', async () => {
+  it('evaluates several in order until one is false', async () => {
     const units = 'A == TLCSet(1, 5)\nB == TLCGet(1) = 6\nC == FALSE';
     expect(await told(units, 'POSTCONDITIONS A B C')).toMatchObject({
       exitCode: 1,
@@ -101,7 +101,7 @@ describe('POSTCONDITION', () => {
     });
   });
 
-  it('is asked of a run that found all states only', async () => {
+  it('is evaluated only after a complete search', async () => {
     const result = await told('P == FALSE\nLow == x < 2', 'POSTCONDITION P INVARIANT Low');
     expect(result).toMatchObject({ exitCode: 1, outcome: 'invariant', unchecked: [{ name: 'P' }] });
   });
@@ -110,7 +110,7 @@ describe('POSTCONDITION', () => {
 describe('ALIAS', () => {
   const low = 'Low == x < 2';
 
-  it('shows each state with the next one, and the last with itself', async () => {
+  it('is evaluated on each state and its successor, and on the last state and itself', async () => {
     const { path } = await told(`${low}\nA == [twice |-> 2 * x, next |-> x']`, 'INVARIANT Low ALIAS A');
     expect(path.map(({ alias }) => alias)).toEqual([
       { twice: '0', next: '1' },
@@ -119,11 +119,11 @@ describe('ALIAS', () => {
     ]);
   });
 
-  it('shows the state where it is not a record, or cannot be evaluated', async () => {
+  it('falls back to the state if it is not a record or cannot be evaluated', async () => {
     const { path } = await told(`${low}\nA == x`, 'INVARIANT Low ALIAS A');
     expect(path[2]?.alias).toEqual({ x: '2' });
     const units = `${count}\n${low}\nA == [head |-> <<7>>[x + 1]]`;
-    const { stdout } = await explored(units, `${model} INVARIANT Low ALIAS A`);
+    const { stdout } = await explore(units, `${model} INVARIANT Low ALIAS A`);
     expect(stdout).toContain(
       '  1. in the initial state\n    /\\ head = 7\n  2. Next\n    /\\ x = 1\n    ALIAS',
     );
@@ -141,12 +141,12 @@ ASSUME Print("shown", TRUE)`;
     '"shown"  TRUE|<<1, 0>>|<<2, 0>>|"once"|"closed"|<<1, 1>>|<<2, 1>>|"closed"|<<1, 2>>|<<2, 2>>'.split('|');
 
   it('on standard output', async () => {
-    const { stdout } = await explored(units, cfg);
+    const { stdout } = await explore(units, cfg);
     expect(stdout.split('\n').slice(0, lines.length)).toEqual(lines);
   });
 
-  it('on standard error, where JSON is asked for', async () => {
-    const { stdout, stderr } = await explored(units, cfg, { json: true });
+  it('on standard error with --json', async () => {
+    const { stdout, stderr } = await explore(units, cfg, { json: true });
     expect(stderr.split('\n')).toEqual(lines);
     expect(JSON.parse(stdout)).toMatchObject({ exitCode: 0, distinct: 3 });
   });

@@ -7,14 +7,14 @@ import { exploreCommand } from '../../src/checker/explore/handler.js';
 import { main, root, synod } from '../synod.js';
 import { lift, liftFile } from './lift.js';
 
-/** The output without the parts that depend on the speed of the machine. */
-const steady = (text: string): string => text.replace(/(time|engine|memory) .*/g, '$1 …');
+/** Masks the parts of the output that depend on the machine. */
+const masked = (text: string): string => text.replace(/(time|engine|memory) .*/g, '$1 …');
 
 describe('synod explore', () => {
   it('finds and checks all states of a bundled model', async () => {
     const { status, stdout, stderr } = await synod(['explore', 'MCPaxosTiny']);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-    expect(steady(stdout)).toBe(`MCPaxosTiny: all states explored, nothing wrong
+    expect(masked(stdout)).toBe(`MCPaxosTiny: all states explored, nothing wrong
   states   3,921, 23,563 generated, depth 17
   checked  invariants TypeOK, Inv; properties ImplementsVoting, ImplementsConsensus; deadlock
   time …
@@ -24,11 +24,11 @@ describe('synod explore', () => {
   });
 
   it.each(['packed', 'values'])(
-    'finds what TLC finds, also with --tier %s, which changes nothing',
+    'finds the same counts as TLC, and ignores --tier %s',
     async (tier) => {
       for (const model of ['MCConsensus', 'MCVoting', 'MCPaxosOne', 'MCVotingInductive']) {
         const { status, stdout } = await synod(['explore', model, '--tier', tier, '--json']);
-        // Other figures than those in models.json would be exit code 2.
+        // Counts that differ from models.json would give exit code 2.
         expect([status, JSON.parse(stdout)]).toMatchObject([
           0,
           { outcome: 'complete', tier: 'values', model },
@@ -38,14 +38,14 @@ describe('synod explore', () => {
   );
 
   it.each([1, 2, 3])(
-    'has as many threads as --workers says, however short the search: %i',
+    'uses --workers %i even for a short search',
     async (threads) => {
       const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--workers', `${threads}`, '--json']);
       expect([status, JSON.parse(stdout)]).toMatchObject([0, { distinct: 3921, threads }]);
     },
   );
 
-  it('says what was checked, and checks no more', async () => {
+  it('makes and lists only the selected checks', async () => {
     expect(await lift('SPECIFICATION Spec INVARIANT NotHigh', '--check', 'none')).toMatchObject({
       status: 0,
     });
@@ -60,10 +60,10 @@ describe('synod explore', () => {
     );
   });
 
-  it('shows the shortest way to a state in which an invariant does not hold, and which conjunct', async () => {
+  it('shows the shortest counterexample to an invariant, and the false conjunct', async () => {
     const { status, stdout, stderr } = await lift('SPECIFICATION Spec INVARIANT NotHigh');
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
-    expect(steady(stdout)).toBe(`the invariant NotHigh does not hold in the last of these states
+    expect(masked(stdout)).toBe(`the invariant NotHigh does not hold in the last of these states
   1. in the initial state
     /\\ floor = 0
     /\\ open = FALSE
@@ -84,7 +84,7 @@ Lift: does not hold
 `);
   });
 
-  it('tells the same to a program', async () => {
+  it('reports the counterexample in JSON', async () => {
     const { status, stdout } = await lift('SPECIFICATION Spec INVARIANT NotHigh', '--json');
     expect([status, JSON.parse(stdout)]).toMatchObject([
       1,
@@ -112,20 +112,20 @@ Lift: does not hold
     expect(stdout).toContain('false: ');
   });
 
-  it('shows a state that has no next one, unless the cfg file allows it', async () => {
+  it('reports a deadlock unless the cfg file disables the check', async () => {
     const { status, stdout } = await lift('SPECIFICATION OnlyUp');
     expect(status).toBe(1);
     expect(stdout).toContain('deadlock\n  1. in the initial state');
     expect((await lift('SPECIFICATION OnlyUp CHECK_DEADLOCK FALSE')).status).toBe(0);
   });
 
-  it('says which ASSUME is false', async () => {
+  it('names a false ASSUME', async () => {
     const { status, stdout } = await lift('CONSTANTS Floors = {} Top <- Below SPECIFICATION Spec');
     expect(status).toBe(1);
     expect(stdout).toContain('ASSUME TopIsAFloor is false');
   });
 
-  it('could not tell where a rule of TLA+ is broken, and shows the way there', async () => {
+  it('is inconclusive after an evaluation error, and shows the path to it', async () => {
     for (const tier of ['packed', 'values']) {
       const { status, stdout, stderr } = await lift('SPECIFICATION Past', '--tier', tier);
       expect(status).toBe(2);
@@ -134,7 +134,7 @@ Lift: does not hold
     }
   });
 
-  it('gives up at a limit, and after a time', async () => {
+  it('stops at --limit and at --timeout', async () => {
     const limited = await lift('SPECIFICATION Endless', '--tier', 'values', '--limit', '1000');
     expect(limited).toMatchObject({
       status: 2,
@@ -148,7 +148,7 @@ Lift: does not hold
     });
   });
 
-  it('takes acceptors, and values, for each other where they may stand for each other', async () => {
+  it('reduces symmetric acceptors and values with --symmetry', async () => {
     const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--symmetry']);
     expect(status).toBe(0);
     expect(stdout).toContain('MCPaxosTiny with symmetric constants: all states explored');
@@ -160,7 +160,7 @@ Lift: does not hold
     });
   });
 
-  it('says in one line what is wrong', async () => {
+  it('reports invalid input in one line', async () => {
     const says = async (...args: readonly string[]): Promise<string> => {
       const { status, stdout, stderr } = await synod(['explore', ...args]);
       expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
@@ -181,7 +181,7 @@ Lift: does not hold
     expect(await says('MCVoting', '--workers', '0')).toBe('synod: --workers must be at least 1.\n');
   });
 
-  it.skipIf(!existsSync('/dev/full'))('says that nothing more can be written, in one line', () => {
+  it.skipIf(!existsSync('/dev/full'))('reports an output error in one line', () => {
     const full = openSync('/dev/full', 'w');
     const { status, stderr } = spawnSync(process.execPath, [main, 'explore', 'MCConsensus'], {
       cwd: root,
@@ -189,12 +189,12 @@ Lift: does not hold
       stdio: ['ignore', full, 'pipe'],
     });
     closeSync(full);
-    // 1 would say that something does not hold.
+    // Exit code 1 would mean a violation.
     expect(status).toBe(2);
     expect(stderr).toMatch(/^synod: standard output cannot be written: ENOSPC.*\n$/);
   });
 
-  it('prints what it has when it is interrupted', async () => {
+  it('prints the partial result when it is interrupted', async () => {
     const print = vi.spyOn(console, 'log').mockImplementation(() => {});
     const before = process.listenerCount('SIGINT');
     const ended = exploreCommand(() => openProject(root), 'MCPaxosLarge', {
