@@ -13,14 +13,16 @@ export function listChecks({
   postconditions = [],
   checkDeadlock,
 }: Config): readonly Check[] {
-  const ofKind = (kind: Check['kind'], names: readonly string[]): Check[] =>
-    names.map((name) => ({ kind, name }));
   return [
-    ...ofKind('invariant', invariants),
-    ...ofKind('property', properties),
-    ...ofKind('postcondition', postconditions),
-    ...ofKind('deadlock', checkDeadlock ? ['deadlock'] : []),
+    ...toChecks('invariant', invariants),
+    ...toChecks('property', properties),
+    ...toChecks('postcondition', postconditions),
+    ...toChecks('deadlock', checkDeadlock ? ['deadlock'] : []),
   ];
+}
+
+function toChecks(kind: Check['kind'], names: readonly string[]): readonly Check[] {
+  return names.map((name) => ({ kind, name }));
 }
 
 /** Classifies the checks after all phases have run. */
@@ -60,18 +62,21 @@ function skippedChecks(request: Request): readonly IncompleteCheck[] {
 }
 
 function undecidedChecks({ liveness, postconditions, alwaysPossible }: Findings): readonly IncompleteCheck[] {
-  const ofKind = (
-    kind: Check['kind'],
-    results: readonly { readonly name: string; readonly reason?: string }[],
-  ): IncompleteCheck[] =>
-    results.flatMap(({ name, reason }) =>
-      reason === undefined ? [] : [{ kind, name, status: 'undecided', reason }],
-    );
   return [
-    ...ofKind('property', liveness?.undecided ?? []),
-    ...ofKind('postcondition', postconditions),
-    ...ofKind('always-possible', alwaysPossible === undefined ? [] : [alwaysPossible]),
+    ...toUndecided('property', liveness?.undecided ?? []),
+    ...toUndecided('postcondition', postconditions),
+    ...toUndecided('always-possible', alwaysPossible === undefined ? [] : [alwaysPossible]),
   ];
+}
+
+/** A phase gives a reason only for the results that it could not decide. */
+function toUndecided(
+  kind: Check['kind'],
+  results: readonly { readonly name: string; readonly reason?: string }[],
+): readonly IncompleteCheck[] {
+  return results.flatMap(({ name, reason }) =>
+    reason === undefined ? [] : [{ kind, name, status: 'undecided', reason }],
+  );
 }
 
 function isViolated({ kind, name }: Check, violation: Violation | undefined, findings: Findings): boolean {

@@ -43,7 +43,7 @@ export interface InconclusiveResult extends ResultDetails {
  * - `error`: an expression could not be evaluated, such as a function applied outside its domain.
  * - `aborted`, `timeout`, `max-states`, `memory`: the signal, `timeoutMs`, `maxStates` or a lack of memory stopped the search.
  * - `undecided`: the search ended, but a temporal property, a postcondition or `alwaysPossible` could not be decided, for example
- *   because the time ran out in that phase.
+ *   because a limit or the signal stopped that later phase.
  * - `no-initial-state`: the model has no states, so nothing was checked.
  * - `simulated`: random walks found no violation.
  * - `exit`: the specification stopped the search with `TLCSet("exit", TRUE)`, and unexplored states remain.

@@ -32,7 +32,12 @@ export interface LivenessRow {
   readonly expected: boolean;
 }
 
-/** Checks a claim, and that dropping any one of its premises refutes it: a row for each, the whole claim first. */
+/**
+ * Checks a liveness claim about a state graph, and that dropping any one of its premises refutes it. Returns a row for the whole claim,
+ * followed by one per premise.
+ *
+ * To check the temporal properties of a `.tla` file, use `checkModel` from `synod/explorer`.
+ */
 export function checkLiveness({ graph, premises, goal }: LivenessClaim): readonly LivenessRow[] {
   return [undefined, ...premises].map((dropped) => {
     const kept = premises.filter((premise) => premise !== dropped);

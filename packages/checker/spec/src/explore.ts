@@ -20,6 +20,8 @@ export interface ExploreOptions {
 /**
  * Builds the graph of a system's reachable states by breadth-first search, so states are numbered in order of depth.
  * Set `limit` if the state space may be infinite.
+ *
+ * It checks no properties. To model-check a `.tla` file, use `checkModel` from `synod/explorer`.
  */
 export function explore<S>(system: TransitionSystem<S>, options: ExploreOptions = {}): Exploration<S> {
   const builder = new GraphBuilder(system.name, system.variables);

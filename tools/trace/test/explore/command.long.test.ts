@@ -23,27 +23,18 @@ describe('synod explore', () => {
 `);
   });
 
-  it.each(['packed', 'values'])(
-    'finds the same counts as TLC, and ignores --tier %s',
-    async (tier) => {
-      for (const model of ['MCConsensus', 'MCVoting', 'MCPaxosOne', 'MCVotingInductive']) {
-        const { status, stdout } = await synod(['explore', model, '--tier', tier, '--json']);
-        // Counts that differ from models.json would give exit code 2.
-        expect([status, JSON.parse(stdout)]).toMatchObject([
-          0,
-          { outcome: 'complete', tier: 'values', model },
-        ]);
-      }
-    },
-  );
+  it.each(['packed', 'values'])('finds the same counts as TLC, and ignores --tier %s', async (tier) => {
+    for (const model of ['MCConsensus', 'MCVoting', 'MCPaxosOne', 'MCVotingInductive']) {
+      const { status, stdout } = await synod(['explore', model, '--tier', tier, '--json']);
+      // Counts that differ from models.json would give exit code 2.
+      expect([status, JSON.parse(stdout)]).toMatchObject([0, { outcome: 'complete', tier: 'values', model }]);
+    }
+  });
 
-  it.each([1, 2, 3])(
-    'uses --workers %i even for a short search',
-    async (threads) => {
-      const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--workers', `${threads}`, '--json']);
-      expect([status, JSON.parse(stdout)]).toMatchObject([0, { distinct: 3921, threads }]);
-    },
-  );
+  it.each([1, 2, 3])('uses --workers %i even for a short search', async (threads) => {
+    const { status, stdout } = await synod(['explore', 'MCPaxosTiny', '--workers', `${threads}`, '--json']);
+    expect([status, JSON.parse(stdout)]).toMatchObject([0, { distinct: 3921, threads }]);
+  });
 
   it('makes and lists only the selected checks', async () => {
     expect(await lift('SPECIFICATION Spec INVARIANT NotHigh', '--check', 'none')).toMatchObject({

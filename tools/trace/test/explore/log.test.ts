@@ -44,7 +44,7 @@ const wrong = ['open', 'knock', 'open', 'close'];
 
 describe('a specification that reads a log', () => {
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
-    'holds where the log is matched: %s',
+    'passes if the whole log is matched: %s',
     async (cfg) => {
       const { status, stdout } = await explore(right, cfg);
       expect(stdout).toContain('5, 5 generated, depth 5');
@@ -53,7 +53,7 @@ describe('a specification that reads a log', () => {
   );
 
   it.each(['PROPERTY Matched', 'VIEW View POSTCONDITION Accepted', 'POSTCONDITION Last'])(
-    'says which line no step takes, and why: %s',
+    'reports the first unmatched line and the false condition: %s',
     async (cfg) => {
       const { status, stdout } = await explore(wrong, cfg);
       expect(stdout).toContain('the log is matched up to line 2 of 4: no step takes Log[3]');

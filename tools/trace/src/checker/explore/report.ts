@@ -35,8 +35,13 @@ export function toReport(run: CheckRun, flags: ExploreFlags, expected: ModelEntr
   return { ...run, search, flags, expected, peakBytes: process.resourceUsage().maxRSS * 1024 };
 }
 
-/** The user or the specification asked for these partial checks. The command exits with 0, and its output says what was left out. */
-const acceptedReasons: readonly InconclusiveReason[] = ['skipped', 'simulated', 'exit', 'no-initial-state'];
+/** For these incomplete checks the command exits with 0, and its output says what was left out. */
+const acceptedReasons: ReadonlySet<InconclusiveReason> = new Set([
+  'skipped',
+  'simulated',
+  'exit',
+  'no-initial-state',
+]);
 
 /** 0: no violation, or the `--until` state was found. 1: violation. 2: inconclusive. 130: interrupted. */
 export function exitCodeOf(report: Report): 0 | 1 | 2 | 130 {
@@ -44,7 +49,7 @@ export function exitCodeOf(report: Report): 0 | 1 | 2 | 130 {
   if (result.verdict === 'violated') return 1;
   if (result.verdict === 'inconclusive') {
     if (result.reason === 'aborted') return 130;
-    if (flags.until !== undefined || !acceptedReasons.includes(result.reason)) return 2;
+    if (flags.until !== undefined || !acceptedReasons.has(result.reason)) return 2;
   }
   return countMismatch(report) === undefined ? 0 : 2;
 }
