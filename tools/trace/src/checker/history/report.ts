@@ -54,7 +54,7 @@ export function wordsOf(exitCode: 0 | 1 | 2): string {
 }
 
 /** Why it could not be told, and what to do. */
-export function reasonOf({ verdict, model }: JudgedFile): string | undefined {
+function reasonOf({ verdict, model }: JudgedFile): string | undefined {
   if (verdict.type === 'initial') {
     return `each ${model === 'store' ? 'key' : 'register'} would have to be 0 at first: say --initial 0 if it is, or --initial nil`;
   }
