@@ -44,8 +44,9 @@ export interface ExportOptions {
  * Both TLC runs must finish with exactly the statistics that the plan expects. With several workers, TLC's depth is not
  * exact and is not compared.
  *
- * @throws InputError `no-model`, `wrong-cfg`, `unsupported-cfg`, `unknown-constant`, `violation` (with TLC's message),
- * `tlc-failed`, `unexpected-figures`, `unnamed-steps` or `incomplete-export`. If TLC ran, `cause` is its `TlcOutcome`.
+ * @throws InputError `no-model`, `cfg`, `syntax`, `inexact`, `unsupported-cfg`, `unknown-constant`, `violation` (with
+ * TLC's message), `tlc-failed`, `unexpected-figures`, `unnamed-steps` or `incomplete-export`. If TLC ran, `cause` is
+ * its `TlcOutcome`.
  * @throws SynodError `interrupted`
  */
 export async function exportModel(

@@ -30,7 +30,7 @@ export interface Wrapper {
  * that each transition is a Next step. A missing transition shows up in the counts.
  *
  * @param sources the model's files; see {@link sourcesOf}
- * @throws InputError `wrong-cfg`, `unsupported-cfg`, `unknown-constant`
+ * @throws InputError `cfg`, `syntax`, `inexact`, `unsupported-cfg`, `unknown-constant`
  */
 export function exportWrapper(plan: ExportPlan, sources: readonly SourceFile[]): Wrapper {
   const cfg = modelCfg(plan, sources);
