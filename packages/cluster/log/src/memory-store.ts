@@ -2,16 +2,16 @@ import { randomUUID } from 'node:crypto';
 import type { LogRecord } from '@synod/replica';
 import type { AcquaintanceRecord } from '@synod/roles';
 import type { Beginning } from './configuration/configuration.js';
-import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from './log-store.js';
-import type { FirstRecords } from './storage/open-log-storage.js';
+import type { FirstRecords } from './storage/open.js';
+import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from './store.js';
 
-/** A disk in memory for one member. It outlives the member, so that this one can start again in one process. */
+/** An in-memory disk for one member. It outlives the member, which can therefore be restarted within one process. */
 export interface MemoryLogDisk {
-  /** Opens it as a disk is opened after a crash: with all that was synced, and nothing else. */
+  /** Opens the disk as after a crash: with everything that was synced, and nothing else. */
   open(): LogStore;
   /**
-   * The disk of a log that goes on with this one: a new one for each number, if `first` says how it begins. Without it, the
-   * members of the log cannot change.
+   * Returns the disk of the next configuration, and creates it if `first` is given. Without this method, the membership
+   * cannot change.
    */
   later?(first?: FirstRecords): MemoryLogDisk | undefined;
   readonly beginning?: Beginning | undefined;
@@ -21,12 +21,12 @@ interface Snapshot extends SnapshotPlace {
   readonly bytes: Uint8Array;
 }
 
-/** Makes a disk in memory: for tests, and for members that may forget everything when the process ends. */
+/** Creates an in-memory disk, for tests and for members that may lose everything when the process exits. */
 export function memoryLogDisk(): MemoryLogDisk {
-  return diskFor({ identity: randomUUID(), acquaintances: [] });
+  return createDisk({ identity: randomUUID(), acquaintances: [] });
 }
 
-function diskFor({
+function createDisk({
   identity,
   beginning,
   ...first
@@ -36,13 +36,13 @@ function diskFor({
   let records: LogRecord[] = [];
   let position = 0;
   let latest: Snapshot | undefined;
-  let lives = 0;
+  let incarnations = 0;
   const open = (): LogStore => {
-    let met: AcquaintanceRecord[] = [];
+    let addedHandshakeRecords: AcquaintanceRecord[] = [];
     let added: LogRecord[] = [];
     let isNewSegment = false;
-    lives += 1;
-    const life = lives;
+    incarnations += 1;
+    const incarnation = incarnations;
     return {
       beginning,
       recovered: { snapshot: latest && { slot: latest.slot, index: latest.index }, records: [...records] },
@@ -52,20 +52,20 @@ function diskFor({
         get position() {
           return position;
         },
-        remember: (record) => void met.push(record),
+        remember: (record) => void addedHandshakeRecords.push(record),
       },
-      append(more) {
-        for (const record of more) added.push(record);
+      append(appended) {
+        for (const record of appended) added.push(record);
       },
       async sync() {
-        const writing = { met, added, isNewSegment };
-        [met, added, isNewSegment] = [[], [], false];
-        // A real disk takes a while, too.
+        const writing = { met: addedHandshakeRecords, added, isNewSegment };
+        [addedHandshakeRecords, added, isNewSegment] = [[], [], false];
+        // A real sync is asynchronous too.
         await new Promise((resolve) => {
           setImmediate(resolve);
         });
-        // What a crash has interrupted is lost.
-        if (life !== lives) return;
+        // A sync that a crash interrupted is lost.
+        if (incarnation !== incarnations) return;
         acquaintances.push(...writing.met);
         position += writing.added.length;
         if (writing.isNewSegment) records = writing.added;
@@ -75,25 +75,25 @@ function diskFor({
         added = [...all];
         isNewSegment = true;
       },
-      writeSnapshot: async (place) =>
-        snapshotWriter((bytes) => {
-          latest = { ...place, bytes };
+      writeSnapshot: async (meta) =>
+        createSnapshotWriter((bytes) => {
+          latest = { ...meta, bytes };
         }),
-      readSnapshot: async () => latest && stored(latest),
+      readSnapshot: async () => latest && toStoredSnapshot(latest),
       close: async () => {},
     };
   };
   return {
     open,
     beginning,
-    later(given) {
-      if (given !== undefined) next = diskFor(given);
+    later(firstRecords) {
+      if (firstRecords !== undefined) next = createDisk(firstRecords);
       return next;
     },
   };
 }
 
-function snapshotWriter(commit: (bytes: Uint8Array) => void): SnapshotWriter {
+function createSnapshotWriter(commit: (bytes: Uint8Array) => void): SnapshotWriter {
   const chunks: Uint8Array[] = [];
   return {
     write: async (chunk) => void chunks.push(Uint8Array.from(chunk)),
@@ -102,7 +102,7 @@ function snapshotWriter(commit: (bytes: Uint8Array) => void): SnapshotWriter {
   };
 }
 
-function stored({ slot, index, bytes }: Snapshot): StoredSnapshot {
+function toStoredSnapshot({ slot, index, bytes }: Snapshot): StoredSnapshot {
   return {
     slot,
     index,

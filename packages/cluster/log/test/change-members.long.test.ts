@@ -12,25 +12,25 @@ import {
 } from '@synod/log';
 import { expect, onTestFinished, test } from 'vitest';
 
-/** Members that talk over TCP. Each keeps a text, to which the commands are added. */
-interface Machines {
+/** Members connected over TCP. The state of each is a string, to which commands are appended. */
+interface TestCluster {
   readonly folder: string;
   readonly members: Readonly<Record<string, string>>;
-  start(id: string, more?: Partial<LogOptions>): Promise<ReplicatedLog>;
-  /** The same for a node that the others may not know: resolves when it says that it waits. */
+  start(id: string, overrides?: Partial<LogOptions>): Promise<ReplicatedLog>;
+  /** Starts a node that the cluster may not know. Resolves when it logs that it is waiting to join. */
   wait(id: string): Promise<string>;
   loseDisk(id: string): void;
-  /** Has whoever leads change the members. @returns the number of the configuration */
+  /** Sends a membership change to the current leader, and returns the new configuration number. */
   change(change: MemberChange): Promise<number>;
-  /** Resolves when a member has this text. */
+  /** Resolves when a member's state equals this string. */
   has(id: string, text: string): Promise<void>;
 }
 
-async function machines(count: number): Promise<Machines> {
+async function createCluster(count: number): Promise<TestCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'synod-members-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const ports = await freePorts(count);
-  const members = Object.fromEntries(ports.map((port, at) => [`a${at + 1}`, `127.0.0.1:${port}`]));
+  const members = Object.fromEntries(ports.map((port, i) => [`a${i + 1}`, `127.0.0.1:${port}`]));
   const texts = new Map<string, string>();
   const read = async (id: string, log: ReplicatedLog, set: (text: string) => void): Promise<void> => {
     let text = '';
@@ -44,20 +44,20 @@ async function machines(count: number): Promise<Machines> {
       texts.set(id, text);
     }
   };
-  const made: Machines = {
+  const cluster: TestCluster = {
     folder,
     members,
-    async start(id, more = {}) {
+    async start(id, overrides = {}) {
       let text = '';
       const log = await openLog({
         id,
         members,
         data: join(folder, id),
         tick: 10,
-        // Half a minute, so that a slow machine decides nothing.
+        // Half a minute, so that a slow machine does not cause timeouts.
         timing: { outcome: 3000 },
         snapshot: () => [text],
-        ...more,
+        ...overrides,
       });
       onTestFinished(() => log.stop().catch(() => {}));
       void read(id, log, (now) => {
@@ -70,7 +70,7 @@ async function machines(count: number): Promise<Machines> {
         const log: LogOptions['log'] = ({ event, message = '' }) => {
           if (event === 'joining') resolve(message);
         };
-        made.start(id, { log }).catch(reject);
+        cluster.start(id, { log }).catch(reject);
       }),
     loseDisk(id) {
       rmSync(join(folder, id), { recursive: true });
@@ -82,7 +82,7 @@ async function machines(count: number): Promise<Machines> {
         for (const address of Object.values(members)) {
           const client = await connectLog(address).catch(() => undefined);
           try {
-            // One that was left out answers for a moment, and then ends.
+            // A removed member responds briefly before it exits.
             const { configuration = 0, role } = (await client?.status()) ?? {};
             latest = Math.max(latest, configuration);
             if (client !== undefined && role === 'leading' && configuration === latest)
@@ -99,10 +99,10 @@ async function machines(count: number): Promise<Machines> {
       while (texts.get(id) !== text) await new Promise((resolve) => setTimeout(resolve, 20));
     },
   };
-  return made;
+  return cluster;
 }
 
-/** Free ports of this machine, which nobody else gets until all are found. */
+/** Finds free local ports, holding each until all are found so that they are distinct. */
 async function freePorts(count: number): Promise<readonly number[]> {
   const listen = (): Promise<Server> =>
     new Promise((resolve) => {
@@ -116,57 +116,57 @@ async function freePorts(count: number): Promise<readonly number[]> {
   });
 }
 
-test('a lost disk is replaced by an empty one; then a majority is lost, and one member goes on alone', async () => {
-  const all = await machines(3);
-  const [a1, a2, a3] = await Promise.all([all.start('a1'), all.start('a2'), all.start('a3')]);
+test('a lost disk is replaced with an empty one; then a majority is lost, and one member forces a new cluster', async () => {
+  const cluster = await createCluster(3);
+  const [a1, a2, a3] = await Promise.all([cluster.start('a1'), cluster.start('a2'), cluster.start('a3')]);
   await a1.propose('x');
   await a3.stop();
-  all.loseDisk('a3');
-  expect(await all.wait('a3')).toContain('synod member replace a3');
-  expect(await all.change({ type: 'replace', id: 'a3' })).toBe(2);
+  cluster.loseDisk('a3');
+  expect(await cluster.wait('a3')).toContain('synod member replace a3');
+  expect(await cluster.change({ type: 'replace', id: 'a3' })).toBe(2);
   await a2.propose('y');
-  await all.has('a3', 'xy');
+  await cluster.has('a3', 'xy');
 
   await Promise.all([a1.stop(), a2.stop()]);
   const survivor = {
-    folder: join(all.folder, 'a1'),
+    folder: join(cluster.folder, 'a1'),
     node: 'a1',
     cluster: 'log',
-    address: all.members['a1'] ?? '',
+    address: cluster.members['a1'] ?? '',
   };
   const { known, voted, configuration } = await forceLog(survivor, true);
   expect({ commands: known + voted, number: configuration.number }).toEqual({ commands: 2, number: 3 });
   await forceLog(survivor);
-  const alone = await all.start('a1');
+  const alone = await cluster.start('a1');
   await alone.propose('z');
-  await all.has('a1', 'xyz');
+  await cluster.has('a1', 'xyz');
   expect(Object.keys(alone.status().members ?? {})).toEqual(['a1']);
 });
 
-test('a node that began with an empty folder while nobody answered waits to be added, too', async () => {
-  const all = await machines(3);
-  const first = await Promise.all([all.start('a1'), all.start('a2'), all.start('a3')]);
+test('a node that started with an empty directory while no peer was up also waits to be added', async () => {
+  const cluster = await createCluster(3);
+  const first = await Promise.all([cluster.start('a1'), cluster.start('a2'), cluster.start('a3')]);
   await first[0].propose('x');
   for (const log of first) await log.stop();
-  all.loseDisk('a3');
-  const waiting = all.wait('a3');
-  await Promise.all([all.start('a1'), all.start('a2')]);
+  cluster.loseDisk('a3');
+  const waiting = cluster.wait('a3');
+  await Promise.all([cluster.start('a1'), cluster.start('a2')]);
   expect(await waiting).toContain('synod member replace a3');
-  expect(await all.change({ type: 'replace', id: 'a3' })).toBe(2);
-  await all.has('a3', 'x');
+  expect(await cluster.change({ type: 'replace', id: 'a3' })).toBe(2);
+  await cluster.has('a3', 'x');
 });
 
-test('a member that was away during two changes finds the others, and gets what it has missed', async () => {
-  const all = await machines(5);
-  const [a1, , , , a5] = await Promise.all(Object.keys(all.members).map((id) => all.start(id)));
+test('a member that was down during two changes finds its peers and catches up', async () => {
+  const cluster = await createCluster(5);
+  const [a1, , , , a5] = await Promise.all(Object.keys(cluster.members).map((id) => cluster.start(id)));
   await a1?.propose('x');
   await a5?.stop();
-  expect(await all.change({ type: 'remove', id: 'a4' })).toBe(2);
-  expect(await all.change({ type: 'remove', id: 'a3' })).toBe(3);
+  expect(await cluster.change({ type: 'remove', id: 'a4' })).toBe(2);
+  expect(await cluster.change({ type: 'remove', id: 'a3' })).toBe(3);
   while ((await a1?.propose('y').catch(() => undefined)) === undefined);
-  // Somebody has kept the options up to date meanwhile.
-  const { a3: _, a4: __, ...members } = all.members;
-  const back = await all.start('a5', { members });
-  await all.has('a5', 'xy');
+  // The operator has updated the options in the meantime.
+  const { a3: _, a4: __, ...members } = cluster.members;
+  const back = await cluster.start('a5', { members });
+  await cluster.has('a5', 'xy');
   expect(Object.keys(back.status().members ?? {})).toEqual(['a1', 'a2', 'a5']);
 });

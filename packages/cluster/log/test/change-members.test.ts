@@ -9,43 +9,45 @@ async function leaderOf(members: readonly TestMember[]): Promise<TestMember> {
   }
 }
 
-test('a member is removed while commands go on: nothing is lost, and it ends with the reason', async () => {
-  // A disk that is measured must know the members, too.
+test('removing a member under load loses nothing, and the member exits with the reason', async () => {
+  // The store wrapped for metrics must still expose the configuration.
   const metrics = { connections: () => {}, synced: () => {}, snapshot: () => {} };
   const cluster = testMembers({ metrics });
   const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
   await Promise.all(members.map(caughtUp));
   const leader = await leaderOf(members);
-  const left = members.find((member) => member !== leader) as TestMember;
-  const stay = members.filter((member) => member !== left);
-  const told: string[] = [];
-  const over = new AbortController();
+  const removed = members.find((member) => member !== leader) as TestMember;
+  const remaining = members.filter((member) => member !== removed);
+  const acknowledged: string[] = [];
+  const abort = new AbortController();
   const write = async ({ log }: TestMember, name: string): Promise<void> => {
-    for (let number = 0; !over.signal.aborted; number += 1) {
+    for (let number = 0; !abort.signal.aborted; number += 1) {
       const command = `${name}${number}`;
       await log.propose(command).then(
-        () => told.push(command),
+        () => acknowledged.push(command),
         () => {},
       );
     }
   };
-  const writing = stay.map((member, at) => write(member, 'xy'[at] ?? ''));
-  const id = left.log.status().member;
+  const writing = remaining.map((member, i) => write(member, 'xy'[i] ?? ''));
+  const id = removed.log.status().member;
   await expect(leader.log.changeMembers({ type: 'remove', id })).resolves.toMatchObject({ number: 2 });
-  await expect(left.log.stopped).rejects.toMatchObject({ code: 'removed' });
-  const { length } = told;
-  while (told.length < length + 20) await caughtUp(leader);
-  over.abort();
+  await expect(removed.log.stopped).rejects.toMatchObject({ code: 'removed' });
+  const { length } = acknowledged;
+  while (acknowledged.length < length + 20) await caughtUp(leader);
+  abort.abort();
   await Promise.all(writing);
-  await Promise.all(stay.map(caughtUp));
-  const [one, other] = stay;
-  expect(one?.commands).toEqual(other?.commands);
-  expect(one?.commands.filter((command) => told.includes(command)).toSorted()).toEqual(told.toSorted());
-  expect(one?.log.status()).toMatchObject({ configuration: 2 });
-  expect(Object.keys(one?.log.status().members ?? {})).not.toContain(id);
+  await Promise.all(remaining.map(caughtUp));
+  const [first, second] = remaining;
+  expect(first?.commands).toEqual(second?.commands);
+  expect(first?.commands.filter((command) => acknowledged.includes(command)).toSorted()).toEqual(
+    acknowledged.toSorted(),
+  );
+  expect(first?.log.status()).toMatchObject({ configuration: 2 });
+  expect(Object.keys(first?.log.status().members ?? {})).not.toContain(id);
 });
 
-test('a removal is refused if it needs a member that stopped a moment ago', async () => {
+test('a removal is rejected if the quorum needs a member that stopped a moment ago', async () => {
   // The long timeout keeps the leader in place on a slow machine.
   const cluster = testMembers({
     timing: { heartbeat: 10, patience: { least: 100, most: 200 }, startup: 6 },
@@ -64,18 +66,18 @@ test('a removal is refused if it needs a member that stopped a moment ago', asyn
   await expect(log.changeMembers({ type: 'remove', id: stoppedId })).resolves.toMatchObject({ number: 2 });
 });
 
-test('members that all crash after a change go on with everything, also with what is only in the log before', async () => {
+test("members that all restart after a change recover everything, including the previous configuration's log", async () => {
   const cluster = testMembers();
   const members = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
   const leader = await leaderOf(members);
   await leader.log.propose('before');
   await leader.log.changeMembers({ type: 'remove', id: leader.log.status().member });
-  const stay = members.filter((member) => member !== leader);
-  await stay[0]?.log.propose('after');
-  for (const { log } of stay) await log.stop();
-  const again = await Promise.all(stay.map(({ log }) => cluster.start(log.status().member)));
-  await Promise.all(again.map(caughtUp));
-  expect(again.map(({ commands }) => commands)).toEqual([
+  const remaining = members.filter((member) => member !== leader);
+  await remaining[0]?.log.propose('after');
+  for (const { log } of remaining) await log.stop();
+  const restarted = await Promise.all(remaining.map(({ log }) => cluster.start(log.status().member)));
+  await Promise.all(restarted.map(caughtUp));
+  expect(restarted.map(({ commands }) => commands)).toEqual([
     ['before', 'after'],
     ['before', 'after'],
   ]);

@@ -4,7 +4,7 @@ import { clusterOf } from '@synod/roles';
 import { connect, memoryDisk, openLedger, startNode, tcpTransport } from '@synod/runtime';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-/** A port of this machine that is free now. */
+/** A local port that is currently free. */
 async function freePort(): Promise<number> {
   const server = createServer();
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve));
@@ -13,7 +13,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-test('a client proposes commands over TCP, and its answers find their requests', async () => {
+test('a client proposes commands over TCP, and responses are matched to their requests', async () => {
   const port = await freePort();
   const address = `127.0.0.1:${port}`;
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
@@ -35,24 +35,24 @@ test('a client proposes commands over TCP, and its answers find their requests',
   await other.close();
 
   const late = client.propose('late').catch((error: unknown) => error);
-  const question = client.barrier().catch((error: unknown) => error);
+  const barrier = client.barrier().catch((error: unknown) => error);
   await client.close();
   expect(await late).toMatchObject({ code: 'outcome-unknown' });
-  // Nobody has proposed anything here.
+  // The message for a barrier does not mention a proposal.
   const message = 'a1 could not find out how far the log is: ask again.';
-  expect(await question).toMatchObject({ code: 'outcome-unknown', message });
+  expect(await barrier).toMatchObject({ code: 'outcome-unknown', message });
   await expect(client.propose('later')).rejects.toMatchObject({ code: 'not-executed' });
   await log.stop();
   await expect(log.barrier()).rejects.toMatchObject({ code: 'not-executed', message });
 });
 
-test('a wait that is no time is refused: it would end at once', async () => {
+test('a timeout that is not a number is rejected, because it would expire immediately', async () => {
   await expect(connectLog('127.0.0.1:1', { requestTimeout: '5' as never })).rejects.toMatchObject({
     code: 'bad-option',
   });
 });
 
-test('a node that chooses single values is no member of a log', async () => {
+test('connecting to a single-decree node fails with not-a-log', async () => {
   const port = await freePort();
   const cluster = clusterOf(['a1'], { name: 'log' });
   const ledger = await openLedger('a1', { cluster: 'log', node: 'a1', disk: memoryDisk() });
@@ -80,7 +80,7 @@ test.each([
   [{ id: 'a1', members: {}, date: 'a1' }, 'unknown-option', 'openLog does not know "date"'],
   [{ id: 'a1', members: {}, limits: { keep: 5 } }, 'unknown-option', '"limits" does not know "keep"'],
   [{ id: 'a1', members: {}, timing: { beat: 5 } }, 'unknown-option', '"timing" does not know "beat"'],
-])('options that cannot be used are told of in one sentence: %j', async (options, code, message) => {
+])('invalid options are reported with a code and a message: %j', async (options, code, message) => {
   await expect(openLog(options as never)).rejects.toMatchObject({
     code,
     message: expect.stringContaining(message),

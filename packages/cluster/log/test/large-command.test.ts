@@ -13,7 +13,7 @@ function options() {
   return { id: 'a1', members: ['a1'], transport, data, tick: 10, timing: { outcome: 30_000 } };
 }
 
-test('the largest command fits into a record on disk, and a larger one is refused', async () => {
+test('the largest command fits into a record on disk, and a larger one is rejected', async () => {
   const log = await openLog({ ...options(), maxCommandBytes });
   try {
     const proposed = [1000, maxCommandBytes, 1000].map((length) => log.propose(new Uint8Array(length)));

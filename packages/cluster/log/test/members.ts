@@ -8,22 +8,22 @@ import {
 } from '@synod/log';
 import { onTestFinished } from 'vitest';
 
-/** A member whose program keeps all commands in a list. */
+/** A member whose application keeps all commands in a list. */
 export interface TestMember {
   readonly log: ReplicatedLog;
   readonly commands: readonly string[];
-  /** The indexes at which it was given snapshots. */
+  /** The indexes of the snapshots that it restored. */
   readonly snapshots: readonly number[];
-  /** The error with which its entries have ended, if any. */
+  /** The error that ended its entries, if any. */
   readonly ended: Promise<unknown>;
 }
 
 /** Members in one process, whose disks outlive them. */
 export interface TestMembers {
   readonly ids: readonly string[];
-  /** @param reads whether its program reads the entries */
+  /** @param reads whether the application reads the entries */
   start(id: string, options?: Partial<LogOptions>, reads?: boolean): Promise<TestMember>;
-  /** Takes the disk of a member away: it has an empty one the next time. */
+  /** Replaces a member's disk with an empty one for its next start. */
   loseDisk(id: string): void;
 }
 
@@ -43,7 +43,7 @@ export function testMembers(common: Partial<LogOptions> = {}): TestMembers {
         transport: network.transport(id),
         data: disks.get(id) ?? memoryLogDisk(),
         tick: 10,
-        // Half a minute, so that a slow machine decides nothing.
+        // Half a minute, so that a slow machine does not cause timeouts.
         timing: { outcome: 3000 },
         snapshot: () => commands.map((command) => `${command}\n`),
         ...common,

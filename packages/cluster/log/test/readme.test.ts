@@ -4,16 +4,16 @@ import { run } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example is the same in the README, in the folder of examples, and here', () => {
+test('the README and the examples directory contain the tested example', () => {
   const tested = text('readme-example.ts');
   expect(/```ts\n(.*?)```/su.exec(text('../README.md'))?.[1]).toBe(tested);
-  // There the one package takes the place of its parts.
+  // The published example imports from the `synod` package.
   expect(text('../../../../examples/replicated-log/store.ts')).toBe(
     tested.replace('@synod/log', 'synod/log'),
   );
   expect(tested.split('\n').length).toBeLessThan(100);
 });
 
-test('three members in one process read what one of them was told', async () => {
+test('a write on one of three members is readable on another', async () => {
   expect(await run()).toBe('olives');
 });

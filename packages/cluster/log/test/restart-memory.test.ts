@@ -9,7 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-test('the segments that a start has read are freed once a snapshot covers them', async () => {
+test('the segments read at startup are freed once a snapshot covers them', async () => {
   const data = mkdtempSync(join(tmpdir(), 'synod-restart-'));
   onTestFinished(() => rmSync(data, { recursive: true }));
   const open = () =>

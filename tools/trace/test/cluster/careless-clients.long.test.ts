@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { connectStore, type StoreClient } from '@synod/services';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { encodeRequest } from '../../../../packages/cluster/log/src/client/client-wire.js';
+import { encodeRequest } from '../../../../packages/cluster/log/src/client/wire.js';
 import { encodeFrame } from '../../../../packages/cluster/runtime/src/transport/wire/codec.js';
 import { encodeEntry } from '../../../../packages/cluster/services/src/state/entry.js';
 import { synod } from '../synod.js';

@@ -1,93 +1,103 @@
-import { setTimeout as after } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
 import { RuntimeError } from '@synod/runtime';
 import { refuseUnknown } from '@synod/runtime/internal';
-import { LogError } from '../log-errors.js';
-import { timingOf } from '../log-timing.js';
-import { statusAt } from './ask-others.js';
-import {
-  type Configuration,
-  encodeConfiguration,
-  type MemberChange,
-  nextConfiguration,
-} from './configuration.js';
-import { configurationOf, type Eras } from './era.js';
+import { LogError } from '../errors.js';
+import { timingOf } from '../timing.js';
+import { type Configuration, encodeConfiguration, type MemberChange } from './configuration.js';
+import { fetchStatus } from './probe-peers.js';
+import { currentConfiguration, type ReconfigurationState } from './state.js';
+import { nextConfiguration } from './validate-change.js';
 
 /**
- * Has the log end, and others go on with it. Only a leader does it: it knows how all members are.
+ * Proposes a stop command, which ends this configuration's log and names the next configuration. Only the leader does
+ * this, because only it knows the health of all members.
  *
- * @param ask asks the node that joins how it is
- * @throws RuntimeError `members` if the change is refused, LogError if it may not have taken place
+ * @param getStatus fetches the status of the joining node
+ * @throws RuntimeError `members` if the change is rejected, LogError if it may not have been applied
  */
 export async function changeMembers(
-  eras: Eras,
+  state: ReconfigurationState,
   change: MemberChange,
-  ask: typeof statusAt = statusAt,
+  getStatus: typeof fetchStatus = fetchStatus,
 ): Promise<Configuration> {
   refuseUnknown(change, { type: true, id: true, address: true }, 'A change of members');
-  const { options, present, transport } = eras;
+  const { options, current, transport } = state;
   const { id, snapshot } = options;
-  const near = await heard(eras);
-  const { replica, versions } = present.member;
+  const reachable = await reachablePeers(state);
+  const { replica, versions } = current.member;
   if (replica.role !== 'leading' || replica.hasEnded) {
     const { leader = 'the next leader' } = replica;
     throw new LogError('not-executed', `${id} does not lead: ask ${leader} to change the members.`);
   }
   if (snapshot === undefined || transport.next === undefined)
     throw new RuntimeError('members', 'The members of this log stay as they are: it takes no snapshots.');
-  const configuration = configurationOf(eras);
+  const configuration = currentConfiguration(state);
   const { members } = configuration;
   const address = 'address' in change && change.address !== '' ? change.address : members[change.id]?.address;
-  const found = change.type === 'remove' || address === undefined ? undefined : await ask(address, options);
+  const joiner =
+    change.type === 'remove' || address === undefined ? undefined : await getStatus(address, options);
   const next = nextConfiguration(
     {
       configuration,
-      live: new Set([id, ...near]),
-      older: near.filter((other) => versions.versionsOf(other).ledger < 2),
-      ...(found && {
-        node: { member: found.member, disk: found.disk, isWaiting: found.joining !== undefined },
+      live: new Set([id, ...reachable]),
+      outdated: reachable.filter((peer) => versions.versionsOf(peer).ledger < 2),
+      ...(joiner && {
+        node: { member: joiner.member, disk: joiner.disk, isWaiting: joiner.joining !== undefined },
       }),
     },
     change,
   );
-  // Another change may have come in between. In the log of its members, this one would name a number that was there already.
-  if (eras.present !== present)
+  // Another change may have completed in the meantime. This one would then reuse a configuration number.
+  if (state.current !== current)
     throw new LogError('not-executed', `The members have just changed: ask ${id} again.`);
-  return propose(eras, { ...next, first: firstIn(next, configuration, [id, ...near]) });
+  return proposeStop(state, { ...next, first: chooseFirstLeader(next, configuration, [id, ...reachable]) });
 }
 
-/** The time in which each member should give a sign of life and say which versions it knows, in milliseconds. */
-const signsOfLife = 1500;
+/** How long each member has to acknowledge a heartbeat and to report its versions. */
+const healthCheckTimeoutMs = 1500;
 
 /**
  * The other members that acknowledge a heartbeat sent after this call. Earlier replies do not count, because their
  * sender may have crashed since. A slow member has time to reply and to report its versions.
  */
-async function heard({ options, present: { member } }: Eras): Promise<readonly NodeId[]> {
-  const found = new Set<NodeId>();
-  const end = performance.now() + timingOf(options).heartbeatIntervalMs + signsOfLife;
+async function reachablePeers({
+  options,
+  current: { member },
+}: ReconfigurationState): Promise<readonly NodeId[]> {
+  const acknowledged = new Set<NodeId>();
+  const deadline = performance.now() + timingOf(options).heartbeatIntervalMs + healthCheckTimeoutMs;
   const { round = 0 } = member.replica;
   while (member.replica.role === 'leading' && !member.replica.hasEnded) {
     const { members } = member.replica;
-    for (const { id, confirmed = 0 } of members) if (confirmed > round) found.add(id);
-    const isClear = members.every(({ id }) => found.has(id) && member.versions.versionsOf(id).ledger > 1);
-    if (isClear || performance.now() > end) break;
-    await after(20);
+    for (const { id, confirmed = 0 } of members) if (confirmed > round) acknowledged.add(id);
+    const isComplete = members.every(
+      ({ id }) => acknowledged.has(id) && member.versions.versionsOf(id).ledger > 1,
+    );
+    if (isComplete || performance.now() > deadline) break;
+    await sleep(20);
   }
-  return [...found];
+  return [...acknowledged];
 }
 
-/** The member that leads next: this one, if it stays. It must have the state. */
-function firstIn(next: Configuration, now: Configuration, near: readonly NodeId[]): NodeId {
+/** The first leader of the next configuration: this member if it stays, or else another that has the state. */
+function chooseFirstLeader(
+  next: Configuration,
+  current: Configuration,
+  reachable: readonly NodeId[],
+): NodeId {
   const stays = (id: NodeId): boolean => {
-    const place = next.members[id];
-    return place !== undefined && place.disk === now.members[id]?.disk;
+    const member = next.members[id];
+    return member !== undefined && member.disk === current.members[id]?.disk;
   };
-  return near.find(stays) ?? (Object.keys(next.members)[0] as NodeId);
+  return reachable.find(stays) ?? (Object.keys(next.members)[0] as NodeId);
 }
 
-function propose({ options: { id }, present }: Eras, next: Configuration): Promise<Configuration> {
+function proposeStop(
+  { options: { id }, current }: ReconfigurationState,
+  next: Configuration,
+): Promise<Configuration> {
   return new Promise((resolve, reject) => {
     const settle = ({ type }: Outcome): void => {
       if (type === 'executed') resolve(next);
@@ -95,6 +105,6 @@ function propose({ options: { id }, present }: Eras, next: Configuration): Promi
         reject(new LogError(type, `${id} could not change the members: ask again.`));
       else reject(new LogError('outcome-unknown', `${id} cannot tell whether the members have changed.`));
     };
-    present.member.ask(encodeConfiguration(next), settle, true);
+    current.member.submit(encodeConfiguration(next), settle, true);
   });
 }

@@ -1,93 +1,93 @@
 import { clusterOf } from '@synod/roles';
 import { type NodeLog, type Transport, tcpTransport } from '@synod/runtime';
-import { decodeRequest, encodeAnswer } from '../client/client-wire.js';
-import { addressOf, type LogOptions } from '../log-options.js';
+import { decodeRequest, encodeResponse } from '../client/wire.js';
+import { type LogOptions, parseMemberAddress } from '../options.js';
 import type { MemberDisk } from '../storage/member-disk.js';
-import { latestAt } from './ask-others.js';
 import type { Beginning } from './configuration.js';
-import { sayWaiting, waitingStatus } from './era.js';
-import { isFirstMeeting } from './succession.js';
+import { isUnseenFounder, probeLatestConfiguration } from './probe-peers.js';
+import { logWaitingToJoin, waitingStatus } from './state.js';
 
-/** A node that was added, and the way on which it has waited. */
-export interface Joined {
+/** A node that has been added, and the transport on which it waited. */
+export interface JoinResult {
   readonly beginning: Beginning;
   readonly transport: Transport;
-  /** Closes what was only for waiting. Call it when the node is a member. */
-  readonly over: () => Promise<void>;
+  /** Stops that transport. Call it once the node runs as a member. */
+  readonly close: () => Promise<void>;
 }
 
 /**
- * The time between two looks whether the node was added, in milliseconds. The leader asks how a node is just before it adds it,
- * and others may have to wait for that node: so for a while, it looks more often.
+ * How often a waiting node checks whether it has been added. The leader fetches a node's status just before it adds it,
+ * and the quorum may then need that node, so it polls faster for a while after each status request.
  */
-const look = { usually: 250, soon: 20, hurry: 3000 };
+const pollMs = { normal: 250, fast: 20, fastFor: 3000 };
 
 /**
- * Lets a node wait until it is added to a log, if there is one that does not know its disk. Its folder is empty.
+ * Waits until a node with an empty data directory is added, if there is already a cluster that does not know its disk.
  *
- * @returns undefined if it belongs to the first members, who meet for the first time
+ * @returns undefined if the node is a founding member of a new cluster
  */
-export async function joinOthers(
+export async function waitToJoin(
   options: LogOptions,
   disk: MemberDisk,
   log: NodeLog,
-): Promise<Joined | undefined> {
+): Promise<JoinResult | undefined> {
   const { id, cluster = 'log', members, listen, tls } = options;
   if (options.transport !== undefined || typeof options.data !== 'string' || Array.isArray(members))
     return undefined;
   const addresses = members as Readonly<Record<string, string>>;
-  const others = new Set(
-    Object.keys(addresses).flatMap((each) => (each === id ? [] : [addresses[each] ?? ''])),
+  const peerAddresses = new Set(
+    Object.keys(addresses).flatMap((member) => (member === id ? [] : [addresses[member] ?? ''])),
   );
-  let latest = await latestAt(others, options);
-  if (latest === undefined || isFirstMeeting(latest, id)) return undefined;
-  const own = addresses[id] ?? '';
+  let latest = await probeLatestConfiguration(peerAddresses, options);
+  if (latest === undefined || isUnseenFounder(latest, id)) return undefined;
+  const ownAddress = addresses[id] ?? '';
   const identity = await disk.identity();
   const transport = tcpTransport({
     id,
     cluster: clusterOf([id], { name: cluster }),
-    addresses: { [id]: addressOf(own, id) },
+    addresses: { [id]: parseMemberAddress(ownAddress, id) },
     logConfiguration: 0,
     log,
-    ...(listen && { listen: addressOf(listen, id) }),
+    ...(listen && { listen: parseMemberAddress(listen, id) }),
     ...(tls && { tls }),
   });
-  const rest = pauses();
-  transport.channel.onRequest = (bytes, answer) => {
+  const poll = createPollTimer();
+  transport.channel.onRequest = (bytes, respond) => {
     const request = decodeRequest(bytes);
     if (request === undefined) return;
-    const { id: number, type } = request;
-    if (type !== 'status') answer(encodeAnswer({ id: number, type: 'not-executed' }));
+    const { id: requestId, type } = request;
+    if (type !== 'status') respond(encodeResponse({ id: requestId, type: 'not-executed' }));
     else {
-      rest.hurry();
+      poll.hurry();
       const status = JSON.stringify(waitingStatus(id, cluster, identity));
-      answer(encodeAnswer({ id: number, type: 'status', status }));
+      respond(encodeResponse({ id: requestId, type: 'status', status }));
     }
   };
   await transport.start();
-  if (latest.members[id]?.disk !== identity) sayWaiting(log, id, own, latest);
+  if (latest.members[id]?.disk !== identity) logWaitingToJoin(log, id, ownAddress, latest);
   while (latest.members[id]?.disk !== identity) {
-    await rest.next();
-    latest = (await latestAt(others, options)) ?? latest;
-    for (const { address } of Object.values(latest.members)) if (address !== own) others.add(address);
+    await poll.next();
+    latest = (await probeLatestConfiguration(peerAddresses, options)) ?? latest;
+    for (const { address } of Object.values(latest.members))
+      if (address !== ownAddress) peerAddresses.add(address);
   }
-  const { by: _, ...configuration } = latest;
-  return { beginning: { configuration, index: 0 }, transport, over: () => transport.stop() };
+  const { reportedBy: _, ...configuration } = latest;
+  return { beginning: { configuration, index: 0 }, transport, close: () => transport.stop() };
 }
 
-/** The pauses between looks: shorter ones after `hurry`, which ends the present one. */
-function pauses(): { readonly next: () => Promise<void>; readonly hurry: () => void } {
-  let until = 0;
-  let end: (() => void) | undefined;
+/** The pauses between polls. `hurry` ends the current pause and shortens the following ones. */
+function createPollTimer(): { readonly next: () => Promise<void>; readonly hurry: () => void } {
+  let fastUntil = 0;
+  let wake: (() => void) | undefined;
   return {
     next: () =>
       new Promise((resolve) => {
-        end = resolve;
-        setTimeout(resolve, performance.now() < until ? look.soon : look.usually);
+        wake = resolve;
+        setTimeout(resolve, performance.now() < fastUntil ? pollMs.fast : pollMs.normal);
       }),
     hurry() {
-      until = performance.now() + look.hurry;
-      end?.();
+      fastUntil = performance.now() + pollMs.fastFor;
+      wake?.();
     },
   };
 }

@@ -1,164 +1,189 @@
 import type { ReplicaStatus } from '@synod/replica';
 import type { NodeId } from '@synod/roles';
-import type { LogStanding, MemberStatus } from '../log-status.js';
-import { timingOf } from '../log-timing.js';
-import type { Settle } from './gate.js';
-import type { OuterEffect } from './member-host.js';
-import type { MemberOptions } from './member-options.js';
-import { begin, hasState, type Parts, partsOf } from './member-parts.js';
-import type { OtherMembers, PeerMessage } from './member-wire.js';
+import type { LogStanding, MemberStatus } from '../status.js';
+import { timingOf } from '../timing.js';
+import { type Components, createComponents, hasState, resume } from './components.js';
+import type { ExternalEffect } from './host.js';
+import type { MemberOptions } from './options.js';
+import type { OutcomeCallback } from './requests.js';
+import type { VersionTracker } from './versions.js';
+import type { PeerMessage } from './wire.js';
 
 export interface Member {
-  /** Proposes a command, or asks for a barrier if there is none. @param ends whether the log is to end with the command */
-  ask(command: Uint8Array | undefined, settle: Settle, ends?: true): void;
-  /** Begins a ballot at once: nobody has led yet. */
-  lead(): void;
-  /** Has another member lead, or the given one, if this one does. @returns whether there is one that could */
-  handOver(to?: NodeId): boolean;
-  /** Says that those who go on have chosen something. */
-  tellGoneOn(): void;
-  /** Whether it has a snapshot, so that it needs nothing of the log before. */
+  /**
+   * Proposes a command, or requests a read barrier if there is none.
+   *
+   * @param ends whether the command ends the log
+   */
+  submit(command: Uint8Array | undefined, settle: OutcomeCallback, ends?: true): void;
+  /** Starts an election immediately, in a log that has never had a leader. */
+  campaign(): void;
+  /**
+   * Transfers leadership, if this member has it, to `to` or to the best candidate.
+   *
+   * @returns whether there was a candidate
+   */
+  transferLeadership(to?: NodeId): boolean;
+  /** Notifies the peers that the next configuration has chosen something. */
+  announceSuccessorActive(): void;
+  /** Whether it has a snapshot, and so no longer needs the previous log. */
   readonly hasSnapshot: boolean;
-  /** Whether clients wait for answers. */
+  /** Whether any client request is pending. */
   readonly isBusy: boolean;
   readonly replica: ReplicaStatus;
-  readonly versions: Pick<OtherMembers, 'versionsOf'>;
-  /** Takes what another member has sent. */
-  hear(from: NodeId, bytes: Uint8Array): void;
+  readonly versions: Pick<VersionTracker, 'versionsOf'>;
+  /** Handles a message from a peer. */
+  receive(from: NodeId, bytes: Uint8Array): void;
   readonly status: MemberStatus;
   readonly standing: LogStanding | undefined;
-  /** Resolves when everything that has begun is done and durable. */
+  /** Resolves when all work in progress is finished and durable. */
   idle(): Promise<void>;
-  /** Ends everything, and answers everybody who waits. @param failure the reason, if the member has failed */
-  end(failure?: { readonly error: unknown }): Promise<void>;
+  /**
+   * Stops the member and completes all pending requests.
+   *
+   * @param failure the error, if the member has failed
+   */
+  stop(failure?: { readonly error: unknown }): Promise<void>;
 }
 
-/** After so many ticks, a member looks whether its disk has room. */
-const lookAtDisk = 20;
+/** How often a member measures its free disk space. */
+const diskCheckTicks = 20;
 
-/** After so many ticks, a member without a state asks for it again. */
-const askAgain = 10;
+/** How often a member without state requests a snapshot. */
+const snapshotRequestTicks = 10;
 
-/** Puts the parts of a member together, from what its disk has, and starts it. */
-export function startMember(given: MemberOptions): Member {
-  const [parts, start] = partsOf(given, (effect): void => performIn(given, parts, effect));
-  begin(given, parts, start);
-  const { recorder, core, clients, door, versions } = parts;
-  const { transfers } = parts.snapshots;
-  const { id } = given.options;
-  const { tickMs, reachableTicks } = timingOf(given.options);
-  const others = given.cluster.acceptors.filter((other) => other !== id);
+/** Creates a member from its recovered state and starts it. */
+export function startMember(context: MemberOptions): Member {
+  const [components, start] = createComponents(context, (effect): void =>
+    runEffect(context, components, effect),
+  );
+  resume(context, components, start);
+  const { recorder, host, clients, filter, versions } = components;
+  const { transfers } = components.snapshots;
+  const { id } = context.options;
+  const { tickMs, reachableTicks } = timingOf(context.options);
+  const others = context.cluster.acceptors.filter((other) => other !== id);
   let now = 0;
-  // After a pause of the process there is one tick, and not one for each that was missed.
-  const ticking = setInterval(() => {
-    door.tick();
+  // After the process was suspended, one tick fires, not one for each missed interval.
+  const ticker = setInterval(() => {
+    filter.tick();
     transfers.tick();
-    versions.tick(parts.room.isFull);
+    versions.tick(components.diskSpace.isFull);
     now += 1;
-    if (now % lookAtDisk === 0) void parts.room.look();
-    if (parts.room.isAside && parts.replica.status.role === 'leading') handOver(parts, reachableTicks);
-    if (!hasState(parts) && transfers.coming === undefined && now % askAgain === 1) {
-      const asked = others[Math.floor(now / askAgain) % others.length];
-      if (asked !== undefined) parts.peers.send(asked, { type: 'want' });
+    if (now % diskCheckTicks === 0) void components.diskSpace.check();
+    if (components.diskSpace.isSidelined && components.replica.status.role === 'leading')
+      transferLeadership(components, reachableTicks);
+    if (!hasState(components) && transfers.incoming === undefined && now % snapshotRequestTicks === 1) {
+      const peer = others[Math.floor(now / snapshotRequestTicks) % others.length];
+      if (peer !== undefined) components.peers.send(peer, { type: 'want' });
     }
   }, tickMs);
   return {
-    ask(command, settle, ends) {
+    submit(command, settle, ends) {
       const request = clients.add(settle);
-      if (command === undefined) door.give({ type: 'barrier', id: request });
-      else door.give({ type: 'propose', id: request, command, ...(ends && { ends }) });
+      if (command === undefined) filter.step({ type: 'barrier', id: request });
+      else filter.step({ type: 'propose', id: request, command, ...(ends && { ends }) });
     },
-    lead: () => door.give({ type: 'lead' }),
-    handOver: (to) => handOver(parts, reachableTicks, to),
-    tellGoneOn() {
-      for (const other of others) parts.peers.send(other, { type: 'gone-on' });
+    campaign: () => filter.step({ type: 'lead' }),
+    transferLeadership: (to) => transferLeadership(components, reachableTicks, to),
+    announceSuccessorActive() {
+      for (const other of others) components.peers.send(other, { type: 'gone-on' });
     },
     get hasSnapshot() {
-      return parts.snapshots.hasOne;
+      return components.snapshots.hasSnapshot;
     },
     get isBusy() {
       return clients.isBusy;
     },
     get replica() {
-      return parts.replica.status;
+      return components.replica.status;
     },
     versions,
-    hear(from, bytes) {
-      const message = parts.peers.read(from, bytes);
-      if (message !== undefined) hear(given, parts, from, message);
+    receive(from, bytes) {
+      const message = components.peers.read(from, bytes);
+      if (message !== undefined) handlePeerMessage(context, components, from, message);
     },
     get status() {
-      return statusOf(given, parts);
+      return statusOf(context, components);
     },
     get standing() {
-      return standingOf(given, parts);
+      return standingOf(context, components);
     },
-    idle: () => core.flush(),
-    async end(failure) {
-      clearInterval(ticking);
-      core.end();
-      clients.giveUp();
-      await parts.snapshots.end();
+    idle: () => host.flush(),
+    async stop(failure) {
+      clearInterval(ticker);
+      host.stop();
+      clients.abandonAll();
+      await components.snapshots.stop();
       if (failure === undefined) recorder.close();
     },
   };
 }
 
-function handOver({ replica, versions, core }: Parts, reachableTicks: number, to?: NodeId): boolean {
+function transferLeadership(
+  { replica, versions, host }: Components,
+  reachableTicks: number,
+  to?: NodeId,
+): boolean {
   const { disks } = versions;
-  const able = replica.status.members.filter(
+  const candidates = replica.status.members.filter(
     ({ id, silence }) =>
       silence < reachableTicks && versions.versionsOf(id).wire > 1 && disks.get(id) !== true,
   );
-  const next = able
-    .toSorted((one, other) => one.silence - other.silence || other.executed - one.executed)
+  const next = candidates
+    .toSorted((a, b) => a.silence - b.silence || b.executed - a.executed)
     .find(({ id }) => id === (to ?? id));
-  if (next !== undefined) core.take({ type: 'hand-over', to: next.id });
+  if (next !== undefined) host.step({ type: 'hand-over', to: next.id });
   return next !== undefined;
 }
 
-function hear(given: MemberOptions, parts: Parts, from: NodeId, message: PeerMessage): void {
-  const { door, snapshots: kept, versions } = parts;
+function handlePeerMessage(
+  context: MemberOptions,
+  components: Components,
+  from: NodeId,
+  message: PeerMessage,
+): void {
+  const { filter, snapshots, versions } = components;
   switch (message.type) {
     case 'log':
-      return door.give({ type: 'message', from, message: message.message });
+      return filter.step({ type: 'message', from, message: message.message });
     case 'versions':
-      return versions.hear(from, message);
+      return versions.receive(from, message);
     case 'want':
-      if (!hasState(parts)) return;
-      kept.offer(from);
-      if (!kept.hasOne) given.program.takeSnapshot();
+      if (!hasState(components)) return;
+      snapshots.offer(from);
+      if (!snapshots.hasSnapshot) context.applyStream.takeSnapshot();
       return;
     case 'gone-on':
-      return given.goneOn();
+      return context.onSuccessorActive();
     case 'offer':
     case 'pull':
     case 'piece':
-      if (!door.isPaused) kept.transfers.hear(from, message);
+      if (!filter.isPaused) snapshots.transfers.receive(from, message);
   }
 }
 
-function performIn(
-  { options, log, program, ended }: MemberOptions,
-  { recorder, peers: to, clients, source, snapshots: kept }: Parts,
-  effect: OuterEffect,
+function runEffect(
+  { options, log, applyStream, onEnded }: MemberOptions,
+  { recorder, peers, clients, source, snapshots }: Components,
+  effect: ExternalEffect,
 ): void {
   switch (effect.type) {
     case 'send':
-      return to.send(effect.to, { type: 'log', message: effect.message });
+      return peers.send(effect.to, { type: 'log', message: effect.message });
     case 'execute':
-      kept.onExecute(effect.batch);
-      return program.execute(effect, source);
+      snapshots.onExecute(effect.batch);
+      return applyStream.execute(effect, source);
     case 'restore':
-      return program.restore(effect, source);
+      return applyStream.restore(effect, source);
     case 'send-snapshot':
-      return kept.transfers.offer(effect.to);
+      return snapshots.transfers.offer(effect.to);
     case 'answer':
       recorder.flush();
-      clients.answer(effect.id, effect.outcome);
+      clients.complete(effect.id, effect.outcome);
       return;
     case 'end':
-      return ended(effect.index, effect.next);
+      return onEnded(effect.index, effect.next);
     case 'leader': {
       const { leader = 'nobody', bal: ballot } = effect;
       log({ level: 'info', event: 'leader', fields: { leader, ballot } });
@@ -168,23 +193,23 @@ function performIn(
 }
 
 function standingOf(
-  { cluster, configuration, program, others }: MemberOptions,
-  parts: Parts,
+  { cluster, configuration, applyStream, handshake }: MemberOptions,
+  components: Components,
 ): LogStanding | undefined {
-  const { ballot, index, isCurrent } = parts.replica.status;
-  // One whose ledger the others do not know may have forgotten a promise.
-  if (!others.takesPart || !hasState(parts) || ballot < 0) return undefined;
-  // Of more than three members, two are no majority.
+  const { ballot, index, isCurrent } = components.replica.status;
+  // Until the identity handshake completes, this member may have lost a promise.
+  if (!handshake.takesPart || !hasState(components) || ballot < 0) return undefined;
+  // With more than three members, two are not a majority.
   const isPairEnough = cluster.acceptors.length <= 3;
-  return { configuration, ballot, isCurrent: isCurrent && isPairEnough && program.index >= index };
+  return { configuration, ballot, isCurrent: isCurrent && isPairEnough && applyStream.index >= index };
 }
 
 function statusOf(
-  { options, cluster, configuration, program, others }: MemberOptions,
-  parts: Parts,
+  { options, cluster, configuration, applyStream, handshake }: MemberOptions,
+  components: Components,
 ): MemberStatus {
-  const { role, leader, ballot, slot, index, base, members } = parts.replica.status;
-  const { coming } = parts.snapshots.transfers;
+  const { role, leader, ballot, slot, index, base, members } = components.replica.status;
+  const { incoming } = components.snapshots.transfers;
   const { heartbeatIntervalMs, electionTimeoutMs, reachableTicks } = timingOf(options);
   return {
     member: options.id,
@@ -194,19 +219,19 @@ function statusOf(
     leader,
     ballot,
     index,
-    applied: program.index,
+    applied: applyStream.index,
     slot: Math.max(slot, 0),
     snapshot: base,
     heartbeatIntervalMs,
     electionTimeoutMs,
-    ...others.status,
-    ...(parts.door.isPaused ? { paused: true as const } : {}),
-    ...(parts.room.isFull ? { full: true as const } : {}),
-    ...(parts.room.isShort ? { short: true as const } : {}),
-    ledger: parts.versions.ledgerOfAll(
-      members.map((member) => ({ id: member.id, isNear: member.silence < reachableTicks })),
+    ...handshake.status,
+    ...(components.filter.isPaused ? { paused: true as const } : {}),
+    ...(components.diskSpace.isFull ? { full: true as const } : {}),
+    ...(components.diskSpace.isShort ? { short: true as const } : {}),
+    ledger: components.versions.commonRecordVersion(
+      members.map((member) => ({ id: member.id, isReachable: member.silence < reachableTicks })),
       configuration,
     ),
-    ...(hasState(parts) ? {} : { joining: coming ?? {} }),
+    ...(hasState(components) ? {} : { joining: incoming ?? {} }),
   };
 }

@@ -1,41 +1,41 @@
 import { expect, test } from 'vitest';
-import type { LogStore, SnapshotPlace } from '../log-store.js';
-import type { PeerMessage } from '../member/member-wire.js';
+import type { PeerMessage } from '../member/wire.js';
 import { memoryLogDisk } from '../memory-store.js';
-import { type Transfers, transfers } from './transfers.js';
+import type { LogStore, SnapshotPlace } from '../store.js';
+import { createTransfers, type Transfers } from './transfers.js';
 
 type Transfer = Exclude<PeerMessage, { readonly type: 'log' }>;
 
-/** Three pieces, the last one short. */
+/** Three chunks, the last of them short. */
 const state = Buffer.alloc(600_000, 'state ');
 
-async function store(slot: number, bytes: Uint8Array, on = memoryLogDisk().open()): Promise<LogStore> {
-  const writer = await on.writeSnapshot({ slot, index: slot * 2 });
+async function store(slot: number, bytes: Uint8Array, target = memoryLogDisk().open()): Promise<LogStore> {
+  const writer = await target.writeSnapshot({ slot, index: slot * 2 });
   await writer.write(bytes);
   await writer.commit();
-  return on;
+  return target;
 }
 
-/** A member a1 with a snapshot, and a2, which is behind. `loses` says which messages are lost. */
+/** Member a1 with a snapshot, and a lagging member a2. `loses` selects the messages to drop. */
 async function pair(loses: (message: Transfer, count: number) => boolean): Promise<{
   readonly a1: Transfers;
   readonly a2: Transfers;
   readonly from: LogStore;
-  /** The places of snapshots that came, and whether they have all bytes. */
+  /** The installed snapshots, and whether each is intact. */
   readonly installed: { readonly place: SnapshotPlace; readonly isWhole: boolean }[];
-  readonly most: () => number;
+  readonly maxChunkBytes: () => number;
 }> {
   const from = await store(7, state);
   const to = memoryLogDisk().open();
   const installed: { readonly place: SnapshotPlace; readonly isWhole: boolean }[] = [];
   let count = 0;
-  let most = 0;
+  let maxChunkBytes = 0;
   const wire = (sender: string, receiver: () => Transfers) => (_: string, message: PeerMessage) => {
     count += 1;
     if (message.type !== 'offer' && message.type !== 'pull' && message.type !== 'piece') return;
     if (loses(message, count)) return;
-    if (message.type === 'piece') most = Math.max(most, message.bytes.length);
-    setImmediate(() => receiver().hear(sender, message));
+    if (message.type === 'piece') maxChunkBytes = Math.max(maxChunkBytes, message.bytes.length);
+    setImmediate(() => receiver().receive(sender, message));
   };
   const common = {
     offered: () => 9,
@@ -44,14 +44,14 @@ async function pair(loses: (message: Transfer, count: number) => boolean): Promi
       throw error;
     },
   };
-  const a1: Transfers = transfers({
+  const a1: Transfers = createTransfers({
     ...common,
     store: from,
     send: wire('a1', () => a2),
     executed: () => 7,
     install: async () => {},
   });
-  const a2: Transfers = transfers({
+  const a2: Transfers = createTransfers({
     ...common,
     store: to,
     send: wire('a2', () => a1),
@@ -62,23 +62,23 @@ async function pair(loses: (message: Transfer, count: number) => boolean): Promi
       installed.push({ place, isWhole: state.equals((await stored?.read(0, 1e9)) ?? Buffer.alloc(0)) });
     },
   });
-  return { a1, a2, from, installed, most: () => most };
+  return { a1, a2, from, installed, maxChunkBytes: () => maxChunkBytes };
 }
 
 const turn = (): Promise<void> => new Promise((resolve) => void setImmediate(resolve));
 
-test('a snapshot comes whole, in small pieces, although messages are lost', async () => {
-  const { a1, a2, installed, most } = await pair((_, count) => count % 3 === 2);
+test('a snapshot arrives intact, in small chunks, despite message loss', async () => {
+  const { a1, a2, installed, maxChunkBytes } = await pair((_, count) => count % 3 === 2);
   a1.offer('a2');
   while (installed.length === 0) {
     await turn();
     a2.tick();
   }
   expect(installed).toEqual([{ place: { slot: 7, index: 14 }, isWhole: true }]);
-  expect(most()).toBeLessThan(state.length);
+  expect(maxChunkBytes()).toBeLessThan(state.length);
 });
 
-test('a snapshot that is being read stays, while a newer one takes its place', async () => {
+test('a transfer completes even if a newer snapshot replaces its source', async () => {
   let newer: Promise<unknown> | undefined;
   const { a1, from, installed } = await pair((message) => {
     if (message.type === 'piece') newer ??= store(9, Buffer.from('newer'), from);
@@ -90,31 +90,31 @@ test('a snapshot that is being read stays, while a newer one takes its place', a
   expect(installed).toEqual([{ place: { slot: 7, index: 14 }, isWhole: true }]);
 });
 
-test('a snapshot of nothing new is not asked for', async () => {
-  const asked: string[] = [];
+test('a snapshot that is not ahead of the receiver is not requested', async () => {
+  const sent: string[] = [];
   const { a1, a2 } = await pair((message) => {
-    asked.push(message.type);
+    sent.push(message.type);
     return false;
   });
-  a2.hear('a1', { type: 'offer', slot: 3, index: 6, size: 10 });
-  a1.hear('a2', { type: 'piece', slot: 3, from: 0, bytes: Buffer.from('x') });
+  a2.receive('a1', { type: 'offer', slot: 3, index: 6, size: 10 });
+  a1.receive('a2', { type: 'piece', slot: 3, from: 0, bytes: Buffer.from('x') });
   for (let count = 0; count < 5; count += 1) await turn();
-  expect(asked).toEqual([]);
+  expect(sent).toEqual([]);
 });
 
-test('what opens while the member ends is closed, and nobody hears of it', async () => {
-  const on = await store(7, state);
+test('files that are opened during shutdown are closed, and nothing is sent', async () => {
+  const target = await store(7, state);
   const open = new Set<string>();
   const sent: string[] = [];
-  const moved = transfers({
+  const subject = createTransfers({
     store: {
       async readSnapshot() {
-        const stored = await on.readSnapshot();
+        const stored = await target.readSnapshot();
         open.add('file to send');
         return stored && { ...stored, close: async () => void open.delete('file to send') };
       },
       async writeSnapshot(place) {
-        const writer = await on.writeSnapshot(place);
+        const writer = await target.writeSnapshot(place);
         open.add('file to write');
         return { ...writer, discard: async () => void open.delete('file to write') };
       },
@@ -128,12 +128,12 @@ test('what opens while the member ends is closed, and nobody hears of it', async
       throw error;
     },
   });
-  moved.offer('a2');
-  moved.hear('a3', { type: 'offer', slot: 9, index: 9, size: 10 });
-  await moved.end();
+  subject.offer('a2');
+  subject.receive('a3', { type: 'offer', slot: 9, index: 9, size: 10 });
+  await subject.stop();
   expect([...open, ...sent]).toEqual([]);
-  moved.offer('a2');
-  moved.hear('a3', { type: 'offer', slot: 9, index: 9, size: 10 });
+  subject.offer('a2');
+  subject.receive('a3', { type: 'offer', slot: 9, index: 9, size: 10 });
   for (let count = 0; count < 5; count += 1) await turn();
   expect([...open, ...sent]).toEqual([]);
 });

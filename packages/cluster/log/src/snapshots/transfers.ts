@@ -1,111 +1,113 @@
 import type { NodeId } from '@synod/roles';
-import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../log-store.js';
-import type { PeerMessage } from '../member/member-wire.js';
+import type { PeerMessage } from '../member/wire.js';
+import type { LogStore, SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../store.js';
 
 export interface TransferOptions {
   readonly store: Pick<LogStore, 'readSnapshot' | 'writeSnapshot'>;
   readonly send: (to: NodeId, message: PeerMessage) => void;
-  /** The last slot of the latest snapshot that others may have: the trace says that it was taken. */
+  /** The last slot of the latest snapshot that may be offered: its action is in the trace. */
   readonly offered: () => number;
   readonly executed: () => number;
   /** Whether to receive a snapshot of this size now. The sender offers it again later. */
   readonly accepts: (size: number) => Promise<boolean>;
-  /** Makes a received snapshot the latest one, and lets the member take it over. */
-  readonly install: (place: SnapshotPlace, writer: SnapshotWriter) => Promise<void>;
+  /** Commits a received snapshot and installs it in the replica. */
+  readonly install: (meta: SnapshotPlace, writer: SnapshotWriter) => Promise<void>;
   readonly fail: (error: unknown) => void;
 }
 
 /**
- * Sends snapshots to members that are far behind, and receives them. The receiver asks for one piece after the
- * other, so a snapshot of any size takes the memory of one piece, and it makes no difference who leads.
+ * Sends snapshots to members that are far behind, and receives them. The receiver pulls one chunk at a time, so a
+ * snapshot of any size needs the memory of one chunk, and a change of leader does not interrupt it.
  */
 export interface Transfers {
   /** Offers the latest snapshot to another member. */
   offer(to: NodeId): void;
-  hear(from: NodeId, message: PeerMessage & { readonly type: 'offer' | 'pull' | 'piece' }): void;
-  /** The bytes of a snapshot that is coming, and those that are here. */
-  readonly coming: { readonly size: number; readonly here: number } | undefined;
-  /** Asks again for what was lost on the way. Call it at each tick. */
+  receive(from: NodeId, message: PeerMessage & { readonly type: 'offer' | 'pull' | 'piece' }): void;
+  /** The size of the incoming snapshot, and the bytes received so far. */
+  readonly incoming: { readonly size: number; readonly here: number } | undefined;
+  /** Retransmits lost requests and expires idle transfers. Call it at each tick. */
   tick(): void;
-  /** Gives up everything, once all that has begun is done. */
-  end(): Promise<void>;
+  /** Waits for operations in flight, and then abandons all transfers. */
+  stop(): Promise<void>;
 }
 
 /**
- * Pieces are requested one at a time, and a busy member takes long to answer. So they grow while the round trip is shorter
- * than `targetTicks`, and shrink on a slow link, where they would delay heartbeats.
+ * Chunks are requested one at a time, and a busy member is slow to respond. So they grow while the round trip is
+ * shorter than `targetTicks`, and shrink on a slow link, where they would delay heartbeats.
  */
-const pieceBytes = { min: 262_144, max: 4_194_304 };
+const chunkBytes = { min: 262_144, max: 4_194_304 };
 const targetTicks = 4;
 
-/** The ticks after which a piece is asked for again, and after which the other side counts as gone. */
-const patience = { again: 20, gone: 200 };
+/** The ticks after which a chunk is requested again, and after which the transfer is abandoned. */
+const timeoutTicks = { retry: 20, abandon: 200 };
 
-interface Sending {
+interface OutgoingTransfer {
   readonly stored: StoredSnapshot;
-  pieceBytes: number;
+  chunkBytes: number;
   isReading: boolean;
-  quiet: number;
+  idleTicks: number;
 }
 
-interface Receiving extends SnapshotPlace {
+interface IncomingTransfer extends SnapshotPlace {
   readonly from: NodeId;
   readonly size: number;
   readonly writer: SnapshotWriter;
-  /** The number of bytes that are written. */
-  at: number;
+  /** The number of bytes written. */
+  offset: number;
   busy: boolean;
-  quiet: number;
+  idleTicks: number;
 }
 
-export function transfers(options: TransferOptions): Transfers {
+export function createTransfers(options: TransferOptions): Transfers {
   const { fail } = options;
-  let isOver = false;
-  const underWay = new Set<Promise<void>>();
+  let isStopped = false;
+  const inFlight = new Set<Promise<void>>();
   const send: TransferOptions['send'] = (to, message) => {
-    if (!isOver) options.send(to, message);
+    if (!isStopped) options.send(to, message);
   };
-  const out = sendSnapshots({ ...options, send });
-  const into = receiveSnapshots({ ...options, send });
-  const safely = (work: () => Promise<void>): void => {
-    if (isOver) return;
+  const sender = createSender({ ...options, send });
+  const receiver = createReceiver({ ...options, send });
+  const track = (work: () => Promise<void>): void => {
+    if (isStopped) return;
     const done = work()
       .catch(fail)
-      .finally(() => underWay.delete(done));
-    underWay.add(done);
+      .finally(() => inFlight.delete(done));
+    inFlight.add(done);
   };
   return {
-    offer: (to) => safely(() => out.offer(to)),
-    hear(from, message) {
-      safely(() => {
-        if (message.type === 'pull') return out.serve(from, message);
-        return message.type === 'offer' ? into.begin(from, message) : into.take(from, message);
+    offer: (to) => track(() => sender.offer(to)),
+    receive(from, message) {
+      track(() => {
+        if (message.type === 'pull') return sender.handlePull(from, message);
+        return message.type === 'offer'
+          ? receiver.handleOffer(from, message)
+          : receiver.handleChunk(from, message);
       });
     },
-    get coming() {
-      return into.coming();
+    get incoming() {
+      return receiver.incoming();
     },
     tick() {
-      safely(out.tick);
-      safely(into.tick);
+      track(sender.tick);
+      track(receiver.tick);
     },
-    async end() {
-      isOver = true;
-      // Files that are being opened could not be closed yet.
-      await Promise.all(underWay);
-      await Promise.all([out.end(), into.end()]);
+    async stop() {
+      isStopped = true;
+      // Files that are still being opened could not be closed yet.
+      await Promise.all(inFlight);
+      await Promise.all([sender.stop(), receiver.stop()]);
     },
   };
 }
 
-function sendSnapshots({ store, send, offered }: TransferOptions): {
+function createSender({ store, send, offered }: TransferOptions): {
   readonly offer: (to: NodeId) => Promise<void>;
-  readonly serve: (to: NodeId, message: PeerMessage & { readonly type: 'pull' }) => Promise<void>;
+  readonly handlePull: (to: NodeId, message: PeerMessage & { readonly type: 'pull' }) => Promise<void>;
   readonly tick: () => Promise<void>;
-  readonly end: () => Promise<void>;
+  readonly stop: () => Promise<void>;
 } {
-  // What a member has begun to read stays open for it, while newer snapshots take its place.
-  const open = new Map<NodeId, Sending>();
+  // A snapshot stays open for a peer that has started reading it, even if newer ones replace it.
+  const open = new Map<NodeId, OutgoingTransfer>();
   const opening = new Set<NodeId>();
   const close = async (to: NodeId): Promise<void> => {
     const sending = open.get(to);
@@ -121,101 +123,102 @@ function sendSnapshots({ store, send, offered }: TransferOptions): {
       opening.delete(to);
       if (stored === undefined) return;
       if (stored.slot > offered()) return await stored.close();
-      open.set(to, { stored, pieceBytes: pieceBytes.min, isReading: false, quiet: 0 });
+      open.set(to, { stored, chunkBytes: chunkBytes.min, isReading: false, idleTicks: 0 });
     }
     const { slot, index, size } = stored;
     send(to, { type: 'offer', slot, index, size });
   };
   return {
     offer,
-    async serve(to, { slot, from }) {
+    async handlePull(to, { slot, from }) {
       const sending = open.get(to);
       if (sending?.stored.slot !== slot) {
-        // This member has started again, or has given it up.
+        // This member has restarted, or has abandoned the transfer.
         await offer(to);
         return;
       }
-      // A slow disk must not collect a read for each repeated request.
+      // A slow disk must not accumulate a read for each retransmitted request.
       if (sending.isReading) return;
-      const scaled = sending.pieceBytes * (from > 0 && sending.quiet <= targetTicks ? 2 : 1 / 2);
-      sending.pieceBytes = Math.min(Math.max(scaled, pieceBytes.min), pieceBytes.max);
-      sending.quiet = 0;
+      const scaled = sending.chunkBytes * (from > 0 && sending.idleTicks <= targetTicks ? 2 : 1 / 2);
+      sending.chunkBytes = Math.min(Math.max(scaled, chunkBytes.min), chunkBytes.max);
+      sending.idleTicks = 0;
       sending.isReading = true;
-      const bytes = await sending.stored.read(from, sending.pieceBytes);
+      const bytes = await sending.stored.read(from, sending.chunkBytes);
       sending.isReading = false;
       send(to, { type: 'piece', slot, from, bytes });
     },
     async tick() {
       for (const [to, sending] of open) {
-        sending.quiet += 1;
-        if (sending.quiet >= patience.gone && !sending.isReading) await close(to);
+        sending.idleTicks += 1;
+        if (sending.idleTicks >= timeoutTicks.abandon && !sending.isReading) await close(to);
       }
     },
-    async end() {
+    async stop() {
       await Promise.all([...open.keys()].map(close));
     },
   };
 }
 
-function receiveSnapshots({ store, send, executed, accepts, install }: TransferOptions): {
-  readonly begin: (from: NodeId, message: PeerMessage & { readonly type: 'offer' }) => Promise<void>;
-  readonly take: (from: NodeId, message: PeerMessage & { readonly type: 'piece' }) => Promise<void>;
+function createReceiver({ store, send, executed, accepts, install }: TransferOptions): {
+  readonly handleOffer: (from: NodeId, message: PeerMessage & { readonly type: 'offer' }) => Promise<void>;
+  readonly handleChunk: (from: NodeId, message: PeerMessage & { readonly type: 'piece' }) => Promise<void>;
   readonly tick: () => Promise<void>;
-  readonly end: () => Promise<void>;
-  readonly coming: () => Transfers['coming'];
+  readonly stop: () => Promise<void>;
+  readonly incoming: () => Transfers['incoming'];
 } {
-  let receiving: Receiving | undefined;
-  let beginning = false;
-  const pull = ({ from, slot, at }: Receiving): void => send(from, { type: 'pull', slot, from: at });
-  const end = async (): Promise<void> => {
-    const given = receiving;
+  let receiving: IncomingTransfer | undefined;
+  let isStarting = false;
+  const pull = ({ from, slot, offset }: IncomingTransfer): void =>
+    send(from, { type: 'pull', slot, from: offset });
+  const stop = async (): Promise<void> => {
+    const abandoned = receiving;
     receiving = undefined;
-    await given?.writer.discard();
+    await abandoned?.writer.discard();
   };
-  /** Asks for the next piece, or finishes. */
-  const goOn = async (now: Receiving): Promise<void> => {
-    if (now.at < now.size) return pull(now);
-    if (executed() >= now.slot) return await end();
+  /** Requests the next chunk, or finishes the transfer. */
+  const advance = async (transfer: IncomingTransfer): Promise<void> => {
+    if (transfer.offset < transfer.size) return pull(transfer);
+    if (executed() >= transfer.slot) return await stop();
     receiving = undefined;
-    await install({ slot: now.slot, index: now.index }, now.writer);
+    await install({ slot: transfer.slot, index: transfer.index }, transfer.writer);
   };
   return {
-    end,
-    coming: () => receiving && { size: receiving.size, here: receiving.at },
-    async begin(from, { slot, index, size }) {
-      // A sender that has started again may have another one.
-      if (receiving !== undefined && receiving.from === from && receiving.slot !== slot) await end();
-      if (beginning || receiving !== undefined || slot <= executed()) return;
-      beginning = true;
+    stop,
+    incoming: () => receiving && { size: receiving.size, here: receiving.offset },
+    async handleOffer(from, { slot, index, size }) {
+      // A restarted sender may offer a different snapshot.
+      if (receiving !== undefined && receiving.from === from && receiving.slot !== slot) await stop();
+      if (isStarting || receiving !== undefined || slot <= executed()) return;
+      isStarting = true;
       const writer = (await accepts(size)) ? await store.writeSnapshot({ slot, index }) : undefined;
-      beginning = false;
+      isStarting = false;
       if (writer === undefined) return;
-      receiving = { from, slot, index, size, writer, at: 0, busy: false, quiet: 0 };
-      await goOn(receiving);
+      receiving = { from, slot, index, size, writer, offset: 0, busy: false, idleTicks: 0 };
+      await advance(receiving);
     },
-    async take(from, { slot, from: at, bytes }) {
-      const now = receiving;
+    async handleChunk(from, { slot, from: chunkOffset, bytes }) {
+      const transfer = receiving;
       if (
-        now === undefined ||
-        now.from !== from ||
-        now.slot !== slot ||
-        now.at !== at ||
-        now.busy ||
+        transfer === undefined ||
+        transfer.from !== from ||
+        transfer.slot !== slot ||
+        transfer.offset !== chunkOffset ||
+        transfer.busy ||
         bytes.length === 0
       )
         return;
-      now.busy = true;
-      await now.writer.write(bytes, true);
-      now.busy = false;
-      now.at += bytes.length;
-      now.quiet = 0;
-      if (receiving === now) await goOn(now);
+      transfer.busy = true;
+      await transfer.writer.write(bytes, true);
+      transfer.busy = false;
+      transfer.offset += bytes.length;
+      transfer.idleTicks = 0;
+      if (receiving === transfer) await advance(transfer);
     },
     async tick() {
       if (receiving === undefined || receiving.busy) return;
-      receiving.quiet += 1;
-      if (receiving.quiet >= patience.gone) await end();
-      else if (receiving.quiet % patience.again === 0) pull(receiving);
+      receiving.idleTicks += 1;
+      if (receiving.idleTicks >= timeoutTicks.abandon) await stop();
+      else if (receiving.idleTicks % timeoutTicks.retry === 0) pull(receiving);
     },
   };
 }

@@ -1,8 +1,8 @@
 import { clusterOf } from '@synod/roles';
 import { type DiskOperation, type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { expect, it } from 'vitest';
-import { type LogStorage, openLogStorage } from './open-log-storage.js';
-import { readLogIn } from './read-log-in.js';
+import { readLogIn } from './inspect.js';
+import { type LogStorage, openLogStorage } from './open.js';
 
 const openOn = (disk: MemoryDisk): Promise<LogStorage> =>
   openLogStorage({ disk, folder: 'data', node: 'a1', cluster: clusterOf(['a1']) });
@@ -16,11 +16,11 @@ async function takeSnapshot(storage: LogStorage, slot: number, state: Uint8Array
 const mebibyte = 1024 ** 2;
 const large = (fill: number): Uint8Array => {
   const state = new Uint8Array(9 * mebibyte + 5).fill(fill);
-  for (let at = 0; at < state.length; at += 1000) state[at] = at >>> 10;
+  for (let offset = 0; offset < state.length; offset += 1000) state[offset] = offset >>> 10;
   return state;
 };
 
-it('a large snapshot is written from little memory, and read as it was', async () => {
+it('a large snapshot is written with little memory, and round-trips', async () => {
   const lengths: number[] = [];
   const fault = ({ type, path, length }: DiskOperation): undefined => {
     if (type === 'write' && path.includes('snapshot')) lengths.push(length);
@@ -38,7 +38,7 @@ it('a large snapshot is written from little memory, and read as it was', async (
   await storage.close();
 });
 
-it('a large snapshot is removed in steps once nobody reads it, so that votes need not wait', async () => {
+it('a large snapshot is removed gradually once it has no readers, so that votes are not delayed', async () => {
   const steps: string[] = [];
   const fault = ({ type, path }: DiskOperation): undefined => {
     if (type === 'truncate' || type === 'remove') steps.push(`${type} ${path}`);
@@ -62,7 +62,7 @@ it('a large snapshot is removed in steps once nobody reads it, so that votes nee
   await storage.close();
 });
 
-it('a large snapshot may go while somebody else reads the folder, who then reads the next one', async () => {
+it('an inspection that loses a large snapshot to compaction reads the next one', async () => {
   let isRunning = false;
   const disk = memoryDisk();
   const storage = await openOn(disk);
@@ -75,7 +75,7 @@ it('a large snapshot may go while somebody else reads the folder, who then reads
       isRunning = true;
       await takeSnapshot(storage, 2, Uint8Array.of(2));
       await expect.poll(() => disk.list('data')).not.toContain('snapshot.3.new');
-      // On a real disk, what was cut off is gone for all readers.
+      // On a real disk, truncation affects all readers.
       return reader && { ...reader, size: mebibyte };
     },
   };
@@ -84,12 +84,12 @@ it('a large snapshot may go while somebody else reads the folder, who then reads
   await storage.close();
 });
 
-it('a crash at any step of replacing a large snapshot leaves the old or the new one, whole', async () => {
+it('a crash at any step of replacing a large snapshot leaves the old or the new one intact', async () => {
   const crashes: (readonly [when: string, acknowledged: number, left: MemoryDisk])[] = [];
   let acknowledged = 0;
   const disk: MemoryDisk = memoryDisk({
     fault({ type, path }) {
-      // Reads change nothing. Of the writes of a file some are enough.
+      // Reads change nothing, and the other operations cover the writes well enough.
       if (acknowledged === 0 || ['open', 'list', 'write'].includes(type)) return undefined;
       const when = `${type} ${path}`;
       for (const options of [{}, { kept: Infinity }, { renamed: true }, { renamed: true, kept: Infinity }])
@@ -104,14 +104,14 @@ it('a crash at any step of replacing a large snapshot leaves the old or the new 
     acknowledged += 1;
   }
   await expect.poll(() => disk.list('data')).toEqual(['segment.1', 'snapshot.5']);
-  for (const [when, least, left] of crashes) {
-    const again = await openOn(left);
-    const stored = await again.readSnapshot();
+  for (const [when, minSlot, left] of crashes) {
+    const restarted = await openOn(left);
+    const stored = await restarted.readSnapshot();
     const slot = stored?.slot ?? 0;
     const state = await stored?.read(0, 5 * mebibyte);
     expect([
       when,
-      slot >= least,
+      slot >= minSlot,
       Buffer.compare(state ?? Buffer.alloc(0), states[slot - 1] ?? Buffer.alloc(1)),
     ]).toEqual([when, true, 0]);
   }

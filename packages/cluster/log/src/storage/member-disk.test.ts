@@ -1,26 +1,31 @@
 import { clusterOf } from '@synod/roles';
 import { type MemoryDisk, memoryDisk } from '@synod/runtime';
 import { expect, test } from 'vitest';
-import { diskIn } from './member-disk.js';
-import { readLogsIn } from './read-log-in.js';
+import { readLogsIn } from './inspect.js';
+import { openMemberDisk } from './member-disk.js';
 
 const large = new Uint8Array(9 * 1024 ** 2).fill(7);
 const cluster = clusterOf(['a1'], { name: 'log' });
 
-test('the program reads the state of earlier members to its end, although nobody else needs that any more', async () => {
-  const place = diskIn('data', 'a1', 'log', memoryDisk());
-  const earlier = await place.open(1, cluster);
+test('a snapshot of an earlier configuration stays readable while its log is removed', async () => {
+  const memberDisk = openMemberDisk('data', 'a1', 'log', memoryDisk());
+  const earlier = await memberDisk.open(1, cluster);
   const writer = await earlier.writeSnapshot({ slot: 1, index: 1 });
   await writer.write(large);
   await writer.commit();
   const reading = await earlier.readSnapshot();
   await earlier.close();
-  await place.forgetBefore(2);
+  await memberDisk.removeLogsBefore(2);
   expect(Buffer.compare((await reading?.read(0, large.length)) ?? Buffer.alloc(0), large)).toBe(0);
 });
 
-/** A member that has gone on twice, with a snapshot in each log. The disk ends with the given step of forgetting. */
-async function forgetting(steps: number): Promise<{ readonly disk: MemoryDisk; readonly isDone: boolean }> {
+/**
+ * A member with three configurations, each with a snapshot. The process is killed after `steps` steps of removing the
+ * first two.
+ */
+async function crashDuringRemoval(
+  steps: number,
+): Promise<{ readonly disk: MemoryDisk; readonly isDone: boolean }> {
   let left = Infinity;
   const disk = memoryDisk({
     fault({ type }) {
@@ -30,11 +35,11 @@ async function forgetting(steps: number): Promise<{ readonly disk: MemoryDisk; r
       return undefined;
     },
   });
-  const place = diskIn('data', 'a1', 'log', folders(disk));
+  const memberDisk = openMemberDisk('data', 'a1', 'log', withDirectories(disk));
   for (const number of [1, 2, 3]) {
     const configuration = { number, identity: 'c', members: { a1: { address: '', disk: 'd' } } };
     const first = { beginning: { configuration, index: number }, identity: 'd', acquaintances: [] };
-    const store = await place.open(number, cluster, number === 1 ? undefined : first);
+    const store = await memberDisk.open(number, cluster, number === 1 ? undefined : first);
     for (const slot of [1, 2]) {
       const writer = await store.writeSnapshot({ slot, index: slot + number });
       await writer.write(Uint8Array.of(slot));
@@ -45,7 +50,7 @@ async function forgetting(steps: number): Promise<{ readonly disk: MemoryDisk; r
     await store.close();
   }
   left = steps;
-  const isDone = await place.forgetBefore(3).then(
+  const isDone = await memberDisk.removeLogsBefore(3).then(
     () => true,
     () => false,
   );
@@ -53,8 +58,8 @@ async function forgetting(steps: number): Promise<{ readonly disk: MemoryDisk; r
   return { disk, isDone };
 }
 
-/** The disk in memory knows no folders, and does not name them. */
-function folders(disk: MemoryDisk): MemoryDisk {
+/** Adds the subdirectories, which the in-memory disk does not list. */
+function withDirectories(disk: MemoryDisk): MemoryDisk {
   const list = async (folder: string): Promise<readonly string[]> => [
     ...(await disk.list(folder)),
     ...(folder === 'data' ? ['configuration.2', 'configuration.3'] : []),
@@ -62,11 +67,11 @@ function folders(disk: MemoryDisk): MemoryDisk {
   return { ...disk, list };
 }
 
-test('a process that ends while it removes earlier logs leaves nothing that looks damaged', async () => {
+test('a crash while earlier logs are removed leaves nothing that looks corrupt', async () => {
   for (let steps = 0, isDone = false; !isDone; steps += 1) {
-    const left = await forgetting(steps);
+    const left = await crashDuringRemoval(steps);
     isDone = left.isDone;
-    const { logs, damage } = await readLogsIn('data', folders(left.disk));
+    const { logs, damage } = await readLogsIn('data', withDirectories(left.disk));
     expect([steps, damage.map(({ message }) => message)]).toEqual([steps, []]);
     expect(logs.at(-1)).toMatchObject({ configuration: 3, snapshot: { slot: 2 } });
   }

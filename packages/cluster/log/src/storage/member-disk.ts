@@ -3,151 +3,154 @@ import { type Cluster, clusterOf, frameAt, type NodeId, writtenLength } from '@s
 import { type LogDisk, nodeDisk } from '@synod/runtime';
 import { attempt, replaceFile } from '@synod/runtime/internal';
 import { type Beginning, parseBeginning } from '../configuration/configuration.js';
-import type { LogStore } from '../log-store.js';
 import type { MemoryLogDisk } from '../memory-store.js';
-import {
-  type FirstRecords,
-  type LogStorage,
-  type LogStorageOptions,
-  openLogStorage,
-  removeFile,
-} from './open-log-storage.js';
-import { type LogFolder, logFiles, recoverLog, segmentName, snapshotName } from './recover.js';
+import type { LogStore } from '../store.js';
+import { type FirstRecords, type LogStorage, type LogStorageOptions, openLogStorage } from './open.js';
+import { removeFile } from './purge.js';
+import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
 import { type Fields, framedJson, parseJson, segmentVersion } from './segment.js';
 
-/** The disk of a member. It has a log for each configuration that the member still needs. */
+/** A member's data directory. It holds one log for each configuration that the member still needs. */
 export interface MemberDisk {
-  /** The latest log; undefined if the disk is empty. */
+  /** The latest log, or undefined if the directory is empty. */
   latest(): Promise<{ readonly beginning: Beginning | undefined } | undefined>;
   /**
    * Opens the log of a configuration.
    *
-   * @param first what it begins with, if it is not there yet
+   * @param first its initial records, if it does not exist yet
    */
   open(number: number, cluster: Cluster, first?: FirstRecords): Promise<LogStore>;
-  /** Opens a log that has ended, to read it once more. */
+  /** Opens an ended log for replay. */
   openEnded(number: number): Promise<LogStore>;
   /**
    * Removes the logs of all configurations before this one.
    *
-   * @param isUrgent whether they must be gone at once
+   * @param isUrgent whether to remove them immediately instead of gradually
    */
-  forgetBefore(number: number, isUrgent?: () => boolean): Promise<void>;
-  /** The bytes that are free; undefined if the disk does not say it. */
+  removeLogsBefore(number: number, isUrgent?: () => boolean): Promise<void>;
+  /** The free space in bytes, or undefined if it is unknown. */
   free(): Promise<number | undefined>;
-  /** The identity that this disk will have in the log that its node waits for. */
+  /** The identity that this disk will have in the cluster that its node is waiting to join. */
   identity(): Promise<string>;
 }
 
-/** The folder in which a member keeps the log of a configuration: the first one is in the data folder itself. */
+/** The directory of a configuration's log. The first configuration uses the data directory itself. */
 export function folderOf(data: string, number: number): string {
   return number === 1 ? data : join(data, `configuration.${number}`);
 }
 
-/** The numbers of the configurations that a data folder may have logs of, in their order. */
-export async function configurationsIn(data: string, disk: LogDisk): Promise<readonly number[]> {
-  const later = (await disk.list(data)).flatMap((each) => {
-    const [, digits] = /^configuration\.([1-9]\d{0,9})$/.exec(each) ?? [];
+/** The numbers of the configurations that a data directory may hold logs for, in ascending order. */
+export async function listConfigurations(data: string, disk: LogDisk): Promise<readonly number[]> {
+  const later = (await disk.list(data)).flatMap((name) => {
+    const [, digits] = /^configuration\.([1-9]\d{0,9})$/.exec(name) ?? [];
     return digits === undefined ? [] : [Number(digits)];
   });
   return [1, ...later.toSorted((a, b) => a - b)];
 }
 
-/** @param name that of the cluster */
-export function diskIn(data: string, node: NodeId, name: string, disk: LogDisk = nodeDisk): MemberDisk {
-  const placeOf = (number: number): LogFolder => ({ disk, folder: folderOf(data, number) });
-  const waiting = join(data, 'joining');
+/** @param name the name of the cluster */
+export function openMemberDisk(
+  data: string,
+  node: NodeId,
+  name: string,
+  disk: LogDisk = nodeDisk,
+): MemberDisk {
+  const logDirOf = (number: number): LogDirectory => ({ disk, folder: folderOf(data, number) });
+  const joiningDir = join(data, 'joining');
   const opened = new Map<number, LogStorage>();
   const openIn = async (
     configuration: number,
-    given: Pick<LogStorageOptions, 'cluster' | 'first' | 'hasEnded'>,
+    options: Pick<LogStorageOptions, 'cluster' | 'first' | 'hasEnded'>,
   ): Promise<LogStorage> => {
-    const { folder } = placeOf(configuration);
-    const store = await openLogStorage({ ...given, folder, node, configuration, disk });
+    const { folder } = logDirOf(configuration);
+    const store = await openLogStorage({ ...options, folder, node, configuration, disk });
     opened.set(configuration, store);
     return store;
   };
   return {
     async latest() {
-      for (const number of (await configurationsIn(data, disk)).toReversed()) {
-        const place = placeOf(number);
-        const { segments } = await logFiles(place);
+      for (const number of (await listConfigurations(data, disk)).toReversed()) {
+        const logDir = logDirOf(number);
+        const { segments } = await listLogFiles(logDir);
         const last = segments.at(-1);
-        if (last !== undefined) return { beginning: await beginningIn(place, last) };
+        if (last !== undefined) return { beginning: await readBeginning(logDir, last) };
       }
       return undefined;
     },
     async open(configuration, cluster, first) {
       const store = await openIn(configuration, { cluster, ...(first && { first }) });
       if (configuration === 1) return store;
-      if ((await logFiles(placeOf(1))).segments.length === 0) await refuseOlder(placeOf(1), 1);
-      await removeAll({ disk, folder: waiting });
+      if ((await listLogFiles(logDirOf(1))).segments.length === 0) await writeDowngradeGuard(logDirOf(1), 1);
+      await removeAll({ disk, folder: joiningDir });
       return store;
     },
     openEnded: (number) => openIn(number, { cluster: clusterOf([node], { name }), hasEnded: true }),
-    async forgetBefore(present, isUrgent = () => false) {
-      for (const number of await configurationsIn(data, disk)) {
-        if (number >= present) return;
-        const place = placeOf(number);
-        const { last } = await logFiles(place);
-        const old = await namesIn(place);
-        if (number === 1) await refuseOlder(place, last + 1);
-        const isWhole = (): boolean => isUrgent() || opened.get(number)?.isRead === true;
-        for (const file of old) await removeFile(place, file, isWhole);
+    async removeLogsBefore(current, isUrgent = () => false) {
+      for (const number of await listConfigurations(data, disk)) {
+        if (number >= current) return;
+        const logDir = logDirOf(number);
+        const { last } = await listLogFiles(logDir);
+        const old = await listFileNames(logDir);
+        if (number === 1) await writeDowngradeGuard(logDir, last + 1);
+        const removeAtOnce = (): boolean => isUrgent() || opened.get(number)?.isRead === true;
+        for (const file of old) await removeFile(logDir, file, removeAtOnce);
       }
     },
     free: async () => disk.free?.(data),
     async identity() {
       const cluster = clusterOf([node], { name });
-      const store = await openLogStorage({ folder: waiting, node, cluster, configuration: 0, disk });
+      const store = await openLogStorage({ folder: joiningDir, node, cluster, configuration: 0, disk });
       await store.close();
       return store.origin.identity;
     },
   };
 }
 
-/** The fields of the first record of a segment; undefined if it is not whole. */
-export async function firstRecord({ disk, folder }: LogFolder, number: number): Promise<Fields | undefined> {
+/** The fields of a segment's header, or undefined if it is not intact. */
+export async function readSegmentHeader(
+  { disk, folder }: LogDirectory,
+  number: number,
+): Promise<Fields | undefined> {
   const file = join(folder, segmentName(number));
   const reader = await attempt(file, 'read', () => disk.openToRead(file));
-  const bytes = (await reader?.read(0, longestHead)) ?? new Uint8Array();
+  const bytes = (await reader?.read(0, maxHeaderBytes)) ?? new Uint8Array();
   await reader?.close();
   const found = frameAt(bytes, writtenLength(bytes), 0);
   return found.type === 'frame' ? parseJson(found.payload) : undefined;
 }
 
-/** The first record of a segment says where its log begins. */
-async function beginningIn(place: LogFolder, number: number): Promise<Beginning | undefined> {
-  const first = await firstRecord(place, number);
+/** Reads from a segment's header where its log starts. */
+async function readBeginning(logDir: LogDirectory, number: number): Promise<Beginning | undefined> {
+  const first = await readSegmentHeader(logDir, number);
   if (first !== undefined) return parseBeginning(first['start']);
-  // This says what is wrong with it.
-  await recoverLog(place, await logFiles(place));
+  // Recovery throws an error that describes the corruption.
+  await recoverLog(logDir, await listLogFiles(logDir));
   return undefined;
 }
 
-const longestHead = 65_536;
+const maxHeaderBytes = 65_536;
 
 /**
- * Leaves a segment that a program refuses which knows no later configurations. It would take the folder for an empty one,
- * and begin a log of its own.
+ * Writes a marker segment that releases without membership changes reject. They would otherwise treat the directory as
+ * empty and start a new log.
  */
-async function refuseOlder({ disk, folder }: LogFolder, number: number): Promise<void> {
+async function writeDowngradeGuard({ disk, folder }: LogDirectory, number: number): Promise<void> {
   const file = join(folder, segmentName(number));
   const head = { segment: segmentVersion + 1, goesOn: 'configuration.N' };
   const written = await replaceFile({ disk, folder, file, fresh: `${file}.new` }, [framedJson(head)]);
   await written.close();
 }
 
-async function namesIn(place: LogFolder): Promise<readonly string[]> {
-  const { segments, snapshots, unfinished } = await logFiles(place);
+async function listFileNames(logDir: LogDirectory): Promise<readonly string[]> {
+  const { segments, snapshots, unfinished } = await listLogFiles(logDir);
   return [...segments.map(segmentName), ...snapshots.map(snapshotName), ...unfinished];
 }
 
-async function removeAll(place: LogFolder): Promise<void> {
-  for (const name of await namesIn(place)) await place.disk.remove(join(place.folder, name));
+async function removeAll(logDir: LogDirectory): Promise<void> {
+  for (const name of await listFileNames(logDir)) await logDir.disk.remove(join(logDir.folder, name));
 }
 
-export function diskInMemory(first: MemoryLogDisk): MemberDisk {
+export function memoryMemberDisk(first: MemoryLogDisk): MemberDisk {
   const all = (): readonly MemoryLogDisk[] => {
     const found = [first];
     for (let next = first.later?.(); next !== undefined; next = next.later?.()) found.push(next);
@@ -157,13 +160,13 @@ export function diskInMemory(first: MemoryLogDisk): MemberDisk {
     all().find(({ beginning }) => (beginning?.configuration.number ?? 1) === number);
   return {
     latest: async () => ({ beginning: all().at(-1)?.beginning }),
-    async open(number, _, given) {
-      const found = numbered(number) ?? all().at(-1)?.later?.(given);
+    async open(number, _, options) {
+      const found = numbered(number) ?? all().at(-1)?.later?.(options);
       if (found === undefined) throw new Error(`there is no disk for configuration ${number}`);
       return found.open();
     },
     openEnded: async (number) => (numbered(number) as MemoryLogDisk).open(),
-    forgetBefore: async () => {},
+    removeLogsBefore: async () => {},
     free: async () => undefined,
     identity: async () => first.open().origin.identity,
   };

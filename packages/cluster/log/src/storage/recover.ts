@@ -3,51 +3,51 @@ import type { LogRecord } from '@synod/replica';
 import type { AcquaintanceRecord } from '@synod/roles';
 import { type LogDisk, RuntimeError } from '@synod/runtime';
 import { attempt } from '@synod/runtime/internal';
-import type { SnapshotPlace } from '../log-store.js';
+import type { SnapshotPlace } from '../store.js';
 import {
   type Highest,
   highestOf,
   type LogOwner,
   readSegment,
-  type SegmentHead,
+  type SegmentHeader,
   type SegmentReading,
   segmentVersion,
 } from './segment.js';
 import { openSnapshotFile } from './snapshot-file.js';
 
-export interface LogFolder {
+export interface LogDirectory {
   readonly disk: LogDisk;
   readonly folder: string;
 }
 
-/** The files of a log. Their numbers go up, for segments and snapshots together. */
+/** The files of a log. Segments and snapshots share one increasing sequence of numbers. */
 export interface LogFiles {
   readonly segments: readonly number[];
   readonly snapshots: readonly number[];
-  /** Files that were being written when a process ended. */
+  /** Temporary files that were being written when a process exited. */
   readonly unfinished: readonly string[];
-  /** The highest number of all. */
+  /** The highest number in use. */
   readonly last: number;
 }
 
 export const segmentName = (number: number): string => `segment.${number}`;
 export const snapshotName = (number: number): string => `snapshot.${number}`;
 
-export async function logFiles({ disk, folder }: LogFolder): Promise<LogFiles> {
+export async function listLogFiles({ disk, folder }: LogDirectory): Promise<LogFiles> {
   const found = { segment: [] as number[], snapshot: [] as number[] };
   const unfinished: string[] = [];
   let last = 0;
   for (const name of await attempt(folder, 'read', () => disk.list(folder))) {
-    const [, type, digits, isNew] = /^(segment|snapshot)\.([1-9]\d{0,14})(\.new)?$/.exec(name) ?? [];
+    const [, type, digits, tempSuffix] = /^(segment|snapshot)\.([1-9]\d{0,14})(\.new)?$/.exec(name) ?? [];
     if (type === undefined) continue;
     last = Math.max(last, Number(digits));
-    if (isNew === undefined) found[type as keyof typeof found].push(Number(digits));
+    if (tempSuffix === undefined) found[type as keyof typeof found].push(Number(digits));
     else unfinished.push(name);
   }
-  return { segments: inOrder(found.segment), snapshots: inOrder(found.snapshot), unfinished, last };
+  return { segments: ascending(found.segment), snapshots: ascending(found.snapshot), unfinished, last };
 }
 
-function inOrder(numbers: readonly number[]): readonly number[] {
+function ascending(numbers: readonly number[]): readonly number[] {
   return numbers.toSorted((a, b) => a - b);
 }
 
@@ -58,35 +58,35 @@ export interface NumberedSnapshot extends SnapshotPlace {
 /** A segment file, as far as compaction needs to know it. */
 export interface SegmentInfo extends Highest {
   readonly number: number;
-  /** The number of records that were written before its first. */
+  /** The number of records written before its first one. */
   readonly position: number;
   readonly size: number;
 }
 
-/** Everything that the files of a log say. */
+/** The state recovered from the files of a log. */
 export interface RecoveredLog {
   readonly acquaintances: readonly AcquaintanceRecord[];
   readonly snapshot: NumberedSnapshot | undefined;
   readonly records: readonly LogRecord[];
-  /** The place in the last segment from which on a crash has torn a record, if it has. */
+  /** The offset of a torn write in the last segment, if any. */
   readonly torn: number | undefined;
-  /** The beginning of the next segment: the last write, which may have failed, is written anew there. */
-  readonly next: { readonly head: SegmentHead; readonly records: readonly LogRecord[] };
-  /** The segments that were read, and those of them that are needed beside the next one. */
+  /** The start of the next segment. The last write may have failed, so it is rewritten there. */
+  readonly next: { readonly head: SegmentHeader; readonly records: readonly LogRecord[] };
+  /** The segments that were read, and those still needed in addition to the next one. */
   readonly segments: readonly number[];
   readonly needed: readonly SegmentInfo[];
 }
 
 /**
- * Reads what a node had. Of each segment those records count that were written before the next one begins.
+ * Recovers a node's log. In each segment, only the records before the start of the next segment count.
  *
- * @param owner a log of another one is refused (default: not checked)
+ * @param owner the expected owner (default: not checked)
  * @returns undefined if there is no log yet
  * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `other-cluster`, `other-node`,
  * `other-configuration`
  */
 export async function recoverLog(
-  place: LogFolder,
+  logDir: LogDirectory,
   files: LogFiles,
   owner?: LogOwner,
 ): Promise<RecoveredLog | undefined> {
@@ -96,34 +96,34 @@ export async function recoverLog(
   for (const number of segments.toReversed()) {
     const after = read[0];
     if (after?.head.snapshot !== undefined) break;
-    const segment = await readSegmentFile(place, number, owner, after);
+    const segment = await readSegmentFile(logDir, number, owner, after);
     if (segment !== undefined) read.unshift(segment);
   }
   const [first, newest] = [read[0], read.at(-1)];
   if (first?.head.snapshot === undefined || newest === undefined) {
-    const file = first?.file ?? join(place.folder, snapshotName(last));
-    throw damaged(file, 0, 'the segment that belongs before it is missing');
+    const file = first?.file ?? join(logDir.folder, snapshotName(last));
+    throw corruptionError(file, 0, 'the segment that belongs before it is missing');
   }
-  const snapshot = await latestSnapshot(place, snapshots, owner);
+  const snapshot = await latestSnapshot(logDir, snapshots, owner);
   if ((snapshot?.slot ?? 0) < first.head.snapshot) {
-    throw damaged(first.file, 0, `the snapshot up to slot ${first.head.snapshot} is missing`);
+    throw corruptionError(first.file, 0, `the snapshot up to slot ${first.head.snapshot} is missing`);
   }
   return {
     acquaintances: newest.reading.acquaintances,
     snapshot,
     records: read.flatMap(({ records }) => records),
-    torn: newest.reading.rest === 'torn' ? newest.reading.at : undefined,
-    ...beginNext(newest, read),
+    torn: newest.reading.rest === 'torn' ? newest.reading.offset : undefined,
+    ...planNextSegment(newest, read),
   };
 }
 
-function beginNext(
+function planNextSegment(
   { reading: { records, synced }, head }: Segment,
   read: readonly Segment[],
 ): Pick<RecoveredLog, 'next' | 'segments' | 'needed'> {
   const segments = read.map(({ number }) => number);
   const needed = read.map(infoOf);
-  // Nothing of the last segment is certain, not even its name: the next one takes its place.
+  // Nothing in the last segment is known to be durable, not even its name, so the next segment replaces it.
   if (synced === 0) {
     return {
       next: { head, records },
@@ -140,14 +140,14 @@ function beginNext(
 }
 
 function infoOf({ number, head, reading, records }: Segment): SegmentInfo {
-  return { number, position: head.position, size: reading.at, ...highestOf(records) };
+  return { number, position: head.position, size: reading.offset, ...highestOf(records) };
 }
 
 /** A segment, and those of its records that count. */
 interface Segment {
   readonly number: number;
   readonly file: string;
-  readonly head: SegmentHead;
+  readonly head: SegmentHeader;
   readonly reading: SegmentReading;
   readonly records: readonly LogRecord[];
 }
@@ -155,11 +155,11 @@ interface Segment {
 /**
  * Reads a segment.
  *
- * @param next the segment that continues it: it tells how much must be there
- * @returns undefined if the next one was begun in its place
+ * @param next the segment that continues it, which determines how many records it must have
+ * @returns undefined if the next segment replaces it
  */
 async function readSegmentFile(
-  { disk, folder }: LogFolder,
+  { disk, folder }: LogDirectory,
   number: number,
   owner: LogOwner | undefined,
   next: Segment | undefined,
@@ -167,40 +167,40 @@ async function readSegmentFile(
   const file = join(folder, segmentName(number));
   const bytes = await attempt(file, 'read', () => disk.read(file));
   const reading = readSegment(bytes ?? new Uint8Array());
-  const { records, at, reason } = reading;
-  const head = checked(file, reading, owner, next === undefined);
+  const { records, offset, reason } = reading;
+  const head = validateSegment(file, reading, owner, next === undefined);
   if (next === undefined) return { number, file, head, reading, records };
   if (head.identity !== next.head.identity)
-    throw damaged(file, 0, `it is of another ledger than ${next.file}`);
+    throw corruptionError(file, 0, `it is of another ledger than ${next.file}`);
   const count = next.head.position - head.position;
   if (count <= 0) return undefined;
   if (count > records.length) {
     const end = reason ?? `it ends after ${records.length === 1 ? '1 record' : `${records.length} records`}`;
-    throw damaged(file, at, `${end}, and ${next.file} begins after ${count}`);
+    throw corruptionError(file, offset, `${end}, and ${next.file} begins after ${count}`);
   }
   return { number, file, head, reading, records: records.slice(0, count) };
 }
 
 /**
- * Refuses a segment on which this node must not run.
+ * Validates a segment and returns its header.
  *
- * @param isLast whether it is the last one. Of the others the next one tells how much of them must be there.
+ * @param isLast whether it is the last segment. For the others, the next segment determines how much must be intact
  */
-function checked(
+function validateSegment(
   file: string,
-  { head, rest, at, reason }: SegmentReading,
+  { head, rest, offset, reason }: SegmentReading,
   owner: LogOwner | undefined,
   isLast: boolean,
-): SegmentHead {
+): SegmentHeader {
   if (rest === 'later' && (isLast || head === undefined)) {
     throw new RuntimeError(
       'other-version',
-      `${file} was written by a later program: at byte ${at}, ${reason}, and this program knows version ${segmentVersion}. Start the node with the program that wrote it.`,
+      `${file} was written by a later program: at byte ${offset}, ${reason}, and this program knows version ${segmentVersion}. Start the node with the program that wrote it.`,
     );
   }
-  // A segment gets its name only when its head is durable, so no crash leaves one without a head.
+  // A segment is renamed into place only when its header is durable, so no crash leaves one without a header.
   if (head === undefined || (rest === 'damaged' && isLast)) {
-    throw damaged(file, at, reason ?? 'it ends before the name of its node');
+    throw corruptionError(file, offset, reason ?? 'it ends before the name of its node');
   }
   if (owner !== undefined) checkOwner(file, head, owner);
   return head;
@@ -211,10 +211,13 @@ function checkOwner(
   found: LogOwner,
   { cluster, node, configuration, members }: LogOwner,
 ): void {
-  const refuse = (code: string, whose: string, own: string): RuntimeError =>
-    new RuntimeError(code, `${file} belongs to ${whose}, not to ${own}: give each node a folder of its own.`);
-  if (found.cluster !== cluster) throw refuse('other-cluster', `the cluster ${found.cluster}`, cluster);
-  if (found.node !== node) throw refuse('other-node', found.node, node);
+  const mismatch = (code: string, actual: string, expected: string): RuntimeError =>
+    new RuntimeError(
+      code,
+      `${file} belongs to ${actual}, not to ${expected}: give each node a folder of its own.`,
+    );
+  if (found.cluster !== cluster) throw mismatch('other-cluster', `the cluster ${found.cluster}`, cluster);
+  if (found.node !== node) throw mismatch('other-node', found.node, node);
   if (found.configuration === configuration && found.members === members) return;
   throw new RuntimeError(
     'other-configuration',
@@ -223,7 +226,7 @@ function checkOwner(
 }
 
 async function latestSnapshot(
-  { disk, folder }: LogFolder,
+  { disk, folder }: LogDirectory,
   snapshots: readonly number[],
   owner: LogOwner | undefined,
 ): Promise<NumberedSnapshot | undefined> {
@@ -237,9 +240,9 @@ async function latestSnapshot(
   return { number, slot: file.head.slot, index: file.head.index };
 }
 
-function damaged(file: string, at: number, reason: string): RuntimeError {
+function corruptionError(file: string, offset: number, reason: string): RuntimeError {
   return new RuntimeError(
     'damaged-ledger',
-    `${file} is damaged at byte ${at}: ${reason}. What the node has promised may be lost: give it back its data, or keep it out of the cluster.`,
+    `${file} is damaged at byte ${offset}: ${reason}. What the node has promised may be lost: give it back its data, or keep it out of the cluster.`,
   );
 }

@@ -2,103 +2,103 @@ import { join } from 'node:path';
 import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
 import type { DiskFile } from '@synod/runtime';
 import { replaceFile, total, writeDurably } from '@synod/runtime/internal';
-import { type LogFolder, type SegmentInfo, segmentName } from './recover.js';
+import { type LogDirectory, type SegmentInfo, segmentName } from './recover.js';
 import {
   encodeLogRecord,
-  encodeMark,
-  encodeSegmentHead,
+  encodeSegmentHeader,
+  encodeSyncMarker,
   type Highest,
   highestOf,
   mergeHighest,
-  type SegmentHead,
+  type SegmentHeader,
 } from './segment.js';
 
 /** Encoded records, with the highest slot and ballot among them. */
-export interface Encoded extends Highest {
-  readonly pieces: readonly Uint8Array[];
+export interface EncodedRecords extends Highest {
+  readonly chunks: readonly Uint8Array[];
 }
 
 /** Maintains the segment files of a log. Call one method at a time, and none after a failure. */
 export interface SegmentWriter {
-  /** Starts a segment. Its head and these records are durable before it gets its name. */
-  begin(head: SegmentHead, records: Encoded): Promise<void>;
+  /** Starts a segment. Its header and these records are durable before it is renamed into place. */
+  startSegment(head: SegmentHeader, records: EncodedRecords): Promise<void>;
   /**
    * Appends records durably.
    *
-   * @param position the number of records that were written before
+   * @param position the number of records written before them
    */
-  write(records: Encoded, position: number): Promise<void>;
+  write(records: EncodedRecords, position: number): Promise<void>;
   /**
    * Drops the oldest segments that a snapshot covers completely, at a cost that does not depend on the rest of the log.
    * The last of them is replaced with a checkpoint of a single promise, which is all that the snapshot does not imply.
    */
   dropCovered(snapshot: number): Promise<void>;
-  /** The number of bytes that a node would read if it started now. */
+  /** The number of bytes that a restart would read now. */
   readonly size: number;
   readonly file: string;
   close(): Promise<void>;
 }
 
 export interface SegmentWriterOptions {
-  readonly place: LogFolder;
+  readonly logDir: LogDirectory;
   /** The existing segments that the first new one continues, oldest first. */
   readonly needed: readonly SegmentInfo[];
-  /** The records about other members that the log has so far. Each segment begins with all of them. */
+  /** The log's handshake records so far. Each segment starts with all of them. */
   readonly acquaintances: () => Iterable<AcquaintanceRecord>;
   readonly nextNumber: () => number;
-  /** Called when a segment is durable that makes all earlier ones obsolete. */
-  readonly tidy: (number: number) => void;
-  /** The number of bytes after which a segment is continued in a new one. */
+  /** Called when a segment that makes all earlier ones obsolete is durable. */
+  readonly purgeBefore: (number: number) => void;
+  /** The size in bytes at which a new segment is started. */
   readonly segmentBytes: number;
 }
 
-export function segmentWriter(options: SegmentWriterOptions): SegmentWriter {
-  const { place, nextNumber, tidy, segmentBytes } = options;
-  let current: { readonly opened: DiskFile; readonly head: SegmentHead; readonly file: string } | undefined;
+export function createSegmentWriter(options: SegmentWriterOptions): SegmentWriter {
+  const { logDir, nextNumber, purgeBefore, segmentBytes } = options;
+  let current: { readonly opened: DiskFile; readonly head: SegmentHeader; readonly file: string } | undefined;
   let segments = [...options.needed];
-  const begin = async (head: SegmentHead, records: Encoded): Promise<void> => {
+  const startSegment = async (head: SegmentHeader, records: EncodedRecords): Promise<void> => {
     const { opened, file, info } = await createSegment(options, nextNumber(), head, records);
     const old = current;
     segments = head.snapshot === undefined ? [...segments, info] : [info];
     current = { opened, head, file };
     await old?.opened.close();
-    if (head.snapshot !== undefined) tidy(info.number);
+    if (head.snapshot !== undefined) purgeBefore(info.number);
   };
   return {
-    begin,
+    startSegment,
     async write(records, position) {
       const last = segments.at(-1);
       if (current === undefined || last === undefined) throw new Error('no segment has begun');
       const { opened, head, file } = current;
       if (last.size > segmentBytes) {
         const { snapshot: _, ...continued } = head;
-        await begin({ ...continued, position }, records);
+        await startSegment({ ...continued, position }, records);
         return;
       }
-      const pieces = [encodeMark(position), ...records.pieces];
-      await writeDurably(opened, pieces, last.size, file);
+      const chunks = [encodeSyncMarker(position), ...records.chunks];
+      await writeDurably(opened, chunks, last.size, file);
       const { maxSlot, maxBal } = mergeHighest(last, records);
-      const size = last.size + total(pieces);
+      const size = last.size + total(chunks);
       segments[segments.length - 1] = { number: last.number, position: last.position, size, maxSlot, maxBal };
     },
     async dropCovered(snapshot) {
-      const count = segments.findIndex(({ maxSlot }, at) => maxSlot > snapshot || at === segments.length - 1);
+      const count = segments.findIndex(({ maxSlot }, i) => maxSlot > snapshot || i === segments.length - 1);
       const [replaced, kept] = [segments[count - 1], segments[count]];
       if (current === undefined || replaced === undefined || kept === undefined || kept.position === 0)
         return;
       const { maxBal } = segments.slice(0, count).reduce<Highest>(mergeHighest, highestOf([]));
-      const promise = { pieces: [encodeLogRecord({ type: 'promise', bal: maxBal })], maxSlot: 0, maxBal };
+      const promise = { chunks: [encodeLogRecord({ type: 'promise', bal: maxBal })], maxSlot: 0, maxBal };
       const head = { ...current.head, snapshot, position: kept.position - 1 };
       const { opened, info } = await createSegment(options, replaced.number, head, promise);
       segments = [info, ...segments.slice(count)];
       await opened.close();
-      tidy(info.number);
+      purgeBefore(info.number);
     },
     get size() {
       return segments.reduce((sum, { size }) => sum + size, 0);
     },
     get file() {
-      return current?.file ?? place.folder;
+      return current?.file ?? logDir.folder;
     },
     close: async () => current?.opened.close(),
   };
@@ -106,13 +106,13 @@ export function segmentWriter(options: SegmentWriterOptions): SegmentWriter {
 
 /** Creates or replaces a segment file atomically. */
 async function createSegment(
-  { place, acquaintances }: SegmentWriterOptions,
+  { logDir, acquaintances }: SegmentWriterOptions,
   number: number,
-  head: SegmentHead,
-  { pieces: records, maxSlot, maxBal }: Encoded,
+  head: SegmentHeader,
+  { chunks: records, maxSlot, maxBal }: EncodedRecords,
 ): Promise<{ readonly opened: DiskFile; readonly file: string; readonly info: SegmentInfo }> {
-  const file = join(place.folder, segmentName(number));
-  const pieces = [encodeSegmentHead(head), ...Array.from(acquaintances(), encodeAcquaintance), ...records];
-  const opened = await replaceFile({ ...place, file, fresh: `${file}.new` }, pieces);
-  return { opened, file, info: { number, position: head.position, size: total(pieces), maxSlot, maxBal } };
+  const file = join(logDir.folder, segmentName(number));
+  const chunks = [encodeSegmentHeader(head), ...Array.from(acquaintances(), encodeAcquaintance), ...records];
+  const opened = await replaceFile({ ...logDir, file, fresh: `${file}.new` }, chunks);
+  return { opened, file, info: { number, position: head.position, size: total(chunks), maxSlot, maxBal } };
 }

@@ -9,51 +9,50 @@ import {
 } from '@synod/roles';
 import { type Beginning, parseBeginning } from '../configuration/configuration.js';
 
-/** The version of the format that this program writes. */
+/** The format version that this release writes. */
 export const segmentVersion = 1;
 
-/** The owner of a log's files: they are refused if any of it differs. */
+/** The owner of a log's files. They are rejected if any field differs. */
 export interface LogOwner {
   /** The cluster's name. */
   readonly cluster: string;
   readonly node: NodeId;
-  /** The number of the configuration: a change of members gives the next one. */
+  /** The configuration number, which each membership change increments. */
   readonly configuration: number;
-  /** A digest of the members and their rules: `shortDigest` of the cluster. */
+  /** A digest of the cluster configuration (`shortDigest`). */
   readonly members: string;
 }
 
-/** The first record of a segment. */
-export interface SegmentHead extends LogOwner {
+/** The header: the first record of a segment. */
+export interface SegmentHeader extends LogOwner {
   readonly segment: number;
-  /** No other ledger of the node has the same. */
+  /** The unique identity of this write-ahead log. */
   readonly identity: string;
-  /** The number of records that were written before those of this segment. */
+  /** The number of records written before this segment. */
   readonly position: number;
   /**
-   * The records that follow, and a snapshot of at least so many slots, stand for everything before them. If it
-   * is missing, the segment continues the one before.
+   * If set, this segment's records and a snapshot through at least this slot supersede all earlier segments. Otherwise
+   * the segment continues the previous one.
    */
   readonly snapshot?: number;
-  /** The place at which the log goes on with another one. */
+  /** Where this log continues an earlier configuration. */
   readonly start?: Beginning;
 }
 
 export interface SegmentReading {
-  /** Undefined if not even the head is whole. */
-  readonly head: SegmentHead | undefined;
+  /** The header. Undefined if even that is incomplete. */
+  readonly head: SegmentHeader | undefined;
   readonly records: readonly LogRecord[];
   readonly acquaintances: readonly AcquaintanceRecord[];
-  /** The number of records that are certainly durable: those before the last write. */
+  /** The number of records known to be durable: those before the last write. */
   readonly synced: number;
   /**
-   * The state of the bytes after the last whole record. `whole`: there are none. `torn`: a crash has
-   * interrupted a write that nobody was told of. `later`: a later program has written them. `damaged`: nothing
-   * of this explains them, and records that others rely on may be lost.
+   * What follows the last intact record. `whole`: nothing. `torn`: an unacknowledged write that a crash interrupted.
+   * `later`: data from a newer release. `damaged`: corruption, so records that others rely on may be lost.
    */
   readonly rest: 'whole' | 'torn' | 'later' | 'damaged';
-  /** The place where those bytes begin. */
-  readonly at: number;
+  /** The offset of that remainder. */
+  readonly offset: number;
   /** The reason, if `later` or `damaged`. */
   readonly reason?: string;
 }
@@ -73,24 +72,24 @@ export function highestOf(records: readonly LogRecord[]): Highest {
   return { maxSlot, maxBal };
 }
 
-export function mergeHighest(one: Highest, other: Highest): Highest {
-  return { maxSlot: Math.max(one.maxSlot, other.maxSlot), maxBal: Math.max(one.maxBal, other.maxBal) };
+export function mergeHighest(a: Highest, b: Highest): Highest {
+  return { maxSlot: Math.max(a.maxSlot, b.maxSlot), maxBal: Math.max(a.maxBal, b.maxBal) };
 }
 
-/** The first bytes of a segment. Payloads that begin with `{` are JSON, and the others records of the log. */
-export function encodeSegmentHead(head: SegmentHead): Uint8Array {
+/** Encodes a segment's header. Payloads that start with `{` are JSON, and all others are log records. */
+export function encodeSegmentHeader(head: SegmentHeader): Uint8Array {
   return framedJson(head);
 }
 
 /**
- * Begins each write: all records before are durable, because nothing is written while a sync is under way, or
- * after one that has failed.
+ * The marker that starts each write. It asserts that all earlier records are durable, which holds because nothing is
+ * written during a sync or after a failed one.
  */
-export function encodeMark(synced: number): Uint8Array {
+export function encodeSyncMarker(synced: number): Uint8Array {
   return frame(Buffer.from(`{"synced":${synced}}`, 'latin1'));
 }
 
-/** @throws RangeError if the record has 16 MiB or more, or a number of it is none */
+/** @throws RangeError if the record is 16 MiB or larger, or a numeric field is not a non-negative integer */
 export function encodeLogRecord(record: LogRecord): Uint8Array {
   return frame(encodeRecord(record));
 }
@@ -99,20 +98,20 @@ export function framedJson(value: object): Uint8Array {
   return frame(new TextEncoder().encode(JSON.stringify(value)));
 }
 
-/** Reads the whole records of a segment. Commands are parts of the given bytes. It never throws. */
+/** Reads the intact records of a segment. Commands are views of `bytes`. Never throws. */
 export function readSegment(bytes: Uint8Array): SegmentReading {
   const written = writtenLength(bytes);
   const records: LogRecord[] = [];
   const acquaintances: AcquaintanceRecord[] = [];
-  let head: SegmentHead | undefined;
+  let head: SegmentHeader | undefined;
   let synced = 0;
-  let at = 0;
+  let offset = 0;
   const result = (rest: SegmentReading['rest'], reason?: string): SegmentReading => {
-    const read = { head, records, acquaintances, synced, rest, at };
+    const read = { head, records, acquaintances, synced, rest, offset };
     return reason === undefined ? read : { ...read, reason };
   };
-  /** Takes in a payload. @returns the reason if it is none */
-  const take = (payload: Uint8Array): string | undefined => {
+  /** Parses one payload, and returns the reason if it is invalid. */
+  const parsePayload = (payload: Uint8Array): string | undefined => {
     if (payload[0] !== openingBrace) {
       records.push(decodeRecord(payload));
       return undefined;
@@ -125,40 +124,40 @@ export function readSegment(bytes: Uint8Array): SegmentReading {
     else synced = records.length;
     return undefined;
   };
-  while (at < bytes.length) {
-    const found = frameAt(bytes, written, at);
+  while (offset < bytes.length) {
+    const found = frameAt(bytes, written, offset);
     if (found.type === 'torn') return result('torn');
     if (found.type === 'damaged') return result('damaged', found.reason);
     if (head === undefined) {
       const { segment: version } = parseJson(found.payload);
       if (Number(version) > segmentVersion)
         return result('later', `its format has version ${String(version)}`);
-      head = parseSegmentHead(found.payload);
+      head = parseSegmentHeader(found.payload);
       if (head === undefined) return result('damaged', 'the first record does not say whose segment it is');
     } else {
       try {
-        const reason = take(found.payload);
+        const reason = parsePayload(found.payload);
         if (reason !== undefined) return result('damaged', reason);
       } catch (error) {
         if (!(error instanceof CodecError)) throw error;
         return result(error.code === 'unknown-kind' ? 'later' : 'damaged', error.message);
       }
     }
-    at = found.next;
+    offset = found.next;
   }
   return result(head === undefined ? 'torn' : 'whole');
 }
 
 const openingBrace = 0x7b;
 
-function parseSegmentHead(payload: Uint8Array): SegmentHead | undefined {
-  const { segment, identity, position, snapshot, start: given, ...more } = parseJson(payload);
-  const owner = parseOwner(more);
+function parseSegmentHeader(payload: Uint8Array): SegmentHeader | undefined {
+  const { segment, identity, position, snapshot, start: rawStart, ...rest } = parseJson(payload);
+  const owner = parseOwner(rest);
   if (segment !== segmentVersion || owner === undefined) return undefined;
   if (typeof identity !== 'string' || !isCount(position)) return undefined;
   if (snapshot !== undefined && !isCount(snapshot)) return undefined;
-  const start = parseBeginning(given);
-  if (given !== undefined && start === undefined) return undefined;
+  const start = parseBeginning(rawStart);
+  if (rawStart !== undefined && start === undefined) return undefined;
   return {
     segment,
     ...owner,
@@ -180,7 +179,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** The fields of a JSON object: none if the payload is not one. */
+/** The fields of a JSON object, or none if the payload is not one. */
 export function parseJson(payload: Uint8Array): Fields {
   try {
     const value: unknown = JSON.parse(decoder.decode(payload));

@@ -1,121 +1,123 @@
 import { frame, frameAt, frameHeaderLength, frameWithin, writtenLength } from '@synod/roles';
 import { type DiskFile, type DiskReader, type LogDisk, RuntimeError } from '@synod/runtime';
 import { attempt, turns, writeDurably } from '@synod/runtime/internal';
-import type { SnapshotPlace } from '../log-store.js';
+import type { SnapshotPlace } from '../store.js';
 import { framedJson, isCount, type LogOwner, parseJson, parseOwner } from './segment.js';
 
-/** The version of the format that this program writes. */
+/** The format version that this release writes. */
 export const snapshotVersion = 1;
 
-/** The first record of a snapshot. */
-export interface SnapshotHead extends LogOwner, SnapshotPlace {
+/** The header: the first record of a snapshot. */
+export interface SnapshotHeader extends LogOwner, SnapshotPlace {
   readonly snapshot: number;
   /** The time at which a backup was taken. */
   readonly taken?: string;
 }
 
-/** The state's bytes in each record: all blocks but the last are of this length, so that any can be found. */
+/** The state bytes per record. All blocks but the last have this size, so any block can be located directly. */
 const blockLength = 65_536;
 
-/** The bytes that a frame adds to its payload. */
-const frameLength: number = frame(Uint8Array.of(0)).length - 1;
+/** The bytes that framing adds to a payload. */
+const frameOverhead: number = frame(Uint8Array.of(0)).length - 1;
 
-/** The last record always has this length, so that it can be found, too: it says how many bytes the state has. */
-const longestEnd = 32;
+/** The trailer holds the size of the state. It has a fixed length, so that it can be located too. */
+const trailerLength = 32;
 
-function encodeEnd(bytes: number): Uint8Array {
-  return frame(new TextEncoder().encode(JSON.stringify({ bytes }).padEnd(longestEnd)));
+function encodeTrailer(bytes: number): Uint8Array {
+  return frame(new TextEncoder().encode(JSON.stringify({ bytes }).padEnd(trailerLength)));
 }
 
-/** About so many bytes are made durable at a time: votes on the same disk wait for all of them. */
-const syncEvery = 512 * 1024;
+/** The approximate bytes per sync. Votes on the same disk have to wait for each such sync. */
+const syncBytesNormal = 512 * 1024;
 
 /** The same for an urgent snapshot, whose throughput matters more than the latency of votes. */
-const urgentSyncEvery = 4 * 1024 * 1024;
+const syncBytesUrgent = 4 * 1024 * 1024;
 
-/** A block and the end always have room behind what is to be written. */
-const roomAhead: number = blockLength + frameLength + longestEnd + frameLength;
+/** The buffer always has space for one more block and the trailer. */
+const headroomBytes: number = blockLength + frameOverhead + trailerLength + frameOverhead;
 
 /** Writes the bytes of a snapshot to a new file. */
 export interface SnapshotFileWriter {
   write(chunk: Uint8Array, isUrgent?: boolean): Promise<void>;
-  /** Ends the file, which is whole and durable then. */
+  /** Finishes the file, which is then complete and durable. */
   end(): Promise<void>;
-  /** Waits for what is being written, and closes the file. */
+  /** Waits for pending writes, and closes the file. */
   close(): Promise<void>;
 }
 
 export async function createSnapshotFile(
   disk: Pick<LogDisk, 'create'>,
   path: string,
-  head: SnapshotHead,
+  head: SnapshotHeader,
 ): Promise<SnapshotFileWriter> {
   const file: DiskFile = await attempt(path, 'created', () => disk.create(path));
   const start = framedJson(head);
-  // All blocks are written from the same memory. If each had its own, as many bytes as the state has would be garbage, and
-  // collecting them stopped the member again and again. A small state needs little of it.
-  let memory = Buffer.allocUnsafeSlow(start.length + roomAhead);
-  memory.set(start);
-  /** The end of the frames in memory, and the number of bytes in the block behind them. */
+  // All blocks are written from one buffer. A buffer per block would create as much garbage as the state is large, and
+  // collecting it would repeatedly pause the member. The buffer stays small for a small state.
+  let buffer = Buffer.allocUnsafeSlow(start.length + headroomBytes);
+  buffer.set(start);
+  /** The end of the complete frames in the buffer, and the bytes in the partial block after them. */
   let end = start.length;
   let filled = 0;
   let written = 0;
   let bytes = 0;
   const flush = async (): Promise<void> => {
-    const piece = memory.subarray(0, end);
+    const frames = buffer.subarray(0, end);
     const position = written;
     written += end;
     end = 0;
-    await writeDurably(file, [piece], position, path, piece.length);
+    await writeDurably(file, [frames], position, path, frames.length);
   };
   const endBlock = (): void => {
-    end = frameWithin(memory, end, filled);
+    end = frameWithin(buffer, end, filled);
     filled = 0;
   };
-  const makeRoom = async (syncBytes: number): Promise<void> => {
+  const ensureSpace = async (syncBytes: number): Promise<void> => {
     if (end >= syncBytes) return flush();
-    if (end + roomAhead <= memory.length) return;
-    const larger = Buffer.allocUnsafeSlow(syncBytes + roomAhead);
-    memory.copy(larger, 0, 0, end);
-    memory = larger;
+    if (end + headroomBytes <= buffer.length) return;
+    const larger = Buffer.allocUnsafeSlow(syncBytes + headroomBytes);
+    buffer.copy(larger, 0, 0, end);
+    buffer = larger;
   };
   const add = async (chunk: Uint8Array, syncBytes: number): Promise<void> => {
     for (let from = 0; from < chunk.length; ) {
       const part = chunk.subarray(from, from + blockLength - filled);
-      memory.set(part, end + frameHeaderLength + filled);
+      buffer.set(part, end + frameHeaderLength + filled);
       filled += part.length;
       from += part.length;
       bytes += part.length;
       if (filled < blockLength) continue;
       endBlock();
-      await makeRoom(syncBytes);
+      await ensureSpace(syncBytes);
     }
   };
-  // Whoever does not wait for the last chunk would change the memory that is being written.
-  const chunks = turns();
-  const settled = (): Promise<void> => chunks.take(async () => {});
+  // Writes are serialized: a caller that does not await the previous chunk would otherwise modify the buffer while it
+  // is being written.
+  const queue = turns();
+  const settled = (): Promise<void> => queue.take(async () => {});
   return {
-    write: (chunk, isUrgent = false) => chunks.take(() => add(chunk, isUrgent ? urgentSyncEvery : syncEvery)),
+    write: (chunk, isUrgent = false) =>
+      queue.take(() => add(chunk, isUrgent ? syncBytesUrgent : syncBytesNormal)),
     async end() {
       await settled();
       if (filled > 0) endBlock();
-      memory.set(encodeEnd(bytes), end);
-      end += frameLength + longestEnd;
+      buffer.set(encodeTrailer(bytes), end);
+      end += frameOverhead + trailerLength;
       await flush();
-      memory = Buffer.alloc(0);
+      buffer = Buffer.alloc(0);
     },
     async close() {
-      // The system may give the number of a closed file to the next one, and the write would go there.
+      // The OS may reuse a closed file descriptor, and a pending write would then go to another file.
       await settled().catch(() => {});
       await file.close();
     },
   };
 }
 
-/** A snapshot that is whole, as far as its length tells. Its blocks are checked when they are read. */
+/** An open snapshot whose length is consistent. Its blocks are verified as they are read. */
 export interface SnapshotFile {
-  readonly head: SnapshotHead;
-  /** The number of bytes of the state, and of the file. */
+  readonly head: SnapshotHeader;
+  /** The size of the state and of the file, in bytes. */
   readonly size: number;
   readonly length: number;
   /** @throws RuntimeError `damaged-snapshot` */
@@ -136,8 +138,8 @@ export async function openSnapshotFile(
   const reader = await attempt(path, 'read', () => disk.openToRead(path));
   if (reader === undefined) return undefined;
   try {
-    const { head, begin } = await readHead(reader, path);
-    const size = await readEnd(reader, path, begin);
+    const { head, begin } = await readHeader(reader, path);
+    const size = await readTrailer(reader, path, begin);
     return {
       head,
       size,
@@ -152,45 +154,46 @@ export async function openSnapshotFile(
   }
 }
 
-async function readHead(
+async function readHeader(
   reader: DiskReader,
   path: string,
-): Promise<{ readonly head: SnapshotHead; readonly begin: number }> {
+): Promise<{ readonly head: SnapshotHeader; readonly begin: number }> {
   const bytes = await attempt(path, 'read', () => reader.read(0, blockLength));
   const found = frameAt(bytes, writtenLength(bytes), 0);
-  if (found.type !== 'frame') throw damaged(path, 0, 'its head is not whole');
-  const { snapshot, slot, index, taken, ...more } = parseJson(found.payload);
+  if (found.type !== 'frame') throw corruptionError(path, 0, 'its head is not whole');
+  const { snapshot, slot, index, taken, ...rest } = parseJson(found.payload);
   if (Number(snapshot) > snapshotVersion) {
     throw new RuntimeError(
       'other-version',
       `${path} has version ${String(snapshot)} of the format, and this program reads version ${snapshotVersion}: start the node with the program that wrote it.`,
     );
   }
-  const owner = parseOwner(more);
+  const owner = parseOwner(rest);
   if (snapshot !== snapshotVersion || owner === undefined || !isCount(slot) || !isCount(index)) {
-    throw damaged(path, 0, 'its first record does not say whose snapshot it is');
+    throw corruptionError(path, 0, 'its first record does not say whose snapshot it is');
   }
   const head = { snapshot, ...owner, slot, index, ...(typeof taken === 'string' && { taken }) };
   return { head, begin: found.next };
 }
 
-/** @returns the number of bytes of the state */
-async function readEnd(reader: DiskReader, path: string, begin: number): Promise<number> {
-  const length = frameLength + longestEnd;
-  const at = reader.size - length;
-  const bytes = at < begin ? new Uint8Array() : await attempt(path, 'read', () => reader.read(at, length));
+/** @returns the size of the state in bytes */
+async function readTrailer(reader: DiskReader, path: string, begin: number): Promise<number> {
+  const length = frameOverhead + trailerLength;
+  const offset = reader.size - length;
+  const bytes =
+    offset < begin ? new Uint8Array() : await attempt(path, 'read', () => reader.read(offset, length));
   const found = frameAt(bytes, bytes.length, 0);
   const size = found.type === 'frame' && found.ended ? parseJson(found.payload)['bytes'] : undefined;
-  const end = isCount(size) ? begin + size + Math.ceil(size / blockLength) * frameLength : undefined;
-  if (!isCount(size) || end !== at)
-    throw damaged(path, Math.max(at, 0), 'it does not end as a whole one does');
+  const end = isCount(size) ? begin + size + Math.ceil(size / blockLength) * frameOverhead : undefined;
+  if (!isCount(size) || end !== offset)
+    throw corruptionError(path, Math.max(offset, 0), 'it does not end as a whole one does');
   return size;
 }
 
 interface Range {
   readonly from: number;
   readonly to: number;
-  /** The number of bytes of the whole state. */
+  /** The size of the whole state in bytes. */
   readonly size: number;
 }
 
@@ -203,30 +206,34 @@ async function readBlocks(
   if (to <= from) return new Uint8Array();
   const first = Math.floor(from / blockLength);
   const last = Math.ceil(to / blockLength);
-  const at = begin + first * (blockLength + frameLength);
-  const length = Math.min(last * blockLength, size) - first * blockLength + (last - first) * frameLength;
-  const bytes = await attempt(path, 'read', () => reader.read(at, length));
-  const wanted = new Uint8Array(to - from);
-  for (let block = first, place = 0; block < last; block += 1) {
-    const found = frameAt(bytes, bytes.length, place);
+  const offset = begin + first * (blockLength + frameOverhead);
+  const length = Math.min(last * blockLength, size) - first * blockLength + (last - first) * frameOverhead;
+  const bytes = await attempt(path, 'read', () => reader.read(offset, length));
+  const result = new Uint8Array(to - from);
+  for (let block = first, frameOffset = 0; block < last; block += 1) {
+    const found = frameAt(bytes, bytes.length, frameOffset);
     const start = block * blockLength;
     if (
       found.type !== 'frame' ||
       !found.ended ||
       found.payload.length !== Math.min(blockLength, size - start)
     ) {
-      throw damaged(path, at + place, found.type === 'damaged' ? found.reason : 'a block is not whole');
+      throw corruptionError(
+        path,
+        offset + frameOffset,
+        found.type === 'damaged' ? found.reason : 'a block is not whole',
+      );
     }
     const part = found.payload.subarray(Math.max(0, from - start), to - start);
-    wanted.set(part, Math.max(0, start - from));
-    place = found.next;
+    result.set(part, Math.max(0, start - from));
+    frameOffset = found.next;
   }
-  return wanted;
+  return result;
 }
 
-function damaged(path: string, at: number, reason: string): RuntimeError {
+function corruptionError(path: string, offset: number, reason: string): RuntimeError {
   return new RuntimeError(
     'damaged-snapshot',
-    `${path} is damaged at byte ${at}: ${reason}. What the node has executed may be lost: give it back its data, or keep it out of the cluster.`,
+    `${path} is damaged at byte ${offset}: ${reason}. What the node has executed may be lost: give it back its data, or keep it out of the cluster.`,
   );
 }

@@ -1,0 +1,134 @@
+import type { LogEffect } from '@synod/replica';
+import { RuntimeError } from '@synod/runtime';
+import type { SnapshotPlace, StoredSnapshot } from '../store.js';
+
+/** The log that an item comes from. Each configuration has its own, with slots starting at 1. */
+export interface LogSource {
+  readonly open: () => Promise<StoredSnapshot | undefined>;
+  /**
+   * Called when the application has applied a whole slot, before it receives more. Takes a snapshot if one is due.
+   *
+   * @param bytes the size of the commands since the last snapshot
+   * @returns whether there is a new snapshot
+   */
+  readonly onSlotApplied: (meta: SnapshotPlace, bytes: number) => Promise<boolean>;
+}
+
+/** The commands of a slot, a snapshot to restore, or the start of the next configuration's log. */
+export type ApplyItem = { readonly source: LogSource; readonly size: number } & (
+  | (LogEffect & { readonly type: 'execute' })
+  | ({ readonly type: 'restore' } & SnapshotPlace)
+  | ({ readonly type: 'begin'; readonly skipped: number } & SnapshotPlace)
+);
+
+/**
+ * The items that are waiting to be applied, in order. A superseded log may still learn commands. They are dropped,
+ * because its successor includes them.
+ */
+export interface ApplyQueue {
+  add(effect: LogEffect & { readonly type: 'execute' }, source: LogSource): void;
+  /**
+   * Continues with another log after all queued items.
+   *
+   * @param index the number of commands before it, including skipped indexes
+   * @throws RuntimeError `damaged-ledger` if earlier commands are missing
+   */
+  begin(source: LogSource, index: number, skipped?: number): void;
+  /** Replaces all queued items with a snapshot, which covers them. */
+  replace(snapshot: SnapshotPlace, source: LogSource): void;
+  readonly first: ApplyItem | undefined;
+  /** Removes the first item, unless a snapshot has replaced it. */
+  remove(item: ApplyItem): void;
+  /** Resolves when an item is added, or after `wake`. */
+  changed(): Promise<void>;
+  wake(): void;
+  /** True from when the queue exceeds its limit until it has shrunk to half of it. */
+  readonly isFull: boolean;
+}
+
+/** The approximate memory overhead of a command or a batch. */
+const overheadBytes = 64;
+
+/** The array is compacted after this many items have been consumed. */
+const maxConsumedItems = 1000;
+
+/** @param limit the maximum bytes in the queue */
+export function createApplyQueue(limit: number): ApplyQueue {
+  let items: ApplyItem[] = [];
+  let head = 0;
+  let bytes = 0;
+  let isFull = false;
+  let lastSlot = 0;
+  let count = 0; // the index of the last queued command
+  let current: LogSource | undefined;
+  const superseded = new WeakSet<LogSource>();
+  let wake: (() => void) | undefined;
+  const push = (item: ApplyItem): void => {
+    items.push(item);
+    bytes += item.size;
+    if (bytes > limit) isFull = true;
+    wake?.();
+  };
+  const isSuperseded = (source: LogSource): boolean => {
+    if (superseded.has(source)) return true;
+    if (current !== undefined && current !== source) superseded.add(current);
+    current = source;
+    return false;
+  };
+  return {
+    add(effect, source) {
+      if (isSuperseded(source)) return;
+      // Fail rather than apply slots out of order, which would make this replica diverge.
+      if (effect.slot !== lastSlot + 1) throw new Error(`slot ${effect.slot} comes after slot ${lastSlot}`);
+      lastSlot = effect.slot;
+      count = effect.index + effect.batch.commands.length - 1;
+      const size = effect.batch.commands.reduce(
+        (sum, { length }) => sum + length + overheadBytes,
+        overheadBytes,
+      );
+      // The fields are listed because V8 takes a slow path for `{ ...effect, size }`.
+      const { type, slot, index, batch } = effect;
+      push({ type, slot, index, batch, size, source });
+    },
+    begin(source, index, skipped = 0) {
+      if (isSuperseded(source)) return;
+      if (index !== count + skipped) throw missingCommandsError(count, index - skipped);
+      [lastSlot, count] = [0, index];
+      push({ type: 'begin', slot: 0, index, skipped, size: 0, source });
+    },
+    replace({ slot, index }, source) {
+      if (isSuperseded(source)) return;
+      count = index;
+      [items, head, bytes, isFull, lastSlot] = [[], 0, 0, false, slot];
+      push({ type: 'restore', slot, index, size: 0, source });
+    },
+    get first() {
+      return items[head];
+    },
+    remove(item) {
+      if (items[head] !== item) return;
+      head += 1;
+      if (head >= maxConsumedItems || head === items.length) {
+        items = items.slice(head);
+        head = 0;
+      }
+      bytes -= item.size;
+      if (bytes <= limit / 2) isFull = false;
+    },
+    changed: () =>
+      new Promise((resolve) => {
+        wake = resolve;
+      }),
+    wake: () => wake?.(),
+    get isFull() {
+      return isFull;
+    },
+  };
+}
+
+function missingCommandsError(count: number, index: number): RuntimeError {
+  return new RuntimeError(
+    'damaged-ledger',
+    `The members have changed after ${index} commands, and only ${count} of them are on this disk: give the node back its data, or replace it as a member.`,
+  );
+}

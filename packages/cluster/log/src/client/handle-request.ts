@@ -1,0 +1,53 @@
+import { type ClientFlow, RuntimeError } from '@synod/runtime';
+import type { MemberChange } from '../configuration/configuration.js';
+import type { ReconfigurableLog } from '../configuration/reconfigurable-log.js';
+import { LogError, lengthError } from '../errors.js';
+import { type ChangeResult, type ClientResponse, decodeRequest, encodeResponse } from './wire.js';
+
+/** A membership change is a few names and addresses. Parsing megabytes of JSON could take gigabytes. */
+const maxChangeLength = 65_536;
+
+/** Handles a client's request over TCP. A member that is stopping accepts no new work. */
+export function handleClientRequest(
+  replicated: ReconfigurableLog,
+  bytes: Uint8Array,
+  respond: (bytes: Uint8Array) => void,
+  flow: ClientFlow | undefined,
+  isStopping: boolean,
+): void {
+  const request = decodeRequest(bytes);
+  if (request === undefined) return;
+  const { id, type } = request;
+  const isRejected = isStopping || (type === 'propose' && lengthError(request.command) !== undefined);
+  if (type === 'status')
+    return respond(encodeResponse({ id, type, status: JSON.stringify(replicated.status) }));
+  const { length } = bytes;
+  if (isRejected || flow?.reserve(length) === false)
+    return respond(encodeResponse({ id, type: 'not-executed' }));
+  const finish = (result: ClientResponse): void => {
+    flow?.release(length);
+    respond(encodeResponse(result));
+  };
+  if (type === 'members')
+    void handleMemberChange(replicated, request.change).then((result) =>
+      finish({ id, type, result: JSON.stringify(result) }),
+    );
+  else
+    replicated.submit(type === 'propose' ? request.command : undefined, (outcome) =>
+      finish({ id, ...outcome }),
+    );
+}
+
+/** Runs a client's membership change. */
+async function handleMemberChange(replicated: ReconfigurableLog, change: string): Promise<ChangeResult> {
+  if (change.length > maxChangeLength)
+    return {
+      refused: { code: 'members', message: `the change is longer than ${maxChangeLength} characters.` },
+    };
+  try {
+    return { configuration: await replicated.changeMembers(JSON.parse(change) as MemberChange) };
+  } catch (error) {
+    const code = error instanceof RuntimeError || error instanceof LogError ? error.code : 'members';
+    return { refused: { code, message: error instanceof Error ? error.message : String(error) } };
+  }
+}

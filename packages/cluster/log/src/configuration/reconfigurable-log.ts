@@ -1,0 +1,139 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Outcome } from '@synod/replica';
+import type { LogStanding, LogStatus } from '../status.js';
+import { timingOf } from '../timing.js';
+import { changeMembers } from './change-members.js';
+import type { Configuration, MemberChange } from './configuration.js';
+import {
+  type ConfigurationRun,
+  type ReconfigurableLogOptions,
+  type ReconfigurationState,
+  statusOf,
+} from './state.js';
+import { startFirstConfiguration, startLaterConfiguration } from './switch.js';
+import { checkIntervalMs, reconfigurationTick } from './tick.js';
+
+/** The log across membership changes: a sequence of logs, one per configuration, each continuing the previous one. */
+export interface ReconfigurableLog {
+  /** Proposes a command in the latest configuration, or requests a read barrier if there is no command. */
+  submit(command: Uint8Array | undefined, settle: (outcome: Outcome) => void): void;
+  /** @throws RuntimeError `members` if the change is rejected, LogError if it may not have been applied */
+  changeMembers(change: MemberChange): Promise<Configuration>;
+  readonly status: LogStatus;
+  readonly standing: LogStanding | undefined;
+  /** Transfers leadership if this member is the leader. Resolves when there is a new leader, or after a timeout. */
+  handOver(to?: string): Promise<void>;
+  /** Resolves when the new leader has answered all pending requests, or after a timeout, and all writes are durable. */
+  idle(): Promise<void>;
+  stop(failure?: { readonly error: unknown }): Promise<void>;
+}
+
+/**
+ * On shutdown: how long the transferee has to start its ballot and to become leader, and how long pending requests may
+ * take.
+ */
+const shutdownTimeoutMs = { ballot: 200, leader: 1000, requests: 200 };
+
+/** Keeps a leadership transfer well within the time that service managers allow for a shutdown. */
+const maxTransferStepMs = 4000;
+
+/** Starts in the latest configuration on disk. */
+export async function openReconfigurableLog(context: ReconfigurableLogOptions): Promise<ReconfigurableLog> {
+  const { beginning } = context;
+  const initial: Omit<ReconfigurationState, 'current'> = {
+    ...context,
+    retiring: [],
+    replayed: [],
+    pendingSwitch: Promise.resolve(),
+    checks: 0,
+    leaderlessChecks: 0,
+    hasPurged: false,
+    pendingPurge: Promise.resolve(),
+    isStopped: false,
+    isRemoved: false,
+    isWaiting: false,
+  };
+  const state = initial as ReconfigurationState;
+  state.current = await (beginning === undefined
+    ? startFirstConfiguration(state)
+    : startLaterConfiguration(state, beginning, false));
+  let isChecking = false;
+  const timer = setInterval(() => {
+    if (isChecking) return;
+    isChecking = true;
+    void reconfigurationTick(state)
+      .catch(context.fail)
+      .finally(() => {
+        isChecking = false;
+      });
+  }, checkIntervalMs).unref();
+  return {
+    submit: (command, settle) => submit(state, state.current, command, settle),
+    changeMembers: (change) => changeMembers(state, change),
+    get status() {
+      return statusOf(state);
+    },
+    get standing() {
+      return state.current.member.standing;
+    },
+    async handOver(to) {
+      const { member } = state.current;
+      const isLeader = (): boolean => member.replica.role === 'leading';
+      if (!isLeader() || !member.transferLeadership(to)) return;
+      // Members that need a long election timeout are also slow to take over.
+      const slowMs = Math.min(timingOf(context.options).electionTimeoutMs / 2, maxTransferStepMs);
+      await waitUntil(() => !isLeader(), Math.max(shutdownTimeoutMs.ballot, slowMs));
+      if (!isLeader())
+        await waitUntil(() => hasOtherLeader(member.replica), Math.max(shutdownTimeoutMs.leader, slowMs));
+    },
+    async idle() {
+      const { member } = state.current;
+      await waitUntil(() => !member.isBusy || !hasOtherLeader(member.replica), shutdownTimeoutMs.requests);
+      await member.idle();
+    },
+    async stop(failure) {
+      clearInterval(timer);
+      state.isStopped = true;
+      // Wait for a switch in progress, because its new run must be stopped too.
+      await state.pendingSwitch;
+      // Another process may use the data directory after this returns.
+      await state.pendingPurge.catch(() => {});
+      const all = [...state.retiring, state.current];
+      for (const run of all) run.resolveNext(undefined);
+      // One failed disk operation must not keep the other runs open.
+      const stopped = await Promise.allSettled(all.map((run) => run.stop(failure)));
+      for (const ended of state.replayed) await ended.close();
+      for (const result of stopped) if (result.status === 'rejected') throw result.reason;
+    },
+  };
+}
+
+async function waitUntil(condition: () => boolean, timeoutMs: number): Promise<void> {
+  const deadline = performance.now() + timeoutMs;
+  while (!condition() && performance.now() < deadline) await sleep(5);
+}
+
+function hasOtherLeader({ role, leader }: ConfigurationRun['member']['replica']): boolean {
+  return role !== 'leading' && leader !== undefined;
+}
+
+/**
+ * Retries in the next configuration if the log ended first. That is safe: the command will never be executed in the
+ * ended log.
+ */
+function submit(
+  state: ReconfigurationState,
+  run: ConfigurationRun,
+  command: Uint8Array | undefined,
+  settle: (outcome: Outcome) => void,
+): void {
+  const retryInNext = async (outcome: Outcome): Promise<void> => {
+    const next = await run.next;
+    if (next === undefined) settle(outcome);
+    else submit(state, next, command, settle);
+  };
+  run.member.submit(command, (outcome) => {
+    if (outcome.type !== 'not-executed' || !run.member.replica.hasEnded || state.isStopped) settle(outcome);
+    else void retryInNext(outcome);
+  });
+}

@@ -1,0 +1,78 @@
+import type { Cluster } from '@synod/roles';
+import { type AnswerBytes, RuntimeError, systemTimers, type Transport } from '@synod/runtime';
+import { type Acquaintances, acquaint } from '@synod/runtime/internal';
+import { type Member, startMember } from '../member/member.js';
+import type { MemberOptions } from '../member/options.js';
+import { withMetrics } from '../status.js';
+import type { LogStore } from '../store.js';
+import { channelOf } from '../transport.js';
+
+export interface RunOptions extends Omit<MemberOptions, 'channel' | 'handshake'> {
+  readonly transport: Transport;
+  /** Whether the store was just created. */
+  readonly isNew: boolean;
+  readonly onRequest: AnswerBytes;
+}
+
+/** This node as a member of one configuration. */
+export interface RunningMember {
+  readonly cluster: Cluster;
+  readonly configuration: number;
+  readonly transport: Transport;
+  readonly store: LogStore;
+  readonly handshake: Acquaintances;
+  readonly member: Member;
+  /** @param failure the error, if the node has failed */
+  stop(failure?: { readonly error: unknown }): Promise<void>;
+}
+
+/** Starts this node as a member of a configuration. On failure, it closes everything that it opened. */
+export async function runConfiguration(context: RunOptions): Promise<RunningMember> {
+  const { options, cluster, configuration, transport, isNew, log, fail } = context;
+  const { id } = options;
+  const channel = channelOf(transport);
+  const store = withMetrics(context.store, options.metrics);
+  let member: Member | undefined;
+  let isStopped = false;
+  const handshake = acquaint({
+    id,
+    cluster,
+    ledger: { origin: store.origin, sync: () => store.sync() },
+    transport,
+    hasProgress: true,
+    isNew,
+    timers: systemTimers,
+    log,
+    fail,
+    step: () => {},
+  });
+  transport.onFailure = fail;
+  transport.onRequest = () =>
+    Promise.reject(
+      new RuntimeError('bad-request', `${id} keeps a replicated log, and chooses no single values.`),
+    );
+  channel.onReceive = (from, bytes) => {
+    if (!isStopped) member?.receive(from, bytes);
+  };
+  channel.onRequest = context.onRequest;
+  const stop = async (failure?: { readonly error: unknown }): Promise<void> => {
+    isStopped = true;
+    try {
+      await transport.stop();
+      await member?.stop(failure);
+    } finally {
+      handshake.leave();
+      await store.close();
+    }
+  };
+  try {
+    // Bind the address first: if another process has the same ID, this one must not touch the trace.
+    await transport.start();
+    member = startMember({ ...context, store, channel, handshake });
+    handshake.greet();
+  } catch (error) {
+    await stop({ error }).catch(() => {});
+    throw error;
+  }
+  return { cluster, configuration, transport, store, handshake, member, stop };
+}

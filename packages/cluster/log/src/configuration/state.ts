@@ -1,0 +1,110 @@
+import type { NodeId } from '@synod/roles';
+import { type AnswerBytes, type NodeLog, RuntimeError, type Transport } from '@synod/runtime';
+import type { ApplyStream } from '../apply/stream.js';
+import type { LogOptions, Members } from '../options.js';
+import type { LogStatus } from '../status.js';
+import type { MemberDisk } from '../storage/member-disk.js';
+import type { Beginning, Configuration } from './configuration.js';
+import { clusterIdentity } from './probe-peers.js';
+import type { EndedLog } from './replay.js';
+import type { RunningMember } from './run.js';
+
+export interface ReconfigurableLogOptions {
+  readonly options: LogOptions;
+  readonly members: Members;
+  /** The transport for the first configuration. It is never started if the node begins in a later one. */
+  readonly transport: Transport;
+  readonly disk: MemberDisk;
+  readonly beginning: Beginning | undefined;
+  readonly applyStream: ApplyStream;
+  readonly log: NodeLog;
+  readonly onRequest: AnswerBytes;
+  readonly fail: (error: unknown) => void;
+}
+
+/** This node's run in one configuration, linked to the next. */
+export interface ConfigurationRun extends RunningMember {
+  /** Resolves with this node's next run, or with undefined if there is none. */
+  readonly next: Promise<ConfigurationRun | undefined>;
+  readonly resolveNext: (next: ConfigurationRun | undefined) => void;
+}
+
+export interface ReconfigurationState extends ReconfigurableLogOptions {
+  current: ConfigurationRun;
+  /** Earlier runs, kept while other members may still need them. */
+  retiring: ConfigurationRun[];
+  /** Ended logs that were replayed from disk. They are needed until the current configuration has a snapshot. */
+  replayed: EndedLog[];
+  /** Settles when the last configuration switch has finished. Switches run one at a time. */
+  pendingSwitch: Promise<void>;
+  /** The number of periodic checks since the current run started, and of consecutive ones without a leader. */
+  checks: number;
+  leaderlessChecks: number;
+  /** Whether the logs of earlier configurations have been removed. */
+  hasPurged: boolean;
+  /** Settles when their removal has finished. */
+  pendingPurge: Promise<void>;
+  isStopped: boolean;
+  /** Whether the next configuration excludes this node. */
+  isRemoved: boolean;
+  /** Whether this node has an empty disk that the cluster does not know, and is waiting to be added. */
+  isWaiting: boolean;
+}
+
+/** The current configuration. The first one is not stored, so it is derived from the options and the handshake. */
+export function currentConfiguration({
+  current: { store, handshake },
+  options,
+  members,
+}: ReconfigurationState): Configuration {
+  if (store.beginning !== undefined) return store.beginning.configuration;
+  const configured = options.members;
+  const all = Object.fromEntries(
+    members.cluster.acceptors.map((id) => {
+      const disk = id === options.id ? store.origin.identity : (handshake.identityOf(id) ?? '');
+      const address = Array.isArray(configured) ? '' : (configured as Readonly<Record<string, string>>)[id];
+      return [id, { address: address ?? '', disk }];
+    }),
+  );
+  return { number: 1, identity: clusterIdentity(all), members: all };
+}
+
+export function statusOf(state: ReconfigurationState): LogStatus {
+  const { member, store } = state.current;
+  const disk = store.origin.identity;
+  if (state.isWaiting) return waitingStatus(state.options.id, state.members.cluster.name, disk);
+  const { identity, members } = currentConfiguration(state);
+  return { ...member.status, disk, ...(identity !== '' && { identity }), members };
+}
+
+export function waitingStatus(member: string, cluster: string, disk: string): LogStatus {
+  const progress = { ballot: -1, index: 0, applied: 0, slot: 0, snapshot: 0 };
+  const role = { role: 'follower', leader: undefined, joining: {} } as const;
+  return { member, cluster, configuration: 0, disk, ...progress, ...role };
+}
+
+/** Logs the command that adds this waiting node to the cluster. */
+export function logWaitingToJoin(
+  log: NodeLog,
+  id: NodeId,
+  address: string,
+  { members }: Configuration,
+): void {
+  const knownAddress = members[id]?.address;
+  const change =
+    knownAddress === undefined
+      ? `add ${id} ${address}`
+      : `replace ${id}${knownAddress === address ? '' : ` ${address}`}`;
+  const message = `${id} waits to be added to the cluster: synod member ${change}`;
+  log({ level: 'warn', event: 'joining', fields: { node: id }, message });
+}
+
+export function removedError(
+  { options: { id }, members }: ReconfigurationState,
+  number: number,
+): RuntimeError {
+  return new RuntimeError(
+    'removed',
+    `${id} is no member of ${members.cluster.name} any more, since configuration ${number}. Its data is not needed: to have ${id} join again, start it with an empty folder, and add it.`,
+  );
+}

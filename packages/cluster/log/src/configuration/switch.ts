@@ -1,0 +1,212 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
+import { type Address, RuntimeError, type Transport } from '@synod/runtime';
+import { promised } from '@synod/runtime/internal';
+import { parseMemberAddress } from '../options.js';
+import type { MemberDisk } from '../storage/member-disk.js';
+import { type Beginning, type Configuration, parseConfiguration, toCluster } from './configuration.js';
+import { probeLatestConfiguration } from './probe-peers.js';
+import { replayEndedLog } from './replay.js';
+import { runConfiguration } from './run.js';
+import { type ConfigurationRun, type ReconfigurationState, removedError, statusOf } from './state.js';
+
+/** How long a starting node waits for its peers to report the membership. */
+const discoveryTimeoutMs = 10_000;
+
+interface RunSetup {
+  readonly cluster: Cluster;
+  readonly number: number;
+  readonly transport: Transport;
+  readonly store: Awaited<ReturnType<MemberDisk['open']>>;
+  readonly isNew: boolean;
+}
+
+/** Starts the first configuration, or the latest one if the options already list different members. */
+export async function startFirstConfiguration(state: ReconfigurationState): Promise<ConfigurationRun> {
+  const { disk, members, transport } = state;
+  let store: RunSetup['store'];
+  try {
+    store = await disk.open(1, members.cluster);
+  } catch (error) {
+    const missed = await findMissedConfiguration(state, error);
+    if (missed === undefined) throw error;
+    return startLaterConfiguration(state, { configuration: missed, index: 0 }, false);
+  }
+  return startRun(state, { cluster: members.cluster, number: 1, transport, store, isNew: false });
+}
+
+/**
+ * Finds a configuration that this node joined while it was down. Its disk has the log of the first configuration, but
+ * the options list other members, so it could not start otherwise.
+ */
+async function findMissedConfiguration(
+  { options, disk }: ReconfigurationState,
+  error: unknown,
+): Promise<Configuration | undefined> {
+  const isMismatch = error instanceof RuntimeError && error.code === 'other-configuration';
+  if (!isMismatch || options.transport !== undefined || Array.isArray(options.members)) return undefined;
+  const { [options.id]: _, ...peers } = options.members as Readonly<Record<string, string>>;
+  // All members may be starting at the same time.
+  const deadline = performance.now() + discoveryTimeoutMs;
+  let latest = await probeLatestConfiguration(Object.values(peers), options);
+  while (latest === undefined && performance.now() < deadline) {
+    await sleep(250);
+    latest = await probeLatestConfiguration(Object.values(peers), options);
+  }
+  const store = await disk.openEnded(1);
+  await store.close();
+  if (latest === undefined || latest.number === 1) return undefined;
+  const { reportedBy: __, ...configuration } = latest;
+  return latest.members[options.id]?.disk === store.origin.identity ? configuration : undefined;
+}
+
+async function startRun(
+  state: ReconfigurationState,
+  { number, ...next }: RunSetup,
+): Promise<ConfigurationRun> {
+  const nextRun = promised<ConfigurationRun | undefined>();
+  const running = await runConfiguration({
+    ...state,
+    ...next,
+    configuration: number,
+    freeBytes: () => state.disk.free(),
+    fail: (error) => {
+      if (!isNewcomer(state, next.store, error)) state.fail(error);
+    },
+    // The log may end during recovery, before `run` is assigned.
+    onEnded: (index, bytes) =>
+      void setImmediate(() => void onLogEnded(state, run, index, bytes).catch(state.fail)),
+    onSuccessorActive: () => {
+      if (state.isRemoved) state.fail(removedError(state, statusOf(state).configuration + 1));
+    },
+  });
+  const run: ConfigurationRun = { ...running, next: nextRun.promise, resolveNext: nextRun.resolve };
+  return run;
+}
+
+/**
+ * Whether peers rejected this node because they know it by another disk, and its present disk is empty. Such a node
+ * does not participate, but can be added: `reconfigurationTick` reports how.
+ */
+function isNewcomer(
+  { options }: ReconfigurationState,
+  { beginning, recovered }: RunSetup['store'],
+  error: unknown,
+): boolean {
+  const isRejected = error instanceof RuntimeError && error.code === 'lost-ledger';
+  const isEmpty =
+    beginning === undefined && recovered.snapshot === undefined && recovered.records.length === 0;
+  return isRejected && isEmpty && options.transport === undefined;
+}
+
+/**
+ * Starts a configuration after the first.
+ *
+ * @param isNew whether the disk has nothing of it yet
+ */
+export async function startLaterConfiguration(
+  state: ReconfigurationState,
+  beginning: Beginning,
+  isNew: boolean,
+  identity?: string,
+): Promise<ConfigurationRun> {
+  const { options, transport, disk, applyStream } = state;
+  const { configuration, earlier } = beginning;
+  const { number, members } = configuration;
+  const cluster = toCluster(configuration, state.members.cluster.name);
+  if (transport.next === undefined)
+    throw new RuntimeError('transport', 'The transport of this log cannot change its members.');
+  const next = transport.next({
+    cluster,
+    addresses: addressesOf(members),
+    logConfiguration: `${number} ${configuration.identity}`,
+  });
+  const ownIdentity = identity ?? members[options.id]?.disk ?? '';
+  const acquaintances: AcquaintanceRecord[] = [
+    ...Object.entries(members).flatMap(([node, { disk: known }]) =>
+      node === options.id ? [] : [{ type: 'known', node, identity: known } as const],
+    ),
+    { type: 'met' },
+  ];
+  const store = await disk.open(number, cluster, { beginning, identity: ownIdentity, acquaintances });
+  if (!isNew && earlier !== undefined && store.recovered.snapshot === undefined)
+    state.replayed = [...(await replayEndedLog(disk, earlier, { id: options.id, cluster, applyStream }))];
+  return startRun(state, { cluster, number, transport: next, store, isNew });
+}
+
+function addressesOf(members: Configuration['members']): Readonly<Record<NodeId, Address>> {
+  const all = Object.entries(members).filter(([, { address }]) => address !== '');
+  return Object.fromEntries(all.map(([id, { address }]) => [id, parseMemberAddress(address, id)]));
+}
+
+/** Handles the end of a configuration's log. */
+async function onLogEnded(
+  state: ReconfigurationState,
+  ended: ConfigurationRun,
+  index: number,
+  bytes: Uint8Array,
+): Promise<void> {
+  const configuration = parseConfiguration(JSON.parse(Buffer.from(bytes).toString()));
+  if (configuration === undefined)
+    throw new RuntimeError('members', 'The log ends with members that this program cannot read.');
+  // The switch relies on the end being durable.
+  await ended.member.idle();
+  if (state.isStopped || state.current !== ended) return;
+  const ownEntry = configuration.members[state.options.id];
+  if (ownEntry?.disk !== ended.store.origin.identity) {
+    state.isRemoved = true;
+    ended.resolveNext(undefined);
+    return;
+  }
+  const { first = Object.keys(configuration.members).toSorted()[0], skipped = 0 } = configuration;
+  await switchConfiguration(state, { configuration, index: index + skipped, earlier: ended.configuration });
+  if (first === state.options.id && state.current.configuration === configuration.number)
+    state.current.member.campaign();
+}
+
+/** Switches to a later configuration, unless this node has already reached it. */
+export function switchConfiguration(state: ReconfigurationState, beginning: Beginning): Promise<void> {
+  const switched = switchAfter(state.pendingSwitch, state, beginning);
+  state.pendingSwitch = switched.catch(() => {});
+  return switched;
+}
+
+async function switchAfter(
+  last: Promise<void>,
+  state: ReconfigurationState,
+  beginning: Beginning,
+): Promise<void> {
+  await last;
+  const { current, log } = state;
+  const { number, members } = beginning.configuration;
+  if (state.isStopped || number <= current.configuration) return;
+  // A node that did not see the end may be running on a stale copy of its data and may have voted in the next
+  // configuration, so it first waits to hear from its peers.
+  const isNew = beginning.earlier !== undefined;
+  const next = await startLaterConfiguration(state, beginning, isNew, current.store.origin.identity);
+  state.retiring.push(current);
+  state.current = next;
+  state.checks = 0;
+  state.leaderlessChecks = 0;
+  state.hasPurged = false;
+  state.isWaiting = false;
+  current.resolveNext(next);
+  const all = Object.keys(members).toSorted().join(', ');
+  const message = `the members are ${all} now: this is configuration ${number}`;
+  log({ level: 'info', event: 'members', fields: { configuration: number, members: all }, message });
+  void announceWhenActive(state, next);
+}
+
+/**
+ * Notifies the removed members as soon as the new configuration has chosen something, because their clients are
+ * waiting.
+ */
+async function announceWhenActive(state: ReconfigurationState, next: ConfigurationRun): Promise<void> {
+  while (!state.isStopped && state.current === next) {
+    if (next.member.replica.slot > 0) {
+      for (const { member } of state.retiring) member.announceSuccessorActive();
+      return;
+    }
+    await sleep(10);
+  }
+}

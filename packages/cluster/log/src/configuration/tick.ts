@@ -1,0 +1,83 @@
+import { isUnseenFounder, probeLatestConfiguration } from './probe-peers.js';
+import { currentConfiguration, logWaitingToJoin, type ReconfigurationState, removedError } from './state.js';
+import { switchConfiguration } from './switch.js';
+
+/** The interval of `reconfigurationTick`. */
+export const checkIntervalMs = 250;
+
+/** For this many checks, earlier runs keep serving members that have missed the change. */
+const retireGraceChecks = 20;
+
+/** After this many checks without a leader, a member probes its peers for a newer configuration. */
+const leaderlessProbeChecks = 8;
+
+/**
+ * The periodic check: retires earlier configurations, and detects a membership change that this node has missed.
+ *
+ * @param probe fetches the latest configuration from other nodes
+ */
+export async function reconfigurationTick(
+  state: ReconfigurationState,
+  probe: typeof probeLatestConfiguration = probeLatestConfiguration,
+): Promise<void> {
+  const { current, retiring } = state;
+  const { hasSnapshot, replica } = current.member;
+  state.checks += 1;
+  if (replica.slot > 0) for (const { member } of retiring) member.announceSuccessorActive();
+  if (replica.slot > 0 && hasSnapshot && state.checks >= retireGraceChecks && !state.hasPurged) {
+    state.hasPurged = true;
+    state.pendingPurge = removeOldLogs(state);
+    await state.pendingPurge;
+  }
+  // A removed member still knows its last leader, and may miss the notice that the next configuration is active.
+  state.leaderlessChecks = replica.leader === undefined || state.isRemoved ? state.leaderlessChecks + 1 : 0;
+  if (state.isWaiting || (state.leaderlessChecks > 0 && state.leaderlessChecks % leaderlessProbeChecks === 0))
+    await checkForNewerConfiguration(state, probe);
+}
+
+/** Stops the earlier runs and removes their logs. Stopping the node waits for this, and makes the removal urgent. */
+async function removeOldLogs(state: ReconfigurationState): Promise<void> {
+  const { current, retiring, replayed, disk } = state;
+  for (const old of retiring.splice(0)) await old.stop();
+  for (const log of replayed.splice(0)) await log.close();
+  if (current.configuration > 1) await disk.removeLogsBefore(current.configuration, () => state.isStopped);
+}
+
+/**
+ * The membership may have changed while this node was down, so that its peers no longer respond. Or they do not know
+ * its disk yet.
+ */
+async function checkForNewerConfiguration(
+  state: ReconfigurationState,
+  probe: typeof probeLatestConfiguration,
+): Promise<void> {
+  const { options, current, log } = state;
+  if (options.transport !== undefined) return;
+  const { number, members, ...known } = currentConfiguration(state);
+  // A node with a new disk derives a different cluster identity, so it must accept any.
+  const identity = isEmpty(state) ? '' : known.identity;
+  const peerAddresses = Object.entries(members).flatMap(([id, { address }]) =>
+    id === options.id ? [] : [address],
+  );
+  const latest = await probe(peerAddresses, options, identity);
+  if (latest === undefined || state.isStopped || state.current !== current) return;
+  const { reportedBy, ...configuration } = latest;
+  const isMember = latest.members[options.id]?.disk === current.store.origin.identity;
+  if (isEmpty(state) && !isMember && !isUnseenFounder(latest, options.id)) {
+    if (!state.isWaiting) logWaitingToJoin(log, options.id, members[options.id]?.address ?? '', latest);
+    state.isWaiting = true;
+    return;
+  }
+  if (latest.number <= number || (identity !== '' && latest.identity !== identity)) return;
+  if (!isMember) {
+    // Until the new configuration has chosen something, this node may hold the only copy of the state.
+    if (reportedBy.slot > 0) throw removedError(state, latest.number);
+    return;
+  }
+  await switchConfiguration(state, { configuration, index: 0 });
+}
+
+/** Whether this node has never promised anything, so that its disk may join a cluster. */
+function isEmpty({ current: { configuration, member } }: ReconfigurationState): boolean {
+  return configuration === 1 && member.replica.ballot < 0 && member.replica.slot === 0;
+}

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import type { Configuration, MemberChange } from './configuration.js';
+import { type ChangeContext, nextConfiguration } from './validate-change.js';
+
+const membersOf = (ids: string): Configuration['members'] =>
+  Object.fromEntries(ids.split('').map((id) => [`a${id}`, { address: `h${id}`, disk: `d${id}` }]));
+
+/**
+ * The members after a change, or the reason why it is rejected.
+ *
+ * @param live the reachable members
+ */
+function after(
+  ids: string,
+  live: string,
+  change: MemberChange,
+  overrides: Partial<ChangeContext> = {},
+): string {
+  const configuration = { number: 4, identity: 'one', members: membersOf(ids) };
+  const situation = {
+    configuration,
+    live: new Set(live.split('').map((id) => `a${id}`)),
+    outdated: [],
+    ...overrides,
+  };
+  try {
+    const { number, identity, members } = nextConfiguration(situation, change);
+    expect({ number, identity }).toEqual({ number: 5, identity: 'one' });
+    return Object.entries(members)
+      .map(([id, { address, disk }]) => `${id} ${address} ${disk}`)
+      .join(', ');
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+const add = { type: 'add', id: 'a4', address: 'h4' } as const;
+const replace = { type: 'replace', id: 'a3' } as const;
+const joining = (member: string): Partial<ChangeContext> => ({
+  node: { member, disk: 'new', isWaiting: true },
+});
+
+test('members change one at a time, and only to nodes that are waiting to join', () => {
+  expect(after('123', '123', add, joining('a4'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 d3, a4 h4 new');
+  expect(after('123', '12', replace, joining('a3'))).toBe('a1 h1 d1, a2 h2 d2, a3 h3 new');
+  expect(after('123', '123', { type: 'remove', id: 'a1' })).toBe('a2 h2 d2, a3 h3 d3');
+  const moved = { member: 'a3', disk: 'd3', isWaiting: false };
+  expect(after('123', '123', { ...replace, address: 'h9' }, { node: moved })).toContain('a3 h9 d3');
+  // The second member of a cluster is needed for the quorum immediately.
+  expect(after('1', '1', { ...add, id: 'a2' }, joining('a2'))).toContain('a2 h4 new');
+});
+
+test.each([
+  ['too few would have the state', after('123', '12', add, joining('a4')), 'start or remove a3 first'],
+  ['too few would remain', after('123', '12', { type: 'remove', id: 'a2' }), 'only 1 of 2 members'],
+  ['it is the last member', after('1', '1', { type: 'remove', id: 'a1' }), 'a1 is the only member'],
+  ['the node is unreachable', after('123', '123', add), 'nobody answers at h4: start a4 there first'],
+  ['another node has that address', after('123', '123', add, joining('a7')), 'at h4 there is a7, not a4'],
+  ['it is already a member', after('1234', '1234', add, joining('a4')), /synod member replace a4$/],
+  [
+    'it is a member at another address',
+    after('1234', '1234', { ...add, address: 'h9' }, joining('a4')),
+    'synod member replace a4 h9',
+  ],
+  ['it is not a member', after('12', '12', replace, joining('a3')), 'a3 is no member: there are a1, a2'],
+  [
+    'its disk is intact',
+    after('123', '123', replace, { node: { member: 'a3', disk: 'd3', isWaiting: false } }),
+    'with the disk that it had',
+  ],
+  [
+    'a member runs an outdated release',
+    after('123', '123', add, { ...joining('a4'), outdated: ['a2'] }),
+    'upgrade it first',
+  ],
+])('a change is rejected with a reason: %s', (_, message, reason) => {
+  expect(message).toMatch(/^The members stay as they are: /);
+  expect(message).toMatch(reason);
+});

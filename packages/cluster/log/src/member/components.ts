@@ -1,0 +1,163 @@
+import { randomInt } from 'node:crypto';
+import { noRecorder, type Recorder } from '@synod/recorder';
+import { defaultReplicaLimits, type LogStep, openReplica, type ReplicaStatus } from '@synod/replica';
+import { quorumSystem } from '@synod/roles';
+import type { LogSource } from '../apply/queue.js';
+import { skippedBefore } from '../configuration/configuration.js';
+import { SnapshotManager } from '../snapshots/manager.js';
+import { folderOf } from '../storage/member-disk.js';
+import type { LogStore } from '../store.js';
+import { createDiskSpaceMonitor, type DiskSpaceMonitor } from './disk-space.js';
+import { type ExternalEffect, Host } from './host.js';
+import { createInputFilter, type InputFilter } from './input-filter.js';
+import type { MemberOptions } from './options.js';
+import { createPeers, type Peers } from './peers.js';
+import { createPendingRequests, type PendingRequests } from './requests.js';
+import { type OpenedTrace, openTrace } from './trace.js';
+import { createVersionTracker, type VersionTracker } from './versions.js';
+
+const defaults = { snapshotEveryBytes: 16_777_216, reserveBytes: 268_435_456 };
+
+export interface Components {
+  readonly recorder: Recorder;
+  readonly replica: { readonly status: ReplicaStatus };
+  readonly host: Host;
+  readonly peers: Peers;
+  readonly versions: VersionTracker;
+  readonly diskSpace: DiskSpaceMonitor;
+  readonly clients: PendingRequests;
+  readonly source: LogSource;
+  readonly snapshots: SnapshotManager;
+  readonly filter: InputFilter;
+}
+
+/** Whether the member has the state that its log starts from. */
+export function hasState({ replica }: Pick<Components, 'replica'>): boolean {
+  return replica.status.slot >= 0;
+}
+
+/** The number of commands before this log, if it continues an earlier one whose state this member has. */
+function commandsBefore({ beginning }: LogStore): number | undefined {
+  // Without the previous log, the member has no state until it gets a snapshot.
+  return beginning?.earlier === undefined ? undefined : beginning.index;
+}
+
+/** Resumes the application and the replica from the recovered state. */
+export function resume(
+  { store, applyStream }: MemberOptions,
+  { replica, source, host }: Components,
+  start: LogStep,
+): void {
+  // Otherwise the application's first entry is the snapshot.
+  if (hasState({ replica }) && store.recovered.snapshot === undefined)
+    applyStream.begin(source, commandsBefore(store) ?? 0, skippedBefore(store.beginning));
+  host.start(start);
+}
+
+function recoverReplica({
+  cluster,
+  configuration,
+  options,
+  store,
+}: MemberOptions): Pick<Components, 'recorder'> & ReturnType<typeof openReplica> {
+  const { id, trace, limits, timing } = options;
+  const { recovered, beginning } = store;
+  const before = commandsBefore(store);
+  const { recorder, ...traced }: OpenedTrace =
+    trace === undefined
+      ? { recorder: noRecorder }
+      : openTrace(folderOf(trace, configuration), { id, cluster, configuration, before, recovered });
+  const incarnation = randomInt(2 ** 48 - 1);
+  const opened = openReplica(
+    {
+      id,
+      cluster,
+      life: incarnation,
+      isLater: beginning !== undefined,
+      ...(timing && { timing }),
+      ...(limits && { limits }),
+    },
+    { ...recovered, ...traced, before },
+  );
+  return { recorder, ...opened };
+}
+
+function monitorDiskSpace(
+  { cluster, options, freeBytes, log }: MemberOptions,
+  { versions, snapshots }: Pick<Components, 'versions' | 'snapshots'>,
+): DiskSpaceMonitor {
+  return createDiskSpaceMonitor({
+    id: options.id,
+    free: freeBytes,
+    // The next snapshot is written while the last one still exists.
+    reserve: () => (options.reserve ?? defaults.reserveBytes) + snapshots.nextSize,
+    others: () => versions.disks,
+    isQuorum: (members) => quorumSystem(cluster.quorums, cluster.acceptors).isQuorum(members),
+    log,
+  });
+}
+
+/** Part of the reserve may be used: the quorum may need this member, and the snapshot replaces its log. */
+async function hasSpaceFor({ freeBytes, options }: MemberOptions, bytes: number): Promise<boolean> {
+  const available = (await freeBytes().catch(() => undefined)) ?? Infinity;
+  return available >= bytes + (options.reserve ?? defaults.reserveBytes) / 4;
+}
+
+/**
+ * Creates and connects the components of a member.
+ *
+ * @param perform runs an effect of the replica
+ * @returns the components, and the replica's first step. That step holds the whole recovered log, so do not retain it
+ */
+export function createComponents(
+  context: MemberOptions,
+  perform: (effect: ExternalEffect) => void,
+): readonly [Components, LogStep] {
+  const { cluster, options, store, handshake, fail } = context;
+  const { id, snapshot, snapshotEvery = defaults.snapshotEveryBytes } = options;
+  const { recorder, replica, start } = recoverReplica(context);
+  const peers = createPeers(context, recorder);
+  const clients = createPendingRequests();
+  const host = new Host({ id, replica, store, recorder, perform, fail, beforeSync: () => handshake.note() });
+  const snapshots = new SnapshotManager({
+    store,
+    host,
+    state: snapshot,
+    isConcurrent: options.snapshotAside === true,
+    thresholdBytes: snapshotEvery,
+    maxLeadBytes: (options.limits?.behindBytes ?? defaultReplicaLimits.behindBytes) / 4,
+    staggerFactor: 1 + cluster.acceptors.indexOf(id) / cluster.acceptors.length,
+    send: (member, message) => peers.send(member, message),
+    flushTrace: () => recorder.flush(),
+    executed: () => replica.status.slot,
+    hasSpaceFor: (bytes) => hasSpaceFor(context, bytes),
+    fail,
+  });
+  const source: LogSource = {
+    open: () => snapshots.open(),
+    onSlotApplied: (meta, bytes) => snapshots.maybeSnapshot(meta, bytes),
+  };
+  const versions = createVersionTracker(
+    cluster.acceptors.filter((other) => other !== id),
+    (other, message) => peers.send(other, message),
+  );
+  const diskSpace = monitorDiskSpace(context, { versions, snapshots });
+  const filter = createInputFilter(context, host, clients, {
+    // A leader transfers leadership first.
+    isSidelined: () => diskSpace.isSidelined && replica.status.role !== 'leading',
+    hasState: () => hasState({ replica }),
+  });
+  const components = {
+    recorder,
+    replica,
+    host,
+    peers,
+    versions,
+    diskSpace,
+    clients,
+    source,
+    snapshots,
+    filter,
+  };
+  return [components, start];
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { createDiskSpaceMonitor } from './disk-space.js';
+
+it('a full member is sidelined while the others form a quorum with free space, and otherwise uses its reserve', async () => {
+  let free = 1000;
+  const others = new Map([
+    ['a2', false],
+    ['a3', false],
+  ]);
+  const events: string[] = [];
+  const disk = createDiskSpaceMonitor({
+    id: 'a1',
+    free: async () => free,
+    reserve: () => 100,
+    others: () => others,
+    isQuorum: ({ size }) => size >= 2,
+    log: ({ event }) => events.push(event),
+  });
+  const check = async (): Promise<readonly boolean[]> => {
+    await disk.check();
+    return [disk.isFull, disk.isSidelined, disk.isShort];
+  };
+  expect(await check()).toEqual([false, false, false]);
+  free = 99;
+  expect(await check()).toEqual([true, true, false]);
+  others.set('a2', true);
+  expect(await check()).toEqual([true, false, true]);
+  // Slightly more than the reserve is not enough, or the state would flap.
+  free = 110;
+  expect(await check()).toEqual([true, false, true]);
+  free = 130;
+  expect(await check()).toEqual([false, false, false]);
+  expect(events).toEqual(['disk-full', 'disk-free']);
+  // Too few members are reachable, but not for lack of space.
+  others.clear();
+  expect(await check()).toEqual([false, false, false]);
+});

@@ -1,0 +1,79 @@
+import type { NodeId } from '@synod/roles';
+import type { NodeLog } from '@synod/runtime';
+
+interface DiskSpaceOptions {
+  readonly id: NodeId;
+  /** The free space on this member's disk, or undefined if it is unknown. */
+  readonly free: () => Promise<number | undefined>;
+  readonly reserve: () => number;
+  /** The recently active peers, and whether each one's disk is nearly full. */
+  readonly others: () => ReadonlyMap<NodeId, boolean>;
+  readonly isQuorum: (members: ReadonlySet<NodeId>) => boolean;
+  readonly log: NodeLog;
+}
+
+/** Tracks the free disk space of all members. */
+export interface DiskSpaceMonitor {
+  /** Measures the local disk. Call it periodically. */
+  check(): Promise<void>;
+  readonly isFull: boolean;
+  /** Whether this member should stop participating: its disk is full, and the members with free space form a quorum. */
+  readonly isSidelined: boolean;
+  /**
+   * Whether the members with free space are not a quorum. All then continue on their reserves, for writes that free
+   * space.
+   */
+  readonly isShort: boolean;
+}
+
+/**
+ * Hysteresis: a full disk recovers only when it has a quarter more than the reserve, or this much more if that is less.
+ */
+const maxHysteresisBytes = 67_108_864;
+
+export function createDiskSpaceMonitor({
+  id,
+  free,
+  reserve,
+  others,
+  isQuorum,
+  log,
+}: DiskSpaceOptions): DiskSpaceMonitor {
+  let isFull = false;
+  const membersWithSpace = (): ReadonlySet<NodeId> => {
+    const peersWithSpace = [...others()].flatMap(([other, full]) => (full ? [] : [other]));
+    return new Set(isFull ? peersWithSpace : [id, ...peersWithSpace]);
+  };
+  return {
+    async check() {
+      // A failing disk is detected by the next write.
+      const bytes = await free().catch(() => undefined);
+      if (bytes === undefined) return;
+      const needed = reserve();
+      const enough = needed + Math.min(needed / 4, maxHysteresisBytes);
+      const isFullNow = bytes < (isFull ? enough : needed);
+      if (isFullNow === isFull) return;
+      isFull = isFullNow;
+      const [freeMib, neededMib] = [bytes, enough].map((size) => Math.round(size / 2 ** 20));
+      const fields = { node: id, free: bytes };
+      if (isFull) {
+        const message = `the disk of ${id} is nearly full: ${freeMib} MiB are free, and ${id} needs ${neededMib} MiB to take part`;
+        log({ level: 'error', event: 'disk-full', fields, message });
+      } else log({ level: 'info', event: 'disk-free', fields, message: `the disk of ${id} has room again` });
+    },
+    get isFull() {
+      return isFull;
+    },
+    get isSidelined() {
+      return isFull && isQuorum(membersWithSpace());
+    },
+    get isShort() {
+      const all = others();
+      return (
+        (isFull || [...all.values()].includes(true)) &&
+        !isQuorum(membersWithSpace()) &&
+        isQuorum(new Set([id, ...all.keys()]))
+      );
+    },
+  };
+}

@@ -1,0 +1,77 @@
+import { asksToTakePartInLog, defaultReplicaTiming, type LogInput } from '@synod/replica';
+import type { Host } from './host.js';
+import type { MemberOptions } from './options.js';
+import type { PendingRequests } from './requests.js';
+
+/** Decides which inputs reach the replica. */
+export interface InputFilter {
+  step(input: LogInput): void;
+  tick(): void;
+  readonly isPaused: boolean;
+}
+
+type ClientInput = LogInput & { readonly type: 'propose' | 'barrier' };
+
+/**
+ * Withholds inputs from a replica that must not participate yet: either the identity handshake is incomplete, or it has
+ * no state. If all members with the state failed, the votes of stateless members would continue a log whose beginning
+ * is lost.
+ *
+ * It also pauses a replica whose application is too far behind or whose disk is nearly full. A paused replica behaves
+ * like a suspended process: the others continue, and it catches up later. Unread commands therefore cannot exhaust its
+ * memory.
+ *
+ * @param isSidelined whether the disk is so full that the member leaves the work to the others
+ * @param hasState whether the member has the state that its log starts from
+ */
+export function createInputFilter(
+  { handshake, applyStream, options }: MemberOptions,
+  host: Host,
+  clients: PendingRequests,
+  { isSidelined, hasState }: Readonly<Record<'isSidelined' | 'hasState', () => boolean>>,
+): InputFilter {
+  const { outcome } = { ...defaultReplicaTiming, ...options.timing };
+  let held: { readonly input: ClientInput; readonly since: number }[] = [];
+  let now = 0;
+  let isPaused = false;
+  /** Once a member has the state, it never loses it. */
+  let isReady = false;
+
+  const updatePaused = (): void => {
+    const shouldPause = applyStream.isBehind || isSidelined();
+    if (isPaused === shouldPause) return;
+    isPaused = shouldPause;
+    if (isPaused) clients.abandonAll();
+  };
+  const step = (input: LogInput): void => {
+    updatePaused();
+    isReady ||= hasState();
+    const isClient = input.type === 'propose' || input.type === 'barrier';
+    if (isPaused) {
+      if (isClient) clients.complete(input.id, { type: 'not-executed' });
+    } else if (isReady && (handshake.takesPart || !asksToTakePartInLog(input))) host.step(input);
+    else if (isClient) held.push({ input, since: now });
+  };
+  const releaseHeld = (): void => {
+    if (held.length === 0) return;
+    const pending = held;
+    held = [];
+    for (const entry of pending) {
+      if (handshake.takesPart && hasState()) step(entry.input);
+      else if (now - entry.since < outcome) held.push(entry);
+      else clients.complete(entry.input.id, { type: 'not-executed' });
+    }
+  };
+  return {
+    step,
+    tick() {
+      now += 1;
+      step({ type: 'tick', chance: Math.random() });
+      releaseHeld();
+    },
+    get isPaused() {
+      updatePaused();
+      return isPaused;
+    },
+  };
+}

@@ -1,0 +1,23 @@
+import type { ByteChannel, NodeLog } from '@synod/runtime';
+import type { Acquaintances } from '@synod/runtime/internal';
+import type { ApplyStream } from '../apply/stream.js';
+import type { LogOptions, Members } from '../options.js';
+import type { LogStore } from '../store.js';
+
+/** The dependencies of a member in one configuration. */
+export interface MemberOptions extends Pick<Members, 'cluster'> {
+  readonly options: LogOptions;
+  readonly configuration: number;
+  readonly store: LogStore;
+  readonly applyStream: ApplyStream;
+  /** Returns the free disk space in bytes. */
+  readonly freeBytes: () => Promise<number | undefined>;
+  readonly channel: ByteChannel;
+  readonly handshake: Acquaintances;
+  readonly log: NodeLog;
+  readonly fail: (error: unknown) => void;
+  /** Called when the log has ended after `index` commands. `next` describes the next configuration. */
+  readonly onEnded: (index: number, next: Uint8Array) => void;
+  /** Called when a peer reports that the next configuration has chosen something. */
+  readonly onSuccessorActive: () => void;
+}

@@ -1,0 +1,67 @@
+import type { Recorder, VectorClock } from '@synod/recorder';
+import { CodecError, type LogMessage } from '@synod/replica';
+import type { NodeId } from '@synod/roles';
+import { logSparingly } from '@synod/runtime/internal';
+import type { MemberOptions } from './options.js';
+import { decodePeerMessage, encodePeerMessage, type PeerMessage } from './wire.js';
+
+/** Sends and receives messages of the other members. */
+export interface Peers {
+  /** Sends a message. The trace is flushed first, so no peer observes an action that it lacks. */
+  send(to: NodeId, message: PeerMessage): void;
+  /** Decodes a message. Returns undefined if it is malformed or its sender is not accepted; it then counts as lost. */
+  read(from: NodeId, bytes: Uint8Array): PeerMessage | undefined;
+}
+
+export function createPeers(
+  { cluster, channel, store, handshake, log }: MemberOptions,
+  recorder: Recorder,
+): Peers {
+  const members = cluster.acceptors;
+  const logRateLimited = logSparingly(log);
+  const encode = createEncoder(members, () => store.origin.position);
+  return {
+    send(to, message) {
+      recorder.flush();
+      channel.send(to, encode(message, recorder.stamp()));
+    },
+    read(from, bytes) {
+      if (!members.includes(from) || !handshake.listensTo(from)) return undefined;
+      try {
+        const envelope = decodePeerMessage(bytes, members);
+        recorder.receive(envelope?.clock);
+        // A member omits the clock only if it records no trace.
+        if (envelope?.message.type === 'log' && envelope.clock === undefined) recorder.markGap?.();
+        if (envelope !== undefined) handshake.progress(from, envelope.position);
+        return envelope?.message;
+      } catch (error) {
+        if (!(error instanceof CodecError || error instanceof RangeError)) throw error;
+        const fields = { node: from, detail: error.message };
+        logRateLimited(`malformed ${from}`, { level: 'warn', event: 'malformed', fields });
+        return undefined;
+      }
+    },
+  };
+}
+
+/** Encodes messages. A 2a goes to several members, so its encoding is cached. */
+function createEncoder(
+  members: readonly NodeId[],
+  position: () => number,
+): (message: PeerMessage, clock: VectorClock | undefined) => Uint8Array {
+  let last:
+    | { readonly proposal: LogMessage & { readonly type: '2a' }; readonly bytes: Uint8Array }
+    | undefined;
+  return (message, clock) => {
+    if (message.type !== 'log' || message.message.type !== '2a' || clock !== undefined)
+      return encodePeerMessage(message, members, position(), clock);
+    const proposal = message.message;
+    const isSame =
+      last?.proposal.batch === proposal.batch &&
+      last.proposal.bal === proposal.bal &&
+      last.proposal.chosen === proposal.chosen;
+    if (last === undefined || !isSame || last.proposal.slot !== proposal.slot)
+      last = { proposal, bytes: encodePeerMessage(message, members, position(), clock) };
+    return last.bytes;
+  };
+}

@@ -1,0 +1,90 @@
+import { join } from 'node:path';
+import { openRecorder, type RecordedHeader, type Recorder } from '@synod/recorder';
+import {
+  followLogTrail,
+  type LogAction,
+  type LogRecord,
+  newLogTrail,
+  swallowedActions,
+} from '@synod/replica';
+import { type Cluster, traceHeader } from '@synod/roles';
+import { makeFolder, RuntimeError } from '@synod/runtime';
+import type { LogStore } from '../store.js';
+
+interface TraceOptions {
+  readonly id: string;
+  readonly cluster: Cluster;
+  readonly configuration: number;
+  /** The number of commands before this log, if it continues one that this member has executed. */
+  readonly before?: number | undefined;
+  readonly recovered: LogStore['recovered'];
+}
+
+function logTraceHeader(cluster: Cluster, { configuration, before }: TraceOptions): RecordedHeader {
+  const { trace, constants } = traceHeader(cluster);
+  return {
+    trace,
+    spec: 'ReplicatedLog',
+    constants: { ...constants, Noop: 'noop' },
+    meta: { cluster: cluster.name, configuration, ...(before !== undefined && { before }) },
+  };
+}
+
+/** A member's open trace, and what it records of earlier incarnations. */
+export interface OpenedTrace {
+  readonly recorder: Recorder;
+  /** The last executed slot and the last compacted slot in the trace. */
+  readonly traced?: number;
+  readonly tracedBase?: number;
+}
+
+/**
+ * Opens a member's trace, `DIR/ID.ndjson`, for appending. Actions that are in the WAL but not in the trace, because of
+ * a crash in between, are written first, before the member sends anything.
+ *
+ * @throws RuntimeError `lost-data` if the trace has a ballot that the WAL lacks
+ */
+export function openTrace(folder: string, options: TraceOptions): OpenedTrace {
+  const { id, cluster, recovered } = options;
+  makeFolder(folder);
+  const summary = newLogTrail();
+  const { recorder } = openRecorder(join(folder, `${id}.ndjson`), {
+    process: id,
+    header: logTraceHeader(cluster, options),
+    onEvent: ({ action, params }) => followLogTrail(summary, { action, params } as LogAction),
+  });
+  checkNoDataLoss(id, summary.maxBal, recovered.records);
+  if (ranUntraced(summary, recovered)) recorder.markGap?.();
+  for (const { action, params } of swallowedActions(summary, recovered.records, id, cluster))
+    recorder.record({ action, params });
+  recorder.flush();
+  return { recorder, traced: summary.executed, tracedBase: summary.base };
+}
+
+/**
+ * Whether the member voted or executed in a ballot that its trace never entered. Its promise would have been traced
+ * before it was sent, so a crash rarely leaves this state. The proposals of that ballot cannot be restored from the disk.
+ */
+function ranUntraced(
+  { maxBal, executed }: ReturnType<typeof newLogTrail>,
+  { records, snapshot }: LogStore['recovered'],
+): boolean {
+  const isSnapshotAhead = (snapshot?.slot ?? 0) > executed;
+  return records.some(
+    (record) =>
+      record.type !== 'learned' && record.bal > maxBal && (record.type === 'vote' || isSnapshotAhead),
+  );
+}
+
+/** Refuses to start a member that has lost state that others rely on. */
+function checkNoDataLoss(id: string, traced: number, records: readonly LogRecord[]): void {
+  const highest = records.reduce(
+    (max, record) => (record.type === 'learned' ? max : Math.max(max, record.bal)),
+    -1,
+  );
+  if (traced <= highest) return;
+  throw new RuntimeError(
+    'lost-data',
+    `the trace of ${id} has ballot ${traced}, and its disk knows of none above ${highest}: data was lost, and ${id} could break what it promised. Give it back its folder, or keep it out of the cluster.`,
+  );
+}

@@ -1,0 +1,76 @@
+import type { NodeId } from '@synod/roles';
+import type { PeerMessage, Versions } from './wire.js';
+
+/**
+ * Version 2 adds membership changes and leadership transfer. Record version 3 adds service commands that earlier
+ * releases reject. Record version 4 adds history management and configurable limits to the key-value store.
+ */
+const ownVersions: Versions = { wire: 2, ledger: 4 };
+
+/** Periodically exchanges supported versions and disk status with the peers. */
+export interface VersionTracker {
+  /** Call it at each tick. It repeats the announcement periodically, because a peer may have restarted. */
+  tick(isFull: boolean): void;
+  receive(from: NodeId, message: PeerMessage & { readonly type: 'versions' }): void;
+  /** The versions that a member supports, or version 1 if it has not reported them recently. */
+  versionsOf(member: NodeId): Versions;
+  /**
+   * The highest record version that all members support. An unreachable member may return with the release that it had,
+   * and ignore what that release cannot read. No member of a later configuration is limited to version 1. Version 3 and
+   * above require every member to be reachable now, because nothing on an absent member's disk prevents a downgrade.
+   */
+  commonRecordVersion(
+    members: readonly { readonly id: NodeId; readonly isReachable: boolean }[],
+    configuration: number,
+  ): number;
+  /** The recently active peers, and whether each one's disk is nearly full. */
+  readonly disks: ReadonlyMap<NodeId, boolean>;
+}
+
+/** The ticks between announcements, and the ticks after which a peer's announcement expires. */
+const announceTicks = 20;
+
+const expiryTicks = 3 * announceTicks;
+
+const initialVersions: Versions = { wire: 1, ledger: 1 };
+
+export function createVersionTracker(
+  others: readonly NodeId[],
+  send: (to: NodeId, message: PeerMessage) => void,
+): VersionTracker {
+  const reported = new Map<NodeId, Versions & { readonly isFull: boolean; readonly receivedAt: number }>();
+  let now = 0;
+  let announcedFull = false;
+  const recent = (): readonly (readonly [NodeId, Versions & { readonly isFull: boolean }])[] =>
+    [...reported].filter(([, { receivedAt }]) => now - receivedAt <= expiryTicks);
+  const versionsOf = (member: NodeId): Versions => {
+    const found = new Map(recent()).get(member);
+    return found === undefined ? initialVersions : { wire: found.wire, ledger: found.ledger };
+  };
+  return {
+    versionsOf,
+    tick(isFull) {
+      const hasChanged = isFull !== announcedFull;
+      announcedFull = isFull;
+      if (hasChanged || now % announceTicks === 0)
+        for (const other of others) send(other, { type: 'versions', ...ownVersions, isFull });
+      now += 1;
+    },
+    receive: (from, { wire, ledger, isFull }) =>
+      void reported.set(from, { wire, ledger, isFull, receivedAt: now }),
+    commonRecordVersion(members, configuration) {
+      const known = others.map((other) => {
+        // Only the leader knows which members are reachable.
+        const isReachable = members.find(({ id }) => id === other)?.isReachable;
+        const earlier =
+          isReachable === true ? 1 : Math.min(2, (reported.get(other) ?? initialVersions).ledger);
+        const present = isReachable === false ? 1 : versionsOf(other).ledger;
+        return Math.max(present, earlier, configuration > 1 ? 2 : 1);
+      });
+      return Math.min(ownVersions.ledger, ...known);
+    },
+    get disks() {
+      return new Map(recent().map(([id, { isFull }]) => [id, isFull]));
+    },
+  };
+}

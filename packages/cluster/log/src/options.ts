@@ -1,0 +1,171 @@
+import {
+  defaultReplicaLimits,
+  defaultReplicaTiming,
+  type ReplicaLimits,
+  type ReplicaTiming,
+} from '@synod/replica';
+import { type Cluster, clusterOf, clusterProblems } from '@synod/roles';
+import {
+  type Address,
+  type AnswerBytes,
+  type NodeLog,
+  parseAddress,
+  RuntimeError,
+  type TlsFiles,
+  type Transport,
+} from '@synod/runtime';
+import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
+import { defaultMaxCommandBytes } from './errors.js';
+import type { MemoryLogDisk } from './memory-store.js';
+import type { Chunks } from './snapshots/chunks.js';
+import type { LogMetrics } from './status.js';
+
+/** Options for opening a log. Only `id` and `members` are required. */
+export interface LogOptions {
+  readonly id: string;
+  /**
+   * All members, each with the address at which peers and clients reach it, such as `{ a1: '10.0.0.1:7001' }`. It must
+   * be the same on every member. With a custom `transport`, a list of IDs is enough.
+   */
+  readonly members: Readonly<Record<string, string>> | readonly string[];
+  /** The name of the cluster (default `log`). Members of other clusters are rejected. */
+  readonly cluster?: string;
+  /**
+   * The data directory. Without it, everything is kept in memory, and a restarted member counts as having lost its
+   * disk. The process then emits a warning, unless you pass `memoryLogDisk()`.
+   */
+  readonly data?: string | MemoryLogDisk;
+  /**
+   * Serializes the application's state in chunks. It is called when the application requests its next entry, so the
+   * state includes all earlier entries. Without it, the log keeps every command forever, on disk and in memory.
+   */
+  readonly snapshot?: () => Chunks;
+  /**
+   * Enables concurrent snapshots: the application keeps applying commands while the chunks are read. The chunks must
+   * reflect the state at the time `snapshot` was called.
+   */
+  readonly snapshotAside?: boolean;
+  /**
+   * Handles requests from the application's own clients, which share the member's port. These requests, and their
+   * responses, start with the byte `programRequest`.
+   */
+  readonly onRequest?: AnswerBytes;
+  /**
+   * The bytes of commands after which a snapshot is taken (default 16 MiB), or a third of the last snapshot's size if
+   * that is more. Members stagger their snapshots: the last of three waits for five thirds of this amount.
+   */
+  readonly snapshotEvery?: number;
+  /**
+   * The maximum bytes of commands waiting to be applied (default 64 MiB). Beyond it, the member pauses until half of
+   * them have been read. The other members continue without it.
+   */
+  readonly unread?: number;
+  /**
+   * The disk space to keep free, in bytes and in addition to the size of a snapshot (default 256 MiB). A member with
+   * less stops participating until space is freed, provided that the others form a quorum without it.
+   */
+  readonly reserve?: number;
+  /** The size limit of a command that this member proposes, from 8 MiB (the default) to 15 MiB. */
+  readonly maxCommandBytes?: number;
+  /** The address to listen on, if it differs from the advertised one. */
+  readonly listen?: string;
+  /**
+   * This member's certificates (default: none, and no encryption). With them, members and clients use mutual TLS, so
+   * all need a certificate.
+   */
+  readonly tls?: TlsFiles;
+  /** The directory for this member's trace, `DIR/ID.ndjson` (default: no trace). */
+  readonly trace?: string;
+  /** The transport to the other members (default: TCP). */
+  readonly transport?: Transport;
+  /** The tick interval in milliseconds (default 50). All of `timing` is in ticks. */
+  readonly tick?: number;
+  readonly timing?: Partial<ReplicaTiming>;
+  readonly limits?: Partial<ReplicaLimits>;
+  readonly log?: NodeLog;
+  /** Called when the leader changes, with undefined if none is known. */
+  readonly onLeader?: (leader: string | undefined) => void;
+  /** Receives measurements of disk syncs, connections and snapshots. */
+  readonly metrics?: LogMetrics;
+}
+
+const optionNames = namesOf<LogOptions>()(
+  'id members cluster data snapshot snapshotAside onRequest snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log onLeader metrics',
+);
+
+/** A vote must fit into one record of 16 MiB on disk. The replica's limit on the size of a promise relies on this, too. */
+const maxCommandBytesCeiling = 15 * 1024 ** 2;
+
+/** @throws RuntimeError `unknown-option`, or `bad-option` if the options are missing or out of range */
+export function checkLogOptions(options: LogOptions): void {
+  needOptions(options, 'openLog');
+  refuseUnknown(options, optionNames, 'openLog');
+  refuseUnknown(options.timing, { ...defaultReplicaTiming, startup: true }, 'The option "timing"');
+  refuseUnknown(options.limits, defaultReplicaLimits, 'The option "limits"');
+  const { maxCommandBytes = defaultMaxCommandBytes } = options;
+  if (!(maxCommandBytes >= defaultMaxCommandBytes && maxCommandBytes <= maxCommandBytesCeiling)) {
+    const range = `from ${defaultMaxCommandBytes} to ${maxCommandBytesCeiling}`;
+    throw new RuntimeError('bad-option', `maxCommandBytes must be ${range}, but is ${maxCommandBytes}.`);
+  }
+}
+
+/** The parsed membership options. */
+export interface Members {
+  readonly cluster: Cluster;
+  readonly addresses: Readonly<Record<string, Address>>;
+  readonly listen: Address | undefined;
+}
+
+/**
+ * Parses and validates the members in the options.
+ *
+ * @throws RuntimeError `configuration`, `bad-address` or `stranger`
+ */
+export function parseMembers({
+  id,
+  members,
+  cluster: name = 'log',
+  transport,
+  listen,
+}: Pick<LogOptions, 'id' | 'members' | 'cluster' | 'transport' | 'listen'>): Members {
+  if (Object(members) !== members)
+    throw new RuntimeError(
+      'configuration',
+      "No members are given: give all of them, { a1: 'HOST:PORT', … }.",
+    );
+  const isList = Array.isArray(members);
+  // The order assigns the ballots, so it must not depend on how the members were listed.
+  const ids = (isList ? (members as readonly string[]) : Object.keys(members)).toSorted();
+  const cluster = clusterOf(ids, { name });
+  const [problem] = clusterProblems(cluster);
+  if (problem !== undefined)
+    throw new RuntimeError('configuration', `The members of a log are wrong: ${problem}`);
+  if (!ids.includes(id)) {
+    // The ID often comes from the command line, so it may be missing despite its type.
+    const isMissing = (id as string | undefined) === undefined;
+    const subject = isMissing ? 'No id is given, which must be' : `"${id}" is not`;
+    throw new RuntimeError('stranger', `${subject} among the members ${ids.join(', ')}.`);
+  }
+  if (isList && transport === undefined) {
+    const message = `The members ${ids.join(', ')} have no addresses: give { ${ids[0]}: 'HOST:PORT', … }, or a transport.`;
+    throw new RuntimeError('bad-address', message);
+  }
+  const addresses = isList ? [] : Object.entries(members as Readonly<Record<string, string>>);
+  return {
+    cluster,
+    addresses: Object.fromEntries(
+      addresses.map(([member, text]) => [member, parseMemberAddress(text, member)]),
+    ),
+    listen: listen === undefined ? undefined : parseMemberAddress(listen, id),
+  };
+}
+
+/** @throws RuntimeError `bad-address` */
+export function parseMemberAddress(text: string, member: string): Address {
+  const address = parseAddress(text);
+  if (address !== undefined) return address;
+  throw new RuntimeError(
+    'bad-address',
+    `The address "${text}" of ${member} is not HOST:PORT, such as 127.0.0.1:7001.`,
+  );
+}

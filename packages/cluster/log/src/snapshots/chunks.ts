@@ -1,0 +1,77 @@
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { refuseUnknown } from '@synod/runtime/internal';
+import type { SnapshotWriter } from '../store.js';
+
+/** The application's serialized state, in chunks. Strings are written as UTF-8. */
+export type Chunks = Iterable<Uint8Array | string> | AsyncIterable<Uint8Array | string>;
+
+/** After a time slice of work, there is an equally long pause, up to `maxPauseMs`. */
+const timeSliceMs = 4;
+const maxPauseMs = 20;
+
+export interface PacedOptions {
+  /**
+   * Whether the consumer has copied a chunk by the time it requests the next. If so, the chunk is passed back to the
+   * producer, which may reuse its memory (default: false).
+   */
+  readonly areCopied?: boolean;
+  /** While it returns true, there are no pauses: other work only gets one turn of the event loop after each time slice. */
+  readonly isUrgent?: () => boolean;
+}
+
+/**
+ * Throttles the iteration of a state's chunks, leaving half of the time to other work. The busier the machine, the
+ * longer it takes.
+ */
+export async function* paced(
+  chunks: Chunks,
+  options: PacedOptions = {},
+): AsyncGenerator<Uint8Array | string, void, undefined> {
+  const { areCopied = false, isUrgent = () => false } = options;
+  refuseUnknown(
+    options,
+    { areCopied: true, isUrgent: true } satisfies Record<keyof PacedOptions, true>,
+    'paced',
+  );
+  const iterator =
+    Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
+  let sliceStart = performance.now();
+  try {
+    let next = await iterator.next();
+    for (; next.done !== true; next = await iterator.next(areCopied ? next.value : undefined)) {
+      yield next.value;
+      const elapsedMs = performance.now() - sliceStart;
+      if (elapsedMs < (isUrgent() ? maxPauseMs : timeSliceMs)) continue;
+      await (isUrgent() ? nextTurn() : sleep(Math.min(elapsedMs, maxPauseMs)));
+      sliceStart = performance.now();
+    }
+  } finally {
+    await iterator.return?.();
+  }
+}
+
+/**
+ * Writes chunks to a snapshot, and discards the snapshot on failure.
+ *
+ * @param isCancelled whether the snapshot is no longer needed
+ * @returns the number of bytes written
+ */
+export async function writeChunks(
+  writer: SnapshotWriter,
+  chunks: Chunks,
+  isCancelled: () => boolean = () => false,
+): Promise<number> {
+  let size = 0;
+  try {
+    for await (const chunk of chunks) {
+      if (isCancelled()) break;
+      const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
+      size += bytes.length;
+      await writer.write(bytes);
+    }
+  } catch (error) {
+    await writer.discard();
+    throw error;
+  }
+  return size;
+}

@@ -1,0 +1,104 @@
+import type { ReplicaStatus } from '@synod/replica';
+import type { Statistics } from '@synod/runtime';
+import type { MemberPlace } from './configuration/configuration.js';
+import type { LogStore } from './store.js';
+
+/** The status of a member in one configuration. */
+export interface MemberStatus {
+  readonly member: string;
+  readonly cluster: string;
+  /** The configuration number. */
+  readonly configuration: number;
+  readonly role: ReplicaStatus['role'];
+  /** The leader, as far as this member knows. */
+  readonly leader: string | undefined;
+  readonly ballot: number;
+  /** The number of commands that this member has executed, and that the application has applied. */
+  readonly index: number;
+  readonly applied: number;
+  /** The last executed slot, and the last slot covered by the snapshot. */
+  readonly slot: number;
+  readonly snapshot: number;
+  /** Its heartbeat interval and its minimum election timeout. Earlier versions do not report them. */
+  readonly heartbeatIntervalMs?: number;
+  readonly electionTimeoutMs?: number;
+  /** The members with which the identity handshake must complete before this one participates, if any. */
+  readonly waitsFor?: string;
+  /** Set while the member is paused, because the application is too far behind or the disk is nearly full. */
+  readonly paused?: true;
+  /** Set while its disk is nearly full. It does not participate as long as the others form a quorum without it. */
+  readonly full?: true;
+  /** Set while too few members have free disk space. Only writes that free space should be accepted. */
+  readonly short?: true;
+  /**
+   * The highest storage version that all members are known to support: 2 enables membership changes, 3 service
+   * upgrades, and 4 the store's settings.
+   */
+  readonly ledger?: number;
+  /**
+   * Set while the member has no state and does not participate. `size` is the size of the incoming snapshot, and `here`
+   * the bytes received. A node that is waiting to be added reports configuration 0.
+   */
+  readonly joining?: { readonly size?: number; readonly here?: number };
+}
+
+/** The highest ballot that a member has promised. Ballots start over in each configuration. */
+export interface LogStanding {
+  readonly configuration: number;
+  readonly ballot: number;
+  /**
+   * Whether this member is the leader and has applied every acknowledged write, provided that one other member confirms
+   * no higher ballot in the same configuration. Always false with more than three members, where two are not a
+   * majority.
+   */
+  readonly isCurrent: boolean;
+}
+
+/** The status of a member of a log. Older versions omit the fields declared here. */
+export interface LogStatus extends MemberStatus {
+  /** The identity of this member's disk. */
+  readonly disk?: string;
+  /** The identity of the cluster, once all members have completed the handshake. */
+  readonly identity?: string;
+  /** All members of the configuration. `disk` is empty while it is unknown. */
+  readonly members?: Readonly<Record<string, MemberPlace>>;
+}
+
+/** Receives a member's measurements. */
+export interface LogMetrics {
+  /** Called once with the connection counters. The object is updated in place. */
+  connections(statistics: Statistics): void;
+  /** Called with the duration of each disk sync. */
+  synced(seconds: number): void;
+  /** Called with the size of each durable snapshot, whether taken locally or received. */
+  snapshot(bytes: number): void;
+}
+
+/** Wraps a store to report sync times and snapshot sizes. */
+export function withMetrics(store: LogStore, metrics: LogMetrics | undefined): LogStore {
+  if (metrics === undefined) return store;
+  const overrides: Pick<LogStore, 'sync' | 'writeSnapshot'> = {
+    async sync() {
+      const start = performance.now();
+      await store.sync();
+      metrics.synced((performance.now() - start) / 1000);
+    },
+    async writeSnapshot(meta) {
+      const writer = await store.writeSnapshot(meta);
+      let size = 0;
+      return {
+        write(chunk, isUrgent) {
+          size += chunk.length;
+          return writer.write(chunk, isUrgent);
+        },
+        async commit() {
+          await writer.commit();
+          metrics.snapshot(size);
+        },
+        discard: () => writer.discard(),
+      };
+    },
+  };
+  // Delegate through the prototype instead of copying, because `recovered` changes.
+  return Object.assign(Object.create(store) as LogStore, overrides);
+}

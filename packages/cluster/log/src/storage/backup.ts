@@ -1,0 +1,183 @@
+import { createHash, randomBytes } from 'node:crypto';
+import { basename, dirname, join } from 'node:path';
+import { writtenLength } from '@synod/roles';
+import { type DiskReader, type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
+import type { SnapshotWriter, StoredSnapshot } from '../store.js';
+import type { LogOwner } from './segment.js';
+import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
+
+/** The header of a backup: the position of its state, and the member that it was taken from. */
+export interface BackupHead extends Pick<LogOwner, 'cluster' | 'node' | 'configuration'> {
+  /** The index of the last command that the state includes. */
+  readonly index: number;
+  /** The time at which it was taken, in ISO 8601. */
+  readonly taken?: string;
+}
+
+export interface Backup extends BackupHead, Pick<StoredSnapshot, 'size' | 'read' | 'close'> {
+  /** The file size in bytes. */
+  readonly length: number;
+}
+
+/**
+ * Starts writing a backup: a standalone snapshot file that belongs to no slot of any log. It is written under a
+ * temporary name and renamed once it is durable, so an existing file stays intact until then.
+ *
+ * @throws RuntimeError `disk-full` or `disk-failed`, as do all methods of the writer
+ */
+export async function createBackup(
+  file: string,
+  head: BackupHead,
+  disk: LogDisk = nodeDisk,
+): Promise<SnapshotWriter> {
+  // A unique name, because another process may be writing a backup to the same file.
+  const tempFile = `${file}.${randomBytes(4).toString('hex')}.new`;
+  const guarded = <T>(work: () => Promise<T>): Promise<T> => withBackupErrors(file, work);
+  await removeAbandoned(file, disk).catch(() => {});
+  const writer = await guarded(() =>
+    createSnapshotFile(disk, tempFile, { snapshot: snapshotVersion, members: '', slot: 0, ...head }),
+  );
+  return {
+    write: (chunk) => guarded(() => writer.write(chunk)),
+    commit: () =>
+      guarded(async () => {
+        await writer.end();
+        await writer.close();
+        await disk.rename(tempFile, file);
+        await disk.syncFolder(dirname(file));
+      }),
+    async discard() {
+      // The error that caused the discard matters more than a failure here.
+      await writer.close().catch(() => {});
+      await disk.remove(tempFile).catch(() => {});
+    },
+  };
+}
+
+/** etcd's tools expect a file padded to a multiple of this size, followed by a SHA-256. */
+const sectorBytes = 512;
+const digestLength = 32;
+
+/**
+ * Streams the bytes of a backup file to a callback. They are followed by zero padding and a SHA-256 of everything
+ * before it, as etcd's tools expect. `openBackup` ignores both.
+ *
+ * @param write receives the next bytes, and must not retain them
+ */
+export async function streamBackup(
+  head: BackupHead,
+  write: (bytes: Uint8Array) => Promise<void>,
+): Promise<Pick<SnapshotWriter, 'write' | 'commit'>> {
+  const hash = createHash('sha256');
+  let length = 0;
+  const file = {
+    async write(bytes: Uint8Array) {
+      hash.update(bytes);
+      length += bytes.length;
+      await write(bytes);
+      return bytes.length;
+    },
+    truncate: noop,
+    sync: noop,
+    close: noop,
+  };
+  const header = { snapshot: snapshotVersion, members: '', slot: 0, ...head };
+  const writer = await createSnapshotFile({ create: async () => file }, 'the backup', header);
+  return {
+    write: (chunk) => writer.write(chunk),
+    async commit() {
+      await writer.end();
+      await file.write(new Uint8Array(sectorBytes - (length % sectorBytes)));
+      await write(hash.digest());
+    },
+  };
+}
+
+async function noop(): Promise<void> {}
+
+/** Hides the trailer that `streamBackup` adds. In a file without it, the byte tested here is never zero. */
+async function withoutDigest(reader: DiskReader | undefined): Promise<DiskReader | undefined> {
+  if (reader === undefined || reader.size % sectorBytes !== digestLength || reader.size < sectorBytes)
+    return reader;
+  const from = reader.size - digestLength - sectorBytes;
+  const last = await reader.read(from, sectorBytes);
+  if (last.at(-1) !== 0) return reader;
+  return {
+    size: from + writtenLength(last),
+    read: (...args) => reader.read(...args),
+    close: () => reader.close(),
+  };
+}
+
+/** A temporary file that has not been written for this long was abandoned by its process. */
+const abandonedAfterMs = 86_400_000;
+
+/** Removes the temporary files of crashed backups with the same name, because each may be as large as a full backup. */
+async function removeAbandoned(file: string, disk: LogDisk): Promise<void> {
+  const folder = dirname(file);
+  const prefix = `${basename(file)}.`;
+  for (const name of await disk.list(folder)) {
+    if (!name.startsWith(prefix) || !/^[\da-f]{8}\.new$/.test(name.slice(prefix.length))) continue;
+    const path = join(folder, name);
+    const reader = await disk.openToRead(path);
+    await reader?.close();
+    if ((reader?.written ?? Infinity) < Date.now() - abandonedAfterMs) await disk.remove(path);
+  }
+}
+
+/**
+ * Opens a backup. Its blocks are verified as they are read.
+ *
+ * @throws RuntimeError `no-file`, `not-a-backup`, `damaged-snapshot`, `other-version`, `disk-failed`
+ */
+export async function openBackup(file: string, disk: LogDisk = nodeDisk): Promise<Backup> {
+  const openToRead = async (): Promise<DiskReader | undefined> => withoutDigest(await disk.openToRead(file));
+  const snapshotFile = await openSnapshotFile({ openToRead }, file).catch(async (error: unknown) => {
+    if (await isSnapshot(disk, file)) return rethrowForBackup(error);
+    throw new RuntimeError('not-a-backup', `${file} is no backup: it does not begin as one does.`);
+  });
+  if (snapshotFile === undefined) throw new RuntimeError('no-file', `there is no file ${file}.`);
+  const { snapshot: _, slot: __, members: ___, ...head } = snapshotFile.head;
+  return {
+    ...head,
+    size: snapshotFile.size,
+    length: snapshotFile.length,
+    read: (from, length) => snapshotFile.read(from, length).catch(rethrowForBackup),
+    close: () => snapshotFile.close(),
+  };
+}
+
+/** Whether a file that cannot be opened is a corrupt snapshot: one bad byte leaves most of its header readable. */
+async function isSnapshot(disk: LogDisk, file: string): Promise<boolean> {
+  const reader = await disk.openToRead(file).catch(() => undefined);
+  const head = Buffer.from((await reader?.read(0, maxHeaderBytes).catch(() => undefined)) ?? []).toString();
+  await reader?.close();
+  return ['"snapshot"', '"cluster"', '"slot"'].filter((field) => head.includes(field)).length > 1;
+}
+
+const maxHeaderBytes = 1024;
+
+/** Rewrites a corruption error with advice for a backup instead of a member. */
+function rethrowForBackup(error: unknown): never {
+  if (!(error instanceof RuntimeError) || error.code !== 'damaged-snapshot') throw error;
+  const [problem = ''] = error.message.split('. ');
+  throw new RuntimeError(error.code, `${problem}. It cannot be restored: use another backup.`);
+}
+
+/** Runs an operation on a backup file, and converts a failure to a RuntimeError. */
+async function withBackupErrors<T>(file: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+    const { code = cause.message } = cause;
+    const isFull = code === 'ENOSPC' || code === 'EDQUOT';
+    const [reason, help] = isFull
+      ? ['the disk is full', 'make room, or give a file on another disk']
+      : code === 'ENOENT'
+        ? [`there is no folder ${dirname(file)}`, 'make it, or give another one']
+        : [code, 'give a file that can be written'];
+    const message = `the backup could not be written to ${file} (${reason}): ${help}.`;
+    throw new RuntimeError(isFull ? 'disk-full' : 'disk-failed', message, { cause });
+  }
+}

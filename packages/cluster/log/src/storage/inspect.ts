@@ -1,0 +1,195 @@
+import { join } from 'node:path';
+import { type LogRecord, openReplica } from '@synod/replica';
+import { clusterOf } from '@synod/roles';
+import { type LogDisk, nodeDisk, RuntimeError } from '@synod/runtime';
+import { attempt } from '@synod/runtime/internal';
+import { type Beginning, skippedBefore } from '../configuration/configuration.js';
+import type { SnapshotPlace } from '../store.js';
+import { folderOf, listConfigurations, readSegmentHeader } from './member-disk.js';
+import { type LogDirectory, listLogFiles, recoverLog, segmentName, snapshotName } from './recover.js';
+import type { LogOwner } from './segment.js';
+import { openSnapshotFile } from './snapshot-file.js';
+
+/** A member's log as stored on disk: everything that the member would recover. */
+export interface LogIn extends LogOwner {
+  /** Unique among all logs that the member has had. */
+  readonly identity: string;
+  /** The files that the member needs, snapshot first, with their sizes in bytes. */
+  readonly files: readonly { readonly file: string; readonly length: number }[];
+  /** The latest snapshot, with the size of its state in bytes. */
+  readonly snapshot: (SnapshotPlace & { readonly size: number }) | undefined;
+  readonly records: readonly LogRecord[];
+  /** The offset of a torn write in the last file, if any. The member will discard it. */
+  readonly torn?: number;
+  /** The number of records ever written, up to the last of these. */
+  readonly position: number;
+  /** The last slot and command that the member knows to be chosen. Undefined if it is waiting for a peer's snapshot. */
+  readonly executed: SnapshotPlace | undefined;
+  /** Where this log continues an earlier configuration, unless it is the cluster's first. */
+  readonly beginning?: Beginning;
+  /** Set if a later configuration continues this log. */
+  readonly hasEnded?: true;
+}
+
+/** All logs in a member's data directory: one for each configuration that it still needs. */
+export interface LogsIn {
+  /** The intact logs, oldest first. */
+  readonly logs: readonly LogIn[];
+  /** All corruption found. Each error names the file and the byte offset. */
+  readonly damage: readonly RuntimeError[];
+}
+
+const chunkBytes = 1024 ** 2;
+
+/**
+ * Inspects a member's latest log without modifying or locking it. Every byte that the member needs is verified,
+ * including the snapshot. The member may be running.
+ *
+ * @returns undefined if the directory has no log
+ * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `disk-failed`, `read-only`
+ */
+export async function readLogIn(folder: string, disk: LogDisk = nodeDisk): Promise<LogIn | undefined> {
+  const { logs, damage } = await readLogsIn(folder, disk);
+  if (damage[0] !== undefined) throw damage[0];
+  return logs.at(-1);
+}
+
+/**
+ * Inspects all logs of a member, like `readLogIn`. Corruption is returned instead of thrown, and the rest is still
+ * read.
+ *
+ * @throws RuntimeError `other-version`, `disk-failed`, `read-only`
+ */
+export async function readLogsIn(data: string, disk: LogDisk = nodeDisk): Promise<LogsIn> {
+  for (let attempts = 1; ; attempts += 1) {
+    const before = await listAllFiles(data, disk);
+    const found = await readOnce(data, disk);
+    if (found.damage.length === 0 || attempts === maxAttempts) return found;
+    // A file that a running member removes during the inspection looks like corruption.
+    const remaining = new Set(await listAllFiles(data, disk));
+    if (before.every((file) => remaining.has(file))) return found;
+  }
+}
+
+/** A running member takes a snapshot at most every few seconds, so a few attempts are enough. */
+const maxAttempts = 5;
+
+async function listAllFiles(data: string, disk: LogDisk): Promise<readonly string[]> {
+  const folders = await attempt(data, 'read', () => listConfigurations(data, disk));
+  const files = folders.map(async (number) => {
+    const folder = folderOf(data, number);
+    const { segments, snapshots } = await listLogFiles({ disk, folder });
+    return [...segments.map(segmentName), ...snapshots.map(snapshotName)].map((name) => join(folder, name));
+  });
+  return (await Promise.all(files)).flat();
+}
+
+async function readOnce(data: string, disk: LogDisk): Promise<LogsIn> {
+  const logs: LogIn[] = [];
+  const damage: RuntimeError[] = [];
+  const collectCorruption = async <T>(work: () => Promise<T>): Promise<T | undefined> => {
+    try {
+      return await work();
+    } catch (error) {
+      if (!(error instanceof RuntimeError) || !error.code.startsWith('damaged-')) throw error;
+      // A snapshot's header is read twice, so skip duplicate errors.
+      if (damage.every(({ message }) => message !== error.message)) damage.push(error);
+      return undefined;
+    }
+  };
+  for (const number of await attempt(data, 'read', () => listConfigurations(data, disk))) {
+    const logDir = { disk, folder: folderOf(data, number) };
+    if (number === 1 && (await hasOnlyDowngradeGuard(logDir))) continue;
+    const before = damage.length;
+    const snapshot = await collectCorruption(() => checkSnapshot(logDir));
+    const log = await collectCorruption(() => readLog(logDir, snapshot));
+    if (log !== undefined) logs.push(log);
+    // With a snapshot, the member needs no earlier log. It may have crashed while removing them.
+    if (log?.snapshot !== undefined && damage.length === before) damage.length = 0;
+  }
+  if (damage.length === 0) await collectCorruption(async () => checkPredecessors(data, logs));
+  return { logs, damage };
+}
+
+interface CheckedSnapshot {
+  readonly file: string;
+  /** The size of the state and of the file, in bytes. */
+  readonly size: number;
+  readonly length: number;
+}
+
+/** Verifies the whole latest snapshot. */
+async function checkSnapshot({ disk, folder }: LogDirectory): Promise<CheckedSnapshot | undefined> {
+  const number = (await listLogFiles({ disk, folder })).snapshots.at(-1);
+  if (number === undefined) return undefined;
+  const path = join(folder, snapshotName(number));
+  const file = await openSnapshotFile(disk, path);
+  if (file === undefined) return undefined;
+  try {
+    for (let from = 0; from < file.size; from += chunkBytes) await file.read(from, chunkBytes);
+    return { file: path, size: file.size, length: file.length };
+  } finally {
+    await file.close();
+  }
+}
+
+async function readLog(
+  logDir: LogDirectory,
+  checked: CheckedSnapshot | undefined,
+): Promise<LogIn | undefined> {
+  const { disk, folder } = logDir;
+  const found = await recoverLog(logDir, await listLogFiles(logDir));
+  if (found === undefined) return undefined;
+  const { next, segments, records, torn } = found;
+  const { cluster, node, configuration, members, identity, position, start: beginning } = next.head;
+  const files = checked === undefined ? [] : [{ file: checked.file, length: checked.length }];
+  for (const number of segments) {
+    const file = join(folder, segmentName(number));
+    const reader = await attempt(file, 'read', () => disk.openToRead(file));
+    files.push({ file, length: reader?.size ?? 0 });
+    await reader?.close();
+  }
+  const snapshot = found.snapshot && { slot: found.snapshot.slot, index: found.snapshot.index };
+  const { status } = openReplica(
+    { id: node, cluster: clusterOf([node]), life: 0, isLater: beginning !== undefined },
+    { snapshot, records, before: beginning?.earlier === undefined ? undefined : beginning.index },
+  ).replica;
+  return {
+    cluster,
+    node,
+    configuration,
+    members,
+    identity,
+    files,
+    snapshot: snapshot && { ...snapshot, size: checked?.size ?? 0 },
+    records,
+    ...(torn !== undefined && { torn }),
+    position: position + next.records.length,
+    executed: status.slot < 0 ? undefined : { slot: status.slot, index: status.index },
+    ...(beginning && { beginning }),
+    ...(status.hasEnded && { hasEnded: true }),
+  };
+}
+
+/** Whether the first log has been removed, leaving only the marker that keeps older releases out. */
+async function hasOnlyDowngradeGuard(logDir: LogDirectory): Promise<boolean> {
+  const last = (await listLogFiles(logDir)).segments.at(-1);
+  return last !== undefined && (await readSegmentHeader(logDir, last))?.['goesOn'] !== undefined;
+}
+
+/** A log without a snapshot continues an earlier one, which must exist and end at the right index. */
+function checkPredecessors(data: string, logs: readonly LogIn[]): void {
+  for (let log = logs.at(-1); log !== undefined && log.snapshot === undefined; ) {
+    const { configuration, beginning } = log;
+    if (beginning?.earlier === undefined) return;
+    const { earlier } = beginning;
+    const index = beginning.index - skippedBefore(beginning);
+    log = logs.find((candidate) => candidate.configuration === earlier);
+    if (log?.hasEnded === true && log.executed?.index === index) continue;
+    const reason = log === undefined ? 'is missing' : `does not end there`;
+    throw new RuntimeError(
+      'damaged-ledger',
+      `${folderOf(data, configuration)} goes on behind command ${index} of configuration ${earlier}, whose log ${reason}. What the node has executed may be lost: give it back its data, or keep it out of the cluster.`,
+    );
+  }
+}

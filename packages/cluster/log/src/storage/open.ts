@@ -1,0 +1,222 @@
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import type { AcquaintanceRecord, Cluster, NodeId } from '@synod/roles';
+import { type LogDisk, nodeDisk, RuntimeError, shortDigest } from '@synod/runtime';
+import { attempt, namesOf, refuseUnknown } from '@synod/runtime/internal';
+import type { Beginning } from '../configuration/configuration.js';
+import type { LogStore } from '../store.js';
+import { createPurger } from './purge.js';
+import {
+  type LogDirectory,
+  type LogFiles,
+  listLogFiles,
+  type NumberedSnapshot,
+  type RecoveredLog,
+  recoverLog,
+  segmentName,
+  snapshotName,
+} from './recover.js';
+import { type LogOwner, segmentVersion } from './segment.js';
+import { openSnapshotStore } from './snapshot-store.js';
+import { startWalWriter, type WalWriter, type WalWriterOptions } from './wal-writer.js';
+
+export interface LogStorageOptions {
+  readonly folder: string;
+  readonly node: NodeId;
+  /**
+   * The cluster configuration. A directory written under another one is rejected, because its ballots belong to other
+   * members.
+   */
+  readonly cluster: Cluster;
+  /** The configuration number (default: 1). */
+  readonly configuration?: number;
+  /** The disk (default: the local file system). */
+  readonly disk?: LogDisk;
+  /** The size in bytes at which a new segment is started (default: 64 MiB). */
+  readonly segmentBytes?: number;
+  /** The initial records of a new log that continues an earlier configuration. */
+  readonly first?: FirstRecords;
+  /** Opens an ended log, without checking its members. */
+  readonly hasEnded?: boolean;
+}
+
+const optionNames = namesOf<LogStorageOptions>()(
+  'folder node cluster configuration disk segmentBytes first hasEnded',
+);
+
+/** The start of a log that continues an earlier configuration, whose members already know each other's identities. */
+export interface FirstRecords {
+  readonly beginning: Beginning;
+  /** The identity of this member's disk. */
+  readonly identity: string;
+  readonly acquaintances: readonly AcquaintanceRecord[];
+}
+
+/** A member's storage on disk: write-ahead log segments and snapshots. */
+export interface LogStorage extends LogStore {
+  /** The bytes that a restart would read, written since the last checkpoint. A snapshot reduces them. */
+  readonly size: number;
+  /** Whether one of its snapshots is being read. That may continue after it is closed. */
+  readonly isRead: boolean;
+}
+
+/**
+ * Opens or creates the log in a member's directory, which stays locked until it is closed.
+ *
+ * The previous process's last write may have failed even though its bytes are readable, so they are rewritten into a
+ * new segment. All earlier writes are durable, because no write starts before the previous one is synced. A start
+ * therefore costs one small write, however long the log is.
+ *
+ * The caller must ensure two things: that a member with a new log has not lost an old one (see `origin`, and
+ * `acquaintance` in `@synod/roles`), and that every command is smaller than 16 MiB.
+ *
+ * @throws RuntimeError `damaged-ledger`, `damaged-snapshot`, `other-version`, `other-cluster`, `other-node`,
+ * `other-configuration`, `locked`, `read-only`, `disk-full`, `disk-failed`
+ */
+export async function openLogStorage(options: LogStorageOptions): Promise<LogStorage> {
+  const { folder, disk = nodeDisk } = options;
+  refuseUnknown(options, optionNames, 'openLogStorage');
+  await attempt(folder, 'made', () => disk.makeFolder(folder));
+  const release = await attempt(folder, 'locked', () => disk.lock(folder));
+  try {
+    return await open({ disk, folder }, options, release);
+  } catch (error) {
+    await release().catch(() => {});
+    throw error;
+  }
+}
+
+const defaultSegmentBytes = 64 * 1024 ** 2;
+
+async function open(
+  logDir: LogDirectory,
+  options: LogStorageOptions,
+  release: () => Promise<void>,
+): Promise<LogStorage> {
+  const { cluster, node, configuration = 1, first, hasEnded = false } = options;
+  const owner: LogOwner = { cluster: cluster.name, node, configuration, members: shortDigest(cluster) };
+  const files = await listLogFiles(logDir);
+  const { next, needed, records, acquaintances, ...found } =
+    (await recoverLog(logDir, files, hasEnded ? undefined : owner)) ?? newLog(owner, first);
+  let { last } = files;
+  const nextNumber = (): number => (last += 1);
+  const latest = await renameSnapshot(logDir, found.snapshot, nextNumber);
+  const purger = createPurger(logDir);
+  const wal = await startWalReclaimingSpace(logDir, next.records, {
+    head: next.head,
+    logDir,
+    acquaintances,
+    nextNumber,
+    needed,
+    segmentBytes: options.segmentBytes ?? defaultSegmentBytes,
+    purgeBefore: (number) =>
+      purger.remove((old) => old.segments.filter((segment) => segment < number).map(segmentName)),
+  });
+  const snapshots = openSnapshotStore({
+    logDir,
+    owner,
+    latest,
+    nextNumber,
+    fail: (error) => void wal.fail(error),
+    purge: () =>
+      purger.remove((old) =>
+        old.snapshots.filter((segment) => !snapshots.isNeeded(segment)).map(snapshotName),
+      ),
+  });
+  // The previous process was interrupted while it dropped segments, perhaps before the checkpoint had a durable name.
+  if (files.segments.some((number) => number < (needed[0]?.number ?? 0)))
+    await wal.dropCovered(latest?.slot ?? 0);
+  purger.remove(() => obsoleteFiles(files, needed));
+  let recovered = { snapshot: latest && { slot: latest.slot, index: latest.index }, records };
+  return {
+    get recovered() {
+      return recovered;
+    },
+    beginning: next.head.start,
+    origin: wal.origin,
+    append: (appended) => wal.append(appended),
+    sync: () => wal.sync(),
+    checkpoint(superseding) {
+      wal.checkpoint(superseding, snapshots.latest?.slot ?? 0);
+      // The recovered records would keep the bytes of old segments in memory.
+      recovered = { ...recovered, records: [] };
+    },
+    writeSnapshot: (snapshot) => snapshots.write(snapshot),
+    readSnapshot: () => snapshots.read(),
+    get size() {
+      return wal.size;
+    },
+    get isRead() {
+      return snapshots.hasReaders;
+    },
+    async close() {
+      try {
+        await snapshots.close();
+        await wal.close();
+      } finally {
+        await purger.done();
+        await release();
+      }
+    },
+  };
+}
+
+/** The files of the previous process that a started log no longer needs. Its latest snapshot has a new name by then. */
+function obsoleteFiles(
+  { segments, snapshots, unfinished }: LogFiles,
+  needed: RecoveredLog['needed'],
+): readonly string[] {
+  const unused = segments.filter((segment) => !needed.some(({ number }) => number === segment));
+  return [...unused.map(segmentName), ...snapshots.map(snapshotName), ...unfinished];
+}
+
+/** Starts the WAL writer. If the disk is full, removes the temporary files that a crash left and tries again. */
+async function startWalReclaimingSpace(
+  logDir: LogDirectory,
+  records: RecoveredLog['records'],
+  options: WalWriterOptions,
+): Promise<WalWriter> {
+  try {
+    return await startWalWriter(options, records);
+  } catch (error) {
+    const { unfinished } = await listLogFiles(logDir);
+    if (!(error instanceof RuntimeError && error.code === 'disk-full') || unfinished.length === 0)
+      throw error;
+    for (const name of unfinished) await logDir.disk.remove(join(logDir.folder, name));
+    return startWalWriter(options, records);
+  }
+}
+
+/** An empty log. Its identity distinguishes it from every other log that the node has had. */
+function newLog(
+  owner: LogOwner,
+  { beginning: start, identity, acquaintances }: Partial<FirstRecords> = {},
+): RecoveredLog {
+  const ownerFields = { segment: segmentVersion, ...owner, identity: identity ?? randomUUID() };
+  const head = { ...ownerFields, position: 0, snapshot: 0, ...(start && { start }) };
+  return {
+    acquaintances: acquaintances ?? [],
+    snapshot: undefined,
+    records: [],
+    torn: undefined,
+    next: { head, records: [] },
+    segments: [],
+    needed: [],
+  };
+}
+
+/**
+ * Renames the latest snapshot. Its bytes are durable, but the sync of its directory entry may have failed, and a second
+ * sync would succeed without writing anything. Creating the next segment syncs the directory.
+ */
+async function renameSnapshot(
+  { disk, folder }: LogDirectory,
+  snapshot: NumberedSnapshot | undefined,
+  nextNumber: () => number,
+): Promise<NumberedSnapshot | undefined> {
+  if (snapshot === undefined) return undefined;
+  const number = nextNumber();
+  const path = join(folder, snapshotName(number));
+  await attempt(path, 'named', () => disk.rename(join(folder, snapshotName(snapshot.number)), path));
+  return { ...snapshot, number };
+}

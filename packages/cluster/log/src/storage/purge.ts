@@ -1,0 +1,91 @@
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { DiskReader, LogDisk } from '@synod/runtime';
+import { turns } from '@synod/runtime/internal';
+import { type LogDirectory, type LogFiles, listLogFiles } from './recover.js';
+
+/**
+ * A large file is truncated in steps, with a pause between them. Some disks block all writes until they have reclaimed
+ * a deleted file's space, which would delay votes.
+ */
+const truncateStepBytes = 4 * 1024 ** 2;
+
+const truncatePauseMs = 10;
+
+/** Obsolete files that remain after this time are removed immediately, or a busy log would outgrow their removal. */
+const maxPurgeMs = 5000;
+
+/**
+ * Removes a file, gradually if it is large. It is renamed to a temporary name first, because a crash may leave part of
+ * it.
+ *
+ * @param isUrgent whether to unlink it without truncation, either so that a reader can continue, or to be done
+ * immediately
+ */
+export async function removeFile(
+  { disk, folder }: LogDirectory,
+  name: string,
+  isUrgent: () => boolean = () => false,
+): Promise<void> {
+  const path = join(folder, name);
+  const { size } = await statFile(disk, path);
+  if (size <= truncateStepBytes || isUrgent()) return disk.remove(path);
+  const renamed = name.endsWith('.new') ? path : `${path}.new`;
+  if (renamed !== path) await disk.rename(path, renamed);
+  // If truncation fails, unlink it anyway: nothing looks for the temporary name before the next start.
+  await truncateGradually(disk, renamed, isUrgent).catch(() => {});
+  await disk.remove(renamed);
+}
+
+async function statFile(disk: LogDisk, path: string): Promise<Pick<DiskReader, 'size' | 'isShared'>> {
+  const reader = await disk.openToRead(path);
+  await reader?.close();
+  return reader ?? { size: 0 };
+}
+
+async function truncateGradually(disk: LogDisk, path: string, isUrgent: () => boolean): Promise<void> {
+  // Give a process that opened it under its old name the time to start reading.
+  await sleep(truncatePauseMs);
+  const { size, isShared = false } = await statFile(disk, path);
+  // Truncation would also destroy a copy of the directory that is in progress or that uses hard links.
+  if (isShared) return;
+  const file = await disk.open(path);
+  try {
+    for (let length = size - truncateStepBytes; length > 0 && !isUrgent(); length -= truncateStepBytes) {
+      await file.truncate(length);
+      await sleep(truncatePauseMs);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
+/**
+ * Removes obsolete files in the background. A failed removal is retried the next time; a failing disk is detected by
+ * the next write.
+ */
+export function createPurger(logDir: LogDirectory): {
+  readonly remove: (select: (files: LogFiles) => readonly string[]) => void;
+  readonly done: () => Promise<void>;
+} {
+  const queue = turns();
+  let isClosing = false;
+  const run = async (select: (files: LogFiles) => readonly string[], deadline: number): Promise<void> => {
+    const isUrgent = (): boolean => isClosing || performance.now() > deadline;
+    try {
+      for (const name of select(await listLogFiles(logDir))) await removeFile(logDir, name, isUrgent);
+    } catch {
+      // The next call or the next start retries.
+    }
+  };
+  return {
+    remove(select) {
+      const deadline = performance.now() + maxPurgeMs;
+      void queue.take(() => run(select, deadline));
+    },
+    done() {
+      isClosing = true;
+      return queue.take(async () => {});
+    },
+  };
+}

@@ -1,0 +1,180 @@
+import { join } from 'node:path';
+import { RuntimeError } from '@synod/runtime';
+import { attempt, turns } from '@synod/runtime/internal';
+import type { SnapshotPlace, SnapshotWriter, StoredSnapshot } from '../store.js';
+import { type LogDirectory, type NumberedSnapshot, snapshotName } from './recover.js';
+import type { LogOwner } from './segment.js';
+import { createSnapshotFile, openSnapshotFile, snapshotVersion } from './snapshot-file.js';
+
+/** The snapshot files of a log. Only the latest one is kept. */
+export interface SnapshotStore {
+  readonly latest: NumberedSnapshot | undefined;
+  write(logDir: SnapshotPlace): Promise<SnapshotWriter>;
+  read(): Promise<StoredSnapshot | undefined>;
+  /** Whether this snapshot must stay intact: it is or will be the latest one, or it is being read. */
+  isNeeded(number: number): boolean;
+  /** Whether any snapshot is being read. */
+  readonly hasReaders: boolean;
+  /** Waits for a commit in progress and prevents further ones, because another process may soon own the directory. */
+  close(): Promise<void>;
+}
+
+export interface SnapshotStoreOptions {
+  readonly logDir: LogDirectory;
+  readonly owner: LogOwner;
+  readonly latest: NumberedSnapshot | undefined;
+  readonly nextNumber: () => number;
+  /** Called on every disk failure. The member must then stop. */
+  readonly fail: (error: Error) => void;
+  /** Called when older snapshots may have become obsolete. */
+  readonly purge: () => void;
+}
+
+export function openSnapshotStore(options: SnapshotStoreOptions): SnapshotStore {
+  const { logDir, nextNumber, purge } = options;
+  const { disk, folder } = logDir;
+  let { latest } = options;
+  let isClosed = false;
+  /** The current readers. */
+  const readers = new Set<Pick<NumberedSnapshot, 'number'>>();
+  // Commits are serialized, so that two concurrent ones cannot both become the latest.
+  const commits = turns();
+  /** Renames a finished file into place, unless a snapshot with a higher slot was committed in the meantime. */
+  const publish = async (tempName: string, { slot, index }: SnapshotPlace): Promise<void> => {
+    if (isClosed) throw closedError(folder);
+    if (slot <= (latest?.slot ?? -1)) return discard(logDir, tempName);
+    const number = nextNumber();
+    const path = join(folder, snapshotName(number));
+    await attempt(path, 'named', () => disk.rename(join(folder, tempName), path));
+    await attempt(folder, 'synced', () => disk.syncFolder(folder));
+    latest = { slot, index, number };
+    return purge();
+  };
+  return {
+    get latest() {
+      return latest;
+    },
+    write: (snapshot) =>
+      reportingFailure(options, async () => {
+        if (isClosed) throw closedError(folder);
+        const tempName = `${snapshotName(nextNumber())}.new`;
+        return createWriter(options, tempName, snapshot, () =>
+          commits.take(() => publish(tempName, snapshot)),
+        );
+      }),
+    read: () =>
+      reportingFailure(options, () =>
+        openLatest(
+          logDir,
+          () => latest,
+          (reader) => {
+            readers.add(reader);
+            return () => {
+              readers.delete(reader);
+              // A newer snapshot may have replaced it in the meantime.
+              if (!isClosed && reader.number !== latest?.number) purge();
+            };
+          },
+        ),
+      ),
+    isNeeded: (number) =>
+      number >= (latest?.number ?? 0) || [...readers].some((reader) => reader.number === number),
+    get hasReaders() {
+      return readers.size > 0;
+    },
+    async close() {
+      isClosed = true;
+      await commits.take(async () => {}).catch(() => {});
+    },
+  };
+}
+
+/**
+ * Creates a snapshot's temporary file.
+ *
+ * @param publish renames it into place once it is complete and durable
+ */
+async function createWriter(
+  options: SnapshotStoreOptions,
+  tempName: string,
+  { slot, index }: SnapshotPlace,
+  publish: () => Promise<void>,
+): Promise<SnapshotWriter> {
+  const { logDir, owner } = options;
+  const head = { snapshot: snapshotVersion, ...owner, slot, index };
+  const file = await createSnapshotFile(logDir.disk, join(logDir.folder, tempName), head);
+  const abandon = async (): Promise<void> => {
+    await file.close();
+    await discard(logDir, tempName);
+  };
+  const commit = async (): Promise<void> => {
+    try {
+      await file.end();
+    } catch (error) {
+      // Free the space, in case the disk is full.
+      await abandon().catch(() => {});
+      throw error;
+    }
+    await file.close();
+    await publish();
+  };
+  return {
+    write: (chunk, isUrgent) => reportingFailure(options, () => file.write(chunk, isUrgent)),
+    commit: () => reportingFailure(options, commit),
+    discard: abandon,
+  };
+}
+
+function closedError(folder: string): RuntimeError {
+  return new RuntimeError('closed', `The log in ${folder} has been closed.`);
+}
+
+async function discard({ disk, folder }: LogDirectory, name: string): Promise<void> {
+  await attempt(join(folder, name), 'removed', () => disk.remove(join(folder, name)));
+}
+
+/** Reports any failure: a member whose disk fails must stop, whatever it was doing. */
+async function reportingFailure<T>({ fail }: SnapshotStoreOptions, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    fail(error as Error);
+    throw error;
+  }
+}
+
+/** @param addReader registers a reader of a snapshot, and returns a function that unregisters it */
+async function openLatest(
+  { disk, folder }: LogDirectory,
+  latest: () => NumberedSnapshot | undefined,
+  addReader: (reader: Pick<NumberedSnapshot, 'number'>) => () => void,
+): Promise<StoredSnapshot | undefined> {
+  for (;;) {
+    const target = latest();
+    if (target === undefined) return undefined;
+    const { slot, index, number } = target;
+    const path = join(folder, snapshotName(number));
+    const removeReader = addReader({ number });
+    const file = await openSnapshotFile(disk, path).catch((error: unknown) => {
+      removeReader();
+      throw error;
+    });
+    if (file !== undefined) {
+      return {
+        slot,
+        index,
+        size: file.size,
+        read: (from, length) => file.read(from, length),
+        async close() {
+          await file.close();
+          removeReader();
+        },
+      };
+    }
+    removeReader();
+    // If it is no longer the latest, a newer snapshot has just replaced it, so retry.
+    if (target === latest()) {
+      throw new RuntimeError('damaged-snapshot', `${path} is missing: somebody has removed it.`);
+    }
+  }
+}

@@ -1,0 +1,126 @@
+import type { LogRecord } from '@synod/replica';
+import { type AcquaintanceRecord, encodeAcquaintance } from '@synod/roles';
+import type { LedgerOrigin } from '@synod/runtime';
+import { encodeAll, WriteQueue } from '@synod/runtime/internal';
+import { encodeLogRecord, highestOf, mergeHighest, type SegmentHeader } from './segment.js';
+import { createSegmentWriter, type SegmentWriterOptions } from './segment-writer.js';
+
+/** Appends records to the segments of the write-ahead log (WAL), with group commit. */
+export interface WalWriter {
+  readonly origin: LedgerOrigin;
+  /** @throws RuntimeError `too-large`, `closed`, or the error of a failed disk */
+  append(records: readonly LogRecord[]): void;
+  /**
+   * Compacts the log after a snapshot, given records that supersede all earlier ones. If they are few, the next sync
+   * starts a segment with them. Otherwise they stay where they are, and only whole segments before them are dropped.
+   *
+   * @param snapshot the last slot of the snapshot that they depend on
+   */
+  checkpoint(records: readonly LogRecord[], snapshot: number): void;
+  /** Drops the segments that a snapshot through this slot covers completely. */
+  dropCovered(snapshot: number): Promise<void>;
+  sync(): Promise<void>;
+  /** Fails the log after an error elsewhere. Nothing is written afterwards. */
+  fail(error: Error): Promise<void>;
+  /** The number of bytes that a restart would read now. */
+  readonly size: number;
+  close(): Promise<void>;
+}
+
+export interface WalWriterOptions extends Omit<SegmentWriterOptions, 'acquaintances'> {
+  /** The header of the first segment to write. */
+  readonly head: SegmentHeader;
+  readonly acquaintances: readonly AcquaintanceRecord[];
+}
+
+/** A checkpoint rewrites at most this fraction of a segment: 4 MiB by default. */
+const maxCheckpointShare = 1 / 16;
+
+/**
+ * Starts a segment with these records, and returns a writer that appends to it. Unlike the options, the records are not
+ * retained, because they reference the bytes of a whole recovered segment.
+ */
+export async function startWalWriter(
+  options: WalWriterOptions,
+  records: readonly LogRecord[],
+): Promise<WalWriter> {
+  const { head, segmentBytes } = options;
+  const known = new Map<string, AcquaintanceRecord>();
+  for (const record of options.acquaintances) retainHandshakeRecord(known, record);
+  const segments = createSegmentWriter({ ...options, acquaintances: () => known.values() });
+  await segments.startSegment(head, { chunks: records.map(encodeLogRecord), ...highestOf(records) });
+  /** The header fields of the next segment, if the next write starts one. */
+  let nextHeader: Pick<SegmentHeader, 'snapshot' | 'position'> | undefined;
+  let queued = highestOf([]);
+  const queue = new WriteQueue({
+    file: () => segments.file,
+    position: head.position + records.length,
+    // The replica bounds the backlog by backpressure. A limit here could only make the member fail.
+    most: Infinity,
+    async write(chunks) {
+      const [header, encoded] = [nextHeader, { chunks, maxSlot: queued.maxSlot, maxBal: queued.maxBal }];
+      [nextHeader, queued] = [undefined, highestOf([])];
+      if (header !== undefined) await segments.startSegment({ ...head, ...header }, encoded);
+      else if (chunks.length > 0) await segments.write(encoded, queue.durable);
+    },
+    close: () => segments.close(),
+  });
+  const dropCovered = (snapshot: number): Promise<void> => queue.take(() => segments.dropCovered(snapshot));
+  return {
+    origin: {
+      identity: head.identity,
+      acquaintances: options.acquaintances,
+      get position() {
+        return queue.durable;
+      },
+      remember(record) {
+        queue.push([encodeAcquaintance(record)], 0);
+        retainHandshakeRecord(known, record);
+      },
+    },
+    append(appended) {
+      queue.push(encodeAll(appended, encodeLogRecord), appended.length);
+      queued = mergeHighest(queued, highestOf(appended));
+    },
+    checkpoint(all, snapshot) {
+      queue.check();
+      const chunks = encodeWithin(all, maxCheckpointShare * segmentBytes);
+      // The queue remembers a failure, and the next append or sync throws it.
+      if (chunks === undefined) return void dropCovered(snapshot).catch(() => {});
+      nextHeader = { snapshot, position: queue.added };
+      queued = highestOf(all);
+      return queue.replace(chunks, all.length);
+    },
+    dropCovered,
+    sync: () => queue.sync(),
+    async fail(cause) {
+      const failed = async (): Promise<void> => {
+        throw cause;
+      };
+      await queue.take(failed).catch(() => {});
+    },
+    get size() {
+      return segments.size + queue.waiting;
+    },
+    close: () => queue.close(),
+  };
+}
+
+/** Keeps the handshake records that a new segment must repeat: each peer's first identity and its latest position. */
+function retainHandshakeRecord(known: Map<string, AcquaintanceRecord>, record: AcquaintanceRecord): void {
+  const key = record.type === 'met' ? record.type : `${record.type} ${record.node}`;
+  if (record.type !== 'known' || !known.has(key)) known.set(key, record);
+}
+
+/** Encodes records, or returns undefined as soon as they exceed `maxBytes`. */
+function encodeWithin(records: readonly LogRecord[], maxBytes: number): Uint8Array[] | undefined {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for (const record of records) {
+    const [chunk] = encodeAll([record], encodeLogRecord) as [Uint8Array];
+    bytes += chunk.length;
+    if (bytes > maxBytes) return undefined;
+    chunks.push(chunk);
+  }
+  return chunks;
+}

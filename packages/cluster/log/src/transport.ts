@@ -1,0 +1,63 @@
+import {
+  type ByteChannel,
+  type MemoryNetwork,
+  type MemoryNetworkOptions,
+  type NodeLog,
+  memoryNetwork as networkOfNodes,
+  RuntimeError,
+  type Transport,
+  tcpTransport,
+} from '@synod/runtime';
+import type { LogOptions, Members } from './options.js';
+
+/** The maximum message size between members, and the maximum send queue per peer, in bytes. */
+const peerLimits = { frame: 67_108_864, queue: 134_217_728 };
+
+/** The TCP transport of the first configuration. Its `next` creates those of later ones. */
+export function createTcpTransport(
+  { id, log, tls }: LogOptions,
+  { cluster, addresses, listen }: Members,
+): Transport {
+  return tcpTransport({
+    id,
+    cluster,
+    addresses,
+    // Only the connection limit of the process applies.
+    limits: { ...peerLimits, connections: Number.POSITIVE_INFINITY },
+    logConfiguration: 1,
+    ...(listen && { listen }),
+    ...(log && { log }),
+    ...(tls && { tls }),
+  });
+}
+
+/** Within this time, a node finds out that it is waiting to be added or has missed a membership change. */
+const mismatchGraceMs = 10_000;
+
+/**
+ * Suppresses log lines about connections rejected for a configuration mismatch. These are normal during a membership
+ * change, and while a node waits to be added.
+ *
+ * @param isFirst whether this node is in the first configuration, which operators write and which must match on all
+ * members
+ */
+export function suppressExpectedMismatches(log: NodeLog, isFirst: () => boolean): NodeLog {
+  return (line) => {
+    if (line.fields['reason'] !== 'other-configuration') log(line);
+    else setTimeout(() => isFirst() && log(line), mismatchGraceMs).unref();
+  };
+}
+
+/** @throws RuntimeError `transport` if the transport supports only single-decree Paxos */
+export function channelOf({ channel }: Transport): ByteChannel {
+  if (channel !== undefined) return channel;
+  throw new RuntimeError('transport', 'The transport has no channel for bytes, which a log needs.');
+}
+
+/**
+ * An in-process network, for tests and for applications that run several members. Give each member
+ * `network.transport(id)`.
+ */
+export function memoryNetwork(members: readonly string[], options: MemoryNetworkOptions = {}): MemoryNetwork {
+  return networkOfNodes(members, { ...options, limits: { ...peerLimits, ...options.limits } });
+}
