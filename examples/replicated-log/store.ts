@@ -1,6 +1,6 @@
 import { type LogEntry, memoryNetwork, openLog } from 'synod/log';
 
-/** A store of names and values, the same on every member. */
+/** A key-value store that is replicated on every member. */
 export interface Store {
   set(name: string, value: string): Promise<void>;
   get(name: string): Promise<string | undefined>;
@@ -10,14 +10,14 @@ export interface Store {
 const members = ['a1', 'a2', 'a3'];
 const network = memoryNetwork(members);
 
-/** Opens a store on one member. All changes go through the log, so all members make them in the same order. */
+/** Opens the store on one member. All writes go through the log, so every member applies them in the same order. */
 export async function openStore(id: string): Promise<Store> {
   let values = new Map<string, string>();
   const log = await openLog({
     id,
     members,
     transport: network.transport(id),
-    // The log asks for this now and then, so that it can forget old commands.
+    // The log calls this periodically, so that it can compact old commands.
     snapshot: () => [JSON.stringify([...values])],
   });
 
@@ -27,7 +27,7 @@ export async function openStore(id: string): Promise<Store> {
       values.set(name, value);
       return;
     }
-    // Commands that this member has missed are gone: their result comes instead.
+    // The commands that this member missed have been compacted, so it receives a snapshot instead.
     const chunks: Uint8Array[] = [];
     for await (const chunk of entry.chunks) chunks.push(chunk);
     values = new Map(JSON.parse(Buffer.concat(chunks).toString()));
@@ -43,7 +43,7 @@ export async function openStore(id: string): Promise<Store> {
       await log.propose(JSON.stringify([name, value]));
     },
     async get(name) {
-      // Everything that anybody was told before this call is applied here after it.
+      // A linearizable read: wait until every write acknowledged before this call is applied here.
       await log.applied(await log.barrier());
       return values.get(name);
     },

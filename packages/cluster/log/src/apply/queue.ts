@@ -82,10 +82,7 @@ export function createApplyQueue(limit: number): ApplyQueue {
       if (effect.slot !== lastSlot + 1) throw new Error(`slot ${effect.slot} comes after slot ${lastSlot}`);
       lastSlot = effect.slot;
       count = effect.index + effect.batch.commands.length - 1;
-      const size = effect.batch.commands.reduce(
-        (sum, { length }) => sum + length + overheadBytes,
-        overheadBytes,
-      );
+      const size = memoryBytes(effect.batch.commands);
       // The fields are listed because V8 takes a slow path for `{ ...effect, size }`.
       const { type, slot, index, batch } = effect;
       push({ type, slot, index, batch, size, source });
@@ -124,6 +121,10 @@ export function createApplyQueue(limit: number): ApplyQueue {
       return isFull;
     },
   };
+}
+
+function memoryBytes(commands: readonly Uint8Array[]): number {
+  return commands.reduce((sum, { length }) => sum + length + overheadBytes, overheadBytes);
 }
 
 function missingCommandsError(count: number, index: number): RuntimeError {

@@ -109,8 +109,7 @@ async function open(
     nextNumber,
     needed,
     segmentBytes: options.segmentBytes ?? defaultSegmentBytes,
-    purgeBefore: (number) =>
-      purger.remove((old) => old.segments.filter((segment) => segment < number).map(segmentName)),
+    purgeBefore: (kept) => purger.remove((old) => old.segments.filter((n) => n < kept).map(segmentName)),
   });
   const snapshots = openSnapshotStore({
     logDir,
@@ -119,9 +118,7 @@ async function open(
     nextNumber,
     fail: (error) => void wal.fail(error),
     purge: () =>
-      purger.remove((old) =>
-        old.snapshots.filter((segment) => !snapshots.isNeeded(segment)).map(snapshotName),
-      ),
+      purger.remove((old) => old.snapshots.filter((n) => !snapshots.isNeeded(n)).map(snapshotName)),
   });
   // The previous process was interrupted while it dropped segments, perhaps before the checkpoint had a durable name.
   if (files.segments.some((number) => number < (needed[0]?.number ?? 0)))

@@ -25,9 +25,7 @@ it.each<[string, Mistake, RegExp]>([
     'an undefined name in the roles',
     {
       ...(mistakes[0] as Mistake),
-      patches: [
-        { file: 'acceptor/acceptor.js', in: 'promise', find: 'bal < state.maxBal', replace: 'missing()' },
-      ],
+      patches: [{ file: 'acceptor.js', in: 'promise', find: 'bal < state.maxBal', replace: 'missing()' }],
     },
     /is invalid: .*missing is not defined/,
   ],

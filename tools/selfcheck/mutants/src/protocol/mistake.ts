@@ -2,7 +2,7 @@ import { type Scenario, scenarios } from './scenario.js';
 
 /** A compiled file of @synod/roles, or of @synod/replica for a log, or one function in it. */
 export interface Place {
-  /** Its path in the `dist` folder: `acceptor/acceptor.js`. */
+  /** Its path in the `dist` folder: `acceptor.js`. */
   readonly file: string;
   /** The function, where other functions of the file have the same text. */
   readonly in?: string;
@@ -36,7 +36,7 @@ export interface HiddenMistake extends Mistake {
  * Reads mistakes that are written as patches are, with a blank line after each:
  *
  *     acceptor/promise-lower (three nodes): Promises any ballot it is asked for, one below its promise too.
- *     @ acceptor/acceptor.js promise
+ *     @ acceptor.js promise
  *     - bal < state.maxBal
  *     + false
  *
