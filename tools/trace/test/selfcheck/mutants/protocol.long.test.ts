@@ -39,7 +39,7 @@ describe('a run of protocol mutants', { timeout: 120_000 }, () => {
     const other = {
       ...hidden,
       id: 'acceptor/votes-twice',
-      patches: [{ file: 'acceptor/acceptor.js', find: 'if (again)', replace: 'if (false)' }],
+      patches: [{ file: 'acceptor.js', find: 'if (isDuplicate)', replace: 'if (false)' }],
     };
     const report = await runProtocolMutants({
       ...options,
