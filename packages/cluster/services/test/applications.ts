@@ -1,8 +1,8 @@
-import { encodeData } from '../src/data.js';
+import { encodeData } from '../src/protocol/data.js';
+import { encodeEntry } from '../src/protocol/entry.js';
 import type { Application } from '../src/state/application.js';
-import { encodeEntry } from '../src/state/entry.js';
 
-/** Keeps a list of texts, and answers with its length. */
+/** An application that appends each command to a list of strings, and returns the list's length. */
 export function list(changes: Partial<Application<string>> = {}): Application<string> {
   let texts: string[] = [];
   return {

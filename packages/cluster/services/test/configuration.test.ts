@@ -2,46 +2,42 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import {
-  clientConfiguration,
-  memberConfiguration,
-  readServerConfiguration,
-} from '../src/server/serve-store.js';
+import { clientConfiguration, memberConfiguration, readServerConfiguration } from '../src/configuration.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-configuration-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-configuration-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
-const file = join(folder, 'synod.json');
+const file = join(dir, 'synod.json');
 const tls = { ca: 'ca.pem', cert: '/certs/{id}.pem', key: '/certs/{id}.key' };
 const members = { a1: '10.0.0.1:7501', a2: '127.0.0.1:7502' };
-const whole = { cluster: 'shop', members, data: 'data/{id}', tls };
+const valid = { cluster: 'shop', members, data: 'data/{id}', tls };
 
-/** Reads a configuration with other fields in the place of some. */
+/** Reads a configuration with some fields overridden. */
 function read(fields: object): ReturnType<typeof readServerConfiguration> {
-  writeFileSync(file, `\uFEFF${JSON.stringify({ ...whole, ...fields }, undefined, '\t')}\r\n`);
+  writeFileSync(file, `\uFEFF${JSON.stringify({ ...valid, ...fields }, undefined, '\t')}\r\n`);
   return readServerConfiguration(file);
 }
 
-it('is one file for all members, and for their clients', () => {
+it('derives the options of members and clients from one file', () => {
   const configuration = read({});
   expect(memberConfiguration(configuration, 'a1')).toEqual({
     cluster: 'shop',
     members,
     id: 'a1',
-    data: join(folder, 'data/a1'),
-    tls: { ca: join(folder, 'ca.pem'), cert: '/certs/a1.pem', key: '/certs/a1.key' },
+    data: join(dir, 'data/a1'),
+    tls: { ca: join(dir, 'ca.pem'), cert: '/certs/a1.pem', key: '/certs/a1.key' },
     http: '127.0.0.1:7601',
   });
   expect(clientConfiguration(configuration)).toEqual({
     addresses: ['10.0.0.1:7501', '127.0.0.1:7502'],
     options: {
       cluster: 'shop',
-      tls: { ca: join(folder, 'ca.pem'), cert: '/certs/client.pem', key: '/certs/client.key' },
+      tls: { ca: join(dir, 'ca.pem'), cert: '/certs/client.pem', key: '/certs/client.key' },
     },
   });
 });
 
-it('finds the member of this machine by its address', () => {
+it('finds the local member by its address', () => {
   expect(memberConfiguration(read({})).id).toBe('a2');
   const both = read({ members: { a1: '127.0.0.1:7501', a2: '127.0.0.1:7502' } });
   expect(() => memberConfiguration(both)).toThrow(
@@ -50,7 +46,7 @@ it('finds the member of this machine by its address', () => {
   expect(() => memberConfiguration(both, 'a3')).toThrow('the configuration has no member a3: it has a1, a2.');
 });
 
-it('says that there is no such file', () => {
+it('reports a missing file', () => {
   expect(() => readServerConfiguration('/none.json')).toThrow(
     'the configuration /none.json cannot be read: there is no such file.',
   );
@@ -66,6 +62,6 @@ it.each([
   [{ members: { a1: '10.0.0.1:1', a2: '10.0.0.1:1' } }, 'two members have the address 10.0.0.1:1.'],
   [{ members: {} }, 'it has no members.'],
   [{ data: '' }, 'data: it is empty.'],
-])('refuses %j in one sentence', (fields, problem) => {
+])('rejects %j with a clear message', (fields, problem) => {
   expect(() => read(fields)).toThrow(`the configuration ${file} cannot be used: ${problem}`);
 });

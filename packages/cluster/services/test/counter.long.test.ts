@@ -7,13 +7,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
 const page = readFileSync(new URL('../../../../docs/services.md', import.meta.url), 'utf8');
-const place = mkdtempSync(join(tmpdir(), 'synod-counter-'));
+const dir = mkdtempSync(join(tmpdir(), 'synod-counter-'));
 const processes = new Map<string, ChildProcess>();
 
-/** Starts a process, and returns where it says that its web server is. */
+/** Starts a process, and returns the URL of its web server. */
 async function start(id: string): Promise<string> {
   const child = spawn(process.execPath, ['counter.mjs', id], {
-    cwd: place,
+    cwd: dir,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   processes.set(id, child);
@@ -27,7 +27,6 @@ async function kill(id: string): Promise<void> {
   if (child?.exitCode === null && child.signalCode === null) await once(child, 'exit');
 }
 
-/** Ports that nobody listens at. */
 async function freePorts(count: number): Promise<readonly number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
@@ -40,23 +39,23 @@ beforeAll(async () => {
   const code = /```js\n(.*?import \{ replicate \}.*?)```/su.exec(page)?.[1] ?? '';
   const services = new URL('../dist/index.js', import.meta.url).href;
   const [first, second, third, ...web] = await freePorts(6);
-  // Somebody else may use the ports of the page.
+  // The ports in the documentation may be in use.
   const moved = code
     .replace("'synod/services'", `'${services}'`)
     .replace(/8701(.*)8702(.*)8703/, `${first}$1${second}$2${third}`)
     .replace('8710 + Number(id.slice(1))', `[${web.join(', ')}][id.slice(1) - 1]`);
   if (/\b87\d\d\b/.test(moved)) throw new Error('the page has other ports than this test expects');
-  writeFileSync(join(place, 'counter.mjs'), moved);
+  writeFileSync(join(dir, 'counter.mjs'), moved);
 });
 
 afterAll(async () => {
   await Promise.all([...processes.keys()].map(kill));
-  rmSync(place, { recursive: true });
+  rmSync(dir, { recursive: true });
 });
 
-it('the counter of the documentation goes on when a process is killed, and that one learns what it has missed', async () => {
+it('the counter from the documentation survives a killed process, which catches up after its restart', async () => {
   const [first = '', second = '', third = ''] = await Promise.all(['a1', 'a2', 'a3'].map(start));
-  const count = async (at: string): Promise<string> => (await fetch(at, { method: 'POST' })).text();
+  const count = async (url: string): Promise<string> => (await fetch(url, { method: 'POST' })).text();
   expect(await count(first)).toBe('1\n');
   expect(await count(second)).toBe('2\n');
   await kill('a1');

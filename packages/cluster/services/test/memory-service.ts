@@ -1,58 +1,61 @@
 import type { ClientChannel } from '@synod/runtime';
 import { vi } from 'vitest';
-import { membersAt } from '../src/client/client-members.js';
-import { type ServiceClient, serviceOver } from '../src/client/connect-service.js';
-import type { Dial } from '../src/client/member-link.js';
-import { type StoreService, storeOver } from '../src/client/store/connect-store.js';
+import { connectToCluster } from '../src/client/cluster-connection.js';
+import { createServiceClient, type ServiceClient } from '../src/client/connect.js';
+import type { Dial } from '../src/client/member-connection.js';
 import type { StoreClient } from '../src/index.js';
-import { answerClients, type Service, type ServiceStatus } from '../src/server/answer-clients.js';
-import { watchLimit } from '../src/server/watch-limit.js';
-import type { Application, Outcome } from '../src/state/application.js';
-import { decodeEntry, type Entry } from '../src/state/entry.js';
-import { type Machine, machine } from '../src/state/machine.js';
+import { decodeEntry, type Entry } from '../src/protocol/entry.js';
+import type { Outcome } from '../src/protocol/results.js';
+import type { ServiceStatus } from '../src/protocol/status.js';
+import { createWatchLimit } from '../src/server/client-limits.js';
+import { handleRequest } from '../src/server/request-handler.js';
+import type { Service } from '../src/server/service.js';
+import type { Application } from '../src/state/application.js';
+import { createStateMachine, type SessionStateMachine } from '../src/state/machine.js';
+import { createStoreClient, type StoreService } from '../src/store/client/connect.js';
 
-/** A service in this process: its log is a list, and its connections can be cut. */
+/** An in-process service. Its log is an array, and its connections can be dropped. */
 export interface MemoryService {
-  readonly machine: Machine;
-  /** All entries that the log has. */
+  readonly machine: SessionStateMachine;
+  /** All entries of the log. */
   readonly entries: readonly Entry[];
-  /** Called before each entry. It may throw: then the entry gets lost. */
+  /** Called before each entry. If it throws, the entry is lost. */
   before: (entry: Entry) => void;
-  /** Called with the outcome of each entry. It may keep the answer back, or change it. */
+  /** Called with the outcome of each entry. It may delay or change the response. */
   after: (entry: Entry, outcome: Outcome) => Promise<Outcome> | Outcome;
-  /** How its member says that it is, beside the usual. One that waits for others has no current state. */
+  /** Overrides of the member's status. With `waitsFor`, linearizable reads fail. */
   status: Partial<ServiceStatus>;
   readonly dial: Dial;
-  /** The bytes that its clients were sent. */
+  /** The number of bytes sent to clients. */
   readonly sent: number;
-  /** Ends all connections, as a member does that is killed. */
-  cut(): void;
+  /** Closes all connections, as if the member were killed. */
+  dropConnections(): void;
 }
 
 export function memoryService(create: () => unknown): MemoryService {
-  const state = machine(create() as Application);
+  const state = createStateMachine(create() as Application);
   const entries: Entry[] = [];
-  const lines = new Set<() => void>();
+  const connections = new Set<() => void>();
   let sent = 0;
   const service: Service = {
     machine: state,
-    watches: watchLimit(),
+    watches: createWatchLimit(),
     async send(bytes) {
       const entry = decodeEntry(bytes) as Entry;
       try {
-        made.before(entry);
+        fake.before(entry);
       } catch {
         return { type: 'not-executed' };
       }
       entries.push(entry);
       state.apply(entries.length, bytes);
-      return made.after(entry, state.outcomeOf(entries.length, bytes));
+      return fake.after(entry, state.outcomeOf(entries.length, bytes));
     },
-    async current() {
-      if (made.status.waitsFor !== undefined) throw new Error('nobody leads');
+    async readBarrier() {
+      if (fake.status.waitsFor !== undefined) throw new Error('no leader');
     },
-    standing: () => undefined,
-    glance: () => undefined,
+    ballotPosition: () => undefined,
+    unconfirmedReadPosition: () => undefined,
     status: () =>
       ({
         member: 'a1',
@@ -61,30 +64,30 @@ export function memoryService(create: () => unknown): MemoryService {
         role: 'leading',
         leader: 'a1',
         addresses: { a1: 'a1' },
-        ...made.status,
+        ...fake.status,
       }) as unknown as ServiceStatus,
   };
-  const made: MemoryService = {
+  const fake: MemoryService = {
     machine: state,
     entries,
     before: () => {},
     after: (_, outcome) => outcome,
     status: {},
     async dial() {
-      const gone = new AbortController();
+      const disconnected = new AbortController();
       const close = (): void => {
-        if (!lines.delete(close)) return;
-        gone.abort();
+        if (!connections.delete(close)) return;
+        disconnected.abort();
         channel.onClose('cut');
       };
-      lines.add(close);
-      // What is sent arrives in another turn, and is lost when the line is cut before that.
+      connections.add(close);
+      // A message arrives in a later turn, and is lost if the connection is dropped first.
       const later = (arrive: () => void): void => {
         setImmediate(() => {
-          if (!gone.signal.aborted) arrive();
+          if (!disconnected.signal.aborted) arrive();
         });
       };
-      const answer = (bytes: Uint8Array): void => {
+      const respond = (bytes: Uint8Array): void => {
         sent += bytes.length;
         later(() => channel.onAnswer(bytes));
       };
@@ -92,7 +95,7 @@ export function memoryService(create: () => unknown): MemoryService {
         node: 'a1',
         cluster: 'log',
         send(request) {
-          later(() => answerClients(service, request, answer, gone.signal));
+          later(() => handleRequest(service, request, respond, disconnected.signal));
         },
         onAnswer: () => {},
         onClose: () => {},
@@ -103,38 +106,38 @@ export function memoryService(create: () => unknown): MemoryService {
     get sent() {
       return sent;
     },
-    cut() {
-      for (const close of lines) close();
+    dropConnections() {
+      for (const close of connections) close();
     },
   };
-  return made;
+  return fake;
 }
 
-/** A client of a service in this process. */
+/** A client of an in-process service. */
 export function clientOf(
   service: MemoryService,
   timing: { readonly ttl?: number; readonly timeout?: number } = {},
 ): ServiceClient {
-  return serviceOver(membersAt(['a1'], service.dial), service.dial, {
+  return createServiceClient(connectToCluster(['a1'], service.dial), service.dial, {
     ttl: 10_000,
     timeout: 30_000,
     ...timing,
   });
 }
 
-/** Lets the time of fake timers pass until something is settled. */
-export async function passing<T>(work: Promise<T>): Promise<T> {
-  const over = { is: false };
+/** Advances the fake timers until the promise settles. */
+export async function runTimers<T>(work: Promise<T>): Promise<T> {
+  const settled = { is: false };
   const end = (): void => {
-    over.is = true;
+    settled.is = true;
   };
   work.then(end, end);
-  await passingUntil(() => over.is);
+  await runTimersUntil(() => settled.is);
   return work;
 }
 
-/** Lets the time of fake timers pass until something holds. */
-export async function passingUntil(holds: () => boolean): Promise<void> {
+/** Advances the fake timers until the condition holds. */
+export async function runTimersUntil(holds: () => boolean): Promise<void> {
   for (let turns = 0; !holds(); turns += 1) {
     if (turns > 20_000) throw new Error('nothing has come of it in 100 s');
     await turn();
@@ -142,14 +145,14 @@ export async function passingUntil(holds: () => boolean): Promise<void> {
   }
 }
 
-/** Another turn of the event loop: what is on its way arrives. */
+/** Waits one turn of the event loop, which delivers the messages in flight. */
 export function turn(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);
   });
 }
 
-/** A client of a store that runs there. */
+/** A client of an in-process store. */
 export function storeClientOf(service: MemoryService): StoreClient {
-  return storeOver(clientOf(service) as StoreService);
+  return createStoreClient(clientOf(service) as StoreService);
 }

@@ -2,7 +2,7 @@ import { text } from 'node:stream/consumers';
 import { memoryNetwork } from '@synod/log';
 import { type Application, replicate } from '@synod/services';
 
-/** A number that all members have alike. */
+/** A replicated counter. */
 function counter(): Application<number, number, null, number> {
   let count = 0;
   return {
@@ -21,7 +21,7 @@ function counter(): Application<number, number, null, number> {
 const members = ['a1', 'a2', 'a3'];
 const network = memoryNetwork(members);
 
-/** Starts three members, counts on two of them, and reads on the third. */
+/** Starts three members, adds on two of them, and reads from the third. */
 export async function run(): Promise<number> {
   const join = (id: string) => replicate(counter, { id, members, transport: network.transport(id) });
   const [first, second, third] = await Promise.all([join('a1'), join('a2'), join('a3')]);

@@ -4,10 +4,10 @@ import { run } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example is the same in the README and here', () => {
+test('the README shows this example verbatim', () => {
   expect(/```ts\n(.*?)```/su.exec(text('../README.md'))?.[1]).toBe(text('readme-example.ts'));
 });
 
-test('three members in one process count together', async () => {
+test('three members in one process share a counter', async () => {
   expect(await run()).toBe(3);
 });

@@ -27,7 +27,7 @@ function cluster(): (
       transport: network.transport(id),
       data: disks.get(id) ?? memoryLogDisk(),
       tick: 10,
-      // Half a minute, so that a slow machine decides nothing.
+      // Half a minute, so that a slow machine does not cause a timeout.
       timing: { outcome: 3000 },
       check: false,
       log: () => {},
@@ -38,7 +38,7 @@ function cluster(): (
   };
 }
 
-test('a member whose answers differ is named on all members', async () => {
+test('all members report the member whose results diverge', async () => {
   const start = cluster();
   const options = { compareEvery: 0 };
   const [a1, a2] = await Promise.all([
@@ -57,13 +57,13 @@ test('a member whose answers differ is named on all members', async () => {
     ),
   );
   await a1.execute('x');
-  const [one, other] = await found;
-  expect(one).toEqual({ in: 'answers', index: expect.any(Number), members: ['a3'] });
-  expect(other).toEqual(one);
-  expect(a1.status()).toMatchObject({ different: one, sessions: 1 });
+  const [first, second] = await found;
+  expect(first).toEqual({ in: 'answers', index: expect.any(Number), members: ['a3'] });
+  expect(second).toEqual(first);
+  expect(a1.status()).toMatchObject({ different: first, sessions: 1 });
 });
 
-test('where two of three members of a new cluster have started, errors name the third', async () => {
+test('if only two of three members of a new cluster have started, errors name the third', async () => {
   const start = cluster();
   const options = { timeout: 50, timing: { outcome: 5 } };
   const [a1] = await Promise.all([start('a1', list, options), start('a2', list, options)]);
@@ -72,7 +72,7 @@ test('where two of three members of a new cluster have started, errors name the 
   await expect(a1.read('')).rejects.toMatchObject({ code: 'not-executed', message });
 });
 
-test('whoever reads on a member cannot change its state', async () => {
+test('mutating the reply of a local read does not change the state', async () => {
   const texts: string[] = [];
   const create = (): Application<string> => list({ apply: (text) => texts.push(text), query: () => texts });
   const start = cluster();
@@ -82,7 +82,7 @@ test('whoever reads on a member cannot change its state', async () => {
   expect(texts).toEqual(['x']);
 });
 
-test('a member that cannot take back its state ends with one sentence', async () => {
+test('a member that cannot restore its snapshot stops with a clear message', async () => {
   const start = cluster();
   const [a1] = await Promise.all([start('a1'), start('a2'), start('a3')]);
   await a1.execute('x');
@@ -90,27 +90,27 @@ test('a member that cannot take back its state ends with one sentence', async ()
   while (a1.status().snapshot === 0) await new Promise((resolve) => void setImmediate(resolve));
   await a1.stop();
   await expect(a1.execute('y')).rejects.toMatchObject({ code: 'not-executed' });
-  const again = await start('a1', () =>
+  const restarted = await start('a1', () =>
     list({
       restore() {
         throw new Error('format 7 is unknown');
       },
     }),
   );
-  const sentence = 'the application could not take back its state: format 7 is unknown';
-  await expect(again.stopped).rejects.toThrow(sentence);
+  const message = 'the application could not take back its state: format 7 is unknown';
+  await expect(restarted.stopped).rejects.toThrow(message);
 });
 
 test.each([
-  ['at once', () => JSON.parse('')],
+  ['synchronously', () => JSON.parse('')],
   [
-    'later',
+    'in the middle',
     async function* () {
       yield 'half';
       throw new Error('no more');
     },
   ],
-])('a member whose state cannot be written down ends with one sentence: %s', async (_, snapshot) => {
+])('a member that cannot take a snapshot stops with a clear message: %s', async (_, snapshot) => {
   const start = cluster();
   const [a1] = await Promise.all([start('a1', () => list({ snapshot })), start('a2'), start('a3')]);
   await a1.execute('x');
@@ -118,38 +118,38 @@ test.each([
   await expect(a1.stopped).rejects.toThrow('the application could not write down its state: ');
 });
 
-test('a member that stops tells those who wait that nobody knows', async () => {
+test('a member that stops fails its pending commands with outcome-unknown', async () => {
   const start = cluster();
   const [a1, a2, a3] = await Promise.all([start('a1'), start('a2'), start('a3')]);
   await a1.execute('x');
   await Promise.all([a2.stop(), a3.stop()]);
   const waiting = a1.execute('y');
   waiting.catch(() => {});
-  // It is in the log of a1 by then.
+  // By then the command is in the log of a1.
   await new Promise((resolve) => void setTimeout(resolve, 20));
   await a1.stop();
   await expect(waiting).rejects.toMatchObject({ code: 'outcome-unknown' });
 });
 
-test('a member whose application cannot write down its state says so, and loses nothing', async () => {
+test('a member whose application cannot take a snapshot warns, and loses no data', async () => {
   const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warned.mockRestore());
   const data = memoryLogDisk();
-  const alone = async (application: () => Application<string>): Promise<Member> => {
+  const startSingle = async (application: () => Application<string>): Promise<Member> => {
     const transport = memoryNetwork(['a1']).transport('a1');
-    const given = { id: 'a1', members: ['a1'], transport, data, tick: 10 };
-    const member = await replicate(application as never, given);
+    const options = { id: 'a1', members: ['a1'], transport, data, tick: 10 };
+    const member = await replicate(application as never, options);
     onTestFinished(() => member.stop().catch(() => {}));
     return member as unknown as Member;
   };
-  const wrong = await alone(() => list({ snapshot: () => [1 as unknown as string] }));
+  const broken = await startSingle(() => list({ snapshot: () => [1 as unknown as string] }));
   expect(warned.mock.calls[0]?.[0]).toContain('"snapshot" must give its state as texts');
-  await wrong.execute('x');
-  wrong.takeSnapshot();
-  await expect(wrong.stopped).rejects.toThrow('the application could not write down its state');
+  await broken.execute('x');
+  broken.takeSnapshot();
+  await expect(broken.stopped).rejects.toThrow('the application could not write down its state');
   expect(warned.mock.calls[1]?.[0]).toContain('this member has ended: the application could not');
-  await expect(wrong.execute('y')).rejects.toThrow('this member has ended: the application could not');
-  await expect(wrong.read('')).rejects.toThrow('this member has ended: the application could not');
-  const right = await alone(list);
-  expect(await right.read('')).toBe('x');
+  await expect(broken.execute('y')).rejects.toThrow('this member has ended: the application could not');
+  await expect(broken.read('')).rejects.toThrow('this member has ended: the application could not');
+  const fixed = await startSingle(list);
+  expect(await fixed.read('')).toBe('x');
 });

@@ -4,25 +4,25 @@ import { join } from 'node:path';
 import { createBackup, memoryNetwork } from '@synod/log';
 import { replicate, type StoreMember, store } from '@synod/services';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { encodeEntry } from '../src/state/entry.js';
-import { machine } from '../src/state/machine.js';
-import { restoreBackup } from '../src/state/restore-backup.js';
+import { encodeEntry } from '../src/protocol/entry.js';
+import { restoreBackup } from '../src/restore-backup.js';
+import { createStateMachine } from '../src/state/machine.js';
 import { list, run } from './applications.js';
 
-let folder: string;
+let dir: string;
 let file: string;
 let data: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'synod-restore-'));
-  [file, data] = [join(folder, 'shop.backup'), join(folder, 'a1')];
+  dir = mkdtempSync(join(tmpdir(), 'synod-restore-'));
+  [file, data] = [join(dir, 'shop.backup'), join(dir, 'a1')];
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(dir, { recursive: true }));
 
 const key = (text: string): Buffer => Buffer.from(text);
 
-/** A store with a key of each kind: deleted since, under a lease, and there. */
+/** A store with a deleted key, a leased key and a plain key. */
 async function writeBackup(): Promise<void> {
-  const state = machine(store() as never);
+  const state = createStateMachine(store() as never);
   const commands = [
     { type: 'put', key: key('deleted'), value: key('by mistake') },
     { type: 'put', key: key('leased'), value: key('x'), lease: 1 },
@@ -30,14 +30,14 @@ async function writeBackup(): Promise<void> {
     { type: 'delete', key: key('deleted') },
   ];
   state.apply(1, encodeEntry({ type: 'open', ttl: 60_000 }));
-  for (const [at, command] of commands.entries()) state.apply(at + 2, run(1, at + 1, command));
+  for (const [i, command] of commands.entries()) state.apply(i + 2, run(1, i + 1, command));
   const writer = await createBackup(file, { cluster: 'shop', node: 'a3', configuration: 4, index: 5 });
   for await (const chunk of state.snapshot()) await writer.write(Buffer.from(chunk as Uint8Array));
   await writer.commit();
 }
 
-/** Starts the restored member, alone. */
-async function begin(): Promise<StoreMember> {
+/** Starts the restored member as a single-member cluster. */
+async function startRestored(): Promise<StoreMember> {
   const members = ['a1'];
   const member = await replicate(store, {
     id: 'a1',
@@ -56,11 +56,11 @@ async function begin(): Promise<StoreMember> {
 const restore = (): ReturnType<typeof restoreBackup> =>
   restoreBackup(store, file, { id: 'a1', data, address: '', cluster: 'new' });
 
-test('a cluster begins with a backup: no session goes on, and no number is given out again', async () => {
+test('a restored cluster closes all sessions and reuses no revision', async () => {
   await writeBackup();
   const restored = await restore();
   expect(restored).toMatchObject({ from: { cluster: 'shop', index: 5 }, configuration: 2, sessions: 1 });
-  const first = await begin();
+  const first = await startRestored();
   const values = async (member: StoreMember, revision?: number): Promise<unknown> => {
     const all = { key: key('\0'), rangeEnd: key('\0') };
     const reply = await member.read({ type: 'range', ...all, revision });
@@ -72,13 +72,13 @@ test('a cluster begins with a backup: no session goes on, and no number is given
   for (const revision of [6, 600])
     await expect(values(first, revision)).rejects.toMatchObject({ code: 'compacted' });
   expect(first.status()).toMatchObject({ configuration: 2, identity: restored.identity, cluster: 'new' });
-  const answer = await first.execute({ type: 'put', key: key('new'), value: key('z') });
-  expect(answer.revision).toBeGreaterThan(1_000_000_000);
+  const result = await first.execute({ type: 'put', key: key('new'), value: key('z') });
+  expect(result.revision).toBeGreaterThan(1_000_000_000);
   await first.stop();
-  expect(await values(await begin())).toEqual(['kept', 'new']);
+  expect(await values(await startRestored())).toEqual(['kept', 'new']);
 });
 
-test('a folder with data, and a backup that is damaged or of something else, are refused', async () => {
+test('rejects a directory with data, a corrupt backup and a backup of another application', async () => {
   await writeBackup();
   await restore();
   await expect(restore()).rejects.toThrow('a1 has the data of a member already (configuration.2)');
@@ -89,7 +89,7 @@ test('a folder with data, and a backup that is damaged or of something else, are
   const bytes = readFileSync(file);
   writeFileSync(file, bytes.with(300, 7));
   await expect(restore()).rejects.toThrow(/damaged at byte \d+: .*\. It cannot be restored/);
-  expect(readdirSync(folder)).toEqual(['shop.backup']);
+  expect(readdirSync(dir)).toEqual(['shop.backup']);
 });
 
 test('history stays readable across two restores and a snapshot, but a watch cannot cross a restore', async () => {

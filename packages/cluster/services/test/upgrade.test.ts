@@ -1,14 +1,14 @@
 import { memoryLogDisk, memoryNetwork } from '@synod/log';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { decodeData } from '../src/data.js';
 import { replicate } from '../src/index.js';
-import { encodeEntry } from '../src/state/entry.js';
-import { machine } from '../src/state/machine.js';
-import { serviceOf } from '../src/state/service.js';
-import { fullStore } from '../src/store/key-value-store.js';
+import { decodeData } from '../src/protocol/data.js';
+import { encodeEntry } from '../src/protocol/entry.js';
+import { createService } from '../src/server/service.js';
+import { createStateMachine } from '../src/state/machine.js';
+import { storeV2 } from '../src/store/state-machine.js';
 import { run } from './applications.js';
-import { passing } from './memory-service.js';
-import { anyCommands } from './store/any-commands.js';
+import { runTimers } from './memory-service.js';
+import { randomCommands } from './store/random-commands.js';
 
 const key = Buffer.from('k');
 const put = { type: 'put', key, value: key };
@@ -18,8 +18,8 @@ const condition = (target: string, value: unknown) => ({
   compare: [{ key, target, result: '>', value }],
 });
 
-/** Each command that only an upgraded store runs, and the words in which the versions before it refuse it. */
-const later: readonly (readonly [object, string])[] = [
+/** Each command that needs an upgraded store, with the message that earlier versions reject it with. */
+const v2Commands: readonly (readonly [object, string])[] = [
   [{ type: 'grant', id: '7', ttl: 1000 }, 'type is no command of the store.'],
   [{ type: 'renew', id: '7' }, 'type is no command of the store.'],
   [{ ...put, lease: '7' }, 'lease must be a whole number from 0 on.'],
@@ -37,9 +37,9 @@ const later: readonly (readonly [object, string])[] = [
   [{ type: 'revoke', id: '7' }, 'type is no command of the store.'],
 ];
 
-/** A machine whose log is a counter, with the session 1. */
-function logged() {
-  const state = machine(fullStore() as never);
+/** A state machine with session 1 open, and a counter as its log. */
+function createFixture() {
+  const state = createStateMachine(storeV2() as never);
   let [index, sequence] = [0, 0];
   const propose = (entry: Uint8Array) => {
     index += 1;
@@ -56,61 +56,61 @@ function logged() {
   return { state, propose, entryOf, execute };
 }
 
-it('answers as earlier versions do until the log says that all members have upgraded', () => {
-  const { state, propose, execute } = logged();
-  for (const [command, message] of later) {
+it('behaves like earlier versions until the log records that all members have upgraded', () => {
+  const { state, propose, execute } = createFixture();
+  for (const [command, message] of v2Commands) {
     expect(state.needsUpgrade(run(1, 0, command)), message).toBe(true);
     expect(execute(command)).toEqual({ refused: { code: 'bad-request', message } });
   }
   for (const command of [put, txn(put), condition('version', 1), null])
     expect(state.needsUpgrade(run(1, 0, command))).toBe(false);
   propose(encodeEntry({ type: 'upgrade' }));
-  for (const [command] of later) expect(execute(command)).toHaveProperty('answer');
+  for (const [command] of v2Commands) expect(execute(command)).toHaveProperty('answer');
 });
 
-it('gives all answers that the version before gave, byte for byte: members of both compare them', () => {
-  const { state, propose } = logged();
-  for (const [at, command] of [...anyCommands(6000)].entries()) {
-    if (at === 4000) propose(encodeEntry({ type: 'room', isShort: true }));
-    propose(run(1, at + 1, command, at));
+it('returns the same results as the previous version, byte for byte, because members of both compare them', () => {
+  const { state, propose } = createFixture();
+  for (const [i, command] of [...randomCommands(6000)].entries()) {
+    if (i === 4000) propose(encodeEntry({ type: 'room', isShort: true }));
+    propose(run(1, i + 1, command, i));
   }
-  // The store of commit 7b32222d has this checksum of its answers, and this revision.
+  // The result digest and the revision that the store of commit 7b32222d reaches.
   expect([state.digest, state.query({ type: 'status' })]).toMatchObject([561_596_269, { revision: 799 }]);
 });
 
-it('takes such a command for one that needs room, as earlier versions do', () => {
-  const { propose, execute } = logged();
+it('rejects such a command in the low-disk mode, as earlier versions do', () => {
+  const { propose, execute } = createFixture();
   propose(encodeEntry({ type: 'room', isShort: true }));
   expect(execute({ type: 'renew', id: '7' })).toMatchObject({ refused: { code: 'no-room' } });
   propose(encodeEntry({ type: 'upgrade' }));
   expect(execute({ type: 'renew', id: '7' })).toMatchObject({ refused: { code: 'lease-not-found' } });
 });
 
-it('upgrades for the first command that needs it, and not while a member has an earlier version', async () => {
-  const { state, propose, entryOf } = logged();
+it('upgrades for the first command that needs it, but not while a member runs an earlier version', async () => {
+  const { state, propose, entryOf } = createFixture();
   const status = { ledger: 2 };
   const log = {
     propose: async (entry: Uint8Array) => propose(entry),
     applied: async () => {},
     status: () => status,
   };
-  const { send } = serviceOf(state, log as never, { members: [] } as never);
+  const { send } = createService(state, log as never, { members: [] } as never);
   const result = async (command: object) => {
     const outcome = await send(entryOf(command));
     return outcome.type === 'answered' && decodeData(outcome.answer);
   };
   vi.useFakeTimers({ toFake: ['performance'] });
   onTestFinished(() => void vi.useRealTimers());
-  expect(await passing(result(txn(txn(put))))).toMatchObject({ refused: { code: 'too-old' } });
+  expect(await runTimers(result(txn(txn(put))))).toMatchObject({ refused: { code: 'too-old' } });
   status.ledger = 3;
   expect([await result(put), state.isUpgraded]).toMatchObject([{ answer: { revision: 2 } }, false]);
   expect([await result(txn(txn(put))), state.isUpgraded]).toMatchObject([{ answer: { revision: 3 } }, true]);
 });
 
-it('writes a snapshot at once that earlier versions refuse, and runs leases alike when it checks each command', async () => {
+it('immediately takes a snapshot that earlier versions reject, and passes the determinism check with leases', async () => {
   const [id, members] = ['a1', ['a1']];
   const transport = memoryNetwork(members).transport(id);
-  const member = await replicate(fullStore, {
+  const member = await replicate(storeV2, {
     id,
     members,
     transport,
@@ -119,7 +119,7 @@ it('writes a snapshot at once that earlier versions refuse, and runs leases alik
     check: true,
   });
   onTestFinished(() => member.stop());
-  for (const [command] of later) await member.execute(command as never);
+  for (const [command] of v2Commands) await member.execute(command as never);
   await vi.waitFor(() => expect(member.status().snapshot).toBeGreaterThan(0), 60_000);
   await member.execute({ type: 'grant', id: '8', ttl: 0 });
   await vi.waitFor(

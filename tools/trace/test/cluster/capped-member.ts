@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { encodeFrame } from '../../../../packages/cluster/runtime/src/transport/wire/codec.js';
-import { encodeData } from '../../../../packages/cluster/services/src/data.js';
+import { encodeData } from '../../../../packages/cluster/services/src/protocol/data.js';
 import {
   encodeServiceRequest,
   type ServiceRequest,
-} from '../../../../packages/cluster/services/src/server/service-wire.js';
+} from '../../../../packages/cluster/services/src/protocol/messages.js';
 import { freePorts } from '../../src/cluster/local/ports.js';
 import { main } from '../synod.js';
 

@@ -6,7 +6,7 @@ import { connectStore, type StoreClient } from '@synod/services';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { encodeRequest } from '../../../../packages/cluster/log/src/client/wire.js';
 import { encodeFrame } from '../../../../packages/cluster/runtime/src/transport/wire/codec.js';
-import { encodeEntry } from '../../../../packages/cluster/services/src/state/entry.js';
+import { encodeEntry } from '../../../../packages/cluster/services/src/protocol/entry.js';
 import { synod } from '../synod.js';
 import {
   type CappedMember,

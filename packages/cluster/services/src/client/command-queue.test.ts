@@ -1,34 +1,34 @@
 import { expect, test } from 'vitest';
-import { encodeData } from '../data.js';
-import type { Outcome } from '../state/application.js';
+import { encodeData } from '../protocol/data.js';
+import type { Outcome } from '../protocol/results.js';
 import { CommandQueue } from './command-queue.js';
 
-test('a command that was under way when its session was given up is told whether it ran', async () => {
-  let answer: (outcome: Outcome) => void = () => {};
+test('a command that is in flight when its session is abandoned still learns whether it executed', async () => {
+  let respond: (outcome: Outcome) => void = () => {};
   const send = (): Promise<Outcome> =>
     new Promise((resolve) => {
-      answer = resolve;
+      respond = resolve;
     });
-  const nothing = (): void => {};
-  const queue = new CommandQueue({ session: 1, send, timeout: 10_000, alive: nothing, ended: nothing });
-  const ran = queue.run(encodeData('a')).catch((error: unknown) => error);
+  const noop = (): void => {};
+  const queue = new CommandQueue({ session: 1, send, timeout: 10_000, onAlive: noop, onEnded: noop });
+  const result = queue.run(encodeData('a')).catch((error: unknown) => error);
   queue.end(undefined);
-  answer({ type: 'ended', last: 1 });
-  expect(await ran).toMatchObject({ code: 'session-ended', executed: true });
+  respond({ type: 'ended', last: 1 });
+  expect(await result).toMatchObject({ code: 'session-ended', executed: true });
 });
 
-test('a command that is no longer wanted when its turn comes is never sent', async () => {
-  const answers: ((outcome: Outcome) => void)[] = [];
-  const send = (): Promise<Outcome> => new Promise((resolve) => void answers.push(resolve));
-  const nothing = (): void => {};
-  const queue = new CommandQueue({ session: 1, send, timeout: 300_000, alive: nothing, ended: nothing });
+test('a command that is cancelled while it is queued is never sent', async () => {
+  const responders: ((outcome: Outcome) => void)[] = [];
+  const send = (): Promise<Outcome> => new Promise((resolve) => void responders.push(resolve));
+  const noop = (): void => {};
+  const queue = new CommandQueue({ session: 1, send, timeout: 300_000, onAlive: noop, onEnded: noop });
   let isWanted = true;
   // The first command fills the window, so the second waits.
   const first = queue.run(new Uint8Array(5_000_000));
   const second = queue.run(encodeData('b'), () => isWanted).catch((error: unknown) => error);
   isWanted = false;
-  answers[0]?.({ type: 'answered', answer: encodeData({ answer: 1 }) });
+  responders[0]?.({ type: 'answered', answer: encodeData({ answer: 1 }) });
   expect([await first, await second]).toMatchObject([1, { code: 'not-executed' }]);
   await queue.idle();
-  expect(answers).toHaveLength(1);
+  expect(responders).toHaveLength(1);
 });

@@ -1,38 +1,37 @@
-import { decodeData } from '../data.js';
-import { ServiceError } from '../service-errors.js';
-import type { Outcome, Result } from '../state/application.js';
-import { encodeEntry } from '../state/entry.js';
-import { timeAfter, within } from './service-client-options.js';
+import { encodeEntry } from '../protocol/entry.js';
+import { ServiceError } from '../protocol/errors.js';
+import { decodeResult, type Outcome } from '../protocol/results.js';
+import { backoffMs, withTimeout } from '../util/async.js';
 
-/** Sends an entry to the log, over any member. It never rejects: where the line breaks, the outcome is `unknown`. */
+/** Submits a log entry through any member. It never rejects: if the connection breaks, the outcome is `unknown`. */
 export type Send = (entry: Uint8Array) => Promise<Outcome>;
 
 export interface QueueOptions {
   readonly session: number;
   readonly send: Send;
-  /** After so many milliseconds, a caller is told that the outcome is unknown. */
+  /** The command timeout, in milliseconds. */
   readonly timeout: number;
-  /** Called when the session was open, with the time at which the question was sent. */
-  readonly alive: (sent: number) => void;
-  /** Called when the log says that the session has ended. */
-  readonly ended: () => void;
-  /** Aborted when the members have begun a new cluster, where no command of the session ever runs. */
+  /** Called when a response shows that the session is open, with the time at which the request was sent. */
+  readonly onAlive: (sentAt: number) => void;
+  /** Called when the log reports that the session has ended. */
+  readonly onEnded: () => void;
+  /** Aborted when a new cluster has replaced this one. No command of the session executes there. */
   readonly over?: AbortSignal | undefined;
   readonly maxCommandBytes?: (() => number | undefined) | undefined;
 }
 
-/** The most commands that may be under way, and that may wait, and the bytes of all of them. */
-const mostUnderWay = 512;
-const mostWaiting = 16_384;
-const mostBytes = 134_217_728;
+/** Limits on commands in flight, on queued commands, and on the total size of both. */
+const maxInFlight = 512;
+const maxQueued = 16_384;
+const maxTotalBytes = 134_217_728;
 
-/** Once so many bytes are under way, no more are sent: signs of life would wait behind them. */
-const mostBytesUnderWay = 4_194_304;
+/** Keep-alives would be delayed behind more data than this. */
+const maxInFlightBytes = 4_194_304;
 
-/** The time for which one who closes waits for members that can run nothing, in milliseconds. */
-const closing = 2000;
+/** How long `finish` waits while the cluster cannot execute commands. */
+const finishTimeoutMs = 2000;
 
-/** The default size limit of a log entry, and the part of it that is reserved for the numbers before the command. */
+/** The default size limit of a log entry, and the part of it that is reserved for the entry header. */
 const defaultEntryBytes = 8_388_608;
 const entryHeaderBytes = 64;
 
@@ -41,59 +40,58 @@ interface Command {
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
   readonly isWanted: (() => boolean) | undefined;
-  isUnderWay: boolean;
-  /** Whether a try had no answer that says what became of it. */
-  isUnsure: boolean;
+  isInFlight: boolean;
+  /** Whether any attempt ended with an unknown outcome. */
+  mayHaveExecuted: boolean;
 }
 
-const unanswered =
+const timeoutMessage =
   'no answer came in time, and the command may still run: look whether it did before you repeat it, or wait for "outcome" of this error.';
 
 function settle({ resolve, reject }: Command, answer: Uint8Array): void {
   try {
-    resolve(answerIn(answer));
+    resolve(decodeResult(answer));
   } catch (error) {
     reject(error);
   }
 }
 
-/** The commands of one session. The log runs each of them once, in their order, however often it is sent. */
+/** Sends the commands of one session and retransmits them. The log executes each exactly once, in order. */
 export class CommandQueue {
   readonly #options: QueueOptions;
-  /** The commands that were sent, in their order. Each keeps its number until it is answered. */
+  /** Sent commands without a result yet, by sequence number. */
   readonly #sent = new Map<number, Command>();
-  /** Those that nobody has seen yet, by their tickets. */
-  readonly #waiting = new Map<number, Command>();
-  /** The bytes of all of them, and of those that were sent. */
+  /** Commands that have not been sent yet, by ticket. */
+  readonly #queued = new Map<number, Command>();
+  /** The size of all commands, and of the sent ones. */
   #bytes = 0;
   #sentBytes = 0;
-  /** The last ticket. */
-  #taken = 0;
-  /** The last number of one that was sent. The client has the answers of all before `first`. */
-  #last = 0;
-  #first = 1;
-  /** The tries since the last answer. */
-  #tries = 0;
-  #again: ReturnType<typeof setTimeout> | undefined;
-  /** The time since which nobody could run any; undefined if somebody can. */
-  #failing: number | undefined;
+  #lastTicket = 0;
+  /** The last sequence number used. All commands before `#firstUnanswered` have their results. */
+  #lastSequence = 0;
+  #firstUnanswered = 1;
+  /** Retry rounds since the last result. */
+  #retries = 0;
+  #retryTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Since when the cluster has been unable to execute commands; undefined while it can. */
+  #failingSince: number | undefined;
   #isFinishing = false;
-  #isOver = false;
-  readonly #atRest: (() => void)[] = [];
+  #hasEnded = false;
+  readonly #idleWaiters: (() => void)[] = [];
 
   constructor(options: QueueOptions) {
     this.#options = options;
   }
 
-  /** Resolves when no command waits any more. */
+  /** Resolves when no commands are pending. */
   idle(): Promise<void> {
     return new Promise((resolve) => {
-      this.#atRest.push(resolve);
-      this.#rest();
+      this.#idleWaiters.push(resolve);
+      this.#notifyIfIdle();
     });
   }
 
-  /** The same, but commands that nobody can run for two seconds are given up. */
+  /** Like `idle`, but abandons the commands if the cluster cannot execute them for two seconds. */
   finish(): Promise<void> {
     this.#isFinishing = true;
     return this.idle();
@@ -101,129 +99,149 @@ export class CommandQueue {
 
   /** @throws ServiceError */
   async run(bytes: Uint8Array, isWanted?: () => boolean): Promise<unknown> {
-    const problem = this.#problemOf(bytes);
-    if (problem !== undefined) throw problem;
-    this.#taken += 1;
-    const ticket = this.#taken;
+    const error = this.#admissionError(bytes);
+    if (error !== undefined) throw error;
+    this.#lastTicket += 1;
+    const ticket = this.#lastTicket;
     this.#bytes += bytes.length;
     const outcome = new Promise<unknown>((resolve, reject) => {
-      this.#waiting.set(ticket, { bytes, resolve, reject, isWanted, isUnderWay: false, isUnsure: false });
+      this.#queued.set(ticket, {
+        bytes,
+        resolve,
+        reject,
+        isWanted,
+        isInFlight: false,
+        mayHaveExecuted: false,
+      });
     });
-    this.#fill();
-    return within(this.#options.timeout, outcome, () => {
-      if (!this.#waiting.delete(ticket)) return new ServiceError('outcome-unknown', unanswered, { outcome });
+    this.#fillWindow();
+    return withTimeout(this.#options.timeout, outcome, () => {
+      if (!this.#queued.delete(ticket))
+        return new ServiceError('outcome-unknown', timeoutMessage, { outcome });
       this.#bytes -= bytes.length;
       return new ServiceError('not-executed', 'its turn did not come in time: try again later.');
     });
   }
 
-  #problemOf({ length }: Uint8Array): ServiceError | undefined {
-    if (this.#isOver) return this.#endedError(false);
-    const longestCommand = (this.#options.maxCommandBytes?.() ?? defaultEntryBytes) - entryHeaderBytes;
-    if (length > longestCommand) {
-      const message = `the command has ${length} bytes, and may have ${longestCommand}: send it in parts.`;
+  #admissionError({ length }: Uint8Array): ServiceError | undefined {
+    if (this.#hasEnded) return this.#endedError(false);
+    const maxBytes = (this.#options.maxCommandBytes?.() ?? defaultEntryBytes) - entryHeaderBytes;
+    if (length > maxBytes) {
+      const message = `the command has ${length} bytes, and may have ${maxBytes}: send it in parts.`;
       return new ServiceError('too-large', message);
     }
-    if (this.#waiting.size < mostWaiting && this.#bytes + length <= mostBytes) return undefined;
+    if (this.#queued.size < maxQueued && this.#bytes + length <= maxTotalBytes) return undefined;
     return new ServiceError(
       'busy',
       'too many commands wait already: try again when some of them are answered.',
     );
   }
 
-  /** Sends the commands whose turn has come. */
-  #fill(): void {
-    for (const [ticket, command] of this.#waiting) {
-      if (this.#sent.size >= mostUnderWay || this.#sentBytes >= mostBytesUnderWay) return;
-      this.#waiting.delete(ticket);
+  /** Sends queued commands while the window has space. */
+  #fillWindow(): void {
+    for (const [ticket, command] of this.#queued) {
+      if (this.#sent.size >= maxInFlight || this.#sentBytes >= maxInFlightBytes) return;
+      this.#queued.delete(ticket);
       if (command.isWanted?.() === false) {
         this.#bytes -= command.bytes.length;
         command.reject(new ServiceError('not-executed', 'the command was cancelled before it was sent.'));
-        this.#rest();
+        this.#notifyIfIdle();
         continue;
       }
       this.#sentBytes += command.bytes.length;
-      this.#last += 1;
-      this.#sent.set(this.#last, command);
-      void this.#send(this.#last, command);
+      this.#lastSequence += 1;
+      this.#sent.set(this.#lastSequence, command);
+      void this.#send(this.#lastSequence, command);
     }
   }
 
   async #send(sequence: number, command: Command): Promise<void> {
     const { session } = this.#options;
-    const begun = performance.now();
-    command.isUnderWay = true;
+    const sentAt = performance.now();
+    command.isInFlight = true;
     const outcome = await this.#options.send(
-      encodeEntry({ type: 'run', session, sequence, forget: this.#first - 1, command: command.bytes }),
+      encodeEntry({
+        type: 'run',
+        session,
+        sequence,
+        forget: this.#firstUnanswered - 1,
+        command: command.bytes,
+      }),
     );
-    command.isUnderWay = false;
+    command.isInFlight = false;
     if (outcome.type === 'answered') {
-      this.#options.alive(begun);
-      this.#tries = 0;
-      this.#failing = undefined;
-      this.#finish(sequence, command);
+      this.#options.onAlive(sentAt);
+      this.#retries = 0;
+      this.#failingSince = undefined;
+      this.#remove(sequence, command);
       settle(command, outcome.answer);
-      this.#fill();
+      this.#fillWindow();
       return;
     }
-    command.isUnsure ||= outcome.type === 'unknown';
+    command.mayHaveExecuted ||= outcome.type === 'unknown';
     if (outcome.type === 'ended') {
       this.end(outcome.last);
-      this.#options.ended();
+      this.#options.onEnded();
     }
-    if (this.#isOver) {
-      this.#lose(sequence, command, outcome.type === 'ended' ? outcome.last : undefined);
+    if (this.#hasEnded) {
+      this.#fail(sequence, command, outcome.type === 'ended' ? outcome.last : undefined);
       return;
     }
-    if (outcome.type === 'early') this.#options.alive(begun);
-    this.#failing = outcome.type === 'early' ? undefined : (this.#failing ?? begun);
-    this.#again ??= setTimeout(() => this.#sendAgain(), timeAfter(this.#tries)).unref();
+    if (outcome.type === 'early') this.#options.onAlive(sentAt);
+    this.#failingSince = outcome.type === 'early' ? undefined : (this.#failingSince ?? sentAt);
+    this.#retryTimer ??= setTimeout(() => this.#retransmit(), backoffMs(this.#retries)).unref();
   }
 
-  /** Sends everything again that has no answer, the first command first: the log runs none before it. */
-  #sendAgain(): void {
-    this.#again = undefined;
-    if (this.#isFinishing && performance.now() - (this.#failing ?? Infinity) > closing) {
+  /** Retransmits all unanswered commands in sequence order, because the log executes them only in that order. */
+  #retransmit(): void {
+    this.#retryTimer = undefined;
+    if (this.#isFinishing && performance.now() - (this.#failingSince ?? Infinity) > finishTimeoutMs) {
       this.end(undefined);
-      this.#options.ended();
+      this.#options.onEnded();
       return;
     }
-    this.#tries += 1;
-    for (const [sequence, command] of this.#sent) if (!command.isUnderWay) void this.#send(sequence, command);
+    this.#retries += 1;
+    for (const [sequence, command] of this.#sent) if (!command.isInFlight) void this.#send(sequence, command);
   }
 
-  #finish(sequence: number, { bytes }: Command): void {
+  #remove(sequence: number, { bytes }: Command): void {
     this.#sent.delete(sequence);
-    while (this.#first <= this.#last && !this.#sent.has(this.#first)) this.#first += 1;
+    while (this.#firstUnanswered <= this.#lastSequence && !this.#sent.has(this.#firstUnanswered))
+      this.#firstUnanswered += 1;
     this.#bytes -= bytes.length;
     this.#sentBytes -= bytes.length;
-    this.#rest();
+    this.#notifyIfIdle();
   }
 
-  #rest(): void {
-    if (this.#sent.size + this.#waiting.size > 0) return;
-    for (const resolve of this.#atRest.splice(0)) resolve();
+  #notifyIfIdle(): void {
+    if (this.#sent.size + this.#queued.size > 0) return;
+    for (const resolve of this.#idleWaiters.splice(0)) resolve();
   }
 
-  /** The session has ended. @param last the last command of it that ran, if the log knows */
+  /**
+   * Fails all commands because the session has ended. @param last the sequence number of its last executed command, if
+   * known
+   */
   end(last: number | undefined): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
-    clearTimeout(this.#again);
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    clearTimeout(this.#retryTimer);
     for (const [sequence, command] of this.#sent) {
-      // Of one that is under way, its own outcome says more.
-      if (last !== undefined || !command.isUnderWay) this.#lose(sequence, command, last);
+      // Leave a command that is in flight: its own response is more informative.
+      if (last !== undefined || !command.isInFlight) this.#fail(sequence, command, last);
     }
-    for (const { reject } of this.#waiting.values()) reject(this.#endedError(false));
-    this.#waiting.clear();
-    this.#rest();
+    for (const { reject } of this.#queued.values()) reject(this.#endedError(false));
+    this.#queued.clear();
+    this.#notifyIfIdle();
   }
 
-  /** Gives a command up, because its session has ended. @param last the last command of it that ran, if the log knows */
-  #lose(sequence: number, command: Command, last?: number): void {
+  /**
+   * Fails a sent command of an ended session. @param last the sequence number of the last executed command, if known
+   */
+  #fail(sequence: number, command: Command, last?: number): void {
     if (!this.#sent.has(sequence)) return;
-    this.#finish(sequence, command);
-    const isKnown = last !== undefined || !command.isUnsure;
+    this.#remove(sequence, command);
+    const isKnown = last !== undefined || !command.mayHaveExecuted;
     command.reject(this.#endedError(isKnown ? sequence <= (last ?? 0) : undefined));
   }
 
@@ -240,12 +258,4 @@ export class CommandQueue {
       : 'the command did not run, and never will: try again.';
     return new ServiceError('session-ended', `the session has ended: ${detail}`, { executed });
   }
-}
-
-/** @throws ServiceError if the application refused */
-export function answerIn(bytes: Uint8Array): unknown {
-  // Bytes within the answer are then Buffers, too: people read them as text.
-  const result = decodeData(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)) as Result;
-  if ('refused' in result) throw new ServiceError(result.refused.code, result.refused.message);
-  return result.answer;
 }

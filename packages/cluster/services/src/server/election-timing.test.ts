@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type ElectionSettings, electionOptions, timeoutsOf } from './election-timing.js';
+import { deriveTimeouts, type ElectionSettings, electionOptions } from './election-timing.js';
 
 it('defaults to heartbeats every 50 ms and an election after 300 to 600 ms', () => {
   const timing = { heartbeat: 1, patience: { least: 6, most: 12 }, startup: 6, outcome: 100 };
@@ -30,7 +30,7 @@ it.each([
 });
 
 it('derives timeouts that outlast a failover', () => {
-  expect(timeoutsOf({ heartbeatIntervalMs: 50, electionTimeoutMs: 300 })).toEqual(timeoutsOf({}));
-  const { requestMs, leaderlessMs } = timeoutsOf({ heartbeatIntervalMs: 50, electionTimeoutMs: 5000 });
+  expect(deriveTimeouts({ heartbeatIntervalMs: 50, electionTimeoutMs: 300 })).toEqual(deriveTimeouts({}));
+  const { requestMs, leaderlessMs } = deriveTimeouts({ heartbeatIntervalMs: 50, electionTimeoutMs: 5000 });
   expect(Math.min(requestMs, leaderlessMs)).toBeGreaterThan(2 * 5000);
 });

@@ -34,15 +34,15 @@ export function electionOptions({
     ' (five heartbeat intervals)',
   );
   const heartbeat = Math.floor(heartbeatIntervalMs / tickMs);
-  const least = Math.ceil(electionTimeoutMs / tickMs);
+  const electionTicks = Math.ceil(electionTimeoutMs / tickMs);
   return {
     tick: tickMs,
     timing: {
       heartbeat,
-      patience: { least, most: 2 * least },
-      startup: Math.min(least, heartbeatsPerTimeout.default * heartbeat),
+      patience: { least: electionTicks, most: 2 * electionTicks },
+      startup: Math.min(electionTicks, heartbeatsPerTimeout.default * heartbeat),
       // Requests wait through a failover. With the default timeout, this is the log's default of 100 ticks.
-      outcome: 88 + 2 * least,
+      outcome: 88 + 2 * electionTicks,
     },
   };
 }
@@ -53,9 +53,9 @@ function checkRange(name: string, value: number, min: number, max: number, minNo
   throw new RuntimeError('bad-option', `${name} must be ${range}, but is ${shown(value)}.`);
 }
 
-/** Limits that must leave room for an election, in milliseconds. */
+/** Timeouts that must be long enough to cover an election. */
 export interface Timeouts {
-  /** A request on etcd's port fails after this long. */
+  /** A request on the etcd port fails after this long. */
   readonly requestMs: number;
   /** A health check waits this long for a linearizable read. */
   readonly healthCheckMs: number;
@@ -67,7 +67,7 @@ export interface Timeouts {
 }
 
 /** Derives a member's timeouts, with etcd's formulas where it has them. Short election timeouts do not lower them. */
-export function timeoutsOf({
+export function deriveTimeouts({
   heartbeatIntervalMs = 0,
   electionTimeoutMs = 0,
 }: Pick<LogStatus, 'heartbeatIntervalMs' | 'electionTimeoutMs'>): Timeouts {

@@ -1,13 +1,13 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
-import { type Query, queryScheduler } from './query-scheduler.js';
+import { createQueryScheduler, type Query } from './query-scheduler.js';
 
 function scheduler() {
   let now = 0;
   const ran: string[] = [];
   return {
     ran,
-    queueFor: queryScheduler(() => now),
+    queueFor: createQueryScheduler(() => now),
     query:
       (name: string, ms: number): Query =>
       () => {

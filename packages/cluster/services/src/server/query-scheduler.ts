@@ -23,7 +23,7 @@ const turnMs = 1;
 /** How often connections that wait for output space are checked. */
 const pollMs = 5;
 
-interface Waiting {
+interface QueuedConnection {
   readonly flow: Pick<ClientFlow, 'canSend'>;
   readonly queries: Query[];
   /** The size of the first query's response, if it is known. */
@@ -37,12 +37,14 @@ interface Waiting {
  * @param now the clock. `Date.now` is much cheaper than `performance.now`, and its rounding evens out over many queries
  * @returns a function that creates the queue of a connection
  */
-export function queryScheduler(now: () => number = Date.now): (flow: Waiting['flow']) => QueryQueue {
-  const waiting = new Set<Waiting>();
+export function createQueryScheduler(
+  now: () => number = Date.now,
+): (flow: QueuedConnection['flow']) => QueryQueue {
+  const waiting = new Set<QueuedConnection>();
   let spentMs = 0;
   let isResuming = false;
   let poll: NodeJS.Timeout | undefined;
-  const attempt = (connection: Waiting, query: Query): boolean => {
+  const attempt = (connection: QueuedConnection, query: Query): boolean => {
     if (spentMs >= sliceMs || !connection.flow.canSend(connection.neededBytes)) return false;
     const start = now();
     connection.neededBytes = query();
@@ -50,7 +52,7 @@ export function queryScheduler(now: () => number = Date.now): (flow: Waiting['fl
     return connection.neededBytes === 0;
   };
   /** @returns whether any query was completed */
-  const takeTurn = (connection: Waiting): boolean => {
+  const takeTurn = (connection: QueuedConnection): boolean => {
     const end = spentMs + turnMs;
     let isCompleted = false;
     // The query leaves the queue before it runs, because its response may close the connection and clear the queue.
@@ -73,7 +75,7 @@ export function queryScheduler(now: () => number = Date.now): (flow: Waiting['fl
   const resume = (): void => {
     clearTimeout(poll);
     [poll, isResuming, spentMs] = [undefined, false, 0];
-    // A connection that has had its turn goes to the end, where this loop meets it again.
+    // A connection that has had its turn moves to the end of the set, where this loop visits it again.
     for (const connection of waiting) {
       if (spentMs >= sliceMs) break;
       if (!takeTurn(connection)) continue;
@@ -83,7 +85,7 @@ export function queryScheduler(now: () => number = Date.now): (flow: Waiting['fl
     schedule();
   };
   return (flow) => {
-    const connection: Waiting = { flow, queries: [], neededBytes: 0 };
+    const connection: QueuedConnection = { flow, queries: [], neededBytes: 0 };
     return {
       add(query) {
         if (connection.queries.length > 0 || !attempt(connection, query)) {

@@ -1,73 +1,60 @@
 import { crc32 } from 'node:zlib';
-import { decodeData, encodeData } from '../data.js';
-import { longestAnswer } from '../server/service-wire.js';
-import { Refusal } from '../service-errors.js';
-import {
-  type Application,
-  type CommandContext,
-  type Outcome,
-  type QuestionContext,
-  type Result,
-  refusalOf,
-} from './application.js';
-import { decodeEntry, type Entry } from './entry.js';
-import {
-  decodeSessions,
-  encodeSessions,
-  type Session,
-  type Sessions,
-  snapshotOf,
-  split,
-} from './service-snapshot.js';
-import { SessionsAt } from './session-changes.js';
+import { RuntimeError } from '@synod/runtime';
+import { decodeData, encodeData } from '../protocol/data.js';
+import { decodeEntry, type Entry } from '../protocol/entry.js';
+import { Refusal, ServiceError } from '../protocol/errors.js';
+import { maxResultBytes } from '../protocol/messages.js';
+import { type Outcome, type Result, toRejection } from '../protocol/results.js';
+import type { Application, CommandContext, QuestionContext } from './application.js';
+import { type Session, type SessionState, SessionTable } from './sessions.js';
+import { decodeSessions, encodeSessions, snapshotChunks, splitSnapshot } from './snapshot.js';
 
-/** An application, and the sessions of its clients: the whole replicated state. It does no input or output. */
-export interface Machine extends Sessions {
-  /** Takes the next command of the log. */
+/** The whole replicated state: an application and the sessions of its clients. It does no I/O. */
+export interface SessionStateMachine extends SessionState {
+  /** Applies the next log entry. */
   apply(index: number, entry: Uint8Array): void;
-  /** So many commands count as if there had been: others may have had some, and what they were told means nothing else here. */
+  /** Skips `count` indexes, because the old cluster may have used them and they must not get a second meaning. */
   skip(count: number, cause?: 'restore' | 'force'): void;
   /** Returns the application's reply. It may throw a `Refusal`. */
-  query(question: unknown): unknown;
-  /** Whoever counts the time of the sessions sets it. */
+  query(query: unknown): unknown;
+  /** Set by the lease expiry, which tracks the remaining TTLs. */
   timeToLive: QuestionContext['timeToLive'];
-  /** Whether an entry has a command for which the members must upgrade first. */
+  /** Whether an entry holds a command that requires the cluster to upgrade first. */
   needsUpgrade(entry: Uint8Array): boolean;
   /**
-   * Tells a client about changes: see `Application`.
+   * Subscribes a client to events. See `Application.follow`.
    *
-   * @param end called when the state was replaced: the client must ask again
-   * @returns a function that stops it
+   * @param end called when the state is replaced, so that the client resubscribes
+   * @returns a function that unsubscribes
    */
-  follow(question: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
-  /** The number of clients that hear of changes. */
-  following(): number;
-  /** The result of an entry that was applied at this index. */
+  follow(query: unknown, send: (event: unknown) => boolean, end: () => void): () => void;
+  subscriberCount(): number;
+  /** The outcome of an entry that was applied at this index. */
   outcomeOf(index: number, entry: Uint8Array): Outcome;
-  /** The last entry that the state has; undefined while another state takes its place. */
+  /** The index of the last applied entry; undefined while a snapshot is being restored. */
   index: number | undefined;
   snapshot(): AsyncIterable<Uint8Array | string>;
-  /** @param index the last entry that the new state has */
+  /** @param index the index of the last entry that the snapshot includes */
   restore(chunks: AsyncIterable<Uint8Array>, index?: number): Promise<void>;
 }
 
-/** Is told what a machine does. It changes nothing. */
+/** Receives notifications from a state machine. It must not change the state. */
 export interface Observer {
-  /** The application has thrown something that is no `Refusal`. */
-  threw?(index: number, error: unknown): void;
-  ended?(session: number, index: number): void;
+  /** The application has thrown something other than a `Refusal`. */
+  onError?(index: number, error: unknown): void;
+  onSessionEnded?(session: number, index: number): void;
 }
 
 /**
- * The most results that are kept for one session, and the bytes from which on no more are added. A client that needs more
- * must first say which it has: until then its next command is `early`.
+ * Limits on the cached results of one session. Once either is reached, the client must acknowledge some results, and
+ * until then the outcome of its next command is `early`.
  */
-const mostAnswers = 1024;
-const mostBytes = 16_777_216;
+const maxCachedResults = 1024;
+const maxCachedResultBytes = 16_777_216;
 
-export function machine(application: Application, observer: Observer = {}): Machine {
-  const followers = followersOf(application);
-  const made: Machine = {
+export function createStateMachine(application: Application, observer: Observer = {}): SessionStateMachine {
+  const subscribers = createSubscribers(application);
+  const state: SessionStateMachine = {
     sessions: new Map(),
     ended: new Map(),
     digest: 0,
@@ -76,30 +63,30 @@ export function machine(application: Application, observer: Observer = {}): Mach
     index: 0,
     apply(index, entry) {
       applyEntry(index, entry);
-      made.index = index;
+      state.index = index;
     },
     skip(count, cause) {
       application.renumber?.(count, cause);
-      made.index = (made.index ?? 0) + count;
+      state.index = (state.index ?? 0) + count;
     },
-    query: (question) => application.query(question, { timeToLive: made.timeToLive }),
-    timeToLive: (session) => made.sessions.get(session)?.ttl,
-    needsUpgrade: (entry) => !made.isUpgraded && needsUpgrade(application, entry),
-    follow: followers.follow,
-    following: followers.following,
-    outcomeOf: (index, entry) => outcomeIn(made, index, decodeEntry(entry)),
-    snapshot: () => snapshotOf(encodeSessions(made), application),
+    query: (query) => application.query(query, { timeToLive: state.timeToLive }),
+    timeToLive: (session) => state.sessions.get(session)?.ttl,
+    needsUpgrade: (entry) => !state.isUpgraded && needsUpgrade(application, entry),
+    follow: subscribers.follow,
+    subscriberCount: subscribers.subscriberCount,
+    outcomeOf: (index, entry) => lookUpOutcome(state, index, decodeEntry(entry)),
+    snapshot: () => snapshotChunks(encodeSessions(state), application),
     async restore(chunks, index = 0) {
-      made.index = undefined;
-      const { head, rest } = await split(chunks);
-      decodeSessions(head, made);
+      state.index = undefined;
+      const { head, rest } = await splitSnapshot(chunks);
+      decodeSessions(head, state);
       await application.restore(rest);
-      made.index = index;
-      followers.end();
+      state.index = index;
+      subscribers.end();
     },
   };
-  const applyEntry = applierOf(made, application, observer);
-  return made;
+  const applyEntry = createApplier(state, application, observer);
+  return state;
 }
 
 function needsUpgrade(application: Application, bytes: Uint8Array): boolean {
@@ -107,51 +94,60 @@ function needsUpgrade(application: Application, bytes: Uint8Array): boolean {
   try {
     return entry?.type === 'run' && application.needsUpgrade?.(decodeData(entry.command)) === true;
   } catch {
-    // It is no command, and `apply` says so.
+    // The command is malformed, which `apply` reports.
     return false;
   }
 }
 
-/** The one who changes the state: by the commands of the log, and by nothing else. */
-function applierOf(state: Sessions, application: Application, observer: Observer): Machine['apply'] {
+/** Creates the function that applies log entries. Nothing else may change the state. */
+function createApplier(
+  state: SessionState,
+  application: Application,
+  observer: Observer,
+): SessionStateMachine['apply'] {
   const { sessions, ended } = state;
   const isOpen = (session: number): boolean => sessions.has(session);
-  const at = new SessionsAt(state, (session, index) => observer.ended?.(session, index));
+  const table = new SessionTable(state, (session, index) => observer.onSessionEnded?.(session, index));
 
   const end = (session: number, index: number): void => {
     try {
-      if (at.close(session)) application.ended?.(session, index);
+      if (table.close(session)) application.ended?.(session, index);
     } catch (error) {
-      observer.threw?.(index, error);
+      observer.onError?.(index, error);
     }
   };
   const run = (index: number, entry: Entry & { readonly type: 'run' }): void => {
     const { session, sequence, forget, command } = entry;
-    const found = sessions.get(session);
-    if (found === undefined) return;
-    found.activity = index;
-    forgetAnswers(found, forget);
-    if (sequence !== found.last + 1 || found.answers.size >= mostAnswers || found.bytes >= mostBytes) return;
+    const open = sessions.get(session);
+    if (open === undefined) return;
+    open.activity = index;
+    discardResults(open, forget);
+    if (
+      sequence !== open.lastSequence + 1 ||
+      open.results.size >= maxCachedResults ||
+      open.resultBytes >= maxCachedResultBytes
+    )
+      return;
     const { isUpgraded, isShort } = state;
-    const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? at : undefined };
-    const result = resultOf(application, command, { context, isShort }, observer);
-    found.last = sequence;
-    found.answers.set(sequence, result);
-    found.bytes += result.length;
+    const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
+    const result = executeCommand(application, command, { context, isShort }, observer);
+    open.lastSequence = sequence;
+    open.results.set(sequence, result);
+    open.resultBytes += result.length;
     state.digest = crc32(result, state.digest);
   };
   return (index, bytes) => {
     const entry = decodeEntry(bytes);
-    at.index = index;
+    table.index = index;
     switch (entry?.type) {
       case 'open':
-        at.open(entry.ttl);
+        table.open(entry.ttl);
         return;
       case 'run':
         run(index, entry);
         return;
       case 'renew':
-        for (const session of entry.sessions) at.renew(session);
+        for (const session of entry.sessions) table.renew(session);
         return;
       case 'close':
         end(entry.session, index);
@@ -169,7 +165,7 @@ function applierOf(state: Sessions, application: Application, observer: Observer
       case 'upgrade':
         state.isUpgraded = true;
         return;
-      // These change nothing: see `comparison`.
+      // These do not change the state. The consistency check handles them.
       case 'compare':
       case 'digest':
       case 'digests':
@@ -178,59 +174,62 @@ function applierOf(state: Sessions, application: Application, observer: Observer
   };
 }
 
-/** Forgets the answers that a client has: those up to this number. */
-function forgetAnswers(session: Session, last: number): void {
-  // They stand in the order of their numbers.
-  for (const [number, answer] of session.answers) {
-    if (!(number <= last)) break;
-    session.answers.delete(number);
-    session.bytes -= answer.length;
+/** Discards the cached results up to this sequence number, which the client has acknowledged. */
+function discardResults(session: Session, upTo: number): void {
+  // The map is in sequence order.
+  for (const [sequence, answer] of session.results) {
+    if (!(sequence <= upTo)) break;
+    session.results.delete(sequence);
+    session.resultBytes -= answer.length;
   }
 }
 
-function outcomeIn({ sessions, ended }: Sessions, index: number, entry: Entry | undefined): Outcome {
+function lookUpOutcome({ sessions, ended }: SessionState, index: number, entry: Entry | undefined): Outcome {
   if (entry?.type === 'open') return { type: 'open', session: index };
-  const session = sessionOf(entry, sessions);
+  const session = subjectSession(entry, sessions);
   if (session === undefined) return { type: 'not-executed' };
-  const found = sessions.get(session);
-  if (found === undefined) return { type: 'ended', last: ended.get(session) };
+  const open = sessions.get(session);
+  if (open === undefined) return { type: 'ended', last: ended.get(session) };
   if (entry?.type !== 'run') return { type: 'open', session };
-  const answer = found.answers.get(entry.sequence);
+  const answer = open.results.get(entry.sequence);
   return answer === undefined ? { type: 'early' } : { type: 'answered', answer };
 }
 
-/** Of sessions that are renewed together, the one that says most: the first that has ended. */
-function sessionOf(entry: Entry | undefined, open: Sessions['sessions']): number | undefined {
+/**
+ * The session that an entry's outcome is about. For a batched keep-alive, that is the first session that has ended, if
+ * any.
+ */
+function subjectSession(entry: Entry | undefined, sessions: SessionState['sessions']): number | undefined {
   if (entry?.type === 'run' || entry?.type === 'close') return entry.session;
   if (entry?.type !== 'renew') return undefined;
-  return entry.sessions.find((session) => !open.has(session)) ?? entry.sessions[0];
+  return entry.sessions.find((session) => !sessions.has(session)) ?? entry.sessions[0];
 }
 
-/** Those who hear of changes. When the state is replaced, all of them must ask again. */
-function followersOf(
+/** The event subscribers. When the state is replaced, all of them must resubscribe. */
+function createSubscribers(
   application: Application,
-): Pick<Machine, 'follow' | 'following'> & { readonly end: () => void } {
-  const followers = new Set<() => void>();
+): Pick<SessionStateMachine, 'follow' | 'subscriberCount'> & { readonly end: () => void } {
+  const subscribers = new Set<() => void>();
   return {
-    follow(question, send, end) {
-      const stop = application.follow?.(question, send, end);
+    follow(query, send, end) {
+      const stop = application.follow?.(query, send, end);
       if (stop === undefined)
         throw new Refusal('no-changes', 'this application tells nobody of its changes.');
-      followers.add(end);
+      subscribers.add(end);
       return () => {
-        followers.delete(end);
+        subscribers.delete(end);
         stop();
       };
     },
-    following: () => followers.size,
+    subscriberCount: () => subscribers.size,
     end() {
-      for (const end of followers) end();
+      for (const end of subscribers) end();
     },
   };
 }
 
-/** Runs a command. @returns its `Result`, encoded */
-function resultOf(
+/** Executes a command. @returns its encoded `Result` */
+function executeCommand(
   application: Application,
   command: Uint8Array,
   { context, isShort }: { readonly context: CommandContext; readonly isShort: boolean },
@@ -239,34 +238,54 @@ function resultOf(
   const { index } = context;
   let result: Result;
   try {
-    // Bytes in the command would be those of the log, which other members may still get from here: the application may change them.
-    const given = decodeData(Buffer.from(command));
-    if (isShort && application.needsNoRoom?.(given, context) !== true) throw noRoom();
-    const answer = application.apply(given, context);
-    result = answer instanceof Promise ? refusePromise(answer) : { answer };
+    // Decode from a copy. The application may mutate the bytes, and the log may still send the original to other
+    // members.
+    const decoded = decodeData(Buffer.from(command));
+    if (isShort && application.needsNoRoom?.(decoded, context) !== true) throw lowDiskRejection();
+    const answer = application.apply(decoded, context);
+    result = answer instanceof Promise ? rejectAsyncResult(answer) : { answer };
   } catch (error) {
-    if (!(error instanceof Refusal)) observer.threw?.(index, error);
-    result = refusalOf(error);
+    if (!(error instanceof Refusal)) observer.onError?.(index, error);
+    result = toRejection(error);
   }
   try {
     const encoded = encodeData(result);
-    if (encoded.length <= longestAnswer) return encoded;
-    throw new Error(`it has ${encoded.length} bytes, and may have ${longestAnswer}.`);
+    if (encoded.length <= maxResultBytes) return encoded;
+    throw new Error(`it has ${encoded.length} bytes, and may have ${maxResultBytes}.`);
   } catch (error) {
-    observer.threw?.(index, error);
+    observer.onError?.(index, error);
     const message = `the command ran, but nobody can have its answer: ${(error as Error).message}`;
     return encodeData({ refused: { code: 'bad-answer', message } } satisfies Result);
   }
 }
 
-function noRoom(): Refusal {
+function lowDiskRejection(): Refusal {
   const message = 'the disks of the members are nearly full: delete something, or make room on them.';
   return new Refusal('no-room', message);
 }
 
-/** Whatever ran behind a promise would run in another order on each member. */
-function refusePromise(promise: Promise<unknown>): Result {
+/** Asynchronous work would run in a different order on each member. */
+function rejectAsyncResult(promise: Promise<unknown>): Result {
   promise.catch(() => {});
   const message = '"apply" returned a promise: all of a command must be done when it returns.';
   return { refused: { code: 'bad-answer', message } };
+}
+
+/**
+ * Restores a state machine from a snapshot.
+ *
+ * @throws RuntimeError or ServiceError if the snapshot cannot be restored
+ */
+export async function restoreMachine(
+  state: SessionStateMachine,
+  chunks: AsyncIterable<Uint8Array>,
+  index: number,
+): Promise<void> {
+  try {
+    await state.restore(chunks, index);
+  } catch (error) {
+    if (error instanceof RuntimeError || error instanceof ServiceError) throw error;
+    const detail = error instanceof Error ? error.message : String(error);
+    throw new ServiceError('not-restored', `the application could not take back its state: ${detail}`);
+  }
 }

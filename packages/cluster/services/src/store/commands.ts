@@ -1,24 +1,25 @@
-/** Keys and values are bytes. Keys stand in the order of their bytes. */
+/** Keys and values are byte strings. Keys are ordered bytewise. */
 export type Bytes = Uint8Array;
 
-/** A key with its value, and where it comes from. Revisions count the changes of the store. */
+/** A key-value pair with its metadata. The revision is a store-wide counter of changes. */
 export interface KeyValue {
   readonly key: Bytes;
   readonly value: Bytes;
-  /** The revision that created the key, and the one that changed it last. */
+  /** The revision that created the key. `modRevision` is that of its last change. */
   readonly createRevision: number;
   readonly modRevision: number;
-  /** The number of changes since it was created: 1 at first. */
+  /** The number of writes since the key was created, starting at 1. */
   readonly version: number;
-  /** The session with which it ends; 0 if it stays. */
+  /** The session that the key is attached to; 0 if it has no lease. */
   readonly lease: number;
-  /** The id of its lease, if that is one that belongs to nobody: see `grant`. */
+  /** The id of its lease, if that is a detached lease (see `grant`). */
   readonly leaseId?: string;
 }
 
 /**
- * A key, or all keys from `key` up to `rangeEnd` (excluded). As in etcd, a `rangeEnd` of one zero byte stands for all keys
- * from `key` on, an empty one for the key alone, and no key is empty. `prefixEnd` makes the end for a prefix.
+ * A single key, or the keys from `key` up to but excluding `rangeEnd`. As in etcd, a `rangeEnd` of one zero byte means
+ * no upper bound, an empty one means the single key, and keys are never empty. `prefixEnd` computes the end for a
+ * prefix.
  */
 export interface KeyRange {
   readonly key: Bytes;
@@ -31,15 +32,15 @@ export type Operation =
       readonly key: Bytes;
       readonly value: Bytes;
       readonly lease?: number | undefined;
-      /** Answers with the key and value as they were before. */
+      /** Returns the previous key-value pair. */
       readonly prevKv?: boolean | undefined;
     }
   | ({ readonly type: 'delete'; readonly prevKv?: boolean | undefined } & KeyRange)
   | RangeQuestion;
 
 /**
- * A condition of a transaction on a key, or on each key of a range. A key that does not exist has revisions, version and
- * lease 0. It has no value, so no condition on its value holds.
+ * A transaction's condition on a key, or on every key of a range. For a missing key, the revisions, version and lease
+ * are 0, and every comparison of the value is false.
  */
 export interface Comparison extends KeyRange {
   readonly target: 'value' | 'version' | 'create' | 'mod' | 'lease';
@@ -55,11 +56,11 @@ export type StoreCommand =
       readonly success: readonly Operation[];
       readonly failure?: readonly Operation[] | undefined;
     }
-  /** Forgets how the store was before this revision. */
+  /** Discards the history before this revision. */
   | { readonly type: 'compact'; readonly revision: number }
   /**
-   * The most bytes that keys and values may have (at first 1 GiB): beyond it, the store takes deletions only. And a fixed
-   * limit for older revisions, which replaces automatic retention: beyond it, the oldest are compacted. What is left out stays.
+   * Sets limits; an omitted one is unchanged. `bytes` is the quota for keys and values (initially 1 GiB), beyond which
+   * the store accepts only deletions. `history` is a fixed limit for older revisions, and replaces automatic retention.
    */
   | {
       readonly type: 'quota';
@@ -68,12 +69,12 @@ export type StoreCommand =
     };
 
 /**
- * Keys as they are, or were. What an answer has may count 8 MiB, where each key takes 200 bytes more than itself and its
- * value: ask for more in parts, with a limit, at the revision of the first answer.
+ * Reads keys at the current or an older revision. A response is limited to 8 MiB, counting 200 extra bytes per key. For
+ * more, paginate with `limit` at the revision of the first response.
  */
 export type RangeQuestion = KeyRange & {
   readonly type: 'range';
-  /** The store as it was at this revision. */
+  /** Reads the store as of this revision. */
   readonly revision?: number | undefined;
   readonly limit?: number | undefined;
   readonly keysOnly?: boolean | undefined;
@@ -82,7 +83,7 @@ export type RangeQuestion = KeyRange & {
   readonly descending?: boolean | undefined;
 };
 
-/** Bounds for the revisions that changed a key last, and that created it. They are included; 0 is no bound. */
+/** Inclusive bounds on the mod and create revisions of keys. 0 means no bound. */
 export interface RevisionBounds {
   readonly minModRevision?: number | undefined;
   readonly maxModRevision?: number | undefined;
@@ -92,23 +93,23 @@ export interface RevisionBounds {
 
 export type StoreQuestion =
   | RangeQuestion
-  /** The keys that end with a session. */
+  /** The keys that are attached to a session. */
   | { readonly type: 'lease'; readonly lease: number }
   | { readonly type: 'status' }
-  /** With `follow`: all changes from a revision on, or from now on. */
+  /** For `follow`: all changes from a revision on, or from now on. */
   | ({
       readonly type: 'watch';
       readonly revision?: number | undefined;
       readonly prevKv?: boolean | undefined;
     } & KeyRange);
 
-/** @typeParam Kv the form in which keys come with their values */
+/** @typeParam Kv the type of the key-value pairs */
 export interface RangeReply<Kv = KeyValue> {
   readonly revision: number;
   readonly kvs: readonly Kv[];
-  /** Whether the limit has left some out. */
+  /** Whether the limit has excluded further keys. */
   readonly more: boolean;
-  /** The number of keys in the range, whatever the limit. */
+  /** The number of keys in the range, regardless of the limit. */
   readonly count: number;
 }
 
@@ -129,7 +130,7 @@ export type StoreAnswer<Kv = KeyValue> =
     }
   | { readonly type: 'compact' | 'quota'; readonly revision: number };
 
-/** A change of one key. `value` of a deletion is empty, and its revision is `modRevision`. */
+/** A change of one key. For a deletion, `value` is empty and `modRevision` is the revision of the deletion. */
 export interface StoreEvent<Kv = KeyValue> {
   readonly type: 'put' | 'delete';
   readonly kv: Kv;
@@ -137,8 +138,8 @@ export interface StoreEvent<Kv = KeyValue> {
 }
 
 /**
- * News for a watcher: all changes of one revision at once; or, without events, how far the store is: the watcher has
- * everything up to this revision, and can go on after it when its line breaks.
+ * All events of one revision. Without events it is a progress notification: the watcher has everything up to this
+ * revision, and can resume after it if the connection breaks.
  */
 export interface WatchReply<Kv = KeyValue> {
   readonly revision: number;
@@ -151,16 +152,16 @@ export type StoreReply =
   | { readonly revision: number; readonly keys: readonly Bytes[] }
   | StoreSize;
 
-/** How large a store is, and may become. */
+/** The size of a store, and its limits. */
 export interface StoreSize {
   readonly revision: number;
   /** The oldest revision at which a watch can start. After a restore, reads also reach the earlier revisions of the backup. */
   readonly compacted: number;
-  /** The bytes of the keys that exist and of their values, with 200 more for each, and the most that they may have. */
+  /** The size of all live keys and values, plus 200 bytes per key. `quota` is its limit. */
   readonly bytes: number;
   readonly quota: number;
   readonly keys: number;
-  /** The bytes that older revisions take, and the most that they may. */
+  /** The size of the history in bytes. `historyQuota` is its limit. */
   readonly history: number;
   readonly historyQuota: number;
   /** The other settings, if any were configured. */
@@ -175,7 +176,7 @@ export interface StoreSettings {
   readonly historyBytes?: number | undefined;
   /** Revisions older than this are compacted (default: 600, but the latest 64 MiB are kept at any age). */
   readonly historyRetentionSeconds?: number | undefined;
-  /** If false, only clients compact, and writes are refused when data and history fill the quota (default true). */
+  /** If false, only clients compact, and writes are rejected when data and history fill the quota (default true). */
   readonly autoCompaction?: boolean | undefined;
   /** The maximum size of the keys and values in one request (default 1.5 MiB, up to 12 MiB). */
   readonly maxRequestBytes?: number | undefined;

@@ -1,7 +1,7 @@
-import type { RetentionReply } from './full-commands.js';
-import { historyBytes, revisionWithin } from './store-history.js';
-import { defaultSettings } from './store-settings.js';
-import type { State } from './store-state.js';
+import type { RetentionReply } from './commands-v2.js';
+import { historyBytes, revisionWithin } from './history.js';
+import { defaultSettings } from './settings.js';
+import type { State } from './state.js';
 
 /** The value of `historyQuota` while the leader or the clients compact the history, and the state machine does not. */
 export const noHistoryLimit: number = Number.MAX_SAFE_INTEGER;
@@ -17,7 +17,7 @@ function fixedHistoryLimit({ requestedHistory, historyQuota, settings }: State):
   return !isManagedLimit(historyQuota) || settings.historyBytes === historyQuota ? historyQuota : undefined;
 }
 
-/** The most bytes that the history may take now. */
+/** The current size limit of the history, in bytes. */
 export function effectiveHistoryLimit(state: State): number {
   const { historyQuota, quota, bytes, settings } = state;
   const fixed = fixedHistoryLimit(state);
@@ -29,7 +29,7 @@ export function effectiveHistoryLimit(state: State): number {
 }
 
 /** @param keep the bytes of history for which the reply names the oldest revision */
-export function retentionOf(state: State, keep: number): RetentionReply {
+export function queryRetention(state: State, keep: number): RetentionReply {
   const { history, revision, compacted, historyQuota, settings } = state;
   return {
     revision,

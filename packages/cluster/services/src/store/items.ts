@@ -1,9 +1,9 @@
-import { addPiece, type Slabs, slabOf, startOf } from './slabs.js';
-import type { Span } from './store-bytes.js';
+import type { Span } from './keys.js';
+import { allocateCell, type Slabs, slabOf, startOf } from './slabs.js';
 
 /**
- * A key as one revision left it. Items stand in slabs, where nothing ever changes in them, and are known by their places. 0
- * stands for no item: a deletion has none.
+ * One version of a key. Items are immutable, are stored in slabs, and are identified by a ref (see `Slabs`). The ref 0
+ * means no item; a deletion has none.
  */
 export interface Item {
   readonly key: string;
@@ -12,142 +12,146 @@ export interface Item {
   readonly mod: number;
   readonly version: number;
   readonly lease: number;
-  /** The id of its lease, if that was granted. */
+  /** The id of its lease, if that is a detached lease. */
   readonly leaseId?: string | undefined;
 }
 
-/** The bytes of slabs. */
-export type Arrays = readonly Buffer[];
+/** The buffers of the slabs, by slab number. */
+export type SlabBuffers = readonly Buffer[];
 
 /**
- * An item begins with the place of its key's item until then, and with the revision that had deleted that one, if any. What
- * follows stands in snapshots, too: a byte for the kind, the lengths of key and value, four numbers, the key, and the value.
- * Where the highest bit of the kind is set, the id of a granted lease follows in eight bytes.
+ * An item starts with a link to the key's previous version: its ref, and the revision that deleted it, if any. The rest
+ * is the stored form, which snapshots use too: a kind byte, the lengths of key and value, four numbers, the key and the
+ * value. If the highest bit of the kind is set, the 8-byte id of a detached lease follows.
  */
-const stored = 10;
-const numbers = { create: 9, mod: 15, version: 21, lease: 27 } as const;
-const width = 6;
+const linkBytes = 10;
+const numberOffsets = { create: 9, mod: 15, version: 21, lease: 27 } as const;
+const numberBytes = 6;
 
-/** The bytes of a stored item without its key and its value. */
-const fixed = 33;
+/** The size of the stored form without key and value. */
+const headerBytes = 33;
 
-const withId = 0x80;
-const idLength = 8;
+const leaseIdFlag = 0x80;
+const leaseIdBytes = 8;
 
-/** @param before the item of the key until then, or 0 @param end the revision that had deleted that, or 0 */
-export function addItem(slabs: Slabs, item: Item, before: number, end: number): number {
-  const place = addPiece(slabs, stored + storedLength(item));
-  const bytes = slabs.arrays[slabOf(place)] as Buffer;
-  const start = startOf(place);
-  bytes.writeUInt32BE(before, start);
-  bytes.writeUIntBE(end, start + 4, width);
-  writeStored(bytes, start + stored, 0, item);
-  return place;
+/** @param previous the key's previous item, or 0 @param deletedAt the revision that deleted that item, or 0 */
+export function addItem(slabs: Slabs, item: Item, previous: number, deletedAt: number): number {
+  const ref = allocateCell(slabs, linkBytes + storedLength(item));
+  const bytes = slabs.arrays[slabOf(ref)] as Buffer;
+  const start = startOf(ref);
+  bytes.writeUInt32BE(previous, start);
+  bytes.writeUIntBE(deletedAt, start + 4, numberBytes);
+  writeStored(bytes, start + linkBytes, 0, item);
+  return ref;
 }
 
 export function storedLength({ key, value, leaseId }: Item): number {
-  return fixed + key.length + value.length + (leaseId === undefined ? 0 : idLength);
+  return headerBytes + key.length + value.length + (leaseId === undefined ? 0 : leaseIdBytes);
 }
 
 export function kindAt(bytes: Buffer, start: number): number {
-  return (bytes[start] as number) & ~withId;
+  return (bytes[start] as number) & ~leaseIdFlag;
 }
 
-function hasId(bytes: Buffer, start: number): boolean {
-  return (bytes[start] as number) >= withId;
+function hasLeaseId(bytes: Buffer, start: number): boolean {
+  return (bytes[start] as number) >= leaseIdFlag;
 }
 
-function idAt(bytes: Buffer, start: number): string | undefined {
-  if (!hasId(bytes, start)) return undefined;
-  const end = start + fixed + bytes.readUInt32BE(start + 1) + bytes.readUInt32BE(start + 5);
+function leaseIdAt(bytes: Buffer, start: number): string | undefined {
+  if (!hasLeaseId(bytes, start)) return undefined;
+  const end = start + headerBytes + bytes.readUInt32BE(start + 1) + bytes.readUInt32BE(start + 5);
   return String(bytes.readBigInt64BE(end));
 }
 
-export function leaseIdOf(arrays: Arrays, place: number): string | undefined {
-  return idAt(arrays[slabOf(place)] as Buffer, startOf(place) + stored);
+export function leaseIdOf(arrays: SlabBuffers, ref: number): string | undefined {
+  return leaseIdAt(arrays[slabOf(ref)] as Buffer, startOf(ref) + linkBytes);
 }
 
-/** Writes an item as it stands in snapshots. */
+/** Writes the stored form of an item. */
 export function writeStored(bytes: Buffer, start: number, kind: number, item: Item): void {
   const { key, value, leaseId } = item;
-  bytes[start] = leaseId === undefined ? kind : kind | withId;
+  bytes[start] = leaseId === undefined ? kind : kind | leaseIdFlag;
   bytes.writeUInt32BE(key.length, start + 1);
   bytes.writeUInt32BE(value.length, start + 5);
-  bytes.writeUIntBE(item.create, start + numbers.create, width);
-  bytes.writeUIntBE(item.mod, start + numbers.mod, width);
-  bytes.writeUIntBE(item.version, start + numbers.version, width);
-  bytes.writeUIntBE(item.lease, start + numbers.lease, width);
-  bytes.write(key, start + fixed, 'latin1');
-  bytes.write(value, start + fixed + key.length, 'latin1');
-  if (leaseId !== undefined) bytes.writeBigInt64BE(BigInt(leaseId), start + storedLength(item) - idLength);
+  bytes.writeUIntBE(item.create, start + numberOffsets.create, numberBytes);
+  bytes.writeUIntBE(item.mod, start + numberOffsets.mod, numberBytes);
+  bytes.writeUIntBE(item.version, start + numberOffsets.version, numberBytes);
+  bytes.writeUIntBE(item.lease, start + numberOffsets.lease, numberBytes);
+  bytes.write(key, start + headerBytes, 'latin1');
+  bytes.write(value, start + headerBytes + key.length, 'latin1');
+  if (leaseId !== undefined)
+    bytes.writeBigInt64BE(BigInt(leaseId), start + storedLength(item) - leaseIdBytes);
 }
 
-/** Reads an item as it stands in snapshots. */
+/** Reads the stored form of an item. */
 export function readStored(bytes: Buffer, start: number): Item {
-  const value = start + fixed + bytes.readUInt32BE(start + 1);
+  const value = start + headerBytes + bytes.readUInt32BE(start + 1);
   return {
-    key: bytes.toString('latin1', start + fixed, value),
+    key: bytes.toString('latin1', start + headerBytes, value),
     value: bytes.toString('latin1', value, value + bytes.readUInt32BE(start + 5)),
-    create: bytes.readUIntBE(start + numbers.create, width),
-    mod: bytes.readUIntBE(start + numbers.mod, width),
-    version: bytes.readUIntBE(start + numbers.version, width),
-    lease: bytes.readUIntBE(start + numbers.lease, width),
-    leaseId: idAt(bytes, start),
+    create: bytes.readUIntBE(start + numberOffsets.create, numberBytes),
+    mod: bytes.readUIntBE(start + numberOffsets.mod, numberBytes),
+    version: bytes.readUIntBE(start + numberOffsets.version, numberBytes),
+    lease: bytes.readUIntBE(start + numberOffsets.lease, numberBytes),
+    leaseId: leaseIdAt(bytes, start),
   };
 }
 
-/** The bytes of an item as it stands in snapshots. */
-export function lengthAt(arrays: Arrays, place: number): number {
-  const id = hasId(arrays[slabOf(place)] as Buffer, startOf(place) + stored) ? idLength : 0;
-  return fixed + keyLength(arrays, place) + valueLength(arrays, place) + id;
+/** The size of an item's stored form. */
+export function lengthAt(arrays: SlabBuffers, ref: number): number {
+  const id = hasLeaseId(arrays[slabOf(ref)] as Buffer, startOf(ref) + linkBytes) ? leaseIdBytes : 0;
+  return headerBytes + keyLength(arrays, ref) + valueLength(arrays, ref) + id;
 }
 
-/** Copies an item to where a snapshot is written. */
-export function copyStored(arrays: Arrays, place: number, kind: number, to: Buffer, start: number): void {
-  const from = startOf(place) + stored;
-  (arrays[slabOf(place)] as Buffer).copy(to, start, from, from + lengthAt(arrays, place));
+/** Copies the stored form of an item into a snapshot buffer. */
+export function copyStored(arrays: SlabBuffers, ref: number, kind: number, to: Buffer, start: number): void {
+  const from = startOf(ref) + linkBytes;
+  (arrays[slabOf(ref)] as Buffer).copy(to, start, from, from + lengthAt(arrays, ref));
   to[start] = (to[start] as number) | kind;
 }
 
-export function numberOf(arrays: Arrays, place: number, name: keyof typeof numbers): number {
-  return (arrays[slabOf(place)] as Buffer).readUIntBE(startOf(place) + stored + numbers[name], width);
+export function numberOf(arrays: SlabBuffers, ref: number, name: keyof typeof numberOffsets): number {
+  return (arrays[slabOf(ref)] as Buffer).readUIntBE(
+    startOf(ref) + linkBytes + numberOffsets[name],
+    numberBytes,
+  );
 }
 
-export function keyLength(arrays: Arrays, place: number): number {
-  return (arrays[slabOf(place)] as Buffer).readUInt32BE(startOf(place) + stored + 1);
+export function keyLength(arrays: SlabBuffers, ref: number): number {
+  return (arrays[slabOf(ref)] as Buffer).readUInt32BE(startOf(ref) + linkBytes + 1);
 }
 
-export function valueLength(arrays: Arrays, place: number): number {
-  return (arrays[slabOf(place)] as Buffer).readUInt32BE(startOf(place) + stored + 5);
+export function valueLength(arrays: SlabBuffers, ref: number): number {
+  return (arrays[slabOf(ref)] as Buffer).readUInt32BE(startOf(ref) + linkBytes + 5);
 }
 
-export function keyOf(arrays: Arrays, place: number): string {
-  const start = startOf(place) + stored + fixed;
-  return (arrays[slabOf(place)] as Buffer).toString('latin1', start, start + keyLength(arrays, place));
+export function keyOf(arrays: SlabBuffers, ref: number): string {
+  const start = startOf(ref) + linkBytes + headerBytes;
+  return (arrays[slabOf(ref)] as Buffer).toString('latin1', start, start + keyLength(arrays, ref));
 }
 
-export function valueOf(arrays: Arrays, place: number): string {
-  const start = startOf(place) + stored + fixed + keyLength(arrays, place);
-  return (arrays[slabOf(place)] as Buffer).toString('latin1', start, start + valueLength(arrays, place));
+export function valueOf(arrays: SlabBuffers, ref: number): string {
+  const start = startOf(ref) + linkBytes + headerBytes + keyLength(arrays, ref);
+  return (arrays[slabOf(ref)] as Buffer).toString('latin1', start, start + valueLength(arrays, ref));
 }
 
 /** A view of an item's key in its slab. It is overwritten once the item is freed. */
-export function keyBytesOf(arrays: Arrays, place: number): Buffer {
-  const start = startOf(place) + stored + fixed;
-  return (arrays[slabOf(place)] as Buffer).subarray(start, start + keyLength(arrays, place));
+export function keyBytesOf(arrays: SlabBuffers, ref: number): Buffer {
+  const start = startOf(ref) + linkBytes + headerBytes;
+  return (arrays[slabOf(ref)] as Buffer).subarray(start, start + keyLength(arrays, ref));
 }
 
-/** The same for its value. */
-export function valueBytesOf(arrays: Arrays, place: number): Buffer {
-  const start = startOf(place) + stored + fixed + keyLength(arrays, place);
-  return (arrays[slabOf(place)] as Buffer).subarray(start, start + valueLength(arrays, place));
+/** A view of an item's value, valid for as long as that of its key. */
+export function valueBytesOf(arrays: SlabBuffers, ref: number): Buffer {
+  const start = startOf(ref) + linkBytes + headerBytes + keyLength(arrays, ref);
+  return (arrays[slabOf(ref)] as Buffer).subarray(start, start + valueLength(arrays, ref));
 }
 
-/** Orders two items by their values, without copying these. */
-export function compareValues(arrays: Arrays, a: number, b: number): number {
+/** Orders two items by value, without copying. */
+export function compareValues(arrays: SlabBuffers, a: number, b: number): number {
   const [first, second] = [arrays[slabOf(a)] as Buffer, arrays[slabOf(b)] as Buffer];
-  const startA = startOf(a) + stored + fixed + keyLength(arrays, a);
-  const startB = startOf(b) + stored + fixed + keyLength(arrays, b);
+  const startA = startOf(a) + linkBytes + headerBytes + keyLength(arrays, a);
+  const startB = startOf(b) + linkBytes + headerBytes + keyLength(arrays, b);
   return first.compare(
     second,
     startB,
@@ -157,42 +161,45 @@ export function compareValues(arrays: Arrays, a: number, b: number): number {
   );
 }
 
-/** @returns less than 0 if the key of an item comes before another key, more if it comes after it, and 0 if it is the same */
-export function compareKey(arrays: Arrays, place: number, key: string): number {
-  const bytes = arrays[slabOf(place)] as Buffer;
-  const start = startOf(place) + stored;
+/** @returns a negative number, 0 or a positive number if the item's key is less than, equal to or greater than `key` */
+export function compareKey(arrays: SlabBuffers, ref: number, key: string): number {
+  const bytes = arrays[slabOf(ref)] as Buffer;
+  const start = startOf(ref) + linkBytes;
   const length = bytes.readUInt32BE(start + 1);
-  const both = Math.min(length, key.length);
-  for (let at = 0; at < both; at += 1) {
-    const difference = (bytes[start + fixed + at] as number) - key.charCodeAt(at);
+  const commonLength = Math.min(length, key.length);
+  for (let i = 0; i < commonLength; i += 1) {
+    const difference = (bytes[start + headerBytes + i] as number) - key.charCodeAt(i);
     if (difference !== 0) return difference;
   }
   return length - key.length;
 }
 
-export function isItemWithin(arrays: Arrays, place: number, { from, to }: Span): boolean {
-  const order = compareKey(arrays, place, from);
-  return to === undefined ? order === 0 : order >= 0 && compareKey(arrays, place, to) < 0;
+export function isItemWithin(arrays: SlabBuffers, ref: number, { from, to }: Span): boolean {
+  const order = compareKey(arrays, ref, from);
+  return to === undefined ? order === 0 : order >= 0 && compareKey(arrays, ref, to) < 0;
 }
 
-/** @param end the revision that deleted the item, or 0 @returns the key's item at a revision, or 0 */
-export function itemAt(arrays: Arrays, place: number, end: number, revision: number): number {
-  let [found, until] = [place, end];
-  while (found !== 0 && (until === 0 || revision < until)) {
-    if (numberOf(arrays, found, 'mod') <= revision) return found;
-    const bytes = arrays[slabOf(found)] as Buffer;
-    const start = startOf(found);
-    until = bytes.readUIntBE(start + 4, width);
-    found = bytes.readUInt32BE(start);
+/**
+ * Follows the version chain. @param deletedAt the revision that deleted the item, or 0 @returns the key's item at a
+ * revision, or 0
+ */
+export function itemAt(arrays: SlabBuffers, ref: number, deletedAt: number, revision: number): number {
+  let [current, currentDeletedAt] = [ref, deletedAt];
+  while (current !== 0 && (currentDeletedAt === 0 || revision < currentDeletedAt)) {
+    if (numberOf(arrays, current, 'mod') <= revision) return current;
+    const bytes = arrays[slabOf(current)] as Buffer;
+    const start = startOf(current);
+    currentDeletedAt = bytes.readUIntBE(start + 4, numberBytes);
+    current = bytes.readUInt32BE(start);
   }
   return 0;
 }
 
-/** The bytes that count for the quota. Each key takes some 200 more than itself and its value. */
+/** The size that counts against the quota. Each key has an overhead of about 200 bytes. */
 export function sizeOf({ key, value }: Pick<Item, 'key' | 'value'>): number {
   return key.length + value.length + 200;
 }
 
-export function sizeAt(arrays: Arrays, place: number): number {
-  return keyLength(arrays, place) + valueLength(arrays, place) + 200;
+export function sizeAt(arrays: SlabBuffers, ref: number): number {
+  return keyLength(arrays, ref) + valueLength(arrays, ref) + 200;
 }

@@ -1,14 +1,21 @@
-import { Refusal } from '../service-errors.js';
+import { Refusal } from '../protocol/errors.js';
 import type { CommandContext } from '../state/application.js';
-import { answerRange, checkReadable, compare, keyValueOf, type Room, takeRoom } from './answer-range.js';
 import type { KeyValue, StoreAnswer } from './commands.js';
-import { type Arrays, type Item, leaseIdOf, numberOf, sizeAt, sizeOf, valueOf } from './items.js';
-import type { Condition, Delete, Operation, Put, Range, Transaction } from './read-command.js';
-import { countItems, getItem, visitItems } from './sorted-items.js';
-import { historyBytes } from './store-history.js';
-import { deleteSpan, putItem, type State } from './store-state.js';
+import { historyBytes } from './history.js';
+import { type Item, leaseIdOf, numberOf, type SlabBuffers, sizeAt, sizeOf, valueOf } from './items.js';
+import { countItems, getItem, visitItems } from './key-index.js';
+import type { Condition, Delete, Operation, Put, Range, Transaction } from './parse-command.js';
+import {
+  chargeBudget,
+  checkReadable,
+  compare,
+  queryRange,
+  type ResultBudget,
+  readKeyValue,
+} from './range.js';
+import { deleteSpan, putItem, type State } from './state.js';
 
-/** An operation of which all is decided: the parts of transactions that run, and what is put. */
+/** A planned operation: the branches of its transactions are chosen, and the values of its puts are resolved. */
 type Step =
   | (Pick<Put, 'type' | 'prevKv'> & Pick<Item, 'key' | 'value' | 'lease'>)
   | Delete
@@ -16,138 +23,148 @@ type Step =
   | { readonly type: 'txn'; readonly succeeded: boolean; readonly steps: readonly Step[] };
 
 /**
- * Runs an operation. Those of a transaction run in their order, and each sees those before it. All changes are one revision.
+ * Runs an operation. The operations of a transaction run in order, and each sees the effects of earlier ones. All
+ * changes share one revision.
  *
  * @throws Refusal before it changes anything
  */
 export function runOperation(
   state: State,
   operation: Operation,
-  room: Room,
+  budget: ResultBudget,
   isOpen: CommandContext['isOpen'],
 ): StoreAnswer {
   const { bytes, quota, revision } = state;
-  const needs = { room, growth: 0, written: 0, visits: 0, isOpen };
-  const step = decide(state, operation, needs);
-  if (needs.growth > 0 && bytes + needs.growth > quota)
+  const cost = { budget, growth: 0, written: 0, visits: 0, isOpen };
+  const step = plan(state, operation, cost);
+  if (cost.growth > 0 && bytes + cost.growth > quota)
     throw new Refusal('no-space', `the store is full (${quota} bytes): delete keys, or raise its quota.`);
-  const isFull = needs.written > 0 && bytes + historyBytes(state.history) + needs.written > quota;
+  const isFull = cost.written > 0 && bytes + historyBytes(state.history) + cost.written > quota;
   if (isFull && state.settings.autoCompaction === false)
     throw new Refusal(
       'no-space',
       `the store is full (${quota} bytes): compact its history, or raise its quota.`,
     );
-  const run = { next: revision + 1, now: revision, room: { left: Infinity, all: room.all } };
-  const answer = take(state, step, run);
-  state.revision = run.now;
-  return answer;
+  const run = {
+    writeRevision: revision + 1,
+    revision,
+    budget: { remainingBytes: Infinity, totalBytes: budget.totalBytes },
+  };
+  const result = execute(state, step, run);
+  state.revision = run.revision;
+  return result;
 }
 
-export function noLease(lease: number | string): Refusal {
+export function leaseNotFound(lease: number | string): Refusal {
   return new Refusal('lease-not-found', `there is no lease ${lease}: it has ended, or never began.`);
 }
 
-/** The room that is left for the answer, and the bytes by which the store grows. */
-interface Needs {
-  readonly room: Room;
+/** The remaining budget of the response, and the bytes by which the store grows. */
+interface PlanCost {
+  readonly budget: ResultBudget;
   growth: number;
   /** The bytes of all puts. The values that they replace move to the history. */
   written: number;
-  /** The keys that inner transactions go through. */
+  /** The number of keys that nested transactions scan. */
   visits: number;
   readonly isOpen: CommandContext['isOpen'];
 }
 
-/** Looks at the store as it is before the command. @throws Refusal for what cannot be done */
-function decide(state: State, operation: Operation, needs: Needs, isInner = false): Step {
+/** Plans an operation against the state before the command. @throws Refusal if it cannot be executed */
+function plan(state: State, operation: Operation, cost: PlanCost, isNested = false): Step {
   const { live, slabs } = state;
   switch (operation.type) {
     case 'txn': {
-      if (isInner) countVisits(state, operation, needs);
+      if (isNested) countVisits(state, operation, cost);
       const succeeded = operation.compare.every((condition) => holds(state, condition));
-      const part = succeeded ? operation.success : operation.failure;
-      return { type: 'txn', succeeded, steps: part.map((one) => decide(state, one, needs, true)) };
+      const branch = succeeded ? operation.success : operation.failure;
+      return { type: 'txn', succeeded, steps: branch.map((child) => plan(state, child, cost, true)) };
     }
     case 'put':
-      return decidePut(state, operation, needs);
+      return planPut(state, operation, cost);
     case 'range':
       checkReadable(state, operation.revision);
-      answerRange(state, operation, needs.room);
+      queryRange(state, operation, cost.budget);
       return operation;
     case 'delete':
       if (operation.prevKv)
-        visitItems(live, operation.span, (place) => {
-          takeRoom(needs.room, sizeAt(slabs.arrays, place));
+        visitItems(live, operation.span, (ref) => {
+          chargeBudget(cost.budget, sizeAt(slabs.arrays, ref));
           return true;
         });
       return operation;
   }
 }
 
-/** Inner transactions may have thousands of entries, each over all keys, and all members would stand still for minutes. */
-const mostVisits = 2_000_000;
+/**
+ * Nested transactions may have thousands of entries that each scan all keys, which would stall every member for
+ * minutes.
+ */
+const maxVisits = 2_000_000;
 
 /** @throws Refusal */
 function countVisits(
   { live }: State,
   { compare: conditions, success, failure }: Transaction,
-  needs: Needs,
+  cost: PlanCost,
 ): void {
-  const searches = [...success, ...failure].flatMap((one) =>
-    one.type === 'range' && (one.sort !== 'key' || one.bounds.length > 0 || one.revision > 0) ? [one] : [],
+  const searches = [...success, ...failure].flatMap((child) =>
+    child.type === 'range' && (child.sort !== 'key' || child.bounds.length > 0 || child.revision > 0)
+      ? [child]
+      : [],
   );
-  for (const { span } of [...conditions, ...searches]) needs.visits += countItems(live, span);
-  if (needs.visits <= mostVisits) return;
-  throw new Refusal('too-much-work', `transactions within others may go through ${mostVisits} keys in all.`);
+  for (const { span } of [...conditions, ...searches]) cost.visits += countItems(live, span);
+  if (cost.visits <= maxVisits) return;
+  throw new Refusal('too-much-work', `transactions within others may go through ${maxVisits} keys in all.`);
 }
 
-function decidePut({ live, slabs: { arrays }, grants }: State, put: Put, needs: Needs): Step {
+function planPut({ live, slabs: { arrays }, grants }: State, put: Put, cost: PlanCost): Step {
   const { key, prevKv } = put;
   const old = getItem(live, key);
   if (old === 0 && (put.value === undefined || put.lease === 'keep'))
     throw new Refusal('key-not-found', 'a key that does not exist can keep neither its value nor its lease.');
-  const wanted = put.lease === 'keep' ? numberOf(arrays, old, 'lease') : put.lease;
-  const lease = typeof wanted === 'string' ? grants.get(wanted)?.session : wanted;
-  if (lease === undefined || (lease !== 0 && !needs.isOpen(lease))) throw noLease(wanted);
+  const requestedLease = put.lease === 'keep' ? numberOf(arrays, old, 'lease') : put.lease;
+  const lease = typeof requestedLease === 'string' ? grants.get(requestedLease)?.session : requestedLease;
+  if (lease === undefined || (lease !== 0 && !cost.isOpen(lease))) throw leaseNotFound(requestedLease);
   const step = { type: 'put', key, value: put.value ?? valueOf(arrays, old), lease, prevKv } as const;
   const size = old === 0 ? 0 : sizeAt(arrays, old);
-  if (prevKv) takeRoom(needs.room, size);
-  needs.growth += sizeOf(step) - size;
-  needs.written += sizeOf(step);
+  if (prevKv) chargeBudget(cost.budget, size);
+  cost.growth += sizeOf(step) - size;
+  cost.written += sizeOf(step);
   return step;
 }
 
-/** The revision that changes get, and the one that the store has for the next step. */
-interface Run {
-  readonly next: number;
-  now: number;
-  readonly room: Room;
+/** The revision that changes get, and the store's revision as the next step sees it. */
+interface Execution {
+  readonly writeRevision: number;
+  revision: number;
+  readonly budget: ResultBudget;
 }
 
-function take(state: State, step: Step, run: Run): StoreAnswer {
+function execute(state: State, step: Step, run: Execution): StoreAnswer {
   const { arrays } = state.slabs;
   switch (step.type) {
     case 'txn': {
-      const responses = step.steps.map((one) => take(state, one, run));
-      return { type: 'txn', revision: run.now, succeeded: step.succeeded, responses };
+      const responses = step.steps.map((child) => execute(state, child, run));
+      return { type: 'txn', revision: run.revision, succeeded: step.succeeded, responses };
     }
     case 'put': {
-      const old = putItem(state, run.next, step);
-      run.now = run.next;
-      const answer = { type: 'put', revision: run.now } as const;
-      return step.prevKv && old !== 0 ? { ...answer, prevKv: keyValueOf(arrays, old) } : answer;
+      const old = putItem(state, run.writeRevision, step);
+      run.revision = run.writeRevision;
+      const result = { type: 'put', revision: run.revision } as const;
+      return step.prevKv && old !== 0 ? { ...result, prevKv: readKeyValue(arrays, old) } : result;
     }
     case 'delete': {
       const { span, prevKv } = step;
       const prevKvs: KeyValue[] = [];
-      if (prevKv) visitItems(state.live, span, (place) => prevKvs.push(keyValueOf(arrays, place)) > 0);
-      const deleted = deleteSpan(state, run.next, span);
-      if (deleted > 0) run.now = run.next;
-      const answer = { type: 'delete', revision: run.now, deleted } as const;
-      return prevKv ? { ...answer, prevKvs } : answer;
+      if (prevKv) visitItems(state.live, span, (ref) => prevKvs.push(readKeyValue(arrays, ref)) > 0);
+      const deleted = deleteSpan(state, run.writeRevision, span);
+      if (deleted > 0) run.revision = run.writeRevision;
+      const result = { type: 'delete', revision: run.revision, deleted } as const;
+      return prevKv ? { ...result, prevKvs } : result;
     }
     case 'range':
-      return { type: 'range', ...answerRange(state, step, run.room, run.now) };
+      return { type: 'range', ...queryRange(state, step, run.budget, run.revision) };
   }
 }
 
@@ -155,24 +172,25 @@ function take(state: State, step: Step, run: Run): StoreAnswer {
 function holds(state: State, condition: Condition): boolean {
   const { span, target, value } = condition;
   let seen = 0;
-  let fitting = 0;
-  visitItems(state.live, span, (place) => {
+  let matching = 0;
+  visitItems(state.live, span, (ref) => {
     seen += 1;
-    if (fits(targetOf(state.slabs.arrays, place, condition), condition)) fitting += 1;
-    return fitting === seen;
+    if (satisfiesCondition(targetOf(state.slabs.arrays, ref, condition), condition)) matching += 1;
+    return matching === seen;
   });
-  // A key that does not exist has no value, and so none that differs from another.
-  if (seen === 0) return target !== 'value' && fits(typeof value === 'bigint' ? 0n : 0, condition);
-  return fitting === seen;
+  // A missing key has no value, so even `!=` is false.
+  if (seen === 0)
+    return target !== 'value' && satisfiesCondition(typeof value === 'bigint' ? 0n : 0, condition);
+  return matching === seen;
 }
 
-function targetOf(arrays: Arrays, place: number, { target, value }: Condition): Condition['value'] {
-  if (target === 'value') return valueOf(arrays, place);
-  const number = numberOf(arrays, place, target);
-  return typeof value === 'bigint' ? BigInt(leaseIdOf(arrays, place) ?? number) : number;
+function targetOf(arrays: SlabBuffers, ref: number, { target, value }: Condition): Condition['value'] {
+  if (target === 'value') return valueOf(arrays, ref);
+  const number = numberOf(arrays, ref, target);
+  return typeof value === 'bigint' ? BigInt(leaseIdOf(arrays, ref) ?? number) : number;
 }
 
-function fits(actual: Condition['value'], { result, value }: Condition): boolean {
+function satisfiesCondition(actual: Condition['value'], { result, value }: Condition): boolean {
   const order = compare(actual, value);
   switch (result) {
     case '=':

@@ -1,38 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { addPiece, freePiece, noSlabs, pinArrays, slabOf, startOf } from './slabs.js';
+import { allocateCell, createSlabs, freeCell, pinArrays, slabOf, startOf } from './slabs.js';
 
 const count = 6400;
 const length = 1024;
 
-/** A store of equal pieces, each of which holds the round that wrote it. */
+/** Slabs filled with equal cells, each of which holds the round that wrote it. */
 function filled() {
-  const slabs = noSlabs();
+  const slabs = createSlabs();
   const add = (round: number): number => {
-    const place = addPiece(slabs, length);
-    slabs.arrays[slabOf(place)]?.writeUInt32BE(round, startOf(place));
-    return place;
+    const ref = allocateCell(slabs, length);
+    slabs.arrays[slabOf(ref)]?.writeUInt32BE(round, startOf(ref));
+    return ref;
   };
-  const places = Array.from({ length: count }, () => add(0));
+  const refs = Array.from({ length: count }, () => add(0));
   let round = 0;
   return {
     slabs,
-    /** Overwrites pieces all over the store. */
+    /** Overwrites cells scattered over all slabs. */
     overwrite(times: number): void {
       for (let done = 0; done < times; done += 1) {
         round += 1;
-        const at = (round * 67) % count;
-        freePiece(slabs, places[at] as number);
-        places[at] = add(round);
+        const i = (round * 67) % count;
+        freeCell(slabs, refs[i] as number);
+        refs[i] = add(round);
       }
     },
     pin() {
       const { arrays, release } = pinArrays(slabs);
-      const pinned = [...places];
-      const read = () => pinned.map((place) => arrays[slabOf(place)]?.readUInt32BE(startOf(place)));
+      const pinned = [...refs];
+      const read = () => pinned.map((ref) => arrays[slabOf(ref)]?.readUInt32BE(startOf(ref)));
       const before = read();
       return {
         release,
-        isUnchanged: () => read().every((round, at) => round === before[at]),
+        isUnchanged: () => read().every((round, i) => round === before[i]),
         /** The memory of the store and of this reader together, as a multiple of the data. */
         memory: () =>
           [...new Set([...arrays, ...slabs.arrays])].reduce((sum, each) => sum + each.length, 0) /
@@ -43,12 +43,12 @@ function filled() {
 }
 
 it.each([100, 5000, 16_000, 16_500, 30_000, 70_000])(
-  'wastes at most a quarter on pieces of %i bytes',
+  'wastes at most a quarter on cells of %i bytes',
   (bytes) => {
-    const slabs = noSlabs();
-    const pieces = Math.ceil(2e6 / bytes);
-    for (let added = 0; added < pieces; added += 1) addPiece(slabs, bytes);
-    expect(slabs.bytes).toBeLessThan(1.25 * pieces * bytes);
+    const slabs = createSlabs();
+    const cells = Math.ceil(2e6 / bytes);
+    for (let added = 0; added < cells; added += 1) allocateCell(slabs, bytes);
+    expect(slabs.bytes).toBeLessThan(1.25 * cells * bytes);
   },
 );
 

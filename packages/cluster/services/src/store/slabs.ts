@@ -1,151 +1,154 @@
 /**
- * Pieces of bytes outside of JavaScript's heap. The garbage collector stops a process for longer, the more objects there
- * are, and a store would have millions. So the pieces stand in a few large arrays, and each is known by its place: a whole
- * number below 2 ** 32. No place is 0.
+ * A slab allocator outside the JavaScript heap. Garbage collection pauses grow with the number of objects, and a store
+ * would have millions. So cells are allocated from a few large buffers, and each is identified by a ref: a nonzero
+ * integer below 2 ** 32.
  */
 export interface Slabs {
-  /** The bytes, by the number of the slab. */
+  /** The buffers, by slab number. */
   readonly arrays: Buffer[];
   readonly slabs: (Slab | undefined)[];
-  /** Numbers of slabs that are gone. */
+  /** Slab numbers that can be reused. */
   readonly unused: number[];
-  /** The slabs that have room for one more piece, by the length of their pieces. */
-  readonly withRoom: Map<number, Set<number>>;
-  /** The number of copies that were made. */
-  copies: number;
-  /** The bytes of all slabs. */
+  /** The slabs that have a free cell, by cell size. */
+  readonly withFreeCells: Map<number, Set<number>>;
+  /** Incremented for each copy-on-write view. A slab of an older generation is copied before it is written. */
+  generation: number;
+  /** The total size of all slabs. */
   bytes: number;
   /** Set while snapshots are reading the slabs. */
   pin: Pin | undefined;
-  /** Pieces whose pin is gone. They are freed a few at a time, because there may be a million. */
+  /** Cells whose pin was released. They are freed a few at a time, because there may be a million. */
   readonly released: number[][];
 }
 
-/** The pieces that were freed while snapshots may still read them. */
+/** The cells that were freed while snapshots may still read them. */
 interface Pin {
   readers: number;
-  readonly pieces: number[];
+  readonly cells: number[];
   bytes: number;
 }
 
-/** All its pieces have the same length. */
+/** All cells of a slab have the same size. */
 interface Slab {
   readonly length: number;
-  /** Where there is room: the first `room` of the list. */
+  /** A stack of free cells, with `freeCount` entries. */
   readonly free: Uint16Array;
-  room: number;
-  /** The number of copies that there were when its array was made. Later copies have that, too. */
-  copies: number;
+  freeCount: number;
+  /** The generation in which its buffer was created. Views that were taken later share the buffer. */
+  generation: number;
 }
 
-/** The bytes of a slab, and of the longest piece that has no slab of its own. */
-const slabLength = 65_536;
-const longestShared = slabLength / 4;
+/** The size of a slab. A cell above a quarter of it gets a dedicated slab. */
+const slabBytes = 65_536;
+const maxSharedCellBytes = slabBytes / 4;
 
-/** Pieces begin at multiples of so many bytes. The lowest 12 bits of a place say at which one, the others name the slab. */
-const unit = 16;
-const units = slabLength / unit;
-const mostSlabs = 2 ** 20;
+/**
+ * The alignment of cells. The low 12 bits of a ref are the cell's offset in these units, and the rest are the slab
+ * number.
+ */
+const alignment = 16;
+const unitsPerSlab = slabBytes / alignment;
+const maxSlabs = 2 ** 20;
 
-const freedAtOnce = 8;
+const freeBatchSize = 8;
 
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
-export function noSlabs(): Slabs {
+export function createSlabs(): Slabs {
   return {
-    arrays: [nothing],
+    arrays: [emptyBuffer],
     slabs: [undefined],
     unused: [],
-    withRoom: new Map(),
-    copies: 0,
+    withFreeCells: new Map(),
+    generation: 0,
     bytes: 0,
     pin: undefined,
     released: [],
   };
 }
 
-/** The number of the slab in which a piece is, and where in it the piece begins. */
-export const slabOf = (place: number): number => place >>> 12;
-export const startOf = (place: number): number => (place & 0xfff) << 4;
+/** The number of a cell's slab, and the cell's offset in it. */
+export const slabOf = (ref: number): number => ref >>> 12;
+export const startOf = (ref: number): number => (ref & 0xfff) << 4;
 
-/** Finds room for a piece, which may be written then, until there is a copy. @returns its place */
-export function addPiece(slabs: Slabs, length: number): number {
+/** Allocates a cell, which may be written until the next view is taken. @returns its ref */
+export function allocateCell(slabs: Slabs, length: number): number {
   freeReleased(slabs);
   const rounded = roundUp(length);
-  let withRoom = slabs.withRoom.get(rounded);
-  if (withRoom === undefined) {
-    withRoom = new Set();
-    if (rounded <= longestShared) slabs.withRoom.set(rounded, withRoom);
+  let withFreeCells = slabs.withFreeCells.get(rounded);
+  if (withFreeCells === undefined) {
+    withFreeCells = new Set();
+    if (rounded <= maxSharedCellBytes) slabs.withFreeCells.set(rounded, withFreeCells);
   }
-  // The same one again and again, until it is full: each may have to be copied first.
-  const [number = addSlab(slabs, rounded)] = withRoom;
+  // Fill one slab before using the next, because each may have to be copied first.
+  const [number = addSlab(slabs, rounded)] = withFreeCells;
   const slab = slabs.slabs[number] as Slab;
-  if (slab.copies !== slabs.copies) {
+  if (slab.generation !== slabs.generation) {
     const array = Buffer.allocUnsafeSlow((slabs.arrays[number] as Buffer).length);
     array.set(slabs.arrays[number] as Buffer);
     slabs.arrays[number] = array;
-    slab.copies = slabs.copies;
+    slab.generation = slabs.generation;
   }
-  slab.room -= 1;
-  if (slab.room === 0) withRoom.delete(number);
-  else withRoom.add(number);
-  return number * units + (slab.free[slab.room] as number);
+  slab.freeCount -= 1;
+  if (slab.freeCount === 0) withFreeCells.delete(number);
+  else withFreeCells.add(number);
+  return number * unitsPerSlab + (slab.free[slab.freeCount] as number);
 }
 
-/** Gives the room of a piece to others. Copies still have it. */
-export function freePiece(slabs: Slabs, place: number): void {
+/** Frees a cell. Existing views still see its contents. */
+export function freeCell(slabs: Slabs, ref: number): void {
   freeReleased(slabs);
   const { pin } = slabs;
-  const { length } = slabs.slabs[slabOf(place)] as Slab;
-  // A slab with a single piece is never reused, so a reader can simply keep its array.
-  if (pin === undefined || length > longestShared) return freeNow(slabs, place);
-  pin.pieces.push(place);
+  const { length } = slabs.slabs[slabOf(ref)] as Slab;
+  // A slab with a single cell is never reused, so a reader can simply keep its buffer.
+  if (pin === undefined || length > maxSharedCellBytes) return freeNow(slabs, ref);
+  pin.cells.push(ref);
   pin.bytes += length;
   if (pin.bytes <= slabs.bytes / 2) return;
-  // A reader that is slow, or was abandoned, must not hold back ever more: from here on, it has a copy.
-  slabs.copies += 1;
+  // A slow or abandoned reader must not pin ever more memory, so fall back to copy-on-write.
+  slabs.generation += 1;
   return unpin(slabs, pin);
 }
 
 function freeReleased(slabs: Slabs): void {
-  const pieces = slabs.released.at(-1);
-  if (pieces === undefined) return;
-  for (const place of pieces.splice(-freedAtOnce)) freeNow(slabs, place);
-  if (pieces.length === 0) slabs.released.pop();
+  const cells = slabs.released.at(-1);
+  if (cells === undefined) return;
+  for (const ref of cells.splice(-freeBatchSize)) freeNow(slabs, ref);
+  if (cells.length === 0) slabs.released.pop();
 }
 
-function freeNow(all: Slabs, place: number): void {
-  const { arrays, slabs, unused, withRoom } = all;
-  const number = slabOf(place);
+function freeNow(all: Slabs, ref: number): void {
+  const { arrays, slabs, unused, withFreeCells } = all;
+  const number = slabOf(ref);
   const slab = slabs[number] as Slab;
-  slab.free[slab.room] = place % units;
-  slab.room += 1;
-  const others = withRoom.get(slab.length);
-  others?.add(number);
-  // An empty slab is kept if there is no other: the next piece may come soon.
-  if (slab.room < slab.free.length || others?.size === 1) return;
-  others?.delete(number);
+  slab.free[slab.freeCount] = ref % unitsPerSlab;
+  slab.freeCount += 1;
+  const sameSize = withFreeCells.get(slab.length);
+  sameSize?.add(number);
+  // Keep the last empty slab of a size, because another cell may be needed soon.
+  if (slab.freeCount < slab.free.length || sameSize?.size === 1) return;
+  sameSize?.delete(number);
   slabs[number] = undefined;
   all.bytes -= (arrays[number] as Buffer).length;
-  arrays[number] = nothing;
+  arrays[number] = emptyBuffer;
   unused.push(number);
 }
 
-/** The bytes as they are now, for reading. They stay so, whatever is added or freed. */
+/** A read-only, copy-on-write view of the current bytes. Later allocations and frees do not affect it. */
 export function copyArrays(slabs: Slabs): readonly Buffer[] {
-  slabs.copies += 1;
+  slabs.generation += 1;
   return slabs.arrays.slice();
 }
 
 /**
- * The same for a reader that takes long. Freed pieces are not reused until it calls `release`, so it costs as much memory as
- * is overwritten meanwhile. With `copyArrays`, scattered writes soon duplicate every slab.
+ * A view for a long-running reader. Freed cells are not reused until it calls `release`, so it costs as much memory as
+ * is overwritten meanwhile. With `copyArrays`, scattered writes would soon duplicate every slab.
  */
 export function pinArrays(slabs: Slabs): {
   readonly arrays: readonly Buffer[];
   readonly release: () => void;
 } {
-  const pin = (slabs.pin ??= { readers: 0, pieces: [], bytes: 0 });
+  const pin = (slabs.pin ??= { readers: 0, cells: [], bytes: 0 });
   pin.readers += 1;
   return {
     arrays: slabs.arrays.slice(),
@@ -156,25 +159,25 @@ export function pinArrays(slabs: Slabs): {
   };
 }
 
-function unpin(slabs: Slabs, { pieces }: Pin): void {
+function unpin(slabs: Slabs, { cells }: Pin): void {
   slabs.pin = undefined;
-  slabs.released.push(pieces);
+  slabs.released.push(cells);
 }
 
 function addSlab(all: Slabs, length: number): number {
-  const { arrays, slabs, unused, copies } = all;
+  const { arrays, slabs, unused, generation } = all;
   const number = unused.pop() ?? slabs.length;
-  if (number >= mostSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
-  const count = length > longestShared ? 1 : Math.floor(slabLength / length);
-  const free = Uint16Array.from({ length: count }, (_, at) => ((count - 1 - at) * length) / unit);
-  slabs[number] = { length, free, room: count, copies };
+  if (number >= maxSlabs) throw new RangeError('the store has no room for more than 2 ** 32 places');
+  const count = length > maxSharedCellBytes ? 1 : Math.floor(slabBytes / length);
+  const free = Uint16Array.from({ length: count }, (_, i) => ((count - 1 - i) * length) / alignment);
+  slabs[number] = { length, free, freeCount: count, generation };
   arrays[number] = Buffer.allocUnsafeSlow(count * length);
   all.bytes += count * length;
   return number;
 }
 
-/** There are eight lengths between a power of two and the next one, so at most an eighth is lost. */
+/** There are eight size classes per power of two, so at most an eighth is wasted. */
 function roundUp(length: number): number {
-  const step = length > longestShared ? unit : Math.max(unit, 2 ** (28 - Math.clz32(length)));
+  const step = length > maxSharedCellBytes ? alignment : Math.max(alignment, 2 ** (28 - Math.clz32(length)));
   return Math.ceil(length / step) * step;
 }

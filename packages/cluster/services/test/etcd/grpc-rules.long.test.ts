@@ -22,13 +22,13 @@ import { eventually, freeAddress, servedMembers } from './served-members.js';
 const key = Buffer.from('k');
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
 
-async function alone() {
+async function singleMember() {
   const [{ call, etcd: url = '' }] = (await servedMembers('a1')).first;
   return { call, url, session: openSession(url) };
 }
 
 it('reports malformed calls with the statuses that gRPC specifies, and writes nothing', async () => {
-  const { call, session } = await alone();
+  const { call, session } = await singleMember();
   const cases: [string, object, object, RegExp, number][] = [
     ['/v3lockpb.Lock/Nope', {}, {}, /^12 /, 200],
     ['/NoDot/Nope', {}, {}, /^12 /, 200],
@@ -64,7 +64,7 @@ it('reports malformed calls with the statuses that gRPC specifies, and writes no
 });
 
 it('ends locks, campaigns and streams at their deadline, and removes their keys', async () => {
-  const { call, session, url } = await alone();
+  const { call, session, url } = await singleMember();
   const deadline = { 'grpc-timeout': '300m' };
   await call('Lock', { name: key });
   const statuses = [
@@ -82,7 +82,7 @@ it('ends locks, campaigns and streams at their deadline, and removes their keys'
 });
 
 it('does not run a write that a GOAWAY for too many resets reports as unprocessed', async () => {
-  const { call, url } = await alone();
+  const { call, url } = await singleMember();
   const socket = await openSocket(url);
   const goaway = Buffer.concat([http2Frame(7, 0, 0, Buffer.alloc(8)).subarray(0, 9), Buffer.of(0, 0, 0, 1)]);
   let isRefused = false;
@@ -99,18 +99,18 @@ it('does not run a write that a GOAWAY for too many resets reports as unprocesse
   expect(await call('Range', { key })).toMatchObject([{ count: 0 }]);
 });
 
-it('answers a burst of reads and of writes that return values, beyond the response budget', async () => {
-  const { call, session } = await alone();
+it('serves a burst of reads and of writes that return values, beyond the response budget', async () => {
+  const { call, session } = await singleMember();
   await call('Put', { key, value: Buffer.alloc(120_000) });
   const txn = { success: [{ request_put: { key: Buffer.from('other') } }, { request_range: { key } }] };
-  const statuses = Array.from({ length: 300 }, (_, at) =>
-    at % 2 === 0 ? statusOf(session, 'Range', { key }) : statusOf(session, 'Txn', txn),
+  const statuses = Array.from({ length: 300 }, (_, i) =>
+    i % 2 === 0 ? statusOf(session, 'Range', { key }) : statusOf(session, 'Txn', txn),
   );
   expect(new Set(await Promise.all(statuses))).toEqual(new Set(['0']));
 });
 
-it('tells a client beyond the connection limit why, and still answers probes', async () => {
-  const { session, url } = await alone();
+it('gives a client beyond the connection limit the reason, and still serves probes', async () => {
+  const { session, url } = await singleMember();
   expect(await statusOf(session, 'Put', { key })).toBe('0');
   onTestFinished(connectionLimiter.override(1));
   await eventually(async () => {
@@ -121,15 +121,15 @@ it('tells a client beyond the connection limit why, and still answers probes', a
   expect(await statusOf(session, 'Put', { key })).toBe('0');
 });
 
-it('tells a client without a valid certificate why, and runs none of its calls', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-tls-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const [own, foreign] = [authority(join(folder, 'own')), authority(join(folder, 'foreign'))];
+it('gives a client without a valid certificate the reason, and runs none of its calls', async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-tls-'));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const [trusted, foreign] = [authority(join(dir, 'own')), authority(join(dir, 'foreign'))];
   const { members, start } = await servedMembers();
   members['a1'] = await freeAddress();
-  const { etcd: url = '' } = await start('a1', { tls: own.files('a1') });
-  const trust = { ca: readFileSync(own.files('a1').ca), checkServerIdentity: () => undefined };
-  const presenting = (issuer: typeof own) => ({
+  const { etcd: url = '' } = await start('a1', { tls: trusted.files('a1') });
+  const trust = { ca: readFileSync(trusted.files('a1').ca), checkServerIdentity: () => undefined };
+  const presenting = (issuer: typeof trusted) => ({
     ...trust,
     cert: readFileSync(issuer.files('client').cert),
     key: readFileSync(issuer.files('client').key),
@@ -142,7 +142,7 @@ it('tells a client without a valid certificate why, and runs none of its calls',
         .on('error', reject)
         .end();
     });
-  // A refused connection is closed after a second, which an overloaded machine may miss.
+  // A rejected connection is closed after a second, which an overloaded machine may miss.
   for (const [options, reason] of [
     [trust, 'no client certificate was presented'],
     [presenting(foreign), 'the client certificate was rejected'],
@@ -156,7 +156,7 @@ it('tells a client without a valid certificate why, and runs none of its calls',
       /^16 .*requires TLS/,
     ),
   );
-  expect(await get(presenting(own))).toBe('200 ok\n');
-  const keepValue = () => statusOf(openSession(url, presenting(own)), 'Put', { key, ignore_value: true });
+  expect(await get(presenting(trusted))).toBe('200 ok\n');
+  const keepValue = () => statusOf(openSession(url, presenting(trusted)), 'Put', { key, ignore_value: true });
   await eventually(async () => expect(await keepValue()).toBe('3 etcdserver: key not found'));
 });

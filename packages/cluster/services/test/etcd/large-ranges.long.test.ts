@@ -5,10 +5,10 @@ import { type ClientHttp2Session, connect } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { caller, eventually, framed, freeAddress } from './served-members.js';
+import { eventually, framed, freeAddress, grpcClient } from './served-members.js';
 
 const mebibyte = 1024 * 1024;
-const keyAt = (at: number) => Buffer.from(`key/${String(at).padStart(6, '0')}`);
+const keyAt = (i: number) => Buffer.from(`key/${String(i).padStart(6, '0')}`);
 const prefix = { key: Buffer.from('key/'), range_end: Buffer.from('key0') };
 
 const program = `
@@ -43,7 +43,7 @@ async function smallHeapMember(settings: object) {
     return (await Promise.race([once(child, 'message'), died]))[0];
   };
   const url = String(await nextMessage());
-  const call = caller(url);
+  const call = grpcClient(url);
   return {
     url,
     call,
@@ -73,8 +73,8 @@ it('returns more keys than its heap could hold, from every kind of request', asy
   });
   await eventually(() => call('LeaseGrant', { ID: '7', TTL: 3000 }));
   for (let from = 0; from < count; from += 4000) {
-    const success = Array.from({ length: 4000 }, (_, at) => ({
-      request_put: { key: keyAt(from + at), lease: '7' },
+    const success = Array.from({ length: 4000 }, (_, i) => ({
+      request_put: { key: keyAt(from + i), lease: '7' },
     }));
     await eventually(() => call('Txn', { success }));
   }
@@ -122,15 +122,15 @@ it('keeps no copy of the store for concurrent, unread or abandoned ranges', asyn
   const { call, url, alongside, rss } = await smallHeapMember({ maxRangeMemoryBytes: 200 * mebibyte });
   const value = Buffer.alloc(50_000);
   for (let from = 0; from < 400; from += 20) {
-    const success = Array.from({ length: 20 }, (_, at) => ({
-      request_put: { key: keyAt(from + at), value },
+    const success = Array.from({ length: 20 }, (_, i) => ({
+      request_put: { key: keyAt(from + i), value },
     }));
     await eventually(() => call('Txn', { success }));
   }
   const session = connect(url, { maxSessionMemory: 1000 }).on('error', () => {});
   onTestFinished(() => session.destroy());
   const before = await rss();
-  // Together they would have 800 MB.
+  // Together they would take 800 MB.
   const ranges = Array.from({ length: 40 }, () => requestRange(session, prefix));
   await alongside(Promise.all(ranges.map(({ stream }) => once(stream, 'response'))));
   expect((await rss()) - before).toBeLessThan(200 * mebibyte);

@@ -7,10 +7,10 @@ import { connect as connectTls } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { authority } from '../../../runtime/test/certificates.js';
 import type { Call } from '../../src/etcd/wire/call.js';
-import type { Begin } from '../../src/etcd/wire/etcd-methods.js';
-import { openPort, type PortOptions } from '../../src/etcd/wire/etcd-port.js';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
-import { type PortLimits, portLimits } from '../../src/etcd/wire/port-limits.js';
+import { type PortLimits, portLimits } from '../../src/etcd/wire/limits.js';
+import type { StartHandler } from '../../src/etcd/wire/methods.js';
+import { openPort, type PortOptions } from '../../src/etcd/wire/port.js';
 import {
   grpcHeadersFrame,
   http1Post,
@@ -29,24 +29,24 @@ const never = 2 ** 30;
 const noTimeouts = { receiveTimeoutMs: never, stallTimeoutMs: never, exhaustedStallTimeoutMs: never };
 
 /**
- * A real port in front of simple handlers: a range returns `limit` bytes, other unary calls return at once, and locks and
- * streams stay open for the test to drive.
+ * A real port in front of simple handlers: a range returns `limit` bytes, other unary calls return immediately, and
+ * locks and streams stay open for the test to drive.
  */
 async function testPort(limits: Partial<PortLimits> = {}, options: Partial<PortOptions> = {}) {
   const open = new Set<Call>();
-  const seen = { built: 0, taken: 0, log: [] as string[] };
+  const stats = { built: 0, received: 0, log: [] as string[] };
   const respond = async (call: Call, bytes = 0): Promise<void> => {
-    if (bytes > 0) await call.roomToRespond();
-    seen.built += 1;
+    if (bytes > 0) await call.waitToRespond();
+    stats.built += 1;
     call.send(bytes > 0 ? { kvs: [{ value: Buffer.alloc(bytes) }] } : {});
     call.end();
   };
-  const begin: Begin = ({ name, isStream }, call) => {
+  const begin: StartHandler = ({ name, isStream }, call) => {
     open.add(call);
-    call.whenOver(() => open.delete(call));
+    call.onEnd(() => open.delete(call));
     return {
-      take({ limit }: { limit?: number }) {
-        seen.taken += 1;
+      onRequest({ limit }: { limit?: number }) {
+        stats.received += 1;
         if (name === 'LeaseKeepAlive') call.send({ TTL: 1 });
         else if (!isStream && name !== 'Lock')
           respond(call, limit).catch((error: unknown) => call.fail(error));
@@ -57,18 +57,18 @@ async function testPort(limits: Partial<PortLimits> = {}, options: Partial<PortO
     id: 'a1',
     address: { host: '127.0.0.1', port: 0 },
     tls: undefined,
-    log: ({ fields }) => void seen.log.push(String(fields['detail'])),
+    log: ({ fields }) => void stats.log.push(String(fields['detail'])),
     begin,
-    pages: async () => [200, 'ok'],
+    endpoints: async () => [200, 'ok'],
     limits: { ...portLimits(), ...noTimeouts, ...limits },
     ...options,
   });
   onTestFinished(() => {
-    port.sendAway();
+    port.drain();
     port.close();
   });
   const url = `http://127.0.0.1:${port.port}`;
-  return { port, url, open, seen };
+  return { port, url, open, stats };
 }
 
 const times = <T>(count: number, make: () => T): T[] => Array.from({ length: count }, make);
@@ -77,7 +77,7 @@ const times = <T>(count: number, make: () => T): T[] => Array.from({ length: cou
 const stalled = { settings: { initialWindowSize: 0 } };
 
 describe('headers', () => {
-  it('refuses oversized HTTP/2 headers without affecting the connection', async () => {
+  it('rejects oversized HTTP/2 headers without affecting the connection', async () => {
     const session = openSession((await testPort()).url, { maxSendHeaderBlockLength: 1_000_000 });
     const note = 'a'.repeat(40_000);
     expect(await statusOf(session, 'Put', {}, { one: note })).toBe('0');
@@ -86,7 +86,7 @@ describe('headers', () => {
     expect(await statusOf(session, 'Put', {})).toBe('0');
   });
 
-  it('refuses oversized HTTP/1.1 headers', async () => {
+  it('rejects oversized HTTP/1.1 headers', async () => {
     const { url } = await testPort();
     expect((await fetch(url, { headers: { note: 'a'.repeat(20_000) } })).status).toBe(431);
   });
@@ -115,10 +115,10 @@ describe('connections', () => {
   it.each([[[]], [['http/1.1']]])(
     'serves HTTP/2 over TLS with ALPN %j, and the next client too',
     async (protocols) => {
-      const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-alpn-'));
-      onTestFinished(() => rmSync(folder, { recursive: true }));
-      const issuer = authority(folder);
-      const { port, seen } = await testPort({}, { tls: issuer.files('a1') });
+      const dir = mkdtempSync(join(tmpdir(), 'synod-etcd-alpn-'));
+      onTestFinished(() => rmSync(dir, { recursive: true }));
+      const issuer = authority(dir);
+      const { port, stats } = await testPort({}, { tls: issuer.files('a1') });
       const { ca, cert, key } = issuer.files('client');
       const client = {
         ca: readFileSync(ca),
@@ -133,7 +133,7 @@ describe('connections', () => {
       const settingsFrame = 4;
       expect(first[3]).toBe(settingsFrame);
       expect(await statusOf(openSession(`https://127.0.0.1:${port.port}`, client), 'Put', {})).toBe('0');
-      expect(seen.taken).toBe(1);
+      expect(stats.received).toBe(1);
     },
   );
 
@@ -144,11 +144,11 @@ describe('connections', () => {
     const begin = (): never => {
       throw new Error('a bug');
     };
-    const { url, seen } = await testPort({}, { begin });
+    const { url, stats } = await testPort({}, { begin });
     const socket = await openSocket(url);
     socket.write(request);
     await untilClosed(socket);
-    expect(seen.log).toEqual([expect.stringMatching(/internal error.*a bug/)]);
+    expect(stats.log).toEqual([expect.stringMatching(/internal error.*a bug/)]);
     expect((await fetch(`${url}/livez`)).status).toBe(200);
   });
 });
@@ -166,7 +166,7 @@ describe('calls', () => {
     await eventually(async () => expect(open.size).toBe(0));
   });
 
-  it('refuses a gateway call over the limit with 429', async () => {
+  it('rejects a gateway call over the limit with 429', async () => {
     const { url, open } = await testPort({ maxCalls: 1 });
     startCall(openSession(url), 'Lock', {});
     await eventually(async () => expect(open.size).toBe(1));
@@ -216,7 +216,7 @@ describe('calls', () => {
     const session = openSession(url);
     const status = statusOf(session, 'Lock', {});
     await eventually(async () => expect(open.size).toBe(1));
-    port.sendAway();
+    port.drain();
     expect((await once(session, 'goaway'))[0]).toBe(constants.NGHTTP2_NO_ERROR);
     for (const call of open) call.end();
     expect(await status).toBe('0');
@@ -226,7 +226,7 @@ describe('calls', () => {
 describe('unfinished requests', () => {
   const limits = { maxUnfinishedBytesPerConnection: 35_000, maxUnfinishedBytes: 55_000 };
 
-  it('refuses the request that exceeds the limit of its connection, and frees what is cancelled', async () => {
+  it('rejects the request that exceeds the limit of its connection, and frees cancelled requests', async () => {
     const session = openSession((await testPort(limits)).url);
     const held = times(3, () => startCall(session, 'Put', unfinished(10_000)));
     expect(await statusOf(session, 'Put', {})).toBe('0');
@@ -257,7 +257,7 @@ describe('unfinished requests', () => {
     expect(response.status).toBe(429);
   });
 
-  it('refuses a large message in frames of one byte', async () => {
+  it('rejects a large message in frames of one byte', async () => {
     const { url, open } = await testPort();
     const socket = await openSocket(url);
     const start = http2Frame(0, 0, 1, unfinished(100_000).subarray(0, 5));
@@ -268,10 +268,10 @@ describe('unfinished requests', () => {
   });
 
   it('times out a stalled request, but not a quiet stream', async () => {
-    const { url, open, seen } = await testPort({ receiveTimeoutMs: 1000 });
+    const { url, open, stats } = await testPort({ receiveTimeoutMs: 1000 });
     const [watch, put] = [await openSocket(url), await openSocket(url)];
     watch.write('POST /v3/watch HTTP/1.1\r\nhost: test\r\ntransfer-encoding: chunked\r\n\r\n3\r\n{}\n\r\n');
-    await eventually(async () => expect(seen.taken).toBe(1));
+    await eventually(async () => expect(stats.received).toBe(1));
     put.write(http1Post('kv/put', { key: 'YQ==' }).slice(0, -3));
     const session = openSession(url);
     const statuses = [Buffer.of(), unfinished(10)].map((start) => statusOf(session, 'Put', start));
@@ -286,39 +286,39 @@ describe('unread responses', () => {
   const range = { limit: 10_000 };
 
   it('stops building responses for a client that does not read, and continues when it does', async () => {
-    const { url, seen } = await testPort(limits);
+    const { url, stats } = await testPort(limits);
     const session = openSession(url, stalled);
     const statuses = times(200, () => statusOf(session, 'Range', range));
-    await eventually(async () => expect(seen.taken).toBe(200));
+    await eventually(async () => expect(stats.received).toBe(200));
     expect(await statusOf(openSession(url), 'Range', range)).toBe('0');
-    expect(seen.built).toBeLessThan(40);
+    expect(stats.built).toBeLessThan(40);
     session.settings({ initialWindowSize: 65_535 });
     expect(new Set(await Promise.all(statuses))).toEqual(new Set(['0']));
   });
 
   it('counts large responses before they are encoded', async () => {
-    const { url, seen } = await testPort({ maxUnreadBytesPerConnection: 10_000_000 });
+    const { url, stats } = await testPort({ maxUnreadBytesPerConnection: 10_000_000 });
     const session = openSession(url, stalled);
     times(200, () => startCall(session, 'Range', { limit: 300_000 }));
-    await eventually(async () => expect(seen.taken).toBe(200));
+    await eventually(async () => expect(stats.received).toBe(200));
     await statusOf(openSession(url), 'Put', {});
-    expect(seen.built).toBeLessThan(70);
+    expect(stats.built).toBeLessThan(70);
   });
 
   it('bounds the total over many connections, and closes stalled ones to serve others', async () => {
-    const { url, seen } = await testPort(limits);
+    const { url, stats } = await testPort(limits);
     for (const session of times(20, () => openSession(url, stalled)))
       times(40, () => startCall(session, 'Range', range));
-    await eventually(async () => expect(seen.taken).toBe(800));
+    await eventually(async () => expect(stats.received).toBe(800));
     expect(await statusOf(openSession(url), 'Range', range)).toBe('0');
-    expect(seen.built).toBeLessThan(90);
+    expect(stats.built).toBeLessThan(90);
 
     const strict = await testPort({ ...limits, exhaustedStallTimeoutMs: 300 });
     const other = openSession(strict.url);
     startCall(openSession(strict.url, stalled), 'Range', { limit: 1_300_000 });
     await eventually(async () => {
       expect(await statusOf(other, 'Range', range)).toBe('0');
-      expect(strict.seen.log).toEqual([expect.stringContaining('has not read a response')]);
+      expect(strict.stats.log).toEqual([expect.stringContaining('has not read a response')]);
     });
   });
 
@@ -342,7 +342,7 @@ describe('unread responses', () => {
   });
 
   it('sends a watch a revision above all limits at its own pace, and serves others meanwhile', async () => {
-    const { url, open, seen } = await testPort({
+    const { url, open, stats } = await testPort({
       maxUnreadBytesPerConnection: 320_000,
       maxUnreadBytes: 4_000_000,
     });
@@ -357,7 +357,7 @@ describe('unread responses', () => {
     const other = openSession(url);
     for (let count = 0; count < 20; count += 1) expect(await statusOf(other, 'Range', range)).toBe('0');
     expect(Buffer.concat(await stream.toArray()).length).toBeGreaterThan(12_000_000);
-    expect([await status, seen.log]).toEqual(['0', []]);
+    expect([await status, stats.log]).toEqual(['0', []]);
   });
 
   it('records the progress of a connection only when its client reads', async () => {
@@ -374,17 +374,17 @@ describe('unread responses', () => {
   });
 
   it('closes a connection whose running calls overshoot the total', async () => {
-    const { url, open, seen } = await testPort(limits);
+    const { url, open, stats } = await testPort(limits);
     const session = openSession(url, stalled);
     times(30, () => startCall(session, 'Lock', {}));
     await eventually(async () => expect(open.size).toBe(30));
     for (const call of open) call.send({ key: Buffer.alloc(100_000) });
     await eventually(async () => expect(open.size).toBe(0));
-    expect(seen.log).toEqual([expect.stringContaining('unread responses on this member')]);
+    expect(stats.log).toEqual([expect.stringContaining('unread responses on this member')]);
   });
 
-  it('answers pipelined requests in order, no faster than they are read', async () => {
-    const { url, seen } = await testPort();
+  it('serves pipelined requests in order, no faster than they are read', async () => {
+    const { url, stats } = await testPort();
     const socket = await openSocket(url);
     const small = http1Post('kv/put', {}).repeat(1200);
     socket.write(
@@ -392,11 +392,11 @@ describe('unread responses', () => {
     );
     await once(socket, 'readable');
     await fetch(`${url}/livez`);
-    expect(seen.taken).toBe(1);
+    expect(stats.received).toBe(1);
     expect((await untilClosed(socket)).match(/HTTP\/1.1 200/g)).toHaveLength(1202);
   });
 
-  it('does not start refusing a client that keeps cancelling large responses', async () => {
+  it('keeps serving a client that repeatedly cancels large responses', async () => {
     const session = openSession((await testPort()).url, stalled);
     // 900 responses exceed `maxSessionMemory`. Where Node leaks them, a GOAWAY closes the session before that.
     for (let count = 0; count < 900 && !session.closed; count += 1) {

@@ -8,8 +8,8 @@ import {
 import { connect as connectTcp, type Socket } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { grpcMethods } from '../../src/etcd/wire/etcd-methods.js';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import { grpcMethods } from '../../src/etcd/wire/methods.js';
 
 export function openSession(url: string, options: SecureClientSessionOptions = {}): ClientHttp2Session {
   const session = connect(url, { maxSessionMemory: 2000, ...options }).on('error', () => {});

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import type { NodeLog } from '@synod/runtime';
 import { type ServedStore, serveStore } from '@synod/services';
 import { onTestFinished, vi } from 'vitest';
-import { grpcMethods } from '../../src/etcd/wire/etcd-methods.js';
 import { frameMessage } from '../../src/etcd/wire/grpc.js';
+import { grpcMethods } from '../../src/etcd/wire/methods.js';
 import { decodeMessage } from '../../src/etcd/wire/protobuf.js';
 
 export async function freeAddress(): Promise<string> {
@@ -19,9 +19,9 @@ export async function freeAddress(): Promise<string> {
   return `127.0.0.1:${port}`;
 }
 
-export type Served = ServedStore & { readonly call: ReturnType<typeof caller> };
+export type Served = ServedStore & { readonly call: ReturnType<typeof grpcClient> };
 
-/** Members of a store in this process, with disks and sockets. `start` runs one, also again, or one that is new. */
+/** Members of a store in this process, with real disks and sockets. `start` restarts one or starts a new one. */
 export async function servedMembers(...ids: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'synod-etcd-'));
   const members: Record<string, string> = {};
@@ -41,35 +41,37 @@ export async function servedMembers(...ids: readonly string[]) {
     };
     const member = await serveStore({ ...options, http: await freeAddress(), ...more }, log);
     running.push(member);
-    return Object.assign(member, { call: caller(member.etcd ?? '') });
+    return Object.assign(member, { call: grpcClient(member.etcd ?? '') });
   };
   const first = await Promise.all(ids.map((id) => start(id)));
   await eventually(() => Promise.all(first.map(({ call }) => call('MemberList', { linearizable: true }))));
   return { folder, members, start, first: first as [Served, ...Served[]] };
 }
 
-/** Tries until it succeeds: how fast the machine is decides nothing. */
+/** Retries until the work succeeds, so that the result does not depend on the machine's speed. */
 export function eventually<T>(work: () => Promise<T>): Promise<T> {
   return vi.waitFor(work, { timeout: 120_000, interval: 20 });
 }
 
 export const framed: typeof frameMessage = frameMessage;
 
-export interface Calling {
+export interface CallOptions {
   readonly headers?: object;
   readonly signal?: AbortSignal;
 }
 
-/** Tests look into answers as they like. */
-type Answer = ReturnType<typeof JSON.parse>;
+/** Untyped, so that tests can inspect any field. */
+type AnyResponse = ReturnType<typeof JSON.parse>;
 
-/** Makes calls of gRPC, each over a connection of its own. A call resolves with all answers, or rejects with `CODE: words`. */
-export function caller(url: string) {
+/**
+ * Makes gRPC calls, each on a new connection. A call resolves with all its responses, or rejects with `CODE: message`.
+ */
+export function grpcClient(url: string) {
   return async (
     name: string,
     request: object | Buffer[] = {},
-    { headers, signal }: Calling = {},
-  ): Promise<Answer[]> => {
+    { headers, signal }: CallOptions = {},
+  ): Promise<AnyResponse[]> => {
     const [path = name, method] = [...grpcMethods].find(([, one]) => one.name === name) ?? [];
     const session = connect(url).on('error', () => {});
     try {
@@ -77,21 +79,21 @@ export function caller(url: string) {
         { ':method': 'POST', ':path': path, 'content-type': 'application/grpc', ...headers },
         signal && { signal },
       );
-      // It may fail while it is written to. Reading it tells the reason.
+      // The stream may fail during a write. Reading it reports the reason.
       stream.on('error', () => {});
       const status: Record<string, unknown> = {};
       for (const event of ['response', 'trailers']) stream.on(event, (more) => Object.assign(status, more));
-      const pieces = Array.isArray(request) ? request : [framed(method?.request ?? 'Empty', request)];
-      for (const piece of pieces) await new Promise((resolve) => stream.write(piece, resolve));
+      const chunks = Array.isArray(request) ? request : [framed(method?.request ?? 'Empty', request)];
+      for (const chunk of chunks) await new Promise((resolve) => stream.write(chunk, resolve));
       let rest = Buffer.concat(await stream.end().toArray());
       if (status['grpc-status'] !== '0')
         throw new Error(`${String(status['grpc-status'])}: ${String(status['grpc-message'])}`);
-      const answers = [];
+      const responses = [];
       for (; rest.length > 0; rest = rest.subarray(5 + rest.readUInt32BE(1)))
-        answers.push(
+        responses.push(
           decodeMessage(method?.response ?? 'Empty', rest.subarray(5, 5 + rest.readUInt32BE(1)), Infinity),
         );
-      return answers;
+      return responses;
     } finally {
       session.destroy();
     }

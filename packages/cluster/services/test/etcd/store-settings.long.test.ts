@@ -42,13 +42,13 @@ it('raises NOSPACE for live data only, unless compaction is left to clients', as
   await expect(put(restarted, 'a')).rejects.toThrow('database space exceeded');
 });
 
-it('takes requests up to the raised limits on every port, and keeps them in snapshots and backups', async () => {
+it('accepts requests up to the raised limits on every port, and keeps the limits in snapshots and backups', async () => {
   const limits = { maxRequestBytes: 10_485_760, maxTxnOps: 1024 };
   const { served, client, folder, members, start } = await configured(['a1', 'a2', 'a3'], limits);
   await eventually(async () => expect((await client.quota()).settings).toEqual(limits));
   const follower = served.find((member) => member.status().role !== 'leading') as Served;
   const value = Buffer.alloc(10_000_000, 'x');
-  // etcd's port gives up on a request after seven seconds, which an overloaded machine can exceed.
+  // The etcd port times out a request after seven seconds, which an overloaded machine can exceed.
   await eventually(() => follower.call('Put', { key: b('big'), value }));
   const body = JSON.stringify({ key: btoa('big'), value: value.toString('base64') });
   const post = () => fetch(`${follower.etcd}/v3/kv/put`, { method: 'POST', body });
@@ -57,7 +57,7 @@ it('takes requests up to the raised limits on every port, and keeps them in snap
   expect(prevKv?.value.length).toBe(value.length);
   const tooLarge = client.put('big', Buffer.alloc(limits.maxRequestBytes));
   await expect(tooLarge).rejects.toMatchObject({ code: 'too-large' });
-  const success = Array.from({ length: 1024 }, (_, at) => ({ request_put: { key: b(`k${at}`) } }));
+  const success = Array.from({ length: 1024 }, (_, i) => ({ request_put: { key: b(`k${i}`) } }));
   await eventually(() => follower.call('Txn', { success }));
   for await (const { events } of client.watch('big', { revision, prevKv: true })) {
     expect([events[0]?.kv.value.length, events[0]?.prevKv?.value.length]).toEqual([

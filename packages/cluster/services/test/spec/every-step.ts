@@ -1,11 +1,11 @@
 import { type Adapter, driveBehaviours, generateBehaviours, openSpecification } from '@synod/conformance';
 import { expect } from 'vitest';
 import type { Application } from '../../src/state/application.js';
-import { type Machine, machine } from '../../src/state/machine.js';
+import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 
 /**
- * Leads an implementation through every step that TLC found for a model, and asks it in every state for all others, which
- * it must refuse.
+ * Drives an implementation through every transition that TLC found for a model. In every state it also tries all
+ * disabled actions, which the implementation must reject.
  */
 export async function expectEveryStep(name: string, adapter: Adapter): Promise<void> {
   const model = await openSpecification({
@@ -14,17 +14,20 @@ export async function expectEveryStep(name: string, adapter: Adapter): Promise<v
   const { behaviours, uncovered } = generateBehaviours(model.graph(), { cover: 'steps' });
   expect(uncovered).toEqual([]);
   const { failure, refusals, warnings } = await driveBehaviours(model, adapter, behaviours);
-  // The last of these steps is wrong.
+  // The last of these steps is the one that diverged.
   if (failure !== undefined) expect.fail(`${failure.labels.join(', ')}: ${failure.message}`);
   expect(warnings).toEqual([]);
   expect(refusals).toBeGreaterThan(0);
 }
 
-/** The machine as another member has it, who got a snapshot in the place of the log. */
-export async function restored(state: Machine, application: Application): Promise<Machine> {
-  const other = machine(application);
+/** A copy of the state machine that was restored from its snapshot. */
+export async function restored(
+  state: SessionStateMachine,
+  application: Application,
+): Promise<SessionStateMachine> {
+  const other = createStateMachine(application);
   async function* bytes(): AsyncGenerator<Uint8Array, void, undefined> {
-    for await (const piece of state.snapshot()) yield Buffer.from(piece as Uint8Array);
+    for await (const chunk of state.snapshot()) yield Buffer.from(chunk as Uint8Array);
   }
   await other.restore(bytes());
   return other;

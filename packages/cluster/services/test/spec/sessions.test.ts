@@ -1,17 +1,17 @@
 import { it } from 'vitest';
-import { decodeData } from '../../src/data.js';
+import { decodeData } from '../../src/protocol/data.js';
+import { encodeEntry } from '../../src/protocol/entry.js';
 import type { Application } from '../../src/state/application.js';
-import { encodeEntry } from '../../src/state/entry.js';
-import { type Machine, machine } from '../../src/state/machine.js';
+import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 import { list, run } from '../applications.js';
 import { expectEveryStep, restored } from './every-step.js';
 
 /** The constants of MCSessions.cfg. */
 const sessions = [1, 2];
 const numbers = [1, 2];
-const longest = 5;
+const maxIndex = 5;
 
-/** The entries of the actions. Each command adds its own name to a list, and is answered with its place there. */
+/** The log entry of each action. Each command appends its own name to a list, and returns its position. */
 const entries: { readonly [action: string]: (...params: number[]) => Uint8Array } = {
   Open: () => encodeEntry({ type: 'open', ttl: 1 }),
   Run: (session = 0, number = 0, forget = 0) => run(session, number, `${session}.${number}`, forget),
@@ -21,50 +21,50 @@ const entries: { readonly [action: string]: (...params: number[]) => Uint8Array 
   Forget: (session = 0) => encodeEntry({ type: 'forget', sessions: [session] }),
 };
 
-it('the machine takes every step of Sessions.tla, and no other', async () => {
+it('the state machine takes every step of Sessions.tla, and no other', async () => {
   const application = list as unknown as () => Application;
-  let state: Machine;
+  let state: SessionStateMachine;
   let index = 0;
-  let shown = {};
+  let observed = {};
   await expectEveryStep('MCSessions', {
     reset() {
-      state = machine(application());
+      state = createStateMachine(application());
       index = 0;
-      shown = look(state);
+      observed = observe(state);
     },
     async step(action, params, expected) {
       const parameters = params as unknown as number[];
-      // The model ends here, and a session can only have the number of the entry that opens it.
-      if (index === longest || (action === 'Open' && parameters[0] !== index + 1)) return false;
-      // Whatever comes next, a member that had a snapshot does the same.
+      // The model's bound; and a session's id must be the index of the entry that opens it.
+      if (index === maxIndex || (action === 'Open' && parameters[0] !== index + 1)) return false;
+      // Restore from a snapshot before each step, to check that snapshots lose nothing.
       if (expected !== undefined) state = await restored(state, application());
       state.apply(index + 1, entries[action]?.(...parameters) as Uint8Array);
-      const before = shown;
-      shown = look(state);
-      // The specification has no step for an entry that changes nothing.
-      if (JSON.stringify(shown) === JSON.stringify(before)) return false;
+      const before = observed;
+      observed = observe(state);
+      // An entry that changes nothing is a stuttering step, not an action.
+      if (JSON.stringify(observed) === JSON.stringify(before)) return false;
       index += 1;
       return true;
     },
-    observe: () => ({ index, ...shown }),
+    observe: () => ({ index, ...observed }),
   });
 });
 
-/** The variables of Sessions.tla but for `index`. */
-function look(state: Machine): object {
+/** The variables of Sessions.tla, except for `index`. */
+function observe(state: SessionStateMachine): object {
   const { sessions: open, ended } = state;
   const ran = String(state.query('')).split(' ').filter(Boolean);
   return {
     ran: ran.map((name) => name.split('.').map(Number)),
     state: sessions.map((id) => (open.has(id) ? 'open' : ended.has(id) ? 'ended' : 'unknown')),
     alive: sessions.map((id) => open.get(id)?.activity ?? 0),
-    last: sessions.map((id) => open.get(id)?.last ?? ended.get(id) ?? 0),
-    answers: sessions.map((id) => numbers.map((number) => answerTo(state, id, number))),
+    last: sessions.map((id) => open.get(id)?.lastSequence ?? ended.get(id) ?? 0),
+    answers: sessions.map((id) => numbers.map((number) => cachedResult(state, id, number))),
   };
 }
 
-/** The answer that a client gets who asks again; 0 if there is none. */
-function answerTo(state: Machine, session: number, number: number): unknown {
-  const outcome = state.outcomeOf(longest, entries['Run']?.(session, number) as Uint8Array);
+/** The result that a retry of this command would get; 0 if there is none. */
+function cachedResult(state: SessionStateMachine, session: number, number: number): unknown {
+  const outcome = state.outcomeOf(maxIndex, entries['Run']?.(session, number) as Uint8Array);
   return outcome.type === 'answered' ? (decodeData(outcome.answer) as { answer: unknown }).answer : 0;
 }

@@ -1,25 +1,28 @@
 import { it } from 'vitest';
-import { decodeData } from '../../src/data.js';
-import { Refusal } from '../../src/service-errors.js';
-import type { Application, Result } from '../../src/state/application.js';
-import { encodeEntry } from '../../src/state/entry.js';
-import { type Machine, machine } from '../../src/state/machine.js';
+import { decodeData } from '../../src/protocol/data.js';
+import { encodeEntry } from '../../src/protocol/entry.js';
+import { Refusal } from '../../src/protocol/errors.js';
+import type { Result } from '../../src/protocol/results.js';
+import type { Application } from '../../src/state/application.js';
+import { createStateMachine, type SessionStateMachine } from '../../src/state/machine.js';
 import type { KeyValue, Operation, RangeReply, StoreAnswer, StoreCommand } from '../../src/store/commands.js';
-import { store } from '../../src/store/key-value-store.js';
+import { store } from '../../src/store/state-machine.js';
 import { run } from '../applications.js';
 import { expectEveryStep, restored } from './every-step.js';
 
 /** The constants of MCStore.cfg. */
 const keys = [1, 2];
 const leases = [1];
-const longest = 4;
+const maxRevision = 4;
 
 const open = encodeEntry({ type: 'open', ttl: 1 });
 
 const bytes = (text: number): Buffer => Buffer.from(String(text));
 const upTo = (last: number): Uint8Array => bytes(last + 1);
 
-/** The commands of the actions. Each value is the revision that writes it, so that old values can be told from new ones. */
+/**
+ * The command of each action. Each value is the revision that writes it, which distinguishes old values from new ones.
+ */
 function commandOf(action: string, [first = 0, second = 0]: readonly number[], next: number): StoreCommand {
   const put = (key: number, lease: number): Operation => ({
     type: 'put',
@@ -44,33 +47,33 @@ function commandOf(action: string, [first = 0, second = 0]: readonly number[], n
   }
 }
 
-/** The store in its machine, with a client and a session for each lease. */
-class Driven {
-  #machine: Machine = machine(store() as Application);
+/** The store in its state machine, with a client session and one session for each lease. */
+class StoreDriver {
+  #machine: SessionStateMachine = createStateMachine(store() as Application);
   readonly #client: number;
   #index = 0;
   #sequence = 0;
 
   constructor() {
-    for (const _ of leases) this.#enter(open);
-    this.#client = this.#enter(open);
+    for (const _ of leases) this.#append(open);
+    this.#client = this.#append(open);
   }
 
-  #enter(entry: Uint8Array): number {
+  #append(entry: Uint8Array): number {
     this.#index += 1;
     this.#machine.apply(this.#index, entry);
     return this.#index;
   }
 
-  take(action: string, parameters: readonly number[]): void {
+  step(action: string, parameters: readonly number[]): void {
     if (action === 'End') {
-      this.#enter(encodeEntry({ type: 'close', session: parameters[0] as number }));
+      this.#append(encodeEntry({ type: 'close', session: parameters[0] as number }));
       return;
     }
     this.#sequence += 1;
     const command = commandOf(action, parameters, this.revision + 1);
     const entry = run(this.#client, this.#sequence, command, this.#sequence - 1);
-    const outcome = this.#machine.outcomeOf(this.#enter(entry), entry);
+    const outcome = this.#machine.outcomeOf(this.#append(entry), entry);
     if (outcome.type !== 'answered') throw new Error(`the outcome is ${outcome.type}`);
     const result = decodeData(outcome.answer) as Result;
     if ('answer' in result && (result.answer as StoreAnswer).revision !== this.revision)
@@ -85,12 +88,12 @@ class Driven {
     return (this.#machine.query({ type: 'status' }) as { revision: number }).revision;
   }
 
-  /** The keys at a revision, or nothing if the store has forgotten it. */
+  /** The keys at a revision, or undefined if it is compacted. */
   #at(revision: number): unknown {
-    const question = { type: 'range', key: bytes(1), rangeEnd: upTo(2), revision };
+    const query = { type: 'range', key: bytes(1), rangeEnd: upTo(2), revision };
     try {
-      const { kvs } = this.#machine.query(question) as RangeReply;
-      return keys.map((key) => shownAs(kvs.find((kv) => bytes(key).equals(kv.key))));
+      const { kvs } = this.#machine.query(query) as RangeReply;
+      return keys.map((key) => toSpecValue(kvs.find((kv) => bytes(key).equals(kv.key))));
     } catch (error) {
       if (error instanceof Refusal && error.code === 'compacted') return undefined;
       throw error;
@@ -108,34 +111,34 @@ class Driven {
   }
 }
 
-function shownAs(found: KeyValue | undefined): unknown {
-  if (found === undefined) return { create: 0, mod: 0, version: 0, lease: 0 };
-  const { createRevision: create, modRevision: mod, version, lease, value } = found;
+function toSpecValue(kv: KeyValue | undefined): unknown {
+  if (kv === undefined) return { create: 0, mod: 0, version: 0, lease: 0 };
+  const { createRevision: create, modRevision: mod, version, lease, value } = kv;
   if (!bytes(mod).equals(value)) throw new Error(`revision ${mod} has another value than it was given`);
   return { create, mod, version, lease };
 }
 
 it('the store takes every step of Store.tla, and no other', async () => {
-  let driven = new Driven();
-  let shown = '';
+  let driver = new StoreDriver();
+  let observed = '';
   let steps = 0;
   await expectEveryStep('MCStore', {
     reset() {
-      driven = new Driven();
-      shown = driven.observe();
+      driver = new StoreDriver();
+      observed = driver.observe();
     },
     async step(action, parameters, expected) {
-      // The model ends here.
-      if (driven.revision === longest && action !== 'Compact') return false;
-      // Whatever comes next, a member that had a snapshot does the same: one step in four is taken by such a member.
+      // The model's bound.
+      if (driver.revision === maxRevision && action !== 'Compact') return false;
+      // Restore from a snapshot before every fourth step, to check that snapshots lose nothing.
       if (expected !== undefined) steps += 1;
-      if (expected !== undefined && steps % 4 === 0) await driven.restore();
-      driven.take(action, parameters as unknown as number[]);
-      const before = shown;
-      shown = driven.observe();
-      // The specification has no step for a command that changes nothing.
-      return shown !== before;
+      if (expected !== undefined && steps % 4 === 0) await driver.restore();
+      driver.step(action, parameters as unknown as number[]);
+      const before = observed;
+      observed = driver.observe();
+      // A command that changes nothing is a stuttering step, not an action.
+      return observed !== before;
     },
-    observe: () => JSON.parse(shown),
+    observe: () => JSON.parse(observed),
   });
 });

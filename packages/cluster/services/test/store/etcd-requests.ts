@@ -1,7 +1,6 @@
-/** An object of JSON. */
 export type Json = Readonly<Record<string, unknown>>;
 
-/** Makes a request when the revision of the store is known: its path below `/v3/kv`, and its body. */
+/** Creates a request for the store's current revision: its path below `/v3/kv`, and its body. */
 export type Request = (revision: number) => readonly [path: string, body: Json];
 
 const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('base64');
@@ -9,48 +8,48 @@ const base64 = (text: string): string => Buffer.from(text, 'latin1').toString('b
 const keys = ['\0', '\0\0', 'a', 'ab', 'b', 'b\0', 'c', 'e/1', 'e/2', '\xff', '\xff\xff'].map(base64);
 const values = ['', '1', '2', '\xff'].map(base64);
 
-/** Requests to etcd that touch few keys in many ways. They are the same each time. */
+/** A fixed pseudo-random sequence of etcd requests that exercise a few keys in many ways. */
 export function requests(count: number): readonly Request[] {
   let seed = 1;
-  const below = (most: number): number => {
+  const below = (bound: number): number => {
     seed = (seed * 1_103_515_245 + 12_345) % 2 ** 31;
-    return Math.floor(seed / 65_536) % most;
+    return Math.floor(seed / 65_536) % bound;
   };
-  const one = <T>(all: readonly T[]): T => all[below(all.length)] as T;
-  const some = <T>(most: number, make: () => T): readonly T[] => Array.from({ length: below(most) }, make);
+  const pick = <T>(all: readonly T[]): T => all[below(all.length)] as T;
+  const some = <T>(bound: number, make: () => T): readonly T[] => Array.from({ length: below(bound) }, make);
   const sometimes = (field: Json): Json => (below(3) === 0 ? field : {});
-  const span = (ends: readonly string[], often = 2): Json => ({
-    key: one(keys),
-    ...(below(often) === 0 && { range_end: one(ends) }),
+  const span = (ends: readonly string[], oneIn = 2): Json => ({
+    key: pick(keys),
+    ...(below(oneIn) === 0 && { range_end: pick(ends) }),
   });
-  const put = (): Json => ({ key: one(keys), value: one(values), ...sometimes({ prev_kv: true }) });
+  const put = (): Json => ({ key: pick(keys), value: pick(values), ...sometimes({ prev_kv: true }) });
   const range = (revision: number): Json => ({
     ...span([...keys, base64('\0')]),
     ...sometimes({ revision: Math.max(0, revision + 1 - below(12)) }),
     ...sometimes({ limit: below(4) }),
     ...sometimes({ keys_only: true }),
     ...(below(9) === 0 && { count_only: true }),
-    // What is equal in another target than the key has no order in etcd.
-    ...sometimes({ sort_target: 'KEY', sort_order: one(['ASCEND', 'DESCEND']) }),
+    // etcd does not define the order of ties when sorting by anything but the key.
+    ...sometimes({ sort_target: 'KEY', sort_order: pick(['ASCEND', 'DESCEND']) }),
   });
   const deletion = (ends = keys): Json => ({ ...span(ends, 7), ...sometimes({ prev_kv: true }) });
   const operation = (revision: number): Json => {
     const kind = below(3);
     if (kind === 0) return { request_put: put() };
-    // etcd does not see that a deletion of all keys from one on meets a put.
+    // etcd does not detect that an open-ended deletion overlaps a put.
     if (kind === 1) return { request_delete_range: deletion(keys.slice(1)) };
     return { request_range: range(revision) };
   };
   const comparison = (revision: number): Json => {
-    const near = Math.max(0, revision - below(9));
-    const wanted = one([
-      { target: 'VALUE', value: one(values) },
+    const recent = Math.max(0, revision - below(9));
+    const operand = pick([
+      { target: 'VALUE', value: pick(values) },
       { target: 'VERSION', version: below(3) },
-      { target: 'CREATE', create_revision: near },
-      { target: 'MOD', mod_revision: near },
+      { target: 'CREATE', create_revision: recent },
+      { target: 'MOD', mod_revision: recent },
       { target: 'LEASE', lease: below(2) },
     ]);
-    return { ...span(keys), ...wanted, result: one(['EQUAL', 'NOT_EQUAL', 'LESS', 'GREATER']) };
+    return { ...span(keys), ...operand, result: pick(['EQUAL', 'NOT_EQUAL', 'LESS', 'GREATER']) };
   };
   const request: Request = (revision) => {
     const kind = below(40);
@@ -73,16 +72,19 @@ const errors = {
 
 const numbers = new Set(['count', 'deleted', 'create_revision', 'mod_revision', 'version', 'lease']);
 
-/** An answer of etcd without what says nothing of the store. It writes numbers as texts, and leaves out what is 0 or empty. */
-export function plainAnswer(answer: unknown): unknown {
-  if (Array.isArray(answer)) return answer.map(plainAnswer);
-  if (typeof answer !== 'object' || answer === null) return answer;
-  const { header, message, ...rest } = answer as Json;
+/**
+ * Normalizes an etcd response to what it says about the store. etcd writes numbers as strings, and omits default
+ * values.
+ */
+export function normalizeResponse(response: unknown): unknown {
+  if (Array.isArray(response)) return response.map(normalizeResponse);
+  if (typeof response !== 'object' || response === null) return response;
+  const { header, message, ...rest } = response as Json;
   if (typeof message === 'string')
     return Object.entries(errors).find(([, pattern]) => pattern.test(message))?.[0] ?? message;
   const fields = Object.entries(rest).map(([name, value]) => [
     name,
-    numbers.has(name) ? Number(value) : plainAnswer(value),
+    numbers.has(name) ? Number(value) : normalizeResponse(value),
   ]);
   const revision = header === undefined ? {} : { revision: Number((header as Json)['revision']) };
   return { ...revision, ...Object.fromEntries(fields) };

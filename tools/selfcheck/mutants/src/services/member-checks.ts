@@ -35,7 +35,7 @@ const addresses = { a1: 'a1:1', a2: 'a2:1', a3: 'a3:1' };
 
 /** @param ticks the least and the most after which members look for another leader */
 async function openCluster(
-  { replicate, store, linkOver }: Parts,
+  { replicate, store, createMemberConnection }: Parts,
   ticks = { least: 6, most: 12 },
 ): Promise<Cluster> {
   const ids = Object.keys(addresses);
@@ -78,8 +78,8 @@ async function openCluster(
     },
     dial,
     send(member) {
-      const link = dial(addressOf(member)).then(linkOver);
-      return async (entry) => (await (await link).ask('send', entry))?.outcome ?? { type: 'unknown' };
+      const link = dial(addressOf(member)).then(createMemberConnection);
+      return async (entry) => (await (await link).request('send', entry))?.outcome ?? { type: 'unknown' };
     },
     stop: async () => void (await Promise.all(members.map((member) => member.stop()))),
   };
@@ -135,19 +135,19 @@ export const memberChecks: Readonly<Record<string, ServiceCheck>> = {
    */
   async 'a leader that was replaced'(parts) {
     const cluster = await openCluster(parts, { least: 6, most: 60 });
-    const reads = parts.quickReads((address) => cluster.dial(address));
+    const reads = parts.createQuorumReader((address) => cluster.dial(address));
     const links: Link[] = [];
     const read = async (link: Link): Promise<string | undefined> =>
       valueOf('k', async (question) => {
         const answer = await reads.read(link, parts.encodeData(question));
-        return answer?.body && parts.answerIn(answer.body);
+        return answer?.body && parts.decodeResult(answer.body);
       });
     try {
       // It may give up before another one leads, and then it can say nothing wrong.
       for (let tries = 0, isSeen = false; !isSeen && tries < 10; tries += 1) {
         const old = await cluster.leader();
         await old.execute(put('k', 'old'));
-        const link = parts.linkOver(await cluster.dial(addressOf(old)));
+        const link = parts.createMemberConnection(await cluster.dial(addressOf(old)));
         links.push(link);
         for (let at = 0; at < 10; at += 1) await read(link);
         cluster.cutOff(old);

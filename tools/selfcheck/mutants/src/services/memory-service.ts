@@ -24,8 +24,9 @@ export function memoryService(
   parts: Parts,
   { isUnreliable = false, timeout = 2000 }: MemoryServiceOptions = {},
 ): MemoryService {
-  const { machine, store, openSession, encodeEntry, encodeData, answerIn, storeOver } = parts;
-  let member = machine(store());
+  const { createStateMachine, store, openSession, encodeEntry, encodeData, decodeResult, createStoreClient } =
+    parts;
+  let member = createStateMachine(store());
   let index = 0;
   const questions: { readonly type: string }[] = [];
   const execute = (entry: Uint8Array): number => {
@@ -47,7 +48,7 @@ export function memoryService(
     execute: async (command: unknown) => (await session).execute(command),
     async read(question: { readonly type: string }) {
       questions.push(question);
-      return answerIn(encodeData({ answer: member.query(question) }));
+      return decodeResult(encodeData({ answer: member.query(question) }));
     },
     follow: (question: () => unknown, signal?: AbortSignal) =>
       changes((hear) => member.follow(question(), hear, () => {}), signal),
@@ -58,11 +59,11 @@ export function memoryService(
     get machine() {
       return member;
     },
-    client: storeOver(service),
+    client: createStoreClient(service),
     questions,
     put: (entry) => execute(encodeEntry(entry)),
     async moveOn() {
-      const next = machine(store());
+      const next = createStateMachine(store());
       await next.restore(bytesIn(member.snapshot()));
       member = next;
     },

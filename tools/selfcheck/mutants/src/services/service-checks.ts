@@ -47,15 +47,15 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** The leader counts the time of sessions by itself, and a new one begins anew. */
-  'times of sessions'({ expiry }) {
+  'times of sessions'({ createLeaseExpiry }) {
     const member = { isLeading: true, ends: 0 };
-    const times = expiry({
+    const times = createLeaseExpiry({
       sessions: new Map([[7, { ttl: 1000, activity: 3 }]]),
       isLeading: () => member.isLeading,
       propose: async () => {
         member.ends += 1;
       },
-      tick: 100,
+      tickMs: 100,
     });
     /** Lets time go by. @returns how many ends were proposed in all */
     const endsAfter = (ticks: number): number => {
@@ -71,7 +71,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
   },
 
   /** A read waits until its member has executed everything that was acknowledged before it came. */
-  async 'waiting reads'({ serviceOf }) {
+  async 'waiting reads'({ createService }) {
     let acknowledged = 5;
     let applied = 4;
     const answers: (() => void)[] = [];
@@ -87,10 +87,10 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
         applied = Math.max(applied, index);
       },
     };
-    const service = serviceOf(undefined, log, { members: [] });
+    const service = createService(undefined, log, { members: [] });
     const read = async (): Promise<void> => {
       const known = acknowledged;
-      await service.current();
+      await service.readBarrier();
       claim(
         applied >= known,
         `a read was answered after ${applied} commands, when ${known} had been acknowledged`,
@@ -180,7 +180,7 @@ export const checks: Readonly<Record<string, ServiceCheck>> = {
     await client.put('k', 'after');
     await client.delete('gone');
     await client.put('new', 'v');
-    const other = parts.machine(parts.store());
+    const other = parts.createStateMachine(parts.store());
     await other.restore(bytesIn(pieces));
     const all = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
     const { kvs } = other.query(all) as {

@@ -2,15 +2,15 @@ import type { Application, ClientSession, Send, SessionOptions, StoreClient } fr
 
 /** The compiled files of `@synod/services` that checks use, beside its index. */
 export const partFiles = [
+  'protocol/data.js',
+  'protocol/entry.js',
+  'protocol/results.js',
   'state/machine.js',
-  'state/entry.js',
-  'state/expiry.js',
-  'state/service.js',
-  'client/command-queue.js',
-  'client/member-link.js',
-  'client/second-member.js',
-  'client/store/connect-store.js',
-  'data.js',
+  'state/lease-expiry.js',
+  'server/service.js',
+  'client/member-connection.js',
+  'client/quorum-read.js',
+  'store/client/connect.js',
 ] as const;
 
 /** The parts of `@synod/services`: as they are deployed, or with a mistake. */
@@ -18,24 +18,24 @@ export interface Parts {
   readonly replicate: typeof import('@synod/services').replicate;
   readonly store: typeof import('@synod/services').store;
   readonly openSession: (send: Send, options: SessionOptions) => Promise<ClientSession>;
-  readonly machine: (application: Application) => Machine;
+  readonly createStateMachine: (application: Application) => Machine;
   readonly encodeEntry: (entry: Entry) => Uint8Array;
-  readonly expiry: (options: {
+  readonly createLeaseExpiry: (options: {
     readonly sessions: ReadonlyMap<number, { readonly ttl: number; readonly activity: number }>;
     readonly isLeading: () => boolean;
     readonly propose: (entry: object) => Promise<unknown>;
-    readonly tick: number;
+    readonly tickMs: number;
   }) => { tick(): void };
-  readonly serviceOf: (
+  readonly createService: (
     machine: undefined,
     log: { barrier(): Promise<number>; applied(index: number): Promise<void> },
     options: { readonly members: readonly string[] },
-  ) => { current(): Promise<void> };
-  readonly storeOver: (service: object) => StoreClient;
+  ) => { readBarrier(): Promise<void> };
+  readonly createStoreClient: (service: object) => StoreClient;
   readonly encodeData: (value: unknown) => Uint8Array;
-  readonly answerIn: (bytes: Uint8Array) => unknown;
-  readonly linkOver: (channel: object) => Link;
-  readonly quickReads: (dial: (address: string) => Promise<object>) => {
+  readonly decodeResult: (bytes: Uint8Array) => unknown;
+  readonly createMemberConnection: (channel: object) => Link;
+  readonly createQuorumReader: (dial: (address: string) => Promise<object>) => {
     read(leader: Link, question: Uint8Array): Promise<{ readonly body?: Uint8Array } | undefined>;
     close(): Promise<void>;
   };
@@ -46,7 +46,7 @@ export type ServiceCheck = (parts: Parts) => Promise<void> | void;
 
 /** A connection of a client to a member. */
 export interface Link {
-  ask(
+  request(
     type: 'send' | 'read',
     body: Uint8Array,
   ): Promise<{ readonly outcome?: Awaited<ReturnType<Send>>; readonly body?: Uint8Array } | undefined>;

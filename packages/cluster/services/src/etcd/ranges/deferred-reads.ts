@@ -1,17 +1,17 @@
 // The state machine builds a command's whole result on the heap of every member, and cannot pause. So a write that also returns
 // many keys is proposed without its reads, and the member that serves the call reads them from the history afterwards.
-import type { FullOperation } from '../../store/full-commands.js';
-import { type Range, readRange } from '../../store/read-command.js';
-import type { Span } from '../../store/store-bytes.js';
-import type { Outgoing } from '../wire/etcd-messages.js';
+import type { OperationV2 } from '../../store/commands-v2.js';
+import type { Span } from '../../store/keys.js';
+import { parseRange, type Range } from '../../store/parse-command.js';
+import type { Outgoing } from '../wire/schema.js';
 import type { RangeReader } from './large-reads.js';
 
 type Response = Outgoing<'ResponseOp'>;
 
 /** The keys that an operation reads or writes. */
-function rangeFor(operation: Exclude<FullOperation, { readonly type: 'txn' }>): Range {
-  if (operation.type === 'put') return readRange({ type: 'range', key: operation.key });
-  return readRange(operation.type === 'delete' ? { ...operation, type: 'range' } : { ...operation });
+function rangeFor(operation: Exclude<OperationV2, { readonly type: 'txn' }>): Range {
+  if (operation.type === 'put') return parseRange({ type: 'range', key: operation.key });
+  return parseRange(operation.type === 'delete' ? { ...operation, type: 'range' } : { ...operation });
 }
 
 /**
@@ -19,16 +19,16 @@ function rangeFor(operation: Exclude<FullOperation, { readonly type: 'txn' }>): 
  *
  * @param which `spans` leaves out single keys, so that ordinary writes are not parsed twice
  */
-export function readsOf(operation: FullOperation, which: 'all' | 'spans'): readonly Range[] {
+export function readsOf(operation: OperationV2, which: 'all' | 'spans'): readonly Range[] {
   if (operation.type === 'txn')
-    return [...operation.success, ...(operation.failure ?? [])].flatMap((one) => readsOf(one, which));
+    return [...operation.success, ...(operation.failure ?? [])].flatMap((child) => readsOf(child, which));
   if (which === 'spans' && (operation.type === 'put' || (operation.rangeEnd?.length ?? 0) === 0)) return [];
   const isWrite = operation.type === 'put' || operation.type === 'delete';
   return isWrite && operation.prevKv !== true ? [] : [rangeFor(operation)];
 }
 
 /** An operation with the same effects and errors, which returns no keys. */
-export function withoutReads<Operation extends FullOperation>(operation: Operation): Operation {
+export function withoutReads<Operation extends OperationV2>(operation: Operation): Operation {
   if (operation.type === 'put' || operation.type === 'delete') return { ...operation, prevKv: undefined };
   if (operation.type !== 'txn') return { ...operation, countOnly: true };
   const { success, failure = [] } = operation;
@@ -42,7 +42,7 @@ export function withoutReads<Operation extends FullOperation>(operation: Operati
  */
 export async function addReads(
   reader: RangeReader,
-  operation: FullOperation,
+  operation: OperationV2,
   response: Response,
   written: Span[] = [],
 ): Promise<Response> {
@@ -55,16 +55,16 @@ export async function addReads(
   if (operation.type === 'txn') {
     const branch = (txn?.succeeded === true ? operation.success : operation.failure) ?? [];
     const responses: Response[] = [];
-    for (const one of txn?.responses ?? [])
-      responses.push(await addReads(reader, branch[responses.length] as FullOperation, one, written));
+    for (const child of txn?.responses ?? [])
+      responses.push(await addReads(reader, branch[responses.length] as OperationV2, child, written));
     return { response_txn: { ...txn, responses } };
   }
   // Each response has the store's revision after its operation, which is the transaction's from the first change on.
   const revision = (range ?? put ?? deletion)?.header?.revision ?? 0;
   const keys = rangeFor(operation);
   if (operation.type !== 'put' && operation.type !== 'delete') {
-    const found = await reader.read(keys, written.length > 0 ? revision - 1 : revision, written);
-    return { response_range: { ...range, ...found } };
+    const result = await reader.read(keys, written.length > 0 ? revision - 1 : revision, written);
+    return { response_range: { ...range, ...result } };
   }
   if (deletion?.deleted === 0) return response;
   const { kvs } = operation.prevKv === true ? await reader.read(keys, revision - 1, written) : {};

@@ -2,39 +2,39 @@ import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Application } from '../../state/application.js';
-import { machine as machineFor } from '../../state/machine.js';
+import { createStateMachine as machineFor } from '../../state/machine.js';
 import type { KeyValue } from '../../store/commands.js';
-import type { FullAnswer, FullCommand, FullOperation } from '../../store/full-commands.js';
-import { fullStore } from '../../store/key-value-store.js';
-import { Calls } from '../etcd-calls.js';
-import { kvHandlers, rangeOf } from '../etcd-kv.js';
-import { leaseHandlers } from '../etcd-leases.js';
-import { maintenanceHandlers } from '../etcd-maintenance.js';
-import { EtcdMember, type MemberParts } from '../etcd-member.js';
-import { schedule } from '../time-slices.js';
+import type { CommandV2, OperationV2, ResultV2 } from '../../store/commands-v2.js';
+import { storeV2 } from '../../store/state-machine.js';
+import { schedule } from '../../util/time-slices.js';
+import { Dispatcher } from '../dispatcher.js';
+import { kvHandlers, toRange } from '../kv.js';
+import { leaseHandlers } from '../leases.js';
+import { maintenanceHandlers } from '../maintenance.js';
+import { EtcdMember, type MemberParts } from '../member.js';
 import { Call } from '../wire/call.js';
-import { asEtcdError, type EtcdError } from '../wire/etcd-errors.js';
-import type { Incoming } from '../wire/etcd-messages.js';
-import { grpcMethods, type Method } from '../wire/etcd-methods.js';
-import { portLimits } from '../wire/port-limits.js';
+import { asEtcdError, type EtcdError } from '../wire/errors.js';
+import { portLimits } from '../wire/limits.js';
+import { grpcMethods, type Method } from '../wire/methods.js';
 import { decodeMessage, encodeInChunks, encodeMessage } from '../wire/protobuf.js';
 import { ResponseBudget, ResponseShare } from '../wire/response-budget.js';
+import type { Incoming } from '../wire/schema.js';
 import { RangeBudget } from './range-budget.js';
 
 const mebibyte = 1024 * 1024;
-const keyAt = (at: number) => Buffer.from(`k${String(at).padStart(5, '0')}`);
+const keyAt = (i: number) => Buffer.from(`k${String(i).padStart(5, '0')}`);
 const all = { key: Buffer.of(0), range_end: Buffer.of(0) };
 const context = { index: 1, session: 1, isOpen: () => true };
 
 /** A member without a log or sockets. Its clients read responses unless they are started as stalled. */
-function served(maxBytes?: number) {
-  const store = fullStore();
+function createMember(maxBytes?: number) {
+  const store = storeV2();
   const machine = machineFor(store as Application);
   machine.isUpgraded = true;
   let index = 0;
   const service = {
     machine,
-    current: async () => {},
+    readBarrier: async () => {},
     status: () => ({
       member: 'a1',
       leader: 'a1',
@@ -62,37 +62,39 @@ function served(maxBytes?: number) {
     const method = [...grpcMethods.values()].find((one) => one.name === name) as Method;
     const chunks: Uint8Array[] = [];
     let failure: EtcdError | undefined;
-    const line = {
-      waiting: 0,
+    const responder = {
+      unreadBytes: 0,
       encode: (message: object) => encodeInChunks(method.response, message, () => Buffer.of()),
       write(bytes: Uint8Array) {
         chunks.push(bytes);
-        if (isStalled) line.waiting += bytes.length;
+        if (isStalled) responder.unreadBytes += bytes.length;
       },
       finish: (error: EtcdError | undefined) => (failure = error),
     };
-    const call = new Call(line, false, responses && { responses });
+    const call = new Call(responder, false, responses && { responses });
     onTestFinished(() => call.closed());
     const handler = handlers[name] as (request: object, call: Call) => Promise<object>;
     const response = async (): Promise<ReturnType<typeof JSON.parse>> => {
       const decoded = decodeMessage(method.request, Buffer.from(encodeMessage(method.request, request)));
-      const answer = await handler(decoded, call).catch((error: unknown) => call.fail(error));
-      if (failure !== undefined || answer === undefined)
+      const result = await handler(decoded, call).catch((error: unknown) => call.fail(error));
+      if (failure !== undefined || result === undefined)
         return { error: failure?.message, code: failure?.code };
-      const bytes = call.isOver ? Buffer.concat(chunks) : Buffer.from(encodeMessage(method.response, answer));
+      const bytes = call.hasEnded
+        ? Buffer.concat(chunks)
+        : Buffer.from(encodeMessage(method.response, result));
       call.end();
       return decodeMessage(method.response, bytes, Infinity);
     };
     const resume = (): void => {
-      [isStalled, line.waiting] = [false, 0];
+      [isStalled, responder.unreadBytes] = [false, 0];
       call.drained();
     };
     return { call, chunks, resume, response: response() };
   };
-  const apply = (command: FullCommand) => store.apply(command, context);
+  const apply = (command: CommandV2) => store.apply(command, context);
   const fill = (count: number, valueBytes: number, byte = 0): void => {
-    for (let at = 0; at < count; at += 1)
-      apply({ type: 'put', key: keyAt(at), value: Buffer.alloc(valueBytes, byte) });
+    for (let i = 0; i < count; i += 1)
+      apply({ type: 'put', key: keyAt(i), value: Buffer.alloc(valueBytes, byte) });
   };
   const compact = () => apply({ type: 'compact', revision: member.state().revision });
   return { service, member, start, apply, fill, compact, pins: () => member.state().history.pins.size };
@@ -111,7 +113,7 @@ describe('results', () => {
     .record({
       span: fc.oneof(
         { arbitrary: span, weight: 4 },
-        { arbitrary: fc.nat(20).map((at) => ({ key: keyAt(1000 + at) })), weight: 1 },
+        { arbitrary: fc.nat(20).map((i) => ({ key: keyAt(1000 + i) })), weight: 1 },
       ),
       sort_target: fc.constantFrom('KEY', 'KEY', 'VERSION', 'CREATE', 'MOD', 'VALUE'),
       sort_order: fc.constantFrom('ASCEND', 'DESCEND'),
@@ -122,7 +124,7 @@ describe('results', () => {
       count_only: fc.constantFrom(false, false, false, true),
     })
     .map(({ span: keyRange, ...options }) => ({ request_range: { ...keyRange, ...options } }));
-  const put = fc.record({ key: fc.nat(20).map((at) => keyAt(1000 + at)), prev_kv: fc.boolean() });
+  const put = fc.record({ key: fc.nat(20).map((i) => keyAt(1000 + i)), prev_kv: fc.boolean() });
   const deletion = fc
     .tuple(fc.integer({ min: 1021, max: 1500 }), fc.nat(1200), fc.boolean())
     .map(([from, count, prev_kv]) => ({ key: keyAt(from), range_end: keyAt(from + count), prev_kv }));
@@ -135,7 +137,7 @@ describe('results', () => {
     fc.tuple(flat, fc.oneof(flat, nested)).map((parts) => [...parts.flat(), ...whole]),
   );
 
-  function commandOf(op: Incoming<'RequestOp'>): FullOperation {
+  function commandOf(op: Incoming<'RequestOp'>): OperationV2 {
     const {
       request_put: putting,
       request_delete_range: deleting,
@@ -146,7 +148,7 @@ describe('results', () => {
     if (deleting)
       return { type: 'delete', key: deleting.key, rangeEnd: deleting.range_end, prevKv: deleting.prev_kv };
     return reading
-      ? rangeOf(reading)
+      ? toRange(reading)
       : { type: 'txn', compare: [], success: txn?.success.map(commandOf) ?? [] };
   }
 
@@ -155,13 +157,13 @@ describe('results', () => {
   const wireText = ({ create_revision, mod_revision, ...kv }: Incoming<'KeyValue'>) =>
     textOf({ ...kv, createRevision: create_revision, modRevision: mod_revision, lease: 0 });
 
-  function expectedFrom(answer: FullAnswer): unknown {
-    if (answer.type === 'txn') return answer.responses.map(expectedFrom);
-    if (answer.type === 'range')
-      return [answer.revision, answer.kvs.map(textOf).join(), answer.count, answer.more];
-    if (answer.type === 'delete')
-      return [answer.revision, (answer.prevKvs ?? []).map(textOf).join(), answer.deleted];
-    return answer.type === 'put' && [answer.revision, answer.prevKv && textOf(answer.prevKv)];
+  function expectedFrom(result: ResultV2): unknown {
+    if (result.type === 'txn') return result.responses.map(expectedFrom);
+    if (result.type === 'range')
+      return [result.revision, result.kvs.map(textOf).join(), result.count, result.more];
+    if (result.type === 'delete')
+      return [result.revision, (result.prevKvs ?? []).map(textOf).join(), result.deleted];
+    return result.type === 'put' && [result.revision, result.prevKv && textOf(result.prevKv)];
   }
 
   function actualFrom(op: Partial<Incoming<'ResponseOp'>>): unknown {
@@ -178,7 +180,7 @@ describe('results', () => {
   }
 
   /** The nth change of a fixed history, in which keys are created, overwritten and deleted out of order. */
-  const change = (n: number): FullCommand =>
+  const change = (n: number): CommandV2 =>
     n % 5 === 4
       ? { type: 'delete', key: keyAt((n * 31) % keys) }
       : { type: 'put', key: keyAt((n * 7919) % (keys - 1)), value: Buffer.from(String(n % 97)) };
@@ -186,9 +188,9 @@ describe('results', () => {
   it('equal those of the state machine, although the store is changed and compacted between all steps', async () => {
     let interleaved = 0;
     const property = fc.asyncProperty(transaction, async (success) => {
-      const [own, reference] = [served(), fullStore()];
+      const [fixture, reference] = [createMember(), storeV2()];
       for (let n = 0; n < 6000; n += 1) {
-        own.apply(change(n));
+        fixture.apply(change(n));
         reference.apply(change(n), context);
       }
       const request = decodeMessage(
@@ -197,39 +199,39 @@ describe('results', () => {
       );
       let expected: unknown;
       try {
-        expected = expectedFrom(reference.apply(commandOf(request) as FullCommand, context));
+        expected = expectedFrom(reference.apply(commandOf(request) as CommandV2, context));
       } catch (error) {
         expected = asEtcdError(error).message;
       }
-      const { call, response } = own.start('Txn', { success });
+      const { call, response } = fixture.start('Txn', { success });
       const interfere = (): void => {
         // A write is applied in the same turn in which its reader is created.
-        if (own.pins() > 0) {
-          for (let n = 0; n < 20; n += 1) own.apply(change(interleaved++));
-          own.apply({ type: 'put', key: keyAt(0), value: Buffer.of() });
-          own.compact();
+        if (fixture.pins() > 0) {
+          for (let n = 0; n < 20; n += 1) fixture.apply(change(interleaved++));
+          fixture.apply({ type: 'put', key: keyAt(0), value: Buffer.of() });
+          fixture.compact();
         }
-        if (!call.isOver) schedule(interfere);
+        if (!call.hasEnded) schedule(interfere);
       };
       interfere();
       const actual = await response;
       expect(actual.error ?? actualFrom({ response_txn: actual })).toEqual(expected);
-      expect(own.pins()).toBe(0);
+      expect(fixture.pins()).toBe(0);
     });
     await fc.assert(property, { numRuns: 12, endOnFailure: true });
     expect(interleaved).toBeGreaterThan(1000);
   });
 
   it('include the previous values of a delete, which the log does not carry', async () => {
-    const own = served(4 * mebibyte);
-    own.fill(20, mebibyte, 7);
-    const { call, response, resume } = own.start('DeleteRange', { ...all, prev_kv: true }, true);
+    const fixture = createMember(4 * mebibyte);
+    fixture.fill(20, mebibyte, 7);
+    const { call, response, resume } = fixture.start('DeleteRange', { ...all, prev_kv: true }, true);
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
     await until(() => call.stalledSince !== undefined);
-    own.fill(1, 1);
-    own.compact();
-    own.fill(3, mebibyte, 8);
+    fixture.fill(1, 1);
+    fixture.compact();
+    fixture.fill(3, mebibyte, 8);
     vi.advanceTimersByTime(1000);
     resume();
     const { deleted, prev_kvs: previous } = await response;
@@ -238,53 +240,53 @@ describe('results', () => {
   });
 
   it('include long lists of leases and of their keys, in order', async () => {
-    const own = served();
-    const ids = Array.from({ length: 1500 }, (_, at) => String(1 + ((at * 7) % 1500)));
-    for (const id of ids) own.apply({ type: 'grant', id, ttl: 1000 * Number(id) });
+    const fixture = createMember();
+    const ids = Array.from({ length: 1500 }, (_, i) => String(1 + ((i * 7) % 1500)));
+    for (const id of ids) fixture.apply({ type: 'grant', id, ttl: 1000 * Number(id) });
     const keysOfLease = ids.map((id) => keyAt(Number(id)));
-    for (const key of keysOfLease) own.apply({ type: 'put', key, value: Buffer.of(), lease: '7' });
-    own.service.machine.timeToLive = () => undefined;
-    const { leases } = await own.start('LeaseLeases', {}).response;
+    for (const key of keysOfLease) fixture.apply({ type: 'put', key, value: Buffer.of(), lease: '7' });
+    fixture.service.machine.timeToLive = () => undefined;
+    const { leases } = await fixture.start('LeaseLeases', {}).response;
     expect(leases.map(({ ID }: { ID: string }) => ID)).toEqual(ids.toSorted((a, b) => Number(a) - Number(b)));
-    const { keys: listed } = await own.start('LeaseTimeToLive', { ID: '7', keys: true }).response;
+    const { keys: listed } = await fixture.start('LeaseTimeToLive', { ID: '7', keys: true }).response;
     expect(listed.map(String)).toEqual(keysOfLease.map(String).sort());
   });
 });
 
 describe('the budget', () => {
-  /** A member with room for two large responses of 3 MB each, and a clock that the test advances. */
-  function crowded() {
+  /** A member whose budget fits two large responses of 3 MB each, with a manual clock. */
+  function createConstrainedMember() {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
     onTestFinished(() => void vi.useRealTimers());
-    const own = served(5 * mebibyte);
-    own.fill(3000, 1000);
+    const fixture = createMember(5 * mebibyte);
+    fixture.fill(3000, 1000);
     const stall = async (responses?: ResponseShare) => {
-      const started = own.start('Range', all, true, responses);
+      const started = fixture.start('Range', all, true, responses);
       await until(() => started.call.stalledSince !== undefined);
       return started;
     };
     const settle = async () => {
       for (let turns = 0; turns < 20; turns += 1) await turn();
     };
-    return { ...own, stall, settle };
+    return { ...fixture, stall, settle };
   }
 
   const connection = () => new ResponseShare(new ResponseBudget(portLimits()));
-  const refusal = (reason: string) => ({ code: 8, error: expect.stringMatching(`${reason}.*paginate`) });
+  const rejection = (reason: string) => ({ code: 8, error: expect.stringMatching(`${reason}.*paginate`) });
 
   it('makes large reads wait, but not small ones, until a cancelled call returns its memory', async () => {
-    const own = crowded();
-    const [first] = [await own.stall(), await own.stall()];
+    const fixture = createConstrainedMember();
+    const [first] = [await fixture.stall(), await fixture.stall()];
     expect(Buffer.concat(first.chunks).length).toBeLessThan(mebibyte / 2);
     const waiting = [
-      own.start('Range', all),
-      own.start('HashKV', {}),
-      own.start('Txn', { success: [{ request_range: all }] }),
+      fixture.start('Range', all),
+      fixture.start('HashKV', {}),
+      fixture.start('Txn', { success: [{ request_range: all }] }),
     ];
     for (const small of [{ key: keyAt(1) }, { ...all, limit: 500 }, { ...all, count_only: true }])
-      expect((await own.start('Range', small).response).count).toBeGreaterThan(0);
-    await own.settle();
-    expect(waiting.map(({ call, chunks }) => call.isOver || chunks.length > 0)).toEqual([
+      expect((await fixture.start('Range', small).response).count).toBeGreaterThan(0);
+    await fixture.settle();
+    expect(waiting.map(({ call, chunks }) => call.hasEnded || chunks.length > 0)).toEqual([
       false,
       false,
       false,
@@ -295,39 +297,39 @@ describe('the budget', () => {
       { hash_revision: 3001 },
       { responses: [{ response_range: { count: 3000 } }] },
     ]);
-    expect(own.pins()).toBe(1);
+    expect(fixture.pins()).toBe(1);
   });
 
-  it('takes the memory of a client that has stopped reading, but only when another call needs it', async () => {
-    const own = crowded();
-    const [first, second] = [await own.stall(), await own.stall()];
+  it('reclaims the memory of a client that has stopped reading, but only when another call needs it', async () => {
+    const fixture = createConstrainedMember();
+    const [first, second] = [await fixture.stall(), await fixture.stall()];
     vi.advanceTimersByTime(60_000);
-    expect(first.call.isOver).toBe(false);
-    const third = own.start('Range', all);
-    await own.settle();
+    expect(first.call.hasEnded).toBe(false);
+    const third = fixture.start('Range', all);
+    await fixture.settle();
     vi.advanceTimersByTime(100);
     second.resume();
-    expect(await first.response).toEqual(refusal('stopped reading'));
+    expect(await first.response).toEqual(rejection('stopped reading'));
     for (const { response } of [second, third]) expect((await response).kvs).toHaveLength(3000);
   });
 
-  it('refuses a write that has waited too long, with nothing written', async () => {
-    const own = crowded();
-    const busy = [await own.stall(), await own.stall()];
+  it('rejects a write that has waited too long, with nothing written', async () => {
+    const fixture = createConstrainedMember();
+    const busy = [await fixture.stall(), await fixture.stall()];
     for (const { call } of busy) call.stalledSince = undefined;
-    const { response } = own.start('DeleteRange', { ...all, prev_kv: true });
-    await own.settle();
+    const { response } = fixture.start('DeleteRange', { ...all, prev_kv: true });
+    await fixture.settle();
     vi.advanceTimersByTime(10_000);
-    expect(await response).toEqual(refusal('too many large responses'));
-    expect(own.member.size().keys).toBe(3000);
+    expect(await response).toEqual(rejection('too many large responses'));
+    expect(fixture.member.size().keys).toBe(3000);
   });
 
   it('lets calls wait for as long as the queue moves', async () => {
-    const own = crowded();
-    const busy = [await own.stall(), await own.stall()];
+    const fixture = createConstrainedMember();
+    const busy = [await fixture.stall(), await fixture.stall()];
     for (const { call } of busy) call.stalledSince = undefined;
-    const [next, last] = [own.start('Range', all, true), own.start('Range', all)];
-    await own.settle();
+    const [next, last] = [fixture.start('Range', all, true), fixture.start('Range', all)];
+    await fixture.settle();
     vi.advanceTimersByTime(9000);
     busy[0]?.call.closed();
     vi.advanceTimersByTime(9000);
@@ -335,75 +337,77 @@ describe('the budget', () => {
     for (const { response } of [next, last]) expect((await response).kvs).toHaveLength(3000);
   });
 
-  it('keeps the responses and the waiting calls of a connection that is being read, but not for ever', async () => {
-    const own = crowded();
+  it('keeps the responses and the waiting calls of a connection that is being read, but not forever', async () => {
+    const fixture = createConstrainedMember();
     const slow = connection();
-    const [first] = [await own.stall(slow), await own.stall(connection())];
+    const [first] = [await fixture.stall(slow), await fixture.stall(connection())];
     const read = (seconds: number): void => {
       for (let second = 0; second < seconds; second += 1) {
         slow.progressedAt = performance.now();
         vi.advanceTimersByTime(1000);
       }
     };
-    const next = own.start('Range', all, false, slow);
-    await own.settle();
+    const next = fixture.start('Range', all, false, slow);
+    await fixture.settle();
     read(30);
-    expect([first.call.isOver, next.call.isOver]).toEqual([false, false]);
+    expect([first.call.hasEnded, next.call.hasEnded]).toEqual([false, false]);
     read(31);
-    expect(await first.response).toEqual(refusal('stopped reading'));
+    expect(await first.response).toEqual(rejection('stopped reading'));
     expect((await next.response).kvs).toHaveLength(3000);
   });
 
   it('leaves room for other connections when one starts many reads', async () => {
-    const own = crowded();
+    const fixture = createConstrainedMember();
     const greedy = connection();
-    const reads = Array.from({ length: 5 }, () => own.start('Range', all, true, greedy));
+    const reads = Array.from({ length: 5 }, () => fixture.start('Range', all, true, greedy));
     await until(() => reads[0]?.call.stalledSince !== undefined);
-    expect((await own.start('Range', all, false, connection()).response).kvs).toHaveLength(3000);
+    expect((await fixture.start('Range', all, false, connection()).response).kvs).toHaveLength(3000);
     for (const { resume } of reads) resume();
     for (const { response } of reads) expect((await response).kvs).toHaveLength(3000);
   });
 
   it.each(['range memory', 'unread responses'])('times out a write that waits for %s', async (cause) => {
-    const own = crowded();
+    const fixture = createConstrainedMember();
     const responses = connection();
     if (cause === 'unread responses') responses.addUnread(responses.maxUnread);
-    else for (const { call } of [await own.stall(), await own.stall()]) call.stalledSince = undefined;
+    else for (const { call } of [await fixture.stall(), await fixture.stall()]) call.stalledSince = undefined;
     vi.useRealTimers();
-    Object.assign(own.member, { hasState: true, timeouts: { requestMs: 10 } });
-    const calls = new Calls();
-    calls.serve(own.member, 1000);
+    Object.assign(fixture.member, { hasState: true, timeouts: { requestMs: 10 } });
+    const calls = new Dispatcher();
+    calls.serve(fixture.member, 1000);
     const error = await new Promise<EtcdError | undefined>((finish) => {
-      const line = { waiting: 0, encode: vi.fn<() => never>(), write() {}, finish };
+      const responder = { unreadBytes: 0, encode: vi.fn<() => never>(), write() {}, finish };
       const method = grpcMethods.get('/etcdserverpb.KV/DeleteRange') as Method;
-      calls.begin(method, new Call(line, false, { responses })).take({ ...all, prev_kv: true });
+      calls.begin(method, new Call(responder, false, { responses })).onRequest({ ...all, prev_kv: true });
     });
     expect(error?.message).toBe('etcdserver: request timed out');
     responses.addUnread(-responses.unread);
-    await own.settle();
-    expect(own.member.size().keys).toBe(3000);
+    await fixture.settle();
+    expect(fixture.member.size().keys).toBe(3000);
   });
 
-  it('refuses immediately what can never fit', async () => {
-    const own = crowded();
+  it('immediately rejects a request that can never fit', async () => {
+    const fixture = createConstrainedMember();
     const success = Array.from({ length: 128 }, () => ({ request_range: { ...all, sort_target: 'MOD' } }));
-    expect(await own.start('Txn', { success, failure: success }).response).toEqual(refusal('too many keys'));
+    expect(await fixture.start('Txn', { success, failure: success }).response).toEqual(
+      rejection('too many keys'),
+    );
   });
 
-  it('ends a read that keeps too much compacted history in memory, and then frees that', async () => {
-    const own = crowded();
-    const { call, response } = await own.stall();
+  it('ends a read that pins too much compacted history, and then frees the history', async () => {
+    const fixture = createConstrainedMember();
+    const { call, response } = await fixture.stall();
     const overwrite = (): void => {
-      own.fill(3000, 1000);
-      own.compact();
+      fixture.fill(3000, 1000);
+      fixture.compact();
       vi.advanceTimersByTime(100);
     };
     overwrite();
-    expect(call.isOver).toBe(false);
+    expect(call.hasEnded).toBe(false);
     overwrite();
-    expect(await response).toEqual(refusal('overwritten'));
-    own.fill(1, 1);
-    const { history } = own.member.state();
+    expect(await response).toEqual(rejection('overwritten'));
+    fixture.fill(1, 1);
+    const { history } = fixture.member.state();
     await until(() => history.freed === history.start);
   });
 
@@ -412,20 +416,20 @@ describe('the budget', () => {
     ['Range', { ...all, sort_target: 'VALUE' }],
     ['Hash', {}],
   ] as const)('is returned when %s is cancelled, and no further step runs', async (name, request) => {
-    const own = served();
-    own.fill(3000, 10);
-    const { call, chunks, response } = own.start(name, request);
-    const { slabs } = own.member.state();
+    const fixture = createMember();
+    fixture.fill(3000, 10);
+    const { call, chunks, response } = fixture.start(name, request);
+    const { slabs } = fixture.member.state();
     const cancel = (): void => {
-      if (own.pins() === 0) return schedule(cancel);
+      if (fixture.pins() === 0) return schedule(cancel);
       call.closed();
-      for (const at of slabs.arrays.keys()) slabs.arrays[at] = new Proxy(Buffer.of(), { get: read });
+      for (const i of slabs.arrays.keys()) slabs.arrays[i] = new Proxy(Buffer.of(), { get: read });
     };
     const read = vi.fn<() => undefined>();
     cancel();
     await response;
     await turn();
-    expect([read.mock.calls.length, chunks.length, own.pins()]).toEqual([0, 0, 0]);
+    expect([read.mock.calls.length, chunks.length, fixture.pins()]).toEqual([0, 0, 0]);
   });
 
   it.each([0, 4 * mebibyte + 0.5, '1g'])('cannot be %s', (value) => {

@@ -1,14 +1,14 @@
-import { keyValueViewOf } from '../../store/answer-range.js';
 import type { KeyValue } from '../../store/commands.js';
-import type { Range } from '../../store/read-command.js';
-import { isWithin, type Span } from '../../store/store-bytes.js';
-import { bytesUpTo } from '../../store/store-history.js';
-import type { State } from '../../store/store-state.js';
-import { type EtcdMember, keyValueOf } from '../etcd-member.js';
-import { runInSlices, type Steps } from '../time-slices.js';
+import { bytesUpTo } from '../../store/history.js';
+import { isWithin, type Span } from '../../store/keys.js';
+import type { Range } from '../../store/parse-command.js';
+import { viewKeyValue } from '../../store/range.js';
+import type { State } from '../../store/state.js';
+import { runInSlices, type Steps } from '../../util/time-slices.js';
+import { type EtcdMember, toEtcdKeyValue } from '../member.js';
 import type { Call } from '../wire/call.js';
-import { etcdError } from '../wire/etcd-errors.js';
-import type { LazyList, Outgoing } from '../wire/etcd-messages.js';
+import { etcdError } from '../wire/errors.js';
+import type { LazyList, Outgoing } from '../wire/schema.js';
 import type { Pin } from './range-budget.js';
 import { type Segment, type Selection, selectionBytes, selectKeys } from './select-keys.js';
 
@@ -30,7 +30,10 @@ export function runForCall<Result>(call: Call, steps: Steps<Result>): Promise<Re
 }
 
 /** Sends a large response at the client's pace, and ends the call. Only then is the call's memory released. */
-export async function streamed<Response extends object>(call: Call, response: Response): Promise<Response> {
+export async function streamResponse<Response extends object>(
+  call: Call,
+  response: Response,
+): Promise<Response> {
   await call.stream(response);
   call.end();
   return response;
@@ -71,16 +74,16 @@ export class RangeReader {
   }
 
   /**
-   * @param revision applies unless the range names its own
-   * @param written the keys that the range's transaction has already written: these are read one revision later
+   * @param revision applies unless the range specifies its own
+   * @param written the keys that the range's transaction has already written, which are read one revision later
    */
   async read(
     range: Range,
     revision: number,
     written: readonly Span[] = [],
   ): Promise<Outgoing<'RangeResponse'>> {
-    const { places, count, more } = await this.select(range, revision, written);
-    return { kvs: lazyList(places, (place) => keyValueOf(this.item(place, range.keysOnly))), more, count };
+    const { refs, count, more } = await this.select(range, revision, written);
+    return { kvs: lazyList(refs, (ref) => toEtcdKeyValue(this.item(ref, range.keysOnly))), more, count };
   }
 
   select(range: Range, revision: number, written: readonly Span[] = []): Promise<Selection> {
@@ -91,8 +94,8 @@ export class RangeReader {
   }
 
   /** The key and value are views of the store's memory, and are valid only until the call ends. */
-  item(place: number, keysOnly = false): KeyValue {
-    return keyValueViewOf(this.#pin.state.slabs.arrays, place, keysOnly);
+  item(ref: number, keysOnly = false): KeyValue {
+    return viewKeyValue(this.#pin.state.slabs.arrays, ref, keysOnly);
   }
 }
 
@@ -109,13 +112,15 @@ function* bytesFor(state: State, ranges: readonly Range[]): Steps<number> {
 function segmentsOf(span: Span, revision: number, written: readonly Span[]): readonly Segment[] {
   const { from: start, to: end } = span;
   if (end === undefined)
-    return [{ span, revision: written.some((one) => isWithin(one, start)) ? revision + 1 : revision }];
+    return [
+      { span, revision: written.some((changed) => isWithin(changed, start)) ? revision + 1 : revision },
+    ];
   const segments: Segment[] = [];
   let cursor = start;
-  const addUntil = (edge: string, at: number): void => {
+  const addUntil = (edge: string, segmentRevision: number): void => {
     const to = edge < end ? edge : end;
     if (cursor >= to) return;
-    segments.push({ span: { from: cursor, to }, revision: at });
+    segments.push({ span: { from: cursor, to }, revision: segmentRevision });
     cursor = to;
   };
   for (const { from, to = `${from}\0` } of written.toSorted((a, b) => (a.from < b.from ? -1 : 1))) {

@@ -1,9 +1,9 @@
-import { compare } from '../../store/answer-range.js';
-import { bytesOf } from '../../store/store-bytes.js';
-import type { EtcdMember } from '../etcd-member.js';
-import type { Steps } from '../time-slices.js';
+import { fromBinaryString } from '../../store/keys.js';
+import { compare } from '../../store/range.js';
+import type { Steps } from '../../util/time-slices.js';
+import type { EtcdMember } from '../member.js';
 import type { Call } from '../wire/call.js';
-import type { LazyList } from '../wire/etcd-messages.js';
+import type { LazyList } from '../wire/schema.js';
 import { lazyList, runForCall } from './large-reads.js';
 import { sortInSteps } from './merge-sort.js';
 import { smallRead } from './small-reads.js';
@@ -22,28 +22,29 @@ async function reserveList(member: EtcdMember, call: Call, length: number): Prom
   if (length > smallRead.keys) await member.parts.budget.reserve(call, bytesPerEntry * length);
 }
 
-/** The IDs of all granted leases, the first to expire first. */
+/** The IDs of all detached leases, the first to expire first. */
 export async function listLeases(member: EtcdMember, call: Call): Promise<LazyList<{ readonly ID: string }>> {
   await reserveList(member, call, member.state().grants.size);
   function* list(): Steps<LazyList<{ readonly ID: string }>> {
     const { grants } = member.state();
     const ids = [...grants.keys()];
-    const left = new Float64Array(ids.length);
-    for (const [at, id] of ids.entries()) {
+    const remainingMs = new Float64Array(ids.length);
+    for (const [i, id] of ids.entries()) {
       const grant = grants.get(id);
-      if (grant !== undefined) left[at] = member.parts.service.machine.timeToLive(grant.session) ?? grant.ttl;
-      if ((at + 1) % leasesPerStep === 0) yield;
+      if (grant !== undefined)
+        remainingMs[i] = member.parts.service.machine.timeToLive(grant.session) ?? grant.ttl;
+      if ((i + 1) % leasesPerStep === 0) yield;
     }
     const order = yield* sortInSteps(
       identity(ids.length),
-      (a, b) => (left[a] as number) - (left[b] as number),
+      (a, b) => (remainingMs[a] as number) - (remainingMs[b] as number),
     );
-    return lazyList(order, (at) => ({ ID: ids[at] as string }));
+    return lazyList(order, (i) => ({ ID: ids[i] as string }));
   }
   return runForCall(call, list());
 }
 
-/** The keys of a granted lease, in order. */
+/** The keys of a detached lease, in order. */
 export async function listLeasedKeys(
   member: EtcdMember,
   call: Call,
@@ -59,7 +60,7 @@ export async function listLeasedKeys(
     const order = yield* sortInSteps(identity(keys.length), (a, b) =>
       compare(keys[a] as string, keys[b] as string),
     );
-    return lazyList(order, (at) => bytesOf(keys[at] as string));
+    return lazyList(order, (i) => fromBinaryString(keys[i] as string));
   }
   return runForCall(call, list());
 }

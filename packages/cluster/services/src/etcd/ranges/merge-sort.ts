@@ -1,4 +1,4 @@
-import type { Steps } from '../time-slices.js';
+import type { Steps } from '../../util/time-slices.js';
 
 const comparisonsPerStep = 512;
 
@@ -14,7 +14,7 @@ export function* sortInSteps(
     for (let start = 0; start < length; start += 2 * width) {
       const middle = Math.min(start + width, length);
       const end = Math.min(middle + width, length);
-      let [left, right, at] = [start, middle, start];
+      let [left, right, out] = [start, middle, start];
       // Runs that are already in order are common: keys are often created in the order of their names.
       const isOrdered = middle === end || order(from[middle - 1] as number, from[middle] as number) <= 0;
       for (let isMerging = !isOrdered; ; isMerging = left < middle && right < end) {
@@ -22,10 +22,10 @@ export function* sortInSteps(
         if (comparisons % comparisonsPerStep === 0) yield;
         if (!isMerging) break;
         const isRightFirst = order(from[left] as number, from[right] as number) > 0;
-        to[at++] = from[isRightFirst ? right++ : left++] as number;
+        to[out++] = from[isRightFirst ? right++ : left++] as number;
       }
-      while (left < middle) to[at++] = from[left++] as number;
-      while (right < end) to[at++] = from[right++] as number;
+      while (left < middle) to[out++] = from[left++] as number;
+      while (right < end) to[out++] = from[right++] as number;
     }
     [from, to] = [to, from];
   }

@@ -1,20 +1,23 @@
 import { RuntimeError } from '@synod/runtime';
 import { shown } from '@synod/runtime/internal';
-import { bytesUpTo, changeAfter } from '../../store/store-history.js';
-import type { State } from '../../store/store-state.js';
+import { bytesUpTo, changeAfter } from '../../store/history.js';
+import type { State } from '../../store/state.js';
 import type { Call } from '../wire/call.js';
-import { EtcdError } from '../wire/etcd-errors.js';
+import { EtcdError } from '../wire/errors.js';
 
 const mebibyte = 1024 * 1024;
 
-/** The cost of any large response: the page that is being encoded, and what waits for the client. */
+/** The cost of any large response: the page that is being encoded, and the bytes that the client has not read. */
 const bufferBytes = 2 * mebibyte;
 
 /** How long a call waits while no large response makes progress, and how long a connection may read nothing while others wait. */
 const maxWaitMs = 10_000;
 const maxStallMs = 5000;
 
-/** The same for one response on a connection that is being read. It is long, because many responses may share a slow link. */
+/**
+ * The stall limit for one response on a connection that is being read. It is long, because many responses may share a
+ * slow link.
+ */
 const maxCallStallMs = 60_000;
 
 const checkIntervalMs = 100;
@@ -75,10 +78,10 @@ export class RangeBudget {
   }
 
   /**
-   * Waits until there is room for a response. A call reserves once.
+   * Waits until the budget has space for a response. A call reserves once.
    *
    * @param indexBytes the memory that the call needs besides its buffers
-   * @throws EtcdError if there can be no room, or the call ends while it waits
+   * @throws EtcdError if the response can never fit, or the call ends while it waits
    */
   async reserve(call: Call, indexBytes: number): Promise<void> {
     const bytes = bufferBytes + indexBytes;
@@ -92,7 +95,7 @@ export class RangeBudget {
       share.waiting.set(call, reservation);
       this.#turns.add(share);
       this.#timer ??= setInterval(() => this.#check(), checkIntervalMs).unref();
-      call.whenOver(() => this.#release(call));
+      call.onEnd(() => this.#release(call));
       this.#admit();
     });
     call.checkActive();
@@ -162,7 +165,7 @@ export class RangeBudget {
       const isObsolete = pin !== undefined && pin.state !== this.#currentState();
       if (isStalled && (this.#waiting.size > 0 || isObsolete))
         call.fail(exhausted('the client stopped reading a large response, and its memory is needed'));
-      else if (pin !== undefined && pin.state.history.forgotten - pin.chargedFrom > this.maxBytes)
+      else if (pin !== undefined && pin.state.history.compactedBytes - pin.chargedFrom > this.maxBytes)
         call.fail(
           exhausted('too much of the store was overwritten and compacted while the response was sent'),
         );

@@ -1,11 +1,11 @@
-import { itemsAt, keysRemovedBy } from '../../store/answer-range.js';
+import { changeAfter } from '../../store/history.js';
 import { compareValues, keyOf, numberOf } from '../../store/items.js';
-import type { Range } from '../../store/read-command.js';
-import { countItems, type SortedItems, visitItems } from '../../store/sorted-items.js';
-import type { Span } from '../../store/store-bytes.js';
-import { changeAfter } from '../../store/store-history.js';
-import type { State } from '../../store/store-state.js';
-import type { Steps } from '../time-slices.js';
+import { countItems, type KeyIndex, visitItems } from '../../store/key-index.js';
+import type { Span } from '../../store/keys.js';
+import type { Range } from '../../store/parse-command.js';
+import { itemsAt, keysRemovedBy } from '../../store/range.js';
+import type { State } from '../../store/state.js';
+import type { Steps } from '../../util/time-slices.js';
 import { sortInSteps } from './merge-sort.js';
 
 /** A part of a range, and the pinned revision at which it is read. */
@@ -14,9 +14,9 @@ export interface Segment {
   readonly revision: number;
 }
 
-/** The result of a range. `places` locates its items in the store's slabs, in the order of the response. */
+/** The result of a range. `refs` locates its items in the store's slabs, in response order. */
 export interface Selection {
-  readonly places: Uint32Array;
+  readonly refs: Uint32Array;
   readonly count: number;
   readonly more: boolean;
 }
@@ -25,8 +25,8 @@ export interface Selection {
 const keysPerStep = 1000;
 
 /** An upper bound on the keys in a span at any revision that is still in memory. */
-function candidatesIn({ live, gone }: State, span: Span): number {
-  return countItems(live, span) + countItems(gone, span);
+function candidatesIn({ live, tombstones }: State, span: Span): number {
+  return countItems(live, span) + countItems(tombstones, span);
 }
 
 /** The entries of the array in which a range collects its items. A sorted range prunes it to the limit when it is full. */
@@ -42,15 +42,15 @@ export function selectionBytes(state: State, range: Range): number {
 }
 
 /**
- * Finds the items of a range, as `answerRange` does, but in steps between which the store may change.
+ * Finds the items of a range, as `queryRange` does, but in steps between which the store may change.
  *
  * @param segments cover the range's span in ascending order
  */
 export function* selectKeys(state: State, range: Range, segments: readonly Segment[]): Steps<Selection> {
   let count = 0;
   for (const segment of segments) count += yield* countKeys(state, segment);
-  const places = new Uint32Array(capacityFor(range, count));
-  if (places.length === 0) return { places, count, more: false };
+  const refs = new Uint32Array(capacityFor(range, count));
+  if (refs.length === 0) return { refs, count, more: false };
   const limit = range.limit || Infinity;
   const order = orderOf(state, range);
   let [length, matches] = [0, 0];
@@ -59,18 +59,18 @@ export function* selectKeys(state: State, range: Range, segments: readonly Segme
     matches += items.length;
     for (const item of items) {
       if (order !== undefined && cutoff !== undefined && order(item, cutoff) >= 0) continue;
-      places[length++] = item;
+      refs[length++] = item;
     }
     if (order === undefined && length > limit) break;
     if (order !== undefined && length > 2 * limit) {
-      places.set((yield* sortInSteps(places.subarray(0, length), order)).subarray(0, limit));
-      [length, cutoff] = [limit, places[limit - 1]];
+      refs.set((yield* sortInSteps(refs.subarray(0, length), order)).subarray(0, limit));
+      [length, cutoff] = [limit, refs[limit - 1]];
     }
     yield;
   }
-  const found = places.subarray(0, length);
+  const found = refs.subarray(0, length);
   const sorted = order === undefined ? found : yield* sortInSteps(found, order);
-  return { places: sorted.subarray(0, Math.min(limit, length)), count, more: matches > limit };
+  return { refs: sorted.subarray(0, Math.min(limit, length)), count, more: matches > limit };
 }
 
 /** Undefined for a range in key order. The sort is stable, so ties stay in ascending key order. */
@@ -92,10 +92,13 @@ function* pagesIn(state: State, range: Range, segments: readonly Segment[]): Gen
       yield itemsAt(state, { span: window, bounds: range.bounds }, revision, Infinity, descending);
 }
 
-/** Cuts a span into parts of one step each. Each is cut when it is needed, because keys come and go. */
+/**
+ * Splits a span into parts of one step each. Each part is determined just in time, because keys are created and deleted
+ * meanwhile.
+ */
 function* windowsOf(state: State, span: Span, descending = false): Generator<Span> {
   for (let rest = span; ; ) {
-    const edges = [state.live, state.gone].flatMap((items) => edgeOf(items, rest, descending)).sort();
+    const edges = [state.live, state.tombstones].flatMap((items) => edgeOf(items, rest, descending)).sort();
     const edge = edges.at(descending ? -1 : 0);
     if (edge === undefined) return yield rest;
     const [low, high] = [
@@ -108,10 +111,10 @@ function* windowsOf(state: State, span: Span, descending = false): Generator<Spa
 }
 
 /** The key at which one step ends, if the span has that many. */
-function edgeOf(items: SortedItems, span: Span, descending: boolean): readonly string[] {
+function edgeOf(items: KeyIndex, span: Span, descending: boolean): readonly string[] {
   let [seen, last] = [0, 0];
-  const visit = (place: number): boolean => {
-    last = place;
+  const visit = (ref: number): boolean => {
+    last = ref;
     seen += 1;
     return seen < keysPerStep;
   };
@@ -130,8 +133,8 @@ function* countKeys(state: State, { span, revision }: Segment): Steps<number> {
     }
   else {
     count = countItems(state.live, span);
-    for (let at = start; at < end; at += keysPerStep) {
-      count += keysRemovedBy(state, span, at, Math.min(end, at + keysPerStep));
+    for (let i = start; i < end; i += keysPerStep) {
+      count += keysRemovedBy(state, span, i, Math.min(end, i + keysPerStep));
       yield;
     }
   }

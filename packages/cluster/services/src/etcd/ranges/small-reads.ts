@@ -1,22 +1,25 @@
-import { hasCode } from '../../service-errors.js';
-import { answerRange, checkReadable, type Room } from '../../store/answer-range.js';
+import { hasCode } from '../../protocol/errors.js';
 import type { RangeReply, StoreAnswer } from '../../store/commands.js';
-import type { Range, Transaction } from '../../store/read-command.js';
+import { changeAfter } from '../../store/history.js';
+import { countItems } from '../../store/key-index.js';
+import type { Range, Transaction } from '../../store/parse-command.js';
+import { checkReadable, queryRange, type ResultBudget } from '../../store/range.js';
 import { runOperation } from '../../store/run-operation.js';
-import { countItems } from '../../store/sorted-items.js';
-import { changeAfter } from '../../store/store-history.js';
-import type { State } from '../../store/store-state.js';
+import type { State } from '../../store/state.js';
 
-/** A read within these limits is answered in one step, and never waits for the range budget. */
+/** A read within these limits is served in one step, and never waits for the range budget. */
 export const smallRead = { keys: 1000, visits: 10_000, bytes: 1_048_576 } as const;
 
 /** Whether ranges return and visit few keys. Single keys do not count: the limit on operations bounds them. */
-export function hasFewKeys({ live, gone, history, revision }: State, ranges: readonly Range[]): boolean {
+export function hasFewKeys(
+  { live, tombstones, history, revision }: State,
+  ranges: readonly Range[],
+): boolean {
   let [keys, visits] = [0, 0];
   for (const range of ranges) {
     if (range.span.to === undefined) continue;
     const isOld = range.revision !== 0 && range.revision < revision;
-    const deleted = isOld ? countItems(gone, range.span) : 0;
+    const deleted = isOld ? countItems(tombstones, range.span) : 0;
     const candidates = countItems(live, range.span) + deleted;
     if (isOld) visits += deleted + Math.min(candidates, history.end - changeAfter(history, range.revision));
     if (!range.countOnly) keys += Math.min(candidates, range.limit || Infinity);
@@ -29,13 +32,13 @@ export function hasFewKeys({ live, gone, history, revision }: State, ranges: rea
 function ifSmall<Reply>(
   state: State,
   ranges: readonly Range[],
-  read: (room: Room) => Reply,
+  read: (budget: ResultBudget) => Reply,
   maxBytes: number = smallRead.bytes,
 ): Reply | undefined {
   if (!hasFewKeys(state, ranges)) return undefined;
   try {
-    // A room that is already partly used does not exempt the first key.
-    return read({ left: maxBytes, all: smallRead.bytes });
+    // A budget that is already partly used does not exempt the first key.
+    return read({ remainingBytes: maxBytes, totalBytes: smallRead.bytes });
   } catch (error) {
     if (hasCode(error, 'too-large')) return undefined;
     throw error;
@@ -45,11 +48,11 @@ function ifSmall<Reply>(
 /** @returns undefined if the range is large @throws Refusal */
 export function readSmallRange(state: State, range: Range, maxBytes?: number): RangeReply | undefined {
   checkReadable(state, range.revision);
-  return ifSmall(state, [range], (room) => answerRange(state, range, room), maxBytes);
+  return ifSmall(state, [range], (budget) => queryRange(state, range, budget), maxBytes);
 }
 
-/** The same for a transaction whose operations are all ranges. */
+/** Like `readSmallRange`, for a transaction whose operations are all ranges. */
 export function readSmallTxn(state: State, txn: Transaction): StoreAnswer | undefined {
   const ranges = [...txn.success, ...txn.failure] as Range[];
-  return ifSmall(state, ranges, (room) => runOperation(state, txn, room, () => false));
+  return ifSmall(state, ranges, (budget) => runOperation(state, txn, budget, () => false));
 }

@@ -1,22 +1,25 @@
-import { runInSlices, type Steps, schedule } from '../time-slices.js';
-import { asEtcdError, EtcdError, etcdError } from './etcd-errors.js';
+import { runInSlices, type Steps, schedule } from '../../util/time-slices.js';
+import { asEtcdError, EtcdError, etcdError } from './errors.js';
 import { type Chunks, weightOf } from './message-pages.js';
 import type { ResponseShare } from './response-budget.js';
 
-/** The way back to a client: gRPC, or the JSON gateway. */
-export interface Line {
+/** Writes the responses of a call, over gRPC or the JSON gateway. */
+export interface Responder {
   encode(message: object): Chunks;
   write(bytes: Uint8Array): void;
   finish(error: EtcdError | undefined): void;
-  /** The bytes that the client has not taken yet. */
-  readonly waiting: number;
+  /** The response bytes that the client has not read yet. */
+  readonly unreadBytes: number;
 }
 
-/** The bytes of answers that may wait for a client. With more, nobody makes new ones. */
-const mostWaiting = 1_048_576;
+/** Above this backlog, no new responses are produced. */
+const maxUnreadBytes = 1_048_576;
 
-/** A streamed response keeps about one page in memory, so that many of them leave their connection room for small reads. */
-const maxStreamedWaiting = 65_536;
+/**
+ * A streamed response keeps about one page in memory, so that many of them leave their connection space for small
+ * reads.
+ */
+const maxStreamedUnreadBytes = 65_536;
 
 /** Longer delays overflow a timer, which then fires immediately. */
 const maxTimerMs = 2 ** 31 - 1;
@@ -28,12 +31,12 @@ export interface CallOptions {
   readonly responses?: ResponseShare;
 }
 
-/** One call of a client. Its answers go out in their order, also where one is so long that it is written in steps. */
+/** One call of a client. Its responses are sent in order, even if one is so large that it is written in steps. */
 export class Call<Response extends object = object> {
-  /** Whether the client wants an error where there is no leader, instead of waiting for one. */
+  /** Whether the call should fail if there is no leader, instead of waiting for one (etcd's `hasleader` metadata). */
   readonly needsLeader: boolean;
-  /** Nothing more can be sent: it has ended, or its client is gone. */
-  isOver = false;
+  /** Nothing more can be sent: the call has ended, or its client has disconnected. */
+  hasEnded = false;
   /** While `stream` waits for the client to read: the time at which it began to wait. */
   stalledSince: number | undefined;
   /** Called when requests are no longer paused. */
@@ -45,11 +48,11 @@ export class Call<Response extends object = object> {
   allowsExcess = false;
   /** Shared by all calls of the connection. */
   readonly responses: ResponseShare | undefined;
-  readonly #line: Line;
+  readonly #responder: Responder;
   readonly #deadline: number;
-  #maxWaiting = mostWaiting;
+  #maxUnread = maxUnreadBytes;
   #isPaused = false;
-  #cancelRoomWait: (() => void) | undefined;
+  #cancelCapacityWait: (() => void) | undefined;
   /** The backlog: the bytes of messages that are not encoded yet, and of those not sent yet. */
   #queuedBytes = 0;
   #heldBytes = 0;
@@ -58,36 +61,38 @@ export class Call<Response extends object = object> {
   #isWritePaused = false;
   readonly #unwritten: Chunks[] = [];
   #ending: { readonly error: EtcdError | undefined } | undefined;
-  readonly #whenOver = new Set<() => void>();
-  readonly #whenFree: (() => void)[] = [];
+  readonly #endListeners = new Set<() => void>();
+  readonly #freeListeners: (() => void)[] = [];
 
-  constructor(line: Line, needsLeader: boolean, options: CallOptions = {}) {
+  constructor(responder: Responder, needsLeader: boolean, options: CallOptions = {}) {
     const { timeoutMs = Number.POSITIVE_INFINITY } = options;
-    this.#line = line;
+    this.#responder = responder;
     this.needsLeader = needsLeader;
     this.responses = options.responses;
     this.#deadline = performance.now() + timeoutMs;
     if (timeoutMs > maxTimerMs) return;
     const timer = setTimeout(() => this.abort(deadlineExceeded()), Math.ceil(timeoutMs));
-    this.whenOver(() => clearTimeout(timer));
+    this.onEnd(() => clearTimeout(timer));
   }
 
-  /** Whether so much waits for the client that nothing more should be sent before `whenFree`. */
+  /** Whether the backlog is so large that nothing more should be sent before `whenFree`. */
   get isCongested(): boolean {
     return (
-      this.#unwritten.length > 0 || this.#line.waiting > this.#maxWaiting || this.responses?.isFull === true
+      this.#unwritten.length > 0 ||
+      this.#responder.unreadBytes > this.#maxUnread ||
+      this.responses?.isFull === true
     );
   }
 
   /** Unlike `isCongested`, this does not wait for other calls to drain, because leases must still be renewed. */
   get acceptsRequests(): boolean {
-    const maxWaiting = this.responses?.isFull === true ? 0 : mostWaiting;
-    return !this.#isPaused && this.#unwritten.length === 0 && this.#line.waiting <= maxWaiting;
+    const maxUnread = this.responses?.isFull === true ? 0 : maxUnreadBytes;
+    return !this.#isPaused && this.#unwritten.length === 0 && this.#responder.unreadBytes <= maxUnread;
   }
 
   /** Whether the client still waits for the result. A deadline counts even if its timer has not fired yet. */
   get isActive(): boolean {
-    return !this.isOver && performance.now() < this.#deadline;
+    return !this.hasEnded && performance.now() < this.#deadline;
   }
 
   /** @throws EtcdError if the call was cancelled or its deadline has passed */
@@ -106,40 +111,40 @@ export class Call<Response extends object = object> {
     this.onResume?.();
   }
 
-  /** Whether `roomToRespond` would wait. */
-  get lacksRoom(): boolean {
-    return this.responses?.hasRoom === false;
+  /** Whether `waitToRespond` would wait. */
+  get lacksCapacity(): boolean {
+    return this.responses?.hasCapacity === false;
   }
 
   /**
-   * Waits until the connection has room for a large response. Call it just before the response is built.
+   * Waits until the connection has capacity for a large response. Call it just before the response is built.
    *
-   * @throws EtcdError if the call is over by then
+   * @throws EtcdError if the call has ended by then
    */
-  async roomToRespond(): Promise<void> {
+  async waitToRespond(): Promise<void> {
     const responses = this.responses;
     this.checkActive();
     if (responses === undefined) return;
-    if (responses.hasRoom) return void this.whenOver(responses.reserve());
+    if (responses.hasCapacity) return void this.onEnd(responses.reserve());
     await new Promise<void>((resolve) => {
-      this.whenOver(resolve);
-      this.whenOver(responses.whenRoom(() => resolve(void this.whenOver(responses.reserve()))));
+      this.onEnd(resolve);
+      this.onEnd(responses.whenCapacity(() => resolve(void this.onEnd(responses.reserve()))));
     });
     this.checkActive();
   }
 
-  /** The same for a write that returns values. Call it before the write is proposed. */
-  async roomToWrite(): Promise<void> {
+  /** Like `waitToRespond`, for a write that returns values. Call it before the write is proposed. */
+  async waitToWrite(): Promise<void> {
     await new Promise<void>((resolve) => {
-      this.whenOver(resolve);
+      this.onEnd(resolve);
       if (this.responses === undefined) resolve();
-      else this.whenOver(this.responses.whenWriteSlot(resolve));
+      else this.onEnd(this.responses.whenWriteSlot(resolve));
     });
-    if (this.responses?.isFull === true) await this.roomToRespond();
+    if (this.responses?.isFull === true) await this.waitToRespond();
   }
 
-  /** Limits a wait that ends with the call, such as `roomToWrite`. @throws EtcdError if the call is over by then */
-  async within(timeoutMs: number, wait: Promise<void>): Promise<void> {
+  /** Limits a wait that ends with the call, such as `waitToWrite`. @throws EtcdError if the call has ended by then */
+  async withTimeout(timeoutMs: number, wait: Promise<void>): Promise<void> {
     const timer = setTimeout(() => this.abort(etcdError('timed-out')), timeoutMs);
     try {
       await wait;
@@ -149,23 +154,23 @@ export class Call<Response extends object = object> {
     this.checkActive();
   }
 
-  /** Whether a backlog of this size must wait for `whenRoomForExcess`. */
-  lacksRoomFor(bytes: number): boolean {
-    return this.responses?.hasRoomForExcess === false && bytes > this.responses.maxUnread;
+  /** Whether a backlog of this size must wait for `whenExcessAllowed`. */
+  lacksCapacityFor(bytes: number): boolean {
+    return this.responses?.allowsMoreExcess === false && bytes > this.responses.maxUnread;
   }
 
-  /** Runs `work` when other calls have sent their excess, unless this call is over first. */
-  whenRoomForExcess(work: () => void): void {
-    const cancel = this.responses?.whenRoomForExcess(() => {
-      forget();
+  /** Runs `work` when other calls have sent their excess, unless this call ends first. */
+  whenExcessAllowed(work: () => void): void {
+    const cancel = this.responses?.whenExcessAllowed(() => {
+      removeListener();
       work();
     });
-    const forget = this.whenOver(() => cancel?.());
+    const removeListener = this.onEnd(() => cancel?.());
   }
 
   send(message: Response): void {
-    if (this.isOver) return;
-    if (this.#unwritten.push(this.#line.encode(message)) === 1) this.#write();
+    if (this.hasEnded) return;
+    if (this.#unwritten.push(this.#responder.encode(message)) === 1) this.#write();
     if (this.#unwritten.length === 0) return;
     // A lazy list is weighed as infinite, but takes no memory.
     const weight = weightOf(message, Number.POSITIVE_INFINITY);
@@ -174,7 +179,7 @@ export class Call<Response extends object = object> {
 
   /** Sets the bytes that the handler has collected for later messages. They count as unread. */
   hold(bytes: number): void {
-    this.#heldBytes = this.isOver ? 0 : bytes;
+    this.#heldBytes = this.hasEnded ? 0 : bytes;
     this.#charge();
   }
 
@@ -198,8 +203,8 @@ export class Call<Response extends object = object> {
 
   /** Sends the only response of a call, encoding it no faster than the client reads. Resolves early if the call ends. */
   async stream(message: Response): Promise<void> {
-    const chunks = this.#line.encode(message);
-    this.#maxWaiting = maxStreamedWaiting;
+    const chunks = this.#responder.encode(message);
+    this.#maxUnread = maxStreamedUnreadBytes;
     while (!(await runInSlices(this.#writeUntilCongested(chunks)))) {
       this.stalledSince = performance.now();
       await new Promise<void>((resolve) => this.whenFree(resolve));
@@ -209,21 +214,21 @@ export class Call<Response extends object = object> {
 
   /** @returns whether nothing is left to write */
   *#writeUntilCongested(chunks: Chunks): Steps<boolean> {
-    while (!this.isOver && !this.isCongested) {
+    while (!this.hasEnded && !this.isCongested) {
       const { value, done } = chunks.next();
-      if (value !== undefined) this.#line.write(value);
+      if (value !== undefined) this.#responder.write(value);
       if (done === true) return true;
       yield;
     }
-    return this.isOver;
+    return this.hasEnded;
   }
 
-  /** Ends the call, after the answers that were sent. */
+  /** Ends the call after the responses that were already sent. */
   end(error?: EtcdError): void {
-    if (this.isOver) return;
+    if (this.hasEnded) return;
     this.#ending = { error };
-    if (this.#unwritten.length === 0) this.#line.finish(error);
-    this.#over();
+    if (this.#unwritten.length === 0) this.#responder.finish(error);
+    this.#markEnded();
   }
 
   fail(error: unknown): void {
@@ -232,80 +237,81 @@ export class Call<Response extends object = object> {
 
   /** Ends the call immediately, and drops the messages that are not written yet. */
   abort(error: EtcdError): void {
-    if (this.isOver) return;
-    this.#line.finish(error);
+    if (this.hasEnded) return;
+    this.#responder.finish(error);
     this.closed();
   }
 
-  /** @returns a function after which the work is not done */
-  whenOver(work: () => void): () => void {
-    if (this.isOver) work();
-    else this.#whenOver.add(work);
-    return () => void this.#whenOver.delete(work);
+  /** Runs `work` when the call ends. @returns a function that removes the listener */
+  onEnd(work: () => void): () => void {
+    if (this.hasEnded) work();
+    else this.#endListeners.add(work);
+    return () => void this.#endListeners.delete(work);
   }
 
-  /** Does something once, when the call is not congested any more, or is over. */
+  /** Runs `work` once, when the call is no longer congested or has ended. */
   whenFree(work: () => void): void {
-    if (!this.isCongested || this.isOver) return queueMicrotask(work);
-    this.#whenFree.push(work);
-    this.#awaitRoom();
+    if (!this.isCongested || this.hasEnded) return queueMicrotask(work);
+    this.#freeListeners.push(work);
+    this.#awaitCapacity();
   }
 
-  /** The line says so when the client has taken everything. */
+  /** Called by the transport when the client has read everything. */
   drained(): void {
     if (this.#isWritePaused) schedule(() => this.#write());
     this.#isWritePaused = false;
-    if (this.#whenFree.length === 0) return;
-    if (this.isCongested && !this.isOver) return this.#awaitRoom();
-    for (const work of this.#whenFree.splice(0)) work();
+    if (this.#freeListeners.length === 0) return;
+    if (this.isCongested && !this.hasEnded) return this.#awaitCapacity();
+    for (const work of this.#freeListeners.splice(0)) work();
   }
 
-  /** The line says so when the client is gone. */
+  /** Called by the transport when the client has disconnected. */
   closed(): void {
     this.#unwritten.length = 0;
     this.#setQueued(0);
-    this.#cancelRoomWait?.();
-    this.#over();
+    this.#cancelCapacityWait?.();
+    this.#markEnded();
   }
 
   /** Continues when other calls have drained, if they are what holds this one up. */
-  #awaitRoom(): void {
+  #awaitCapacity(): void {
     if (this.responses?.isFull !== true) return;
-    this.#cancelRoomWait ??= this.responses.whenRoom(() => {
-      this.#cancelRoomWait = undefined;
+    this.#cancelCapacityWait ??= this.responses.whenCapacity(() => {
+      this.#cancelCapacityWait = undefined;
       this.drained();
     });
   }
 
-  #over(): void {
-    this.isOver = true;
+  #markEnded(): void {
+    this.hasEnded = true;
     this.hold(0);
-    for (const work of this.#whenOver) work();
-    this.#whenOver.clear();
+    for (const work of this.#endListeners) work();
+    this.#endListeners.clear();
     this.drained();
   }
 
   #write(): void {
     for (let first = this.#unwritten[0]; first !== undefined; first = this.#unwritten[0]) {
-      this.#isWritePaused = this.#excessBytes > 0 && this.#line.waiting > mostWaiting;
+      this.#isWritePaused = this.#excessBytes > 0 && this.#responder.unreadBytes > maxUnreadBytes;
       if (this.#isWritePaused) return;
       let step: ReturnType<typeof first.next>;
       try {
         step = first.next();
       } catch (error) {
-        // Such as an answer that no memory holds.
-        this.#line.finish(asEtcdError(error));
+        // For example, a response that does not fit in memory.
+        this.#responder.finish(asEtcdError(error));
         return this.closed();
       }
       if (step.done === true) this.#unwritten.shift();
-      const left = this.#unwritten.length === 0 ? 0 : this.#queuedBytes - (step.value?.length ?? 0);
-      this.#setQueued(Math.max(0, left));
-      if (step.value !== undefined) this.#line.write(step.value);
+      const remainingBytes = this.#unwritten.length === 0 ? 0 : this.#queuedBytes - (step.value?.length ?? 0);
+      this.#setQueued(Math.max(0, remainingBytes));
+      if (step.value !== undefined) this.#responder.write(step.value);
       if (step.done !== true) return schedule(() => this.#write());
-      if (this.#ending !== undefined && this.#unwritten.length === 0) this.#line.finish(this.#ending.error);
+      if (this.#ending !== undefined && this.#unwritten.length === 0)
+        this.#responder.finish(this.#ending.error);
     }
-    // Whoever has sent this may be in the middle of a command.
-    if (this.#whenFree.length > 0) queueMicrotask(() => this.drained());
+    // Defer this, because the sender may be in the middle of applying a command.
+    if (this.#freeListeners.length > 0) queueMicrotask(() => this.drained());
   }
 }
 
@@ -313,9 +319,9 @@ function deadlineExceeded(): EtcdError {
   return new EtcdError('deadline', 'context deadline exceeded');
 }
 
-/** Takes the requests of a call. */
+/** Receives the requests of a call. */
 export interface Listener<Request> {
-  take(request: Request): void;
-  /** The client sends no more. */
+  onRequest(request: Request): void;
+  /** The client has finished sending. */
   end?(): void;
 }

@@ -1,10 +1,10 @@
-import type { Connection } from './port-connections.js';
+import type { Connection } from './connections.js';
 
 /** Request headers, with `:method` and `:path` as in HTTP/2. They can be large, so a call must not keep them. */
 export type Headers = Readonly<Record<string, string | undefined>>;
 
 /** Response headers or trailers. */
-export type Head = Readonly<Record<string, string>>;
+export type ResponseHeaders = Readonly<Record<string, string>>;
 
 /** Receives the events of a request. */
 export interface Receiver {
@@ -19,7 +19,7 @@ export interface Receiver {
 }
 
 /** Starts the response to a request. @returns undefined if the request body does not matter */
-export type Answer = (exchange: Exchange, headers: Headers) => Receiver | undefined;
+export type RequestHandler = (exchange: Exchange, headers: Headers) => Receiver | undefined;
 
 /** Responses are written in chunks of this size, which shows whether a slow client is still reading. */
 const chunkBytes = 262_144;
@@ -31,7 +31,7 @@ const bufferOverheadBytes = 128;
 export abstract class Exchange {
   readonly connection: Connection;
   /** The response bytes that the client has not read yet. */
-  waiting = 0;
+  unreadBytes = 0;
   stalledMs = 0;
   protected receiver: Receiver | undefined;
   protected isClosed = false;
@@ -39,7 +39,7 @@ export abstract class Exchange {
   protected sending = 0;
   readonly #unsent: Uint8Array[] = [];
   #charged = 0;
-  #ending: { readonly trailers: Head | undefined } | undefined;
+  #ending: { readonly trailers: ResponseHeaders | undefined } | undefined;
 
   constructor(connection: Connection) {
     this.connection = connection;
@@ -48,29 +48,29 @@ export abstract class Exchange {
   }
 
   /** @param head includes `:status` @param hasTrailers whether `end` will pass trailers */
-  abstract respond(head: Head, hasTrailers?: boolean): void;
+  abstract respond(head: ResponseHeaders, hasTrailers?: boolean): void;
   protected abstract send(chunk: Uint8Array, written: () => void): void;
-  protected abstract finish(trailers: Head | undefined): void;
+  protected abstract finish(trailers: ResponseHeaders | undefined): void;
 
   write(bytes: Uint8Array): void {
     if (this.isClosed || this.#ending !== undefined || bytes.length === 0) return;
-    this.waiting += bytes.length;
-    for (let at = 0; at < bytes.length; at += chunkBytes)
-      this.#unsent.push(bytes.length <= chunkBytes ? bytes : bytes.subarray(at, at + chunkBytes));
+    this.unreadBytes += bytes.length;
+    for (let offset = 0; offset < bytes.length; offset += chunkBytes)
+      this.#unsent.push(bytes.length <= chunkBytes ? bytes : bytes.subarray(offset, offset + chunkBytes));
     if (this.sending === 0) this.#flush();
     this.#charge();
     this.connection.port.checkOvershoot();
   }
 
   /** @param trailers HTTP/2 only. If `respond` was not called, they are the whole response and include `:status` */
-  end(trailers?: Head): void {
+  end(trailers?: ResponseHeaders): void {
     if (this.isClosed || this.#ending !== undefined) return;
     this.#ending = { trailers };
     if (this.#unsent.length === 0) this.finish(trailers);
   }
 
   tick(elapsedMs: number): void {
-    if (this.waiting > 0) this.stalledMs += elapsedMs;
+    if (this.unreadBytes > 0) this.stalledMs += elapsedMs;
     this.receiver?.tick(elapsedMs);
   }
 
@@ -80,7 +80,7 @@ export abstract class Exchange {
     this.connection.exchanges.delete(this);
     this.connection.port.calls -= 1;
     this.#unsent.length = 0;
-    this.waiting = 0;
+    this.unreadBytes = 0;
     this.#charge();
     this.receiver?.closed();
   }
@@ -99,17 +99,17 @@ export abstract class Exchange {
 
   #written(): void {
     if (this.isClosed) return;
-    this.waiting -= this.sending;
+    this.unreadBytes -= this.sending;
     this.sending = 0;
     this.stalledMs = 0;
     this.connection.pings = 0;
     if (this.#unsent.length > 0) this.#flush();
     this.#charge();
-    if (this.waiting === 0) this.receiver?.drained();
+    if (this.unreadBytes === 0) this.receiver?.drained();
   }
 
   #charge(): void {
-    const bytes = this.waiting + bufferOverheadBytes * this.#unsent.length;
+    const bytes = this.unreadBytes + bufferOverheadBytes * this.#unsent.length;
     this.connection.responses.addUnread(bytes - this.#charged);
     this.#charged = bytes;
   }

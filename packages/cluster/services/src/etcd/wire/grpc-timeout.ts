@@ -1,4 +1,4 @@
-import { EtcdError } from './etcd-errors.js';
+import { EtcdError } from './errors.js';
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = {
   H: 3_600_000,

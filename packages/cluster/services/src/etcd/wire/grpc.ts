@@ -1,16 +1,16 @@
-import type { Line } from './call.js';
-import { EtcdError, noMethod } from './etcd-errors.js';
-import type { MessageName } from './etcd-messages.js';
-import { type Begin, grpcMethods } from './etcd-methods.js';
-import type { Exchange, Head, Headers, Receiver } from './exchange.js';
+import type { Responder } from './call.js';
+import { EtcdError, unknownMethodError } from './errors.js';
+import type { Exchange, Headers, Receiver, ResponseHeaders } from './exchange.js';
 import { parseTimeout } from './grpc-timeout.js';
+import type { PortLimits } from './limits.js';
 import { type Chunks, isLarge } from './message-pages.js';
-import type { PortLimits } from './port-limits.js';
+import { grpcMethods, type StartHandler } from './methods.js';
 import { decodeMessage, encodeInChunks, encodeMessage } from './protobuf.js';
 import { type Framing, startCall } from './request-reader.js';
+import type { MessageName } from './schema.js';
 
-/** Before each message stand a byte that says whether it is compressed, and its length in four. */
-const prefix = 5;
+/** Each message is preceded by a compression flag (one byte) and its length (four bytes). */
+const prefixBytes = 5;
 
 const grpcContentType = /^application\/grpc(?:$|[+;])/;
 
@@ -19,32 +19,32 @@ export function isGrpc({ 'content-type': type, ':path': path = '' }: Headers): b
   return type?.startsWith('application/grpc') === true || grpcMethods.has(path);
 }
 
-/** Answers a gRPC call, which is an HTTP/2 stream. */
-export function answerGrpc(exchange: Exchange, headers: Headers, begin: Begin): Receiver | undefined {
+/** Handles a gRPC call, which is an HTTP/2 stream. */
+export function handleGrpc(exchange: Exchange, headers: Headers, begin: StartHandler): Receiver | undefined {
   const { ':path': path = '', ':method': verb, 'content-type': type = '' } = headers;
   const method = grpcMethods.get(path);
   const timeoutMs = parseTimeout(headers['grpc-timeout'], 'internal');
   if (!grpcContentType.test(type)) {
     const error = new EtcdError('invalid', `invalid gRPC request content-type "${type.slice(0, 100)}"`);
-    return refuseGrpc(exchange, error, { ':status': '415' });
+    return rejectGrpc(exchange, error, { ':status': '415' });
   }
   if (verb !== 'POST') {
     const error = new EtcdError('internal', 'gRPC requests must use the method POST');
-    return refuseGrpc(exchange, error, { ':status': '405', allow: 'POST' });
+    return rejectGrpc(exchange, error, { ':status': '405', allow: 'POST' });
   }
-  if (timeoutMs instanceof EtcdError) return refuseGrpc(exchange, timeoutMs, { ':status': '400' });
-  if (method === undefined) return refuseGrpc(exchange, noMethod(path, 'unimplemented'));
-  const line = new GrpcLine(
+  if (timeoutMs instanceof EtcdError) return rejectGrpc(exchange, timeoutMs, { ':status': '400' });
+  if (method === undefined) return rejectGrpc(exchange, unknownMethodError(path, 'unimplemented'));
+  const responder = new GrpcResponder(
     exchange,
     method.response,
     headers['grpc-encoding'] === undefined ? head : fullHead,
   );
-  // A client may wait for the head before it sends anything.
-  if (method.isStream) line.open();
+  // A client may wait for the response headers before it sends anything.
+  if (method.isStream) responder.open();
   const { connection } = exchange;
   const framing = new GrpcFraming(method.request, connection.port.limits);
   const needsLeader = headers['hasleader'] === 'true';
-  return startCall(connection, begin, { method, needsLeader, timeoutMs, line, framing });
+  return startCall(connection, begin, { method, needsLeader, timeoutMs, responder, framing });
 }
 
 function decode(name: MessageName, bytes: Buffer, maxFields: number): object {
@@ -68,10 +68,10 @@ class GrpcFraming implements Framing {
   }
 
   lengthOf(bytes: Buffer): number {
-    if (bytes.length < prefix) return Number.POSITIVE_INFINITY;
+    if (bytes.length < prefixBytes) return Number.POSITIVE_INFINITY;
     if (bytes[0] !== 0) throw new EtcdError('unimplemented', 'synod takes no compressed messages.');
     const length = bytes.readUInt32BE(1);
-    if (length <= this.#maxBytes) return prefix + length;
+    if (length <= this.#maxBytes) return prefixBytes + length;
     throw new EtcdError(
       'exhausted',
       `grpc: received message larger than max (${length} vs. ${this.#maxBytes})`,
@@ -79,7 +79,7 @@ class GrpcFraming implements Framing {
   }
 
   decode(message: Buffer): object {
-    return decode(this.#request, message.subarray(prefix), this.#maxFields);
+    return decode(this.#request, message.subarray(prefixBytes), this.#maxFields);
   }
 
   finish(rest: Buffer): undefined {
@@ -89,37 +89,37 @@ class GrpcFraming implements Framing {
 }
 
 function prefixFor(length: number): Buffer {
-  const bytes = Buffer.allocUnsafe(prefix);
-  bytes.writeUIntBE(length, 0, prefix);
+  const bytes = Buffer.allocUnsafe(prefixBytes);
+  bytes.writeUIntBE(length, 0, prefixBytes);
   return bytes;
 }
 
 /** Encodes a message in one piece, with its prefix. */
 export function frameMessage(name: MessageName, message: object): Buffer {
-  const bytes = encodeMessage(name, message, prefix);
-  bytes.writeUIntBE(bytes.length - prefix, 0, prefix);
+  const bytes = encodeMessage(name, message, prefixBytes);
+  bytes.writeUIntBE(bytes.length - prefixBytes, 0, prefixBytes);
   return bytes;
 }
 
-const head: Head = { ':status': '200', 'content-type': 'application/grpc' };
+const head: ResponseHeaders = { ':status': '200', 'content-type': 'application/grpc' };
 /** Only errors and calls that name an encoding pay for the extra header. */
-const fullHead: Head = { ...head, 'grpc-accept-encoding': 'identity' };
-const done: Head = { 'grpc-status': '0' };
+const fullHead: ResponseHeaders = { ...head, 'grpc-accept-encoding': 'identity' };
+const okTrailers: ResponseHeaders = { 'grpc-status': '0' };
 
-class GrpcLine implements Line {
+class GrpcResponder implements Responder {
   readonly #exchange: Exchange;
   readonly #response: MessageName;
-  readonly #head: Head;
+  readonly #head: ResponseHeaders;
   #isOpen = false;
 
-  constructor(exchange: Exchange, response: MessageName, responseHead: Head) {
+  constructor(exchange: Exchange, response: MessageName, responseHead: ResponseHeaders) {
     this.#exchange = exchange;
     this.#response = response;
     this.#head = responseHead;
   }
 
-  get waiting(): number {
-    return this.#exchange.waiting;
+  get unreadBytes(): number {
+    return this.#exchange.unreadBytes;
   }
 
   *encode(message: object): Chunks {
@@ -138,21 +138,21 @@ class GrpcLine implements Line {
   }
 
   finish(error: EtcdError | undefined): void {
-    const trailers = error === undefined ? done : trailersOf(error);
+    const trailers = error === undefined ? okTrailers : trailersOf(error);
     this.#exchange.end(this.#isOpen ? trailers : { ...fullHead, ...trailers });
   }
 }
 
-/** Refuses a call before it starts, with a trailers-only response. */
-export function refuseGrpc(exchange: Exchange, error: EtcdError, overrides?: Head): undefined {
+/** Rejects a call before it starts, with a trailers-only response. */
+export function rejectGrpc(exchange: Exchange, error: EtcdError, overrides?: ResponseHeaders): undefined {
   exchange.end({ ...fullHead, ...trailersOf(error), ...overrides });
 }
 
-/** The characters of an error that are sent: all headers must fit into one frame. */
-const longestError = 1000;
+/** Error messages are truncated, because all headers must fit into one frame. */
+const maxErrorLength = 1000;
 
-function trailersOf({ code, message }: EtcdError): Head {
-  const escaped = Buffer.from(message.slice(0, longestError))
+function trailersOf({ code, message }: EtcdError): ResponseHeaders {
+  const escaped = Buffer.from(message.slice(0, maxErrorLength))
     .toString('latin1')
     .replace(/[^ -$&-~]/g, (byte) => `%${byte.charCodeAt(0).toString(16).padStart(2, '0').toUpperCase()}`);
   return { 'grpc-status': String(code), 'grpc-message': escaped };

@@ -1,13 +1,13 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { type Answer, Exchange, type Head, type Headers } from './exchange.js';
-import type { Connection, HttpServer } from './port-connections.js';
-import type { PortLimits } from './port-limits.js';
+import type { Connection, HttpServer } from './connections.js';
+import { Exchange, type Headers, type RequestHandler, type ResponseHeaders } from './exchange.js';
+import type { PortLimits } from './limits.js';
 
-/** A connection with more pipelined requests than this is not read until some are answered. */
+/** A connection with more pipelined requests than this is not read until some have finished. */
 const maxPipelined = 16;
 
-export function http1Server({ receiveTimeoutMs }: PortLimits, answer: Answer): HttpServer {
+export function http1Server({ receiveTimeoutMs }: PortLimits, handle: RequestHandler): HttpServer {
   const connections = new WeakMap<Socket, Connection>();
   const options = {
     maxHeaderSize: 16_384,
@@ -18,7 +18,7 @@ export function http1Server({ receiveTimeoutMs }: PortLimits, answer: Answer): H
   };
   const server = createServer(options, (request, response) => {
     const connection = connections.get(request.socket) as Connection;
-    connection.guard(serveRequest)(connection, request, response, answer);
+    connection.guard(serveRequest)(connection, request, response, handle);
   });
   // Node starts checking `headersTimeout` on this event.
   server.emit('listening');
@@ -38,23 +38,23 @@ function serveRequest(
   connection: Connection,
   request: IncomingMessage,
   response: ServerResponse,
-  answer: Answer,
+  handle: RequestHandler,
 ): void {
   const { socket, exchanges } = connection;
   request.on('error', () => {});
   if (socket.destroyed) return;
-  const refusal = connection.callRefusal();
-  // The refusal of a pipelined request would have to wait for its turn, in memory.
-  if (refusal !== undefined && response.socket === null) return connection.drop(refusal);
-  if (refusal !== undefined) {
+  const rejection = connection.rejectionReason();
+  // The rejection of a pipelined request would have to wait for its turn, in memory.
+  if (rejection !== undefined && response.socket === null) return connection.drop(rejection);
+  if (rejection !== undefined) {
     response.writeHead(429, { 'content-type': 'application/json', connection: 'close' });
-    return void response.end(JSON.stringify({ code: 8, message: `synod: ${refusal}.` }));
+    return void response.end(JSON.stringify({ code: 8, message: `synod: ${rejection}.` }));
   }
   const exchange = new Http1Exchange(connection, response);
   if (exchanges.size > maxPipelined) socket.pause();
   // Pipelined requests run one at a time: in order, and no faster than the client reads the responses.
-  if (response.socket !== null) exchange.listen(request, answer);
-  else response.once('socket', () => setImmediate(connection.guard(() => exchange.listen(request, answer))));
+  if (response.socket !== null) exchange.listen(request, handle);
+  else response.once('socket', () => setImmediate(connection.guard(() => exchange.listen(request, handle))));
 }
 
 class Http1Exchange extends Exchange {
@@ -65,10 +65,10 @@ class Http1Exchange extends Exchange {
     this.#response = response;
   }
 
-  listen(request: IncomingMessage, answer: Answer): void {
+  listen(request: IncomingMessage, handle: RequestHandler): void {
     if (this.isClosed) return;
     const { method, url, headers } = request;
-    this.receiver = answer(this, { ...(headers as Headers), ':method': method, ':path': url });
+    this.receiver = handle(this, { ...(headers as Headers), ':method': method, ':path': url });
     request.on(
       'data',
       this.connection.guard((bytes: Buffer) => this.receiver?.data(bytes)),
@@ -88,7 +88,7 @@ class Http1Exchange extends Exchange {
     });
   }
 
-  respond({ ':status': status, ...head }: Head): void {
+  respond({ ':status': status, ...head }: ResponseHeaders): void {
     if (!this.isClosed) this.#response.writeHead(Number(status), head);
   }
 

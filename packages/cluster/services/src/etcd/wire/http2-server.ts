@@ -1,10 +1,10 @@
 import { constants, createServer, type ServerHttp2Session, type ServerHttp2Stream } from 'node:http2';
 import { TLSSocket } from 'node:tls';
-import { EtcdError } from './etcd-errors.js';
-import { type Answer, Exchange, type Head, type Headers } from './exchange.js';
-import { isGrpc, refuseGrpc } from './grpc.js';
-import type { Connection, HttpServer } from './port-connections.js';
-import type { PortLimits } from './port-limits.js';
+import type { Connection, HttpServer } from './connections.js';
+import { EtcdError } from './errors.js';
+import { Exchange, type Headers, type RequestHandler, type ResponseHeaders } from './exchange.js';
+import { isGrpc, rejectGrpc } from './grpc.js';
+import type { PortLimits } from './limits.js';
 
 /** The limits that Node and nghttp2 enforce on each connection. */
 function sessionOptions({ maxCallsPerConnection }: PortLimits): object {
@@ -45,7 +45,7 @@ interface Session {
   hasReceivedGoaway: boolean;
 }
 
-export function http2Server(limits: PortLimits, answer: Answer): HttpServer {
+export function http2Server(limits: PortLimits, handle: RequestHandler): HttpServer {
   const server = createServer(sessionOptions(limits));
   const sessions = new Set<Session>();
   return {
@@ -58,7 +58,7 @@ export function http2Server(limits: PortLimits, answer: Answer): HttpServer {
         deferShutdown(state);
         limitPings(state);
         superviseLiveness(state);
-        serveStreams(state, answer);
+        serveStreams(state, handle);
       });
       // The client has sent the HTTP/2 preface, but Node starts no session on a TLS socket that negotiated anything else.
       if (connection.socket instanceof TLSSocket) connection.socket.alpnProtocol = 'h2';
@@ -95,34 +95,34 @@ function goAway(state: Session, code: number = constants.NGHTTP2_NO_ERROR, reaso
 
 function ignore(): void {}
 
-function serveStreams(state: Session, answer: Answer): void {
+function serveStreams(state: Session, handle: RequestHandler): void {
   const { session, connection } = state;
   let abandonedBytes = 0;
   const abandoned = (unsentBytes: number): void => {
     abandonedBytes += unsentBytes;
     if (abandonedBytes > maxAbandonedBytes) goAway(state);
   };
-  const serve = (stream: ServerHttp2Stream, given: object): void => {
+  const serve = (stream: ServerHttp2Stream, rawHeaders: object): void => {
     stream.on('error', ignore);
     if (stream.closed) return void stream.destroy();
     // The GOAWAY tells the client that this stream was not processed. A reset is not safe within nghttp2's callback.
     if (state.refusesStreams) return void setImmediate(() => stream.close(constants.NGHTTP2_REFUSED_STREAM));
-    const headers = given as Headers;
-    const refusal = refusalOf(connection, headers);
+    const headers = rawHeaders as Headers;
+    const rejection = admissionError(connection, headers);
     const exchange = new Http2Exchange(connection, stream, abandoned);
-    if (refusal === undefined) return exchange.listen(answer, headers);
-    // A refusal has no body, because flow control would let the client keep the stream open.
-    refuseGrpc(exchange, refusal, isGrpc(headers) ? undefined : { ':status': String(refusal.http) });
+    if (rejection === undefined) return exchange.listen(handle, headers);
+    // A rejection has no body, because flow control would let the client keep the stream open.
+    rejectGrpc(exchange, rejection, isGrpc(headers) ? undefined : { ':status': String(rejection.http) });
     exchange.closed();
   };
   session.on('stream', connection.guard(serve));
 }
 
-function refusalOf(connection: Connection, headers: Headers): EtcdError | undefined {
+function admissionError(connection: Connection, headers: Headers): EtcdError | undefined {
   const { ':authority': authority = headers['host'] ?? '', ':scheme': scheme = '' } = headers;
   if (authority.length + scheme.length > maxOriginLength)
     return new EtcdError('invalid', `synod: the authority exceeds the limit of ${maxOriginLength} bytes.`);
-  const reason = connection.callRefusal();
+  const reason = connection.rejectionReason();
   return reason === undefined ? undefined : new EtcdError('exhausted', `synod: ${reason}.`);
 }
 
@@ -191,9 +191,9 @@ class Http2Exchange extends Exchange {
     this.#abandoned = abandoned;
   }
 
-  listen(answer: Answer, headers: Headers): void {
+  listen(handle: RequestHandler, headers: Headers): void {
     const stream = this.#stream;
-    this.receiver = answer(this, headers);
+    this.receiver = handle(this, headers);
     const { connection } = this;
     stream.on(
       'data',
@@ -213,7 +213,7 @@ class Http2Exchange extends Exchange {
     );
   }
 
-  respond(head: Head, hasTrailers = false): void {
+  respond(head: ResponseHeaders, hasTrailers = false): void {
     if (!this.#stream.closed) this.#stream.respond(head, hasTrailers ? withTrailers : undefined);
   }
 
@@ -222,7 +222,7 @@ class Http2Exchange extends Exchange {
     if (!this.#stream.writableEnded) this.#stream.write(chunk, written);
   }
 
-  protected finish(trailers: Head | undefined): void {
+  protected finish(trailers: ResponseHeaders | undefined): void {
     const stream = this.#stream;
     if (stream.closed) return;
     if (!stream.headersSent) {

@@ -1,45 +1,47 @@
-import type { Line } from './call.js';
-import { asEtcdError, EtcdError, noMethod } from './etcd-errors.js';
-import type { MessageName } from './etcd-messages.js';
-import { type Begin, gatewayMethods, type Method } from './etcd-methods.js';
+import type { Responder } from './call.js';
+import { asEtcdError, EtcdError, unknownMethodError } from './errors.js';
 import type { Exchange, Headers, Receiver } from './exchange.js';
 import { parseTimeout } from './grpc-timeout.js';
-import type { PortLimits } from './port-limits.js';
+import type { PortLimits } from './limits.js';
+import { gatewayMethods, type Method, type StartHandler } from './methods.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
 import { type Framing, startCall } from './request-reader.js';
+import type { MessageName } from './schema.js';
 
-/** Answers a GET such as `/health` with a status and a body; undefined for any other path. */
-export type Pages = (
+/** Serves a GET such as `/health` with a status and a body; undefined for any other path. */
+export type Endpoints = (
   path: string,
   query: URLSearchParams,
 ) => Promise<readonly [number, object | string] | undefined>;
 
-/** Does what etcd's gateway does: the methods of gRPC as JSON, for curl and for clients without gRPC. */
-export function answerJson(
+/** The equivalent of etcd's gRPC gateway: the gRPC methods as JSON, for curl and for clients without gRPC. */
+export function handleJson(
   exchange: Exchange,
   headers: Headers,
-  begin: Begin,
-  pages: Pages,
+  begin: StartHandler,
+  endpoints: Endpoints,
 ): Receiver | undefined {
   const { ':path': url = '', ':method': verb, origin } = headers;
   const [path = '', query] = url.split('?', 2);
   const method = gatewayMethods.get(path.replace(/^\/v3(?:beta)?\//, ''));
-  // A browser lets any page send a POST to 127.0.0.1, and says with this that it does.
+  // A browser lets any web page POST to 127.0.0.1, and marks such requests with an Origin header.
   if (origin !== undefined)
-    return refuse(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
-  if (method === undefined) return void answerPage(exchange, path, pages(path, new URLSearchParams(query)));
-  if (verb !== 'POST') return refuse(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
+    return rejectJson(exchange, new EtcdError('denied', 'synod answers no requests of web pages.'));
+  if (method === undefined)
+    return void handleEndpoint(exchange, path, endpoints(path, new URLSearchParams(query)));
+  if (verb !== 'POST')
+    return rejectJson(exchange, new EtcdError('unimplemented', `${path} takes only POST.`));
   const timeoutMs = parseTimeout(headers['grpc-timeout'], 'invalid');
-  if (timeoutMs instanceof EtcdError) return refuse(exchange, timeoutMs);
+  if (timeoutMs instanceof EtcdError) return rejectJson(exchange, timeoutMs);
   const { connection } = exchange;
-  // base64 makes bytes a third longer, and names take room.
+  // The size limit is doubled here, because base64 adds a third and field names take space.
   const framing = new JsonFraming(method.request, connection.port.limits);
   const needsLeader = headers['grpc-metadata-hasleader'] === 'true';
   return startCall(connection, begin, {
     method,
     needsLeader,
     timeoutMs,
-    line: lineOf(exchange, method),
+    responder: createJsonResponder(exchange, method),
     framing,
   });
 }
@@ -54,21 +56,25 @@ function decode(name: MessageName, text: string, maxFields: number): object {
   }
 }
 
-async function answerPage(exchange: Exchange, path: string, found: ReturnType<Pages>): Promise<void> {
+async function handleEndpoint(
+  exchange: Exchange,
+  path: string,
+  pending: ReturnType<Endpoints>,
+): Promise<void> {
   try {
-    const page = await found;
-    if (page === undefined) refuse(exchange, noMethod(path, 'notFound'));
-    else answerWith(exchange, ...page);
+    const result = await pending;
+    if (result === undefined) rejectJson(exchange, unknownMethodError(path, 'notFound'));
+    else sendResponse(exchange, ...result);
   } catch (error) {
-    refuse(exchange, asEtcdError(error));
+    rejectJson(exchange, asEtcdError(error));
   }
 }
 
-export function refuse(exchange: Exchange, { http, code, message }: EtcdError): undefined {
-  answerWith(exchange, http, { code, message });
+export function rejectJson(exchange: Exchange, { http, code, message }: EtcdError): undefined {
+  sendResponse(exchange, http, { code, message });
 }
 
-function answerWith(exchange: Exchange, status: number, body: object | string): void {
+function sendResponse(exchange: Exchange, status: number, body: object | string): void {
   const isText = typeof body === 'string';
   exchange.respond({
     ':status': String(status),
@@ -80,24 +86,24 @@ function answerWith(exchange: Exchange, status: number, body: object | string): 
 
 const head = { ':status': '200', 'content-type': 'application/json' };
 
-/** Where there are many answers, each is a line. */
-function lineOf(exchange: Exchange, { response: name, isStream }: Method): Line {
-  let hasBegun = false;
+/** A streaming method writes one response per line. */
+function createJsonResponder(exchange: Exchange, { response: name, isStream }: Method): Responder {
+  let hasStarted = false;
   const write = (bytes: Uint8Array): void => {
-    if (!hasBegun) exchange.respond(head);
-    hasBegun = true;
+    if (!hasStarted) exchange.respond(head);
+    hasStarted = true;
     exchange.write(bytes);
   };
   return {
-    get waiting() {
-      return exchange.waiting;
+    get unreadBytes() {
+      return exchange.unreadBytes;
     },
     encode: (message) => messageToJson(name, message, isStream ? ['{"result":', '}\n'] : ['', '']),
     write,
     finish(error) {
       const problem = error && { code: error.code, message: error.message };
-      if (error !== undefined && !hasBegun)
-        return answerWith(exchange, error.http, isStream ? { error: problem } : { ...problem });
+      if (error !== undefined && !hasStarted)
+        return sendResponse(exchange, error.http, isStream ? { error: problem } : { ...problem });
       write(Buffer.from(problem === undefined ? '' : `${JSON.stringify({ error: problem })}\n`));
       exchange.end();
     },
@@ -109,7 +115,9 @@ const [quote, backslash, opening, closing] = Buffer.from('"\\{}');
 /** No whitespace character in JSON has a higher code. */
 const space = 32;
 
-/** Finds the objects in a stream of JSON. Each is taken as soon as it is complete, because a watch has no end. */
+/**
+ * Finds the objects in a JSON stream. Each is delivered as soon as it is complete, because a watch request never ends.
+ */
 class JsonFraming implements Framing {
   readonly #request: MessageName;
   readonly #maxBytes: number;
@@ -130,7 +138,7 @@ class JsonFraming implements Framing {
     const blanks = this.#scanned > 0 ? 0 : bytes.findIndex((byte) => byte > space);
     if (blanks !== 0) return blanks < 0 ? bytes.length : blanks;
     const end = Math.min(bytes.length, this.#maxBytes);
-    for (let at = this.#scanned; at < end; at += 1) if (this.#ends(bytes[at])) return at + 1;
+    for (let i = this.#scanned; i < end; i += 1) if (this.#ends(bytes[i])) return i + 1;
     this.#scanned = end;
     if (bytes.length <= this.#maxBytes) return Number.POSITIVE_INFINITY;
     throw new EtcdError('exhausted', `synod: a request may have ${this.#maxBytes} bytes of JSON.`);
@@ -138,14 +146,14 @@ class JsonFraming implements Framing {
 
   decode(message: Buffer): object | undefined {
     this.#scanned = 0;
-    // A file that curl sends may begin with a BOM, which `trim` takes away.
+    // A file that curl sends may start with a BOM, which `trim` removes.
     const text = message.toString().trim();
     if (text === '') return undefined;
     this.#hasAny = true;
     return decode(this.#request, text, this.#maxFields);
   }
 
-  /** An empty body stands for an empty object. */
+  /** An empty body means an empty object. */
   finish(rest: Buffer): object | undefined {
     return this.decode(rest) ?? (this.#hasAny ? undefined : decode(this.#request, '{}', this.#maxFields));
   }

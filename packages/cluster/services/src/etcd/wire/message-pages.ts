@@ -1,6 +1,6 @@
 import type { Field, Fields, MessageType } from './message-types.js';
 
-/** An encoded message in pieces, of which the return value is the last. Undefined is a step that produced no bytes. */
+/** An encoded message in chunks, of which the return value is the last. Undefined is a step that produced no bytes. */
 export type Chunks = Generator<Uint8Array | undefined, Uint8Array | undefined, undefined>;
 
 /** The weight that is encoded in one step: a few milliseconds of work at most. */
@@ -16,7 +16,7 @@ export function weightOf(value: unknown, max: number = pageWeight): number {
   if (value instanceof Uint8Array) return objectWeight + value.length;
   let weight = objectWeight;
   if (Array.isArray(value))
-    for (let at = 0; at < value.length && weight <= max; at += 1) weight += 8 + weightOf(value[at], max);
+    for (let i = 0; i < value.length && weight <= max; i += 1) weight += 8 + weightOf(value[i], max);
   else if (Symbol.iterator in value) return Infinity;
   else for (const name in value) weight += weightOf((value as Fields)[name], max);
   return weight;

@@ -1,11 +1,11 @@
 import protobuf from 'protobufjs/light.js';
-import { enumerations, type FieldDefinition, messages, type Scalars } from './etcd-messages.js';
+import { enumerations, type FieldDefinition, messages, type Scalars } from './schema.js';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** Converts between the values that handlers use and those of protobufjs. */
 export interface Conversion {
-  /** The type that protobufjs is told. */
+  /** The type that is declared to protobufjs. */
   readonly protoType: string;
   /** The value of an absent field. */
   readonly zero: unknown;
@@ -95,7 +95,8 @@ function addField({ proto, fields }: MessageType, field: Field): void {
 /** Converts a message that protobufjs has decoded to its `Incoming` type. @throws RangeError */
 export function fromProto(type: MessageType, from: object): object {
   const decoded = from as Fields;
-  // protobufjs treats a field with the wrong wire type as unknown. etcd refuses it, so that a put cannot lose its value.
+  // protobufjs treats a field with the wrong wire type as unknown. etcd rejects it, so that a put cannot lose its
+  // value.
   for (const unknown of (decoded['$unknowns'] as readonly Uint8Array[] | undefined) ?? []) {
     const known = type.proto.fieldsById[protobuf.Reader.create(unknown).uint32() >>> 3];
     if (known !== undefined) throw new RangeError(`field ${known.name} has the wrong wire type`);
@@ -104,7 +105,9 @@ export function fromProto(type: MessageType, from: object): object {
   for (const field of type.fields) {
     const { name } = field;
     if (field.isRepeated)
-      message[name] = ((decoded[name] ?? []) as readonly unknown[]).map((one) => decodeValue(field, one));
+      message[name] = ((decoded[name] ?? []) as readonly unknown[]).map((element) =>
+        decodeValue(field, element),
+      );
     else message[name] = Object.hasOwn(decoded, name) ? decodeValue(field, decoded[name]) : field.zero;
   }
   return message;
@@ -123,7 +126,7 @@ export function toProto(type: MessageType, message: object): object {
     const value = (message as Fields)[field.name];
     if (value === undefined) continue;
     const converted = field.isRepeated
-      ? (value as readonly unknown[]).map((one) => encodeValue(field, one))
+      ? (value as readonly unknown[]).map((element) => encodeValue(field, element))
       : encodeValue(field, value);
     if (converted !== value) (copy ??= { ...message })[field.name] = converted;
   }

@@ -1,8 +1,8 @@
 import protojson from 'protobufjs/ext/protojson.js';
-import { etcdError } from './etcd-errors.js';
-import type { Incoming, MessageName } from './etcd-messages.js';
+import { etcdError } from './errors.js';
 import { type Chunks, isLarge, splitMessage } from './message-pages.js';
 import { buildTypes, type Field, fromProto, type MessageType, toProto } from './message-types.js';
+import type { Incoming, MessageName } from './schema.js';
 
 // Node converts base64. The decoder of protobufjs is slower, and returns uninitialized memory for text after the padding.
 const types = buildTypes({
@@ -41,7 +41,7 @@ function exactInteger(token: string): string | undefined {
   const shift = Number(exponent) - fraction.length;
   const [digits, scale] = [BigInt(whole + fraction), 10n ** BigInt(Math.abs(shift))];
   if (shift >= 0) return `"${digits * scale}"`;
-  // A fraction must remain one, so that it is refused.
+  // A fraction must remain a fraction, so that it is rejected.
   return digits % scale === 0n ? `"${digits / scale}"` : '0.5';
 }
 
@@ -101,7 +101,7 @@ export function* messageToJson(
 ): Chunks {
   if (!isLarge(message)) return Buffer.from(before + stringify(types[name], message) + after);
   let pending = before;
-  for (const text of piecesOf(types[name], message)) {
+  for (const text of jsonFragments(types[name], message)) {
     pending += text;
     if (pending.length < minChunkLength) continue;
     yield Buffer.from(pending);
@@ -114,7 +114,7 @@ export function* messageToJson(
 const minChunkLength = 4096;
 
 /** Joins the JSON of a large message's pages into one object. */
-function* piecesOf(type: MessageType, message: object): Generator<string, void, undefined> {
+function* jsonFragments(type: MessageType, message: object): Generator<string, void, undefined> {
   let current: Field | undefined;
   const close = (): string => (current?.isRepeated === true ? ']' : '');
   yield '{';
@@ -126,7 +126,7 @@ function* piecesOf(type: MessageType, message: object): Generator<string, void, 
     yield field === current ? ',' : `${close()}${current === undefined ? '' : ','}${label}`;
     current = field;
     if ('partial' in page) yield text.slice(1 + label.length, field.isRepeated ? -2 : -1);
-    else yield* piecesOf(page.type, page.nested);
+    else yield* jsonFragments(page.type, page.nested);
   }
   yield `${close()}}`;
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { enumerations, type FieldDefinition, type MessageName, messages } from './etcd-messages.js';
-import { grpcMethods } from './etcd-methods.js';
+import { portLimits } from './limits.js';
 import { isLarge } from './message-pages.js';
-import { portLimits } from './port-limits.js';
+import { grpcMethods } from './methods.js';
 import { decodeMessage, encodeInChunks, encodeMessage } from './protobuf.js';
 import { messageFromJson, messageToJson } from './protobuf-json.js';
+import { enumerations, type FieldDefinition, type MessageName, messages } from './schema.js';
 
 const { maxMessageFields } = portLimits();
 const b = (text: string) => Buffer.from(text);
@@ -173,7 +173,7 @@ describe('transaction guards', () => {
     message: 'etcdserver: too many operations in txn request',
   });
 
-  it('refuses 2,000 nested transactions as etcd does', () => {
+  it('rejects 2,000 nested transactions as etcd does', () => {
     let [bytes, text] = [Buffer.of(), '{}'];
     // The length is a padded varint of three bytes.
     const nest = (tag: number, inner: Buffer) =>
@@ -189,7 +189,7 @@ describe('transaction guards', () => {
     expect(() => messageFromJson('TxnRequest', text)).toThrow(tooMany);
   });
 
-  it('refuses a million empty conditions without decoding them all', () => {
+  it('rejects a million empty conditions without decoding them all', () => {
     // The malformed end would cause another error if it were reached.
     expect(() => decodeHex('TxnRequest', `${'0a00'.repeat(1_000_000)}00`)).toThrow(tooMany);
     expect(() =>
@@ -199,10 +199,10 @@ describe('transaction guards', () => {
 });
 
 it('encodes a large message in bounded chunks that add up to the whole, also from lazy lists', () => {
-  const kvs = Array.from({ length: 3000 }, (_, at) => ({
-    key: b(`key ${at}`),
-    value: Buffer.alloc(at % 500, at),
-    version: at,
+  const kvs = Array.from({ length: 3000 }, (_, i) => ({
+    key: b(`key ${i}`),
+    value: Buffer.alloc(i % 500, i),
+    version: i,
   }));
   kvs.splice(2000, 0, { key: b('large'), value: Buffer.alloc(300_000, 1), version: 0 });
   const lazy = (list: readonly object[]) => ({
@@ -239,13 +239,13 @@ it('encodes a large message in bounded chunks that add up to the whole, also fro
   }
 });
 
-it('iterates a short lazy list once, and refuses a message beyond 2 GiB before it sends anything', () => {
+it('iterates a short lazy list once, and rejects a message beyond 2 GiB before it sends anything', () => {
   let passes = 0;
   const repeated = (length: number, key: Buffer) => ({
     length,
     *[Symbol.iterator]() {
       passes += 1;
-      for (let at = 0; at < length; at += 1) yield key;
+      for (let i = 0; i < length; i += 1) yield key;
     },
   });
   const [, ...chunks] = binaryChunks('TimeToLiveResponse', { keys: repeated(5000, b('a')) });

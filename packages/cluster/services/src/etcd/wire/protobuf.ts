@@ -1,9 +1,9 @@
 import protobuf from 'protobufjs/light.js';
-import type { Steps } from '../time-slices.js';
-import { EtcdError, etcdError } from './etcd-errors.js';
-import type { Incoming, MessageName } from './etcd-messages.js';
+import type { Steps } from '../../util/time-slices.js';
+import { EtcdError, etcdError } from './errors.js';
 import { type Chunks, splitMessage } from './message-pages.js';
 import { buildTypes, fromProto, type MessageType, toProto } from './message-types.js';
+import type { Incoming, MessageName } from './schema.js';
 
 const types = buildTypes();
 
@@ -55,7 +55,7 @@ function write(type: MessageType, message: object): protobuf.Writer {
   return writer;
 }
 
-/** Encodes a message without lazy lists in one piece. @param headroom uninitialized bytes to leave before it */
+/** Encodes a message without lazy lists into one buffer. @param headroom uninitialized bytes to leave before it */
 export function encodeMessage(name: MessageName, message: object, headroom = 0): Buffer {
   const writer = write(types[name], message);
   return writer.finishInto(Buffer.allocUnsafe(headroom + writer.pos), headroom) as Buffer;

@@ -1,15 +1,15 @@
 import type { Call } from './call.js';
-import { EtcdError } from './etcd-errors.js';
-import type { PortLimits } from './port-limits.js';
+import { EtcdError } from './errors.js';
+import type { PortLimits } from './limits.js';
 
-/** Smaller requests are bounded by the limit on calls, so a flood of large ones never gets them refused. */
+/** Smaller requests are bounded by the limit on calls, so a flood of large ones never gets them rejected. */
 const freeBytes = 1024;
 
 /** The memory that the unfinished requests of a port hold. */
 export interface RequestBudget {
   readonly limits: PortLimits;
   bytes: number;
-  /** The requests that can be refused without leaving their outcome unknown, oldest first. */
+  /** The requests that can be rejected without leaving their outcome unknown, oldest first. */
   readonly evictable: Set<RequestCharge>;
 }
 
@@ -40,7 +40,7 @@ export class RequestCharge {
     const bytes = held > freeBytes ? held : 0;
     if (bytes === 0 && this.#bytes === 0) return;
     const growth = bytes - this.#bytes;
-    if (growth > 0) this.#makeRoom(growth);
+    if (growth > 0) this.#evictFor(growth);
     this.#bytes = bytes;
     this.#share.bytes += growth;
     port.bytes += growth;
@@ -48,7 +48,7 @@ export class RequestCharge {
     else port.evictable.delete(this);
   }
 
-  #makeRoom(growth: number): void {
+  #evictFor(growth: number): void {
     const { port } = this.#share;
     const { maxUnfinishedBytes, maxUnfinishedBytesPerConnection } = port.limits;
     if (this.#share.bytes + growth > maxUnfinishedBytesPerConnection)

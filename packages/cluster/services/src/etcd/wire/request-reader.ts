@@ -1,8 +1,8 @@
-import { Call, type Line, type Listener } from './call.js';
-import { EtcdError } from './etcd-errors.js';
-import { type Begin, isOpenEnded, type Method, takesManyRequests } from './etcd-methods.js';
+import { Call, type Listener, type Responder } from './call.js';
+import type { Connection } from './connections.js';
+import { EtcdError } from './errors.js';
 import type { Receiver } from './exchange.js';
-import type { Connection } from './port-connections.js';
+import { isOpenEnded, type Method, type StartHandler, takesManyRequests } from './methods.js';
 import { RequestCharge } from './request-budget.js';
 
 /** Splits a request body into messages. Each method may throw an EtcdError. */
@@ -24,14 +24,14 @@ export interface CallRequest {
   readonly method: Method;
   readonly needsLeader: boolean;
   readonly timeoutMs: number;
-  readonly line: Line;
+  readonly responder: Responder;
   readonly framing: Framing;
 }
 
 /** Starts a call. @returns the receiver for its request body */
-export function startCall(connection: Connection, begin: Begin, request: CallRequest): Receiver {
-  const { method, needsLeader, timeoutMs, line } = request;
-  const call = new Call(line, needsLeader, { timeoutMs, responses: connection.responses });
+export function startCall(connection: Connection, begin: StartHandler, request: CallRequest): Receiver {
+  const { method, needsLeader, timeoutMs, responder } = request;
+  const call = new Call(responder, needsLeader, { timeoutMs, responses: connection.responses });
   return new RequestReader(connection, call, request, begin(method, call));
 }
 
@@ -43,7 +43,7 @@ const progressBytes = 16_384;
 /** Each frame costs microseconds, so a large message in single bytes would block the event loop. */
 const maxFragments = { free: 16_384, perByte: 1 / 16 };
 
-/** The complete requests that may wait on a stream whose client sends faster than it is answered. */
+/** The complete requests that may wait on a stream whose client sends faster than it is served. */
 const maxBacklogBytes = 16_777_216;
 
 /**
@@ -76,7 +76,7 @@ class RequestReader implements Receiver {
     this.#listener = listener;
     this.#charge = new RequestCharge(connection.requests, call);
     call.onResume = () => this.#read(empty);
-    call.whenOver(() => this.#stop(0));
+    call.onEnd(() => this.#stop(0));
   }
 
   data(bytes: Buffer): void {
@@ -158,23 +158,23 @@ class RequestReader implements Receiver {
       if (length > this.#pending.length) break;
       const message = this.#pending.subarray(0, length);
       this.#pending = length === this.#pending.length ? empty : this.#pending.subarray(length);
-      this.#take(this.#framing.decode(message), length);
+      this.#dispatch(this.#framing.decode(message), length);
     }
     if (this.#state !== 'done' && this.#pending.length === 0) this.#discard(0);
     if (this.#state !== 'ended' || !this.#call.acceptsRequests) return;
-    this.#take(this.#framing.finish(this.#pending), 0);
+    this.#dispatch(this.#framing.finish(this.#pending), 0);
     this.#stop(0);
     this.#listener.end?.();
   }
 
-  #take(request: object | undefined, length: number): void {
+  #dispatch(request: object | undefined, length: number): void {
     if (request === undefined) return;
     this.#call.checkActive();
     this.#progressed();
     this.#fragments = 0;
-    // A single request stays in memory until its call is over.
+    // A unary request stays in memory until its call ends.
     if (!takesManyRequests(this.#method)) this.#stop(length);
-    this.#listener.take(request);
+    this.#listener.onRequest(request);
   }
 
   #stop(heldBytes: number): void {

@@ -1,4 +1,4 @@
-import type { PortLimits } from './port-limits.js';
+import type { PortLimits } from './limits.js';
 
 /**
  * The memory that the unread responses of a port hold.
@@ -13,7 +13,7 @@ export class ResponseBudget {
   /** The part of watch backlogs that exceeds the limit of a connection. It delays only other revisions of that size. */
   excess = 0;
   readonly excessWaiters: Set<() => void> = new Set();
-  /** The connections with calls that wait for room, in round-robin order. */
+  /** The connections with calls that wait for capacity, in round-robin order. */
   readonly blocked: Set<ResponseShare> = new Set();
   readonly #reservations = new Set<() => void>();
   #isExpiring = false;
@@ -64,7 +64,7 @@ export class ResponseShare {
   #reserved = 0;
   #writes = 0;
   readonly #port: ResponseBudget;
-  readonly #roomWaiters = new Set<() => void>();
+  readonly #capacityWaiters = new Set<() => void>();
   readonly #writeWaiters = new Set<() => void>();
 
   constructor(port: ResponseBudget) {
@@ -77,13 +77,13 @@ export class ResponseShare {
   }
 
   /** Whether another response of unknown size may be built. */
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#fits(this.unread + this.#reserved, this.#port.unread + this.#port.reserved);
   }
 
-  #fits(own: number, total: number): boolean {
+  #fits(connectionBytes: number, total: number): boolean {
     const { maxUnreadBytes, maxUnreadBytesPerConnection: limit } = this.#port.limits;
-    return total < maxUnreadBytes && own < (total < maxUnreadBytes / 2 ? limit : limit / 128);
+    return total < maxUnreadBytes && connectionBytes < (total < maxUnreadBytes / 2 ? limit : limit / 128);
   }
 
   addUnread(bytes: number): void {
@@ -96,26 +96,26 @@ export class ResponseShare {
     return this.#port.limits.maxUnreadBytesPerConnection;
   }
 
-  get hasRoomForExcess(): boolean {
+  get allowsMoreExcess(): boolean {
     return this.#port.excess < this.#port.limits.maxUnreadBytes;
   }
 
   addExcess(bytes: number): void {
     this.#port.excess += bytes;
-    if (bytes >= 0 || !this.hasRoomForExcess) return;
+    if (bytes >= 0 || !this.allowsMoreExcess) return;
     for (const resume of this.#port.excessWaiters) queueMicrotask(resume);
     this.#port.excessWaiters.clear();
   }
 
   /** @returns a function that cancels the wait */
-  whenRoomForExcess(resume: () => void): () => void {
+  whenExcessAllowed(resume: () => void): () => void {
     this.#port.excessWaiters.add(resume);
     return () => void this.#port.excessWaiters.delete(resume);
   }
 
   /**
-   * Stands in for a response that is about to be built. Without it, a burst of reads would all find room before the
-   * first response is counted.
+   * A placeholder for a response that is about to be built. Without it, a burst of reads would all find capacity before
+   * the first response is counted.
    *
    * @returns a function that releases the reservation
    */
@@ -131,21 +131,22 @@ export class ResponseShare {
     });
   }
 
-  /** Runs `resume` once there is room. @returns a function that cancels the wait */
-  whenRoom(resume: () => void): () => void {
-    this.#roomWaiters.add(resume);
+  /** Runs `resume` once there is capacity. @returns a function that cancels the wait */
+  whenCapacity(resume: () => void): () => void {
+    this.#capacityWaiters.add(resume);
     this.#port.blocked.add(this);
     return () => {
-      if (this.#roomWaiters.delete(resume) && this.#roomWaiters.size === 0) this.#port.blocked.delete(this);
+      if (this.#capacityWaiters.delete(resume) && this.#capacityWaiters.size === 0)
+        this.#port.blocked.delete(this);
     };
   }
 
   resumeOne(): void {
-    if (!this.hasRoom) return;
-    const [resume] = this.#roomWaiters;
-    if (resume !== undefined) this.#roomWaiters.delete(resume);
+    if (!this.hasCapacity) return;
+    const [resume] = this.#capacityWaiters;
+    if (resume !== undefined) this.#capacityWaiters.delete(resume);
     this.#port.blocked.delete(this);
-    if (this.#roomWaiters.size > 0) this.#port.blocked.add(this);
+    if (this.#capacityWaiters.size > 0) this.#port.blocked.add(this);
     resume?.();
   }
 

@@ -1,0 +1,208 @@
+import { realpath, stat } from 'node:fs/promises';
+import { crc32 } from 'node:zlib';
+import { createBackup, openBackup, type SnapshotWriter } from '@synod/log';
+import { type ChannelOptions, RuntimeError } from '@synod/runtime';
+import { checkOptions, type Kinds } from '@synod/runtime/internal';
+import type { BackupInfo, BackupMessage } from '../protocol/backup.js';
+import { ServiceError } from '../protocol/errors.js';
+import type { ServiceResponse } from '../protocol/messages.js';
+import { unlessAborted } from '../util/async.js';
+import { connectToCluster } from './cluster-connection.js';
+import {
+  createDialer,
+  createMemberConnection,
+  type Dial,
+  type ResponseStream,
+  requestStatus,
+} from './member-connection.js';
+import { checkAddresses } from './options.js';
+import { streamResponses } from './subscription.js';
+
+/** Options of `backUp`. Durations are in milliseconds. */
+export interface BackUpOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
+  /** If a member sends nothing for this long, the next member is tried (default 30000). */
+  readonly timeout?: number;
+  /** Cancels the backup, which then rejects with the signal's reason. */
+  readonly signal?: AbortSignal;
+}
+
+const optionKinds: Kinds<BackUpOptions> = {
+  timeout: 'time',
+  signal: 'signal',
+  cluster: 'text',
+  connectTimeout: 'time',
+  tls: 'object',
+};
+
+/** A complete, durable backup. */
+export interface BackedUp extends BackupInfo {
+  readonly file: string;
+  /** The size of the state, in bytes. */
+  readonly bytes: number;
+}
+
+/**
+ * Writes a consistent snapshot of a replicated application to a file. It includes every write that was acknowledged
+ * before the call, and the cluster stays available meanwhile. The file is replaced atomically once the backup is
+ * complete and durable.
+ *
+ * @param addresses the addresses of some or all members
+ * @throws RuntimeError or ServiceError if the backup fails
+ */
+export async function backUp(
+  addresses: readonly string[],
+  file: string,
+  options: BackUpOptions = {},
+): Promise<BackedUp> {
+  checkAddresses(addresses);
+  checkOptions(options, optionKinds, 'backUp');
+  const { timeout = 30_000, signal, ...channel } = options;
+  const target = { file: await resolveBackupPath(file), timeout, ...(signal && { signal }) };
+  return { ...(await backUpFromAny(addresses, createDialer(channel), target)), file };
+}
+
+interface BackupTarget extends Required<Pick<BackUpOptions, 'timeout'>>, Pick<BackUpOptions, 'signal'> {
+  readonly file: string;
+}
+
+/** Tries the members in turn. The leader comes last, because it is the busiest. */
+export async function backUpFromAny(
+  addresses: readonly string[],
+  dial: Dial,
+  target: BackupTarget,
+): Promise<BackedUp> {
+  const { signal } = target;
+  const members = connectToCluster(addresses, dial);
+  const status = await unlessAborted(
+    signal,
+    Promise.resolve(members.connection()).then(requestStatus),
+  ).finally(() => members.close());
+  const { leader = '', addresses: all = {} } = status ?? {};
+  const { [leader]: last, ...others } = all;
+  const order = new Set([...Object.values(others), ...(last === undefined ? [] : [last]), ...addresses]);
+  let lastError: unknown;
+  for (const address of order) {
+    try {
+      return await download(address, dial, target);
+    } catch (error) {
+      signal?.throwIfAborted();
+      if (error instanceof RuntimeError && error.code.startsWith('disk-')) throw error;
+      lastError = error;
+    }
+  }
+  throw lastError;
+}
+
+/** Downloads a backup from one member. */
+async function download(
+  address: string,
+  dial: Dial,
+  { file, timeout, signal }: BackupTarget,
+): Promise<BackedUp> {
+  const channel = await dial(address, signal);
+  const connection = createMemberConnection(channel);
+  const timedOut = new AbortController();
+  const startTimer = (): ReturnType<typeof setTimeout> => setTimeout(() => timedOut.abort(), timeout);
+  let timer = startTimer();
+  let lastResponse: LastResponse = 'nothing';
+  const start = (onResponse: (response: ServiceResponse | undefined) => void): ResponseStream => {
+    const onMessage = (response: ServiceResponse | undefined): void => {
+      lastResponse = response?.type ?? 'lost';
+      onResponse(response);
+    };
+    const stream = connection.stream(new Uint8Array(), onMessage, 'backup');
+    // Responses arrive in order. If the status comes first, the member is an earlier version that ignored the request.
+    const detectEarlierVersion = async (): Promise<void> => {
+      const status = await requestStatus(connection);
+      if (status === undefined || lastResponse !== 'nothing') return;
+      lastResponse = 'older';
+      timedOut.abort();
+    };
+    void detectEarlierVersion();
+    return stream;
+  };
+  const output = createBackupWriter(file);
+  try {
+    const end = signal === undefined ? timedOut.signal : AbortSignal.any([signal, timedOut.signal]);
+    for await (const message of streamResponses(start, end)) {
+      // Time spent on the local disk does not count against the member's timeout.
+      clearTimeout(timer);
+      const done = await output.take(message as BackupMessage);
+      if (done !== undefined) return done;
+      timer = startTimer();
+    }
+    throw backupError(channel.node, lastResponse);
+  } finally {
+    clearTimeout(timer);
+    await output.discard();
+    await connection.close();
+  }
+}
+
+/** Writes the messages of a backup stream to a file. */
+function createBackupWriter(file: string): {
+  /**
+   * Returns the backup after the last message, once it is durable. @throws RuntimeError if the file cannot be written
+   */
+  readonly take: (message: BackupMessage) => Promise<BackedUp | undefined>;
+  /** Removes an incomplete backup. */
+  readonly discard: () => Promise<void>;
+} {
+  let info: BackupInfo | undefined;
+  let writer: SnapshotWriter | undefined;
+  let [bytes, checksum] = [0, 0];
+  return {
+    async take(message) {
+      if (message instanceof Uint8Array) {
+        bytes += message.length;
+        checksum = crc32(message, checksum);
+        await writer?.write(message);
+      } else if (message !== null && 'index' in message) {
+        info = message;
+        const { member: node, ...more } = message;
+        writer = await createBackup(file, { ...more, node, taken: new Date().toISOString() });
+      } else if (message !== null && info !== undefined) {
+        if (message.bytes !== bytes || message.checksum !== checksum)
+          throw backupError(info.member, 'result');
+        await writer?.commit();
+        writer = undefined;
+        return { ...info, file, bytes };
+      }
+      return undefined;
+    },
+    discard: async () => writer?.discard(),
+  };
+}
+
+/** The last response received from a member. */
+type LastResponse = ServiceResponse['type'] | 'nothing' | 'lost' | 'older';
+
+function backupError(member: string, lastResponse: LastResponse): ServiceError {
+  const reasons: Readonly<Partial<Record<LastResponse, string>>> = {
+    older: `${member} runs an older version, which gives no backups: run this one there, too.`,
+    lost: `the connection to ${member} was lost before the backup was whole: try again.`,
+    unavailable: `${member} could come to no current state: see whether a majority of the members runs.`,
+    result: `the backup that ${member} sent did not come whole: try again.`,
+  };
+  const message = reasons[lastResponse] ?? `${member} gave no backup in time: try again later.`;
+  return new ServiceError('no-backup', message);
+}
+
+/**
+ * Resolves the path to write to. A symbolic link is followed, so its target is replaced and the link is kept.
+ *
+ * @throws RuntimeError if the file exists and is not a backup
+ */
+async function resolveBackupPath(file: string): Promise<string> {
+  const stats = await stat(file).catch(() => undefined);
+  if (stats === undefined) return file;
+  const notABackup = (description: string): RuntimeError =>
+    new RuntimeError('not-a-backup', `${file} is there already, and is ${description}: give another name.`);
+  if (!stats.isFile()) throw notABackup(stats.isDirectory() ? 'a folder' : 'no file');
+  const path = await realpath(file);
+  if (stats.size === 0) return path;
+  const old = await openBackup(path).catch(() => undefined);
+  if (old === undefined) throw notABackup('no whole backup');
+  await old.close();
+  return path;
+}

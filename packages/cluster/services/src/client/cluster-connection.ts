@@ -1,0 +1,319 @@
+import { RuntimeError } from '@synod/runtime';
+import { clientClosedError, newClusterError } from '../protocol/errors.js';
+import { bootstrapAdvice } from '../protocol/status.js';
+import {
+  type ConnectedMember,
+  createLeaderDiscovery,
+  type DiscoveryTiming,
+  type LeaderDiscovery,
+  leaderAddress,
+  newClusterCode,
+  rankOf,
+} from './leader-discovery.js';
+import { type Dial, type MemberConnection, requestStatus } from './member-connection.js';
+
+/** A client's connection to a cluster. It follows the leader. */
+export interface ClusterConnection {
+  /**
+   * The connection to the leader, or to the best reachable member.
+   *
+   * @throws RuntimeError if no member is reachable; ServiceError after `close`, or `new-cluster` if there is a
+   * `successor`
+   */
+  connection(): MemberConnection | Promise<MemberConnection>;
+  /** The new cluster that has replaced this one. */
+  readonly successor?: ClusterConnection | undefined;
+  /** Called when `successor` is set. */
+  onSuccessor?: () => void;
+  /** The error of the last connection attempt, if it failed. */
+  readonly lastError?: () => RuntimeError | undefined;
+  /** A sentence that explains why the connected member cannot serve requests, if the reason is known. */
+  readonly unavailableReason?: () => string | undefined;
+  /** The size limit for log entries that the connected member reported. */
+  readonly maxCommandBytes?: () => number | undefined;
+  close(): Promise<void>;
+}
+
+const defaultTiming: DiscoveryTiming = {
+  leaderGraceMs: 250,
+  statusTimeoutMs: 5000,
+  probeIntervalMs: 1000,
+  silenceTimeoutMs: 250,
+};
+
+/**
+ * Maintains a connection to the leader. Followers serve requests too, but must forward them. The connection learns the
+ * current membership from the members, and never switches to another cluster at the same addresses.
+ *
+ * @param seeds the addresses of some or all members
+ */
+export function connectToCluster(
+  seeds: readonly string[],
+  dial: Dial,
+  timing: DiscoveryTiming = defaultTiming,
+): ClusterConnection {
+  return trackCluster(createLeaderDiscovery(seeds, dial, timing), timing);
+}
+
+/** Stays with one cluster, until only members of a new cluster respond at its addresses. */
+function trackCluster(discovery: LeaderDiscovery, timing: DiscoveryTiming): ClusterConnection {
+  const current = followLeader(discovery, timing);
+  let successor: ClusterConnection | undefined;
+  const switchToSuccessor = (error: unknown): never => {
+    if (!(error instanceof RuntimeError) || error.code !== newClusterCode) throw error;
+    if (successor === undefined) {
+      successor = trackCluster(discovery.forSuccessor(), timing);
+      void current.close();
+      cluster.onSuccessor?.();
+    }
+    throw newClusterError();
+  };
+  const cluster: ClusterConnection = {
+    ...current,
+    get successor() {
+      return successor;
+    },
+    connection() {
+      if (successor !== undefined) return Promise.reject(newClusterError());
+      const connection = current.connection();
+      return connection instanceof Promise ? connection.catch(switchToSuccessor) : connection;
+    },
+  };
+  return cluster;
+}
+
+function followLeader(discovery: LeaderDiscovery, timing: DiscoveryTiming): ClusterConnection {
+  const prober = createLeaderProbe(discovery, timing);
+  let current: ConnectedMember | undefined;
+  let connecting: Promise<MemberConnection> | undefined;
+  let isUsed = false;
+  let isClosed = false;
+  const switchTo = (member: ConnectedMember): MemberConnection => {
+    if (isClosed) {
+      void member.connection.close();
+      throw clientClosedError();
+    }
+    // A member that is unresponsive or has no leader will not respond soon. Close it, so that its requests are retried
+    // elsewhere.
+    if (current?.rank === 0) void current.connection.close();
+    else current?.connection.retire();
+    current = member;
+    member.connection.onLeaderChange = () => {
+      isUsed = true;
+      void monitor.probeNow();
+    };
+    discovery.learn(member.status);
+    // Reset the backoff.
+    monitor.scheduleProbe(true);
+    if (member.rank !== 2) monitor.scheduleProbe(false);
+    return member.connection;
+  };
+  /** @returns whether the leader is known */
+  const probeNow = async (): Promise<boolean> => {
+    const probed = current;
+    if (probed?.connection.isOpen !== true || !(isUsed || probed.connection.isBusy)) return true;
+    isUsed = false;
+    const { current: refreshed, better, hasLeader } = await prober.probe(probed);
+    if (isClosed || current?.connection !== probed.connection) {
+      void better?.connection.close();
+      return false;
+    }
+    current = refreshed;
+    if (better !== undefined) switchTo(better);
+    return hasLeader;
+  };
+  const monitor = createLeaderMonitor(prober, timing, () => current, probeNow);
+  return {
+    connection() {
+      if (isClosed) return Promise.reject(clientClosedError());
+      isUsed = true;
+      monitor.detectSilence();
+      if (current?.connection.isOpen === true) return current.connection;
+      connecting ??= discovery
+        .connectBest()
+        .then(switchTo)
+        .finally(() => {
+          connecting = undefined;
+        });
+      return connecting;
+    },
+    lastError: () => discovery.lastError,
+    maxCommandBytes: () => current?.status.maxCommandBytes,
+    unavailableReason: () =>
+      current?.connection.isOpen === true ? bootstrapAdvice(current.status) : undefined,
+    async close() {
+      isClosed = true;
+      monitor.stop();
+      await current?.connection.close();
+    },
+  };
+}
+
+/** The delay before the next probe, after `failedProbes` probes that found no leader. */
+function probeDelayMs(
+  failedProbes: number,
+  current: ConnectedMember | undefined,
+  { probeIntervalMs: intervalMs }: DiscoveryTiming,
+): number {
+  if (failedProbes === 0) return intervalMs;
+  // A member that knows the leader can forward requests, even if this client cannot reach the leader. Any other member
+  // may be partitioned.
+  const maxMs = current?.rank === 1 ? 10 * intervalMs : intervalMs;
+  return Math.min(2 ** failedProbes * (intervalMs / 20), maxMs);
+}
+
+interface ProbeResult {
+  /** The connected member, with its refreshed status. */
+  readonly current: ConnectedMember;
+  /** A better member to switch to, if any. */
+  readonly better?: ConnectedMember;
+  readonly hasLeader: boolean;
+}
+
+/** Checks that the connected member is responsive and still the leader. */
+interface LeaderProbe {
+  /**
+   * Checks whether leadership has moved. An unresponsive member may be paused, in which case its followers soon elect a
+   * new leader. So any other member is better, unless this one responds before another is found.
+   */
+  probe(current: ConnectedMember): Promise<ProbeResult>;
+  readonly silenceTimeoutMs: number;
+}
+
+/**
+ * A member that others still follow gets this many times the usual timeout. Had it failed, there would be a new leader
+ * by then.
+ */
+const busyLeaderFactor = 8;
+
+/** The backoff of the silence timeout resets after this long without a switch. */
+const backoffResetMs = 10_000;
+
+function createLeaderProbe(discovery: LeaderDiscovery, timing: DiscoveryTiming): LeaderProbe {
+  let switches = { count: 0, lastAt: 0 };
+  // If the next member is silent too, the cause may be a large message on a slow link. So the timeout doubles with each
+  // switch.
+  const recentSwitches = (): number =>
+    performance.now() - switches.lastAt < backoffResetMs ? switches.count : 0;
+  const prober: LeaderProbe = {
+    get silenceTimeoutMs() {
+      return timing.silenceTimeoutMs * 2 ** Math.min(recentSwitches(), 5);
+    },
+    async probe(current) {
+      const { silenceTimeoutMs } = prober;
+      const status = await raceTimeout(requestStatus(current.connection), silenceTimeoutMs);
+      if (status !== 'late') return findBetterMember(current, status, discovery);
+      // The silent member is dialed again too. If it responds, only the old connection is dead.
+      const other = await discovery.connectBest().catch(() => undefined);
+      const { member } = current.status;
+      // A member that others still follow may just be busy, and they would forward requests to it anyway.
+      const isFollowed = other?.status.member !== member && other?.status.leader === member;
+      const isBetter = isSilent(
+        current.connection,
+        isFollowed ? busyLeaderFactor * silenceTimeoutMs : silenceTimeoutMs,
+      );
+      const result = choose({ ...current, rank: 0 }, current, other, isBetter);
+      if (result.better !== undefined) switches = { count: recentSwitches() + 1, lastAt: performance.now() };
+      return result;
+    },
+  };
+  return prober;
+}
+
+async function findBetterMember(
+  current: ConnectedMember,
+  status: ConnectedMember['status'] | undefined,
+  discovery: LeaderDiscovery,
+): Promise<ProbeResult> {
+  if (status === undefined) return { current, hasLeader: false };
+  discovery.learn(status);
+  const refreshed = { ...current, status, rank: rankOf(status) };
+  if (refreshed.rank === 2) return { current: refreshed, hasLeader: true };
+  const other = await discovery.connectBest(leaderAddress(status)).catch(() => undefined);
+  return choose(refreshed, refreshed, other, other !== undefined && other.rank > refreshed.rank);
+}
+
+/** @param ifSwitching the result's `current` if the other member is better; otherwise that is `ifStaying` */
+function choose(
+  ifSwitching: ConnectedMember,
+  ifStaying: ConnectedMember,
+  other: ConnectedMember | undefined,
+  isBetter: boolean,
+): ProbeResult {
+  const hasLeader = other?.rank === 2;
+  if (other !== undefined && isBetter) return { current: ifSwitching, better: other, hasLeader };
+  void other?.connection.close();
+  return { current: ifStaying, hasLeader };
+}
+
+/** @returns `late` on timeout. Input that arrived while this process was paused is read before the timeout fires */
+function raceTimeout<T>(work: Promise<T>, timeoutMs: number): Promise<T | 'late'> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => setImmediate(() => resolve('late')), timeoutMs);
+    const end = (): void => clearTimeout(timer);
+    work.then(resolve, reject).finally(end);
+  });
+}
+
+function isSilent({ silenceMs = 0 }: MemberConnection, timeoutMs: number): boolean {
+  return silenceMs >= timeoutMs;
+}
+
+/** Schedules leader probes: periodically, and immediately when the member falls silent. */
+interface LeaderMonitor {
+  probeNow(): Promise<void>;
+  scheduleProbe(hasLeader: boolean): void;
+  /** Call it with each request. Until all requests have a response, silence triggers a probe. */
+  detectSilence(): void;
+  stop(): void;
+}
+
+/**
+ * @param current returns the connected member
+ * @param runProbe returns whether the leader is known
+ */
+function createLeaderMonitor(
+  prober: LeaderProbe,
+  timing: DiscoveryTiming,
+  current: () => ConnectedMember | undefined,
+  runProbe: () => Promise<boolean>,
+): LeaderMonitor {
+  let probeTimer: ReturnType<typeof setTimeout> | undefined;
+  let silenceTimer: ReturnType<typeof setTimeout> | undefined;
+  let probesInFlight = 0;
+  let failedProbes = 0;
+  let isStopped = false;
+  const checkSilence = (): void => {
+    silenceTimer = undefined;
+    const connection = current()?.connection;
+    if (isStopped || connection?.silenceMs === undefined) return;
+    if (probesInFlight === 0 && isSilent(connection, prober.silenceTimeoutMs)) void monitor.probeNow();
+    monitor.detectSilence();
+  };
+  const monitor: LeaderMonitor = {
+    async probeNow() {
+      probesInFlight += 1;
+      const hasLeader = await runProbe();
+      probesInFlight -= 1;
+      monitor.scheduleProbe(hasLeader);
+    },
+    scheduleProbe(hasLeader) {
+      clearTimeout(probeTimer);
+      if (isStopped) return;
+      failedProbes = hasLeader ? 0 : failedProbes + 1;
+      probeTimer = setTimeout(
+        () => void monitor.probeNow(),
+        probeDelayMs(failedProbes, current(), timing),
+      ).unref();
+    },
+    detectSilence() {
+      silenceTimer ??= setTimeout(checkSilence, prober.silenceTimeoutMs / 2).unref();
+    },
+    stop() {
+      isStopped = true;
+      clearTimeout(probeTimer);
+      clearTimeout(silenceTimer);
+    },
+  };
+  return monitor;
+}

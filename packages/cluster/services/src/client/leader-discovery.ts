@@ -1,0 +1,219 @@
+import { setMaxListeners } from 'node:events';
+import { RuntimeError } from '@synod/runtime';
+import type { ServiceStatus } from '../protocol/status.js';
+import {
+  createMemberConnection,
+  type Dial,
+  type MemberConnection,
+  requestStatus,
+} from './member-connection.js';
+
+export interface DiscoveryTiming {
+  /** How long to wait for the leader after another member has responded. */
+  readonly leaderGraceMs: number;
+  readonly statusTimeoutMs: number;
+  /** The interval between leader probes. */
+  readonly probeIntervalMs: number;
+  /** A member that leaves a request unanswered for this long is probed, and has as long again to report its status. */
+  readonly silenceTimeoutMs: number;
+}
+
+/** A member that has reported its status. */
+export interface ConnectedMember {
+  readonly address: string;
+  readonly connection: MemberConnection;
+  readonly status: ServiceStatus;
+  /** 2: it is the leader. 1: it knows the leader. 0: it cannot serve requests now. */
+  readonly rank: 0 | 1 | 2;
+}
+
+/** Finds the leader, and remembers the cluster's addresses and identity. */
+export interface LeaderDiscovery {
+  learn(status: ServiceStatus): void;
+  /** Creates the discovery for the cluster that has replaced this one. It never returns to this cluster. */
+  forSuccessor(): LeaderDiscovery;
+  /**
+   * Connects to the best member, starting from this address if one is given. @throws RuntimeError if none is reachable
+   */
+  connectBest(address?: string): Promise<ConnectedMember>;
+  /** The error of the last attempt, if it failed. */
+  readonly lastError: RuntimeError | undefined;
+}
+
+/** @param formerIdentities the identities of the clusters that this one has replaced */
+export function createLeaderDiscovery(
+  seeds: readonly string[],
+  dial: Dial,
+  timing: DiscoveryTiming,
+  formerIdentities: ReadonlySet<string> = new Set(),
+): LeaderDiscovery {
+  let knownAddresses = new Set(seeds);
+  let identity: string | undefined;
+  let lastError: RuntimeError | undefined;
+  const find = async (addresses: Iterable<string>): Promise<ConnectedMember> => {
+    try {
+      const member = await findBest(addresses, dial, { ...timing, identity, formerIdentities });
+      lastError = undefined;
+      return member;
+    } catch (error) {
+      if (error instanceof RuntimeError) lastError = error;
+      throw error;
+    }
+  };
+  return {
+    learn(status) {
+      knownAddresses = new Set([...Object.values(status.addresses), ...seeds]);
+      identity ??= status.identity;
+    },
+    forSuccessor: () =>
+      createLeaderDiscovery(
+        [...knownAddresses],
+        dial,
+        timing,
+        new Set([...formerIdentities, identity ?? '']),
+      ),
+    connectBest: (address) => find(address === undefined ? knownAddresses : [address]),
+    get lastError() {
+      return lastError;
+    },
+  };
+}
+
+export function rankOf({ role, leader }: ServiceStatus): ConnectedMember['rank'] {
+  if (role === 'leading') return 2;
+  return leader === undefined ? 0 : 1;
+}
+
+export function leaderAddress({ leader, addresses }: ServiceStatus): string | undefined {
+  return leader === undefined ? undefined : addresses[leader];
+}
+
+interface SearchOptions extends DiscoveryTiming {
+  /** The cluster's identity. Members of other clusters are skipped. */
+  readonly identity: string | undefined;
+  readonly formerIdentities?: ReadonlySet<string>;
+}
+
+/**
+ * Requests the status of all members concurrently, because a paused member accepts connections and never responds.
+ * Picks the first leader that responds or, without one, the best member that responded within the grace period.
+ *
+ * @throws RuntimeError if no member is reachable
+ */
+async function findBest(
+  addresses: Iterable<string>,
+  dial: Dial,
+  options: SearchOptions,
+): Promise<ConnectedMember> {
+  const tried = new Set<string>();
+  let inFlight = 0;
+  const candidates: ConnectedMember[] = [];
+  const failures: unknown[] = [];
+  // Cancels the remaining attempts, which could keep the process alive for seconds.
+  const decided = new AbortController();
+  setMaxListeners(0, decided.signal);
+  return new Promise((resolve, reject) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const decide = (): void => {
+      if (decided.signal.aborted) return;
+      decided.abort();
+      clearTimeout(timer);
+      const [best, ...others] = candidates.toSorted((a, b) => b.rank - a.rank);
+      for (const { connection } of others) void connection.close();
+      if (best === undefined) reject(unreachableError([...tried], failures));
+      else resolve(best);
+    };
+    const tryAddress = async (address: string): Promise<void> => {
+      if (tried.has(address)) return;
+      tried.add(address);
+      inFlight += 1;
+      try {
+        const member = await connectToMember(address, dial, { ...options, signal: decided.signal });
+        if (decided.signal.aborted) {
+          void member.connection.close();
+          return;
+        }
+        candidates.push(member);
+        const leader = leaderAddress(member.status);
+        if (member.rank === 2) decide();
+        else {
+          if (leader !== undefined) void tryAddress(leader);
+          timer ??= setTimeout(decide, options.leaderGraceMs);
+        }
+      } catch (error) {
+        failures.push(error);
+      }
+      inFlight -= 1;
+      if (inFlight === 0) decide();
+    };
+    for (const address of addresses) void tryAddress(address);
+    if (inFlight === 0) decide();
+  });
+}
+
+/** The error code when only members of a new cluster respond. */
+export const newClusterCode = 'new-cluster';
+
+/** An error if the member belongs to a different cluster than the client expects. */
+function clusterError(
+  status: ServiceStatus,
+  { identity, formerIdentities }: Pick<SearchOptions, 'identity' | 'formerIdentities'>,
+  member: string,
+): RuntimeError | undefined {
+  const { identity: actual } = status;
+  if (actual === identity) return undefined;
+  if (actual !== undefined && formerIdentities?.has(actual) === true)
+    return new RuntimeError(
+      'old-cluster',
+      `${member} belongs to an old cluster, which has a successor: stop it.`,
+    );
+  if (identity === undefined) return undefined;
+  // A member whose disk was replaced has a different identity until it contacts its peers. A member that is waiting to
+  // be added may join a new cluster, and would then execute the client's requests there.
+  if (rankOf(status) === 0)
+    return new RuntimeError('other-cluster', `${member} belongs to no cluster that works.`);
+  // Earlier versions do not report an identity.
+  if (actual === undefined) return undefined;
+  const origin = 'which began with a backup or with one survivor';
+  return new RuntimeError(newClusterCode, `${member} belongs to a new cluster by now, ${origin}.`);
+}
+
+/** Connects to a member and checks its cluster. `signal` closes the connection until the status has arrived. */
+export async function connectToMember(
+  address: string,
+  dial: Dial,
+  {
+    statusTimeoutMs,
+    signal,
+    ...options
+  }: Pick<SearchOptions, 'statusTimeoutMs' | 'identity' | 'formerIdentities'> & {
+    readonly signal: AbortSignal;
+  },
+): Promise<ConnectedMember> {
+  const channel = await dial(address, signal);
+  const connection = createMemberConnection(channel);
+  const abort = (): void => void connection.close();
+  const timer = setTimeout(abort, statusTimeoutMs);
+  if (signal.aborted) abort();
+  signal.addEventListener('abort', abort, { once: true });
+  const status = await requestStatus(connection);
+  clearTimeout(timer);
+  signal.removeEventListener('abort', abort);
+  if (status !== undefined) {
+    const error = clusterError(status, options, `${channel.node} at ${address}`);
+    if (error === undefined) return { address, connection, status, rank: rankOf(status) };
+    void connection.close();
+    throw error;
+  }
+  throw new RuntimeError('not-a-service', `${channel.node} at ${address} answers no clients of services.`);
+}
+
+function unreachableError(tried: readonly string[], failures: readonly unknown[]): unknown {
+  const newClusterError = failures.find(
+    (error) => error instanceof RuntimeError && error.code === newClusterCode,
+  );
+  if (newClusterError !== undefined) return newClusterError;
+  const [first] = failures;
+  if (tried.length < 2 || !(first instanceof RuntimeError)) return first;
+  return new RuntimeError(first.code, `No member answers at ${tried.join(', ')}. ${first.message}`);
+}

@@ -1,0 +1,35 @@
+import { type ChannelOptions, parseAddress, RuntimeError } from '@synod/runtime';
+import type { Kinds } from '@synod/runtime/internal';
+
+/** Options of a client. Durations are in milliseconds. */
+export interface ServiceClientOptions extends Omit<ChannelOptions, 'limits' | 'admin'> {
+  /** The TTL of the client's session (default 10000). */
+  readonly ttl?: number;
+  /** The request timeout (default 30000). */
+  readonly timeout?: number;
+  /** How long to wait for members that are still starting (default 0: fail if none is reachable). */
+  readonly wait?: number;
+}
+
+export const clientOptionKinds: Kinds<ServiceClientOptions> = {
+  ttl: 'number',
+  timeout: 'time',
+  wait: 'number',
+  cluster: 'text',
+  connectTimeout: 'time',
+  tls: 'object',
+};
+
+/** @throws RuntimeError if the list is empty or has an invalid address */
+export function checkAddresses(addresses: readonly string[]): void {
+  if (!Array.isArray(addresses))
+    throw new RuntimeError(
+      'bad-address',
+      'The addresses of members are no list: give one, such as ["127.0.0.1:7501"].',
+    );
+  const invalid = addresses.find((address) => parseAddress(address) === undefined) ?? addresses.length === 0;
+  if (invalid !== false) {
+    const problem = invalid === true ? 'No address of a member is given' : `"${invalid}" is no address`;
+    throw new RuntimeError('bad-address', `${problem}: give HOST:PORT, such as 127.0.0.1:7501.`);
+  }
+}

@@ -1,0 +1,148 @@
+import type { ServiceResponse } from '../protocol/messages.js';
+import { withTimeout } from '../util/async.js';
+import { connectToMember } from './leader-discovery.js';
+import { type Dial, type MemberConnection, requestStatus } from './member-connection.js';
+
+/** Client-confirmed linearizable reads, for a client that issues one read at a time. */
+export interface QuorumReader {
+  /**
+   * Sends the query to the leader and, concurrently, asks a second member to confirm the leadership. This takes one
+   * round trip, whereas a ReadIndex by the leader adds another. Falls back to ReadIndex while no second member is
+   * available.
+   *
+   * @returns the leader's response, in the same form as for a `read` request
+   */
+  read(leader: MemberConnection, query: Uint8Array): Promise<ServiceResponse | undefined>;
+  close(): Promise<void>;
+}
+
+/** Connections to the leader and to a second member of the same cluster. */
+interface ReadPair {
+  readonly leader: MemberConnection;
+  readonly other: MemberConnection;
+}
+
+/** A client that reads less often than this does not get a second connection. */
+const maxReadGapMs = 1000;
+
+const minConfirmTimeoutMs = 5;
+
+/** The range of the backoff after the second member has failed to confirm a read. */
+const minBackoffMs = 5;
+const maxBackoffMs = 5000;
+
+const statusTimeoutMs = 5000;
+
+export function createQuorumReader(dial: Dial): QuorumReader {
+  let pair: ReadPair | undefined;
+  let lastReadAt = -Infinity;
+  let retryAt = 0;
+  let backoffMs = minBackoffMs;
+  let dialCount = 0;
+  const closing = new AbortController();
+  const backOff = (): void => {
+    retryAt = performance.now() + backoffMs;
+    backoffMs = Math.min(2 * backoffMs, maxBackoffMs);
+  };
+  const connectSecond = async (leader: MemberConnection): Promise<void> => {
+    retryAt = Infinity;
+    void pair?.other.close();
+    pair = undefined;
+    dialCount += 1;
+    const other = await dialSecondMember(leader, dial, { rotation: dialCount, signal: closing.signal }).catch(
+      () => undefined,
+    );
+    backOff();
+    if (other === undefined) return;
+    if (closing.signal.aborted) void other.close();
+    else {
+      pair = { leader, other };
+      retryAt = 0;
+    }
+  };
+  return {
+    async read(leader, query) {
+      const now = performance.now();
+      const isFrequent = now - lastReadAt < maxReadGapMs;
+      lastReadAt = now;
+      if (now < retryAt || !isFrequent) return leader.request('read', query);
+      if (pair?.leader !== leader || !pair.other.isOpen) {
+        void connectSecond(leader);
+        return leader.request('read', query);
+      }
+      const response = await readWithConfirmation(pair, query);
+      if (response !== 'unconfirmed') {
+        backoffMs = minBackoffMs;
+        return response;
+      }
+      // Try the third member, which may be closer.
+      if (backoffMs === maxBackoffMs) void pair.other.close();
+      backOff();
+      return leader.request('read', query);
+    },
+    async close() {
+      closing.abort();
+      await pair?.other.close();
+    },
+  };
+}
+
+/**
+ * Reads from the leader and has a second member confirm its leadership. Both requests are sent after the call starts.
+ * If the second member has joined no higher ballot, then no quorum had at the time of the call, because any two members
+ * form a quorum. So the leader's state has every write acknowledged by then. In Reads.tla these are `Look` and
+ * `Confirm`, which may occur in either order.
+ */
+async function readWithConfirmation(
+  { leader, other }: ReadPair,
+  query: Uint8Array,
+): Promise<ServiceResponse | 'unconfirmed' | undefined> {
+  const startedAt = performance.now();
+  // Send to the leader first, because it has more work to do.
+  const reading = leader.request('glance', query);
+  const confirming = other.request('confirm');
+  const response = await reading;
+  if (response?.type !== 'glanced') return response;
+  // The leader's own ReadIndex round would take about as long as its response did.
+  const timeoutMs = Math.max(minConfirmTimeoutMs, performance.now() - startedAt);
+  const confirmation = await withTimeout(timeoutMs, confirming, () => undefined).catch(() => undefined);
+  const { id, body, configuration, ballot } = response;
+  const isConfirmed =
+    confirmation?.type === 'glanced' &&
+    confirmation.configuration === configuration &&
+    confirmation.ballot <= ballot;
+  return isConfirmed ? { type: 'result', id, body } : 'unconfirmed';
+}
+
+/**
+ * Connects to a member other than the leader.
+ *
+ * @param options `rotation` selects the member; `signal` cancels the attempt
+ * @returns undefined if no member can confirm reads
+ */
+async function dialSecondMember(
+  leader: MemberConnection,
+  dial: Dial,
+  { rotation, signal }: { readonly rotation: number; readonly signal: AbortSignal },
+): Promise<MemberConnection | undefined> {
+  const status = await requestStatus(leader);
+  // Earlier versions would not respond to these requests.
+  if (status?.glances !== true || status.identity === undefined) return undefined;
+  const { member, identity, addresses } = status;
+  const others = Object.entries(addresses).flatMap(([id, address]) => (id === member ? [] : [address]));
+  const address = others[rotation % others.length];
+  // With more than three members, two are not a quorum.
+  if (address === undefined || others.length > 2) return undefined;
+  const { connection, status: otherStatus } = await connectToMember(address, dial, {
+    statusTimeoutMs,
+    identity,
+    signal,
+  });
+  if (otherStatus.glances !== true || otherStatus.identity !== identity || otherStatus.member === member) {
+    void connection.close();
+    return undefined;
+  }
+  // Leadership has moved, possibly to this member.
+  connection.onLeaderChange = () => void connection.close();
+  return connection;
+}

@@ -1,0 +1,93 @@
+import type { Alarm } from '../store/cluster-metadata.js';
+import type { RetentionReply } from '../store/commands-v2.js';
+import type { EtcdMember } from './member.js';
+import { waitForPeersToApply } from './reconfiguration.js';
+import { etcdError } from './wire/errors.js';
+import type { Handlers } from './wire/methods.js';
+
+/** The raised alarms. They are stored in the store's notes, and affect only etcd clients. */
+function raisedAlarms(member: EtcdMember): readonly Alarm[] {
+  return member.notes().alarms;
+}
+
+/** The raised alarms, plus a CORRUPT alarm for each member that has diverged. */
+export function activeAlarms(member: EtcdMember): readonly Alarm[] {
+  const diverged = member.status.different?.members ?? [];
+  return [
+    ...raisedAlarms(member),
+    ...diverged.map((name) => ({ memberID: String(member.idOf(name)), alarm: 'CORRUPT' }) as const),
+  ];
+}
+
+function alarmNoteName({ alarm, memberID }: Alarm): string {
+  return `alarm ${alarm} ${memberID}`;
+}
+
+/** @throws EtcdError if an alarm blocks all key and lease requests */
+export function checkAlarms(member: EtcdMember): void {
+  const { different, member: name } = member.status;
+  if (
+    different?.members.includes(name) === true ||
+    raisedAlarms(member).some(({ alarm }) => alarm === 'CORRUPT')
+  )
+    throw etcdError('corrupt');
+}
+
+/** The size of the store as etcd reports it, including the history. */
+export function usedBytes(member: EtcdMember): number {
+  const { bytes, history } = member.size();
+  return bytes + history;
+}
+
+/** Under automatic retention the history is compacted to free space, so only the store's own quota check applies. */
+function historyCounts(member: EtcdMember): boolean {
+  const { fixedLimit, settings } = member.query({ type: 'retention' }) as RetentionReply;
+  return fixedLimit !== undefined || settings.autoCompaction === false;
+}
+
+/**
+ * Rejects a write of this size if it exceeds the quota, and raises the NOSPACE alarm.
+ *
+ * @throws EtcdError
+ */
+export async function checkSpace(member: EtcdMember, bytes: number): Promise<void> {
+  const hasSpace = (): boolean =>
+    raisedAlarms(member).length === 0 &&
+    (usedBytes(member) + bytes <= member.size().quota || !historyCounts(member));
+  checkAlarms(member);
+  if (hasSpace()) return;
+  // Space may just have been freed through another member.
+  await member.readBarrier();
+  if (!hasSpace()) await raiseNoSpace(member);
+}
+
+/** Raises the NOSPACE alarm. @throws EtcdError always */
+export async function raiseNoSpace(member: EtcdMember): Promise<never> {
+  if (raisedAlarms(member).length > 0) throw etcdError('no-space');
+  await member.execute({
+    type: 'note',
+    name: alarmNoteName({ alarm: 'NOSPACE', memberID: String(member.idOf(member.status.member)) }),
+    text: '',
+  });
+  throw etcdError('no-space');
+}
+
+export function alarmHandlers(member: EtcdMember): Pick<Handlers, 'Alarm'> {
+  return {
+    async Alarm({ action, alarm, memberID }, call) {
+      await member.readBarrier(call);
+      if (action === 'GET') {
+        const alarms = activeAlarms(member).filter((active) => alarm === 'NONE' || active.alarm === alarm);
+        return { header: member.header(), alarms };
+      }
+      if (action === undefined || alarm === undefined || alarm === 'NONE') return { header: member.header() };
+      const name = alarmNoteName({ alarm, memberID });
+      const isAffected =
+        action === 'ACTIVATE' || raisedAlarms(member).some((active) => alarmNoteName(active) === name);
+      await member.execute({ type: 'note', name, text: action === 'ACTIVATE' ? '' : undefined }, call);
+      // Each member checks writes against its local alarms, so wait until the others have applied this one.
+      if (action === 'ACTIVATE') await waitForPeersToApply(member);
+      return { header: member.header(), alarms: isAffected ? [{ alarm, memberID }] : [] };
+    },
+  };
+}

@@ -1,0 +1,37 @@
+import { createHash } from 'node:crypto';
+import { addressText, parseAddress } from '@synod/runtime';
+import type { ServiceStatus } from '../protocol/status.js';
+import { ClusterMetadata, type MemberNote } from '../store/cluster-metadata.js';
+
+/** The `HOST:PORT` of a URL; undefined if it is not a valid member URL. */
+export function urlToAddress(url = ''): string | undefined {
+  const address = parseAddress(/^https?:\/\/([^/]{1,300})$/.exec(url)?.[1] ?? '');
+  return address && addressText(address);
+}
+
+/** Hashes a name to an id that JSON represents exactly. */
+export function hashToId(name: string): number {
+  return createHash('sha256').update(name).digest().readUIntBE(0, 6) + 2 ** 48;
+}
+
+/** A member's etcd id. One that has just joined is matched by its address until its note has its name. */
+export function memberIdOf(
+  name: string,
+  { cluster, addresses }: ServiceStatus,
+  notes: ClusterMetadata,
+): number {
+  const matches = (note: MemberNote): boolean =>
+    note.name === undefined
+      ? urlToAddress(note.peerURLs?.[0]) === (addresses[name] ?? '')
+      : note.name === name;
+  return notes.members.find(matches)?.id ?? hashToId(`${cluster}/${name}`);
+}
+
+export function clusterIdOf({ cluster, identity = '' }: ServiceStatus): number {
+  return hashToId(`${cluster} ${identity}`);
+}
+
+/** Ballots restart in each configuration, but a Raft term must never decrease. */
+export function termOf({ configuration, ballot }: ServiceStatus): number {
+  return Math.max(0, configuration - 1) * 1_000_000_000 + ballot + 1;
+}

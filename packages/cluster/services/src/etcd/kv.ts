@@ -1,0 +1,261 @@
+import { hasCode } from '../protocol/errors.js';
+import type { RangeReply } from '../store/commands.js';
+import type { AnyRange, ComparisonV2, OperationV2, ResultV2, TransactionV2 } from '../store/commands-v2.js';
+import { withBounds } from '../store/pagination.js';
+import { parseCommand, parseRange, type Range, type Transaction } from '../store/parse-command.js';
+import { checkReadable } from '../store/range.js';
+import { checkAlarms, checkSpace, raiseNoSpace } from './alarms.js';
+import { type EtcdMember, toEtcdKeyValue } from './member.js';
+import { addReads, readsOf, withoutReads } from './ranges/deferred-reads.js';
+import { RangeReader, reserveFor, streamResponse } from './ranges/large-reads.js';
+import { hasFewKeys, readSmallRange, readSmallTxn } from './ranges/small-reads.js';
+import type { Call } from './wire/call.js';
+import { EtcdError, etcdError } from './wire/errors.js';
+import type { Handlers } from './wire/methods.js';
+import type { Incoming, Outgoing } from './wire/schema.js';
+
+type Write = Exclude<OperationV2, AnyRange>;
+type ResultOf<Type> = ResultV2 & { readonly type: Type };
+
+/** The limit on calls bounds responses of this size, so they never wait for unread responses to drain. */
+const tinyReadBytes = 2048;
+
+/** The etcd KV service. */
+export function kvHandlers(
+  member: EtcdMember,
+): Pick<Handlers, 'Range' | 'Put' | 'DeleteRange' | 'Txn' | 'Compact'> {
+  return {
+    async Range(request, call) {
+      const range = parseRange({ ...toRange(request) });
+      checkAlarms(member);
+      if (!request.serializable) await member.keyReadBarrier(call);
+      const tiny = call.lacksCapacity ? readSmallRange(member.state(), range, tinyReadBytes) : undefined;
+      if (tiny === undefined) await call.waitToRespond();
+      const reply = tiny ?? readSmallRange(member.state(), range);
+      if (reply !== undefined) return rangeResponse(reply, member.header(reply.revision));
+      await reserveFor(member, call, [range]);
+      checkReadable(member.state(), range.revision);
+      const reader = new RangeReader(member, call, [range]);
+      const found = await reader.read(range, reader.revision);
+      return streamResponse(call, { header: member.header(reader.revision), ...found });
+    },
+    async Put(request, call) {
+      const result = await write(member, toPut(request), call);
+      return putResponse(result, member.header(result.revision));
+    },
+    async DeleteRange(request, call) {
+      const command = toDelete(request);
+      const result = await writeIfSmall(member, command, call);
+      if (result !== undefined) return deleteResponse(result, member.header(result.revision));
+      const { header, response } = await writeThenRead(member, command, call);
+      return streamResponse(call, { ...response.response_delete_range, header });
+    },
+    async Txn(request, call) {
+      const txn = toTxn(request);
+      const operations = [...request.success, ...request.failure];
+      if (operations.every((op) => op.request_range !== undefined)) {
+        checkAlarms(member);
+        const isSerializable = operations.every((op) => op.request_range?.serializable === true);
+        if (operations.length === 0 || !isSerializable) await member.keyReadBarrier(call);
+        await call.waitToRespond();
+        return readTxn(member, txn, call);
+      }
+      const result = await writeIfSmall(member, txn, call);
+      if (result !== undefined) return txnResponse(result, member.header(result.revision));
+      const { header, response } = await writeThenRead(member, txn, call);
+      return streamResponse(call, { ...response.response_txn, header });
+    },
+    async Compact({ revision }, call) {
+      checkAlarms(member);
+      if (revision < 0) throw etcdError('compacted');
+      // There is nothing before the first revision.
+      if (revision === 0 && member.size().compacted === 0) return { header: member.header() };
+      return { header: member.header((await member.execute({ type: 'compact', revision }, call)).revision) };
+    },
+  };
+}
+
+/** Runs a transaction whose operations are all ranges. */
+async function readTxn(member: EtcdMember, txn: TransactionV2, call: Call): ReturnType<Handlers['Txn']> {
+  const parsed = parseCommand(txn, member.state().settings) as Transaction;
+  const result = readSmallTxn(member.state(), parsed) as ResultOf<'txn'> | undefined;
+  if (result !== undefined) return txnResponse(result, member.header(result.revision));
+  await reserveFor(member, call, [...parsed.success, ...parsed.failure] as Range[]);
+  const { succeeded, revision } = member.query({ ...txn, success: [], failure: [] }) as ResultOf<'txn'>;
+  const ranges = (succeeded ? parsed.success : parsed.failure) as readonly Range[];
+  for (const range of ranges) checkReadable(member.state(), range.revision);
+  const reader = new RangeReader(member, call, ranges);
+  const responses: Outgoing<'ResponseOp'>[] = [];
+  for (const range of ranges)
+    responses.push({ response_range: { header: { revision }, ...(await reader.read(range, revision)) } });
+  return streamResponse(call, { header: member.header(revision), succeeded, responses });
+}
+
+/** Runs a write whose response the state machine can build. @returns undefined, with nothing written, if it is too large */
+async function writeIfSmall<Type extends Write['type']>(
+  member: EtcdMember,
+  command: Write & { readonly type: Type },
+  call: Call,
+): Promise<ResultOf<Type> | undefined> {
+  if (!hasFewKeys(member.state(), readsOf(command, 'spans'))) return undefined;
+  try {
+    return await write<Type>(member, command, call);
+  } catch (error) {
+    if (!hasCode(error, 'too-large') || (error as Error).message.startsWith('a request')) throw error;
+    return undefined;
+  }
+}
+
+/** Runs a write without its reads, and then reads their results from this member's history. */
+async function writeThenRead(
+  member: EtcdMember,
+  command: Write,
+  call: Call,
+): Promise<{ readonly header: Header; readonly response: Outgoing<'ResponseOp'> }> {
+  const ranges = readsOf(command, 'all');
+  await call.withTimeout(member.timeouts.requestMs, reserveFor(member, call, ranges));
+  const reader = new RangeReader(member, call, ranges);
+  const result = await write(member, withoutReads(command), call);
+  reader.advanceTo(result.revision);
+  return {
+    header: member.header(result.revision),
+    response: await addReads(reader, command, toResponseOp(result)),
+  };
+}
+
+/** Runs a command that writes keys. */
+export async function write<Type extends Write['type']>(
+  member: EtcdMember,
+  command: Write & { readonly type: Type },
+  call?: Call,
+): Promise<ResultOf<Type>> {
+  const growth = maxGrowthBytes(command);
+  if (growth === 0) checkAlarms(member);
+  else await checkSpace(member, growth);
+  try {
+    return await member.execute<Type>(command, call);
+  } catch (error) {
+    if (hasCode(error, 'no-space')) return raiseNoSpace(member);
+    throw error;
+  }
+}
+
+/** An upper bound on the bytes that an operation writes. */
+function maxGrowthBytes(operation: OperationV2): number {
+  if (operation.type === 'put') return operation.key.length + operation.value.length;
+  if (operation.type !== 'txn') return 0;
+  const { success, failure = [] } = operation;
+  return Math.max(...[success, failure].map((part) => part.reduce((sum, op) => sum + maxGrowthBytes(op), 0)));
+}
+
+function requireKey({ key }: { readonly key: Uint8Array }): Uint8Array {
+  if (key.length === 0) throw etcdError('no-key');
+  return key;
+}
+
+const sorts = { KEY: 'key', VERSION: 'version', CREATE: 'create', MOD: 'mod', VALUE: 'value' } as const;
+
+export function toRange(request: Incoming<'RangeRequest'>): AnyRange {
+  const key = requireKey(request);
+  const { sort_order: order, sort_target: target } = request;
+  if (order === undefined || target === undefined) throw etcdError('bad-sort');
+  return withBounds({
+    type: 'range',
+    key,
+    rangeEnd: request.range_end,
+    revision: Math.max(0, request.revision),
+    limit: Math.max(0, request.limit),
+    keysOnly: request.keys_only,
+    countOnly: request.count_only,
+    sort: sorts[target],
+    descending: order === 'DESCEND',
+    minModRevision: request.min_mod_revision,
+    maxModRevision: request.max_mod_revision,
+    minCreateRevision: request.min_create_revision,
+    maxCreateRevision: request.max_create_revision,
+  });
+}
+
+function toPut(request: Incoming<'PutRequest'>): Write & { readonly type: 'put' } {
+  const key = requireKey(request);
+  const { value, lease, ignore_value: keepsValue, ignore_lease: keepsLease } = request;
+  if (keepsValue && value.length > 0) throw etcdError('value-provided');
+  if (keepsLease && lease !== '0') throw etcdError('lease-provided');
+  return {
+    type: 'put',
+    key,
+    value: keepsValue ? 'keep' : value,
+    lease: keepsLease ? 'keep' : lease === '0' ? undefined : lease,
+    prevKv: request.prev_kv || undefined,
+  };
+}
+
+function toDelete(request: Incoming<'DeleteRequest'>): Write & { readonly type: 'delete' } {
+  return { type: 'delete', key: requireKey(request), rangeEnd: request.range_end, prevKv: request.prev_kv };
+}
+
+function toTxn({ compare, success, failure }: Incoming<'TxnRequest'>, depth = 0): TransactionV2 {
+  // The store's depth limit is lower, but a transaction this deep could not even be encoded for it.
+  if (depth > 40) throw etcdError('too-many-operations');
+  const toOperation = (op: Incoming<'RequestOp'>): OperationV2 => {
+    if (op.request_range !== undefined) return toRange(op.request_range);
+    if (op.request_put !== undefined) return toPut(op.request_put);
+    if (op.request_delete_range !== undefined) return toDelete(op.request_delete_range);
+    if (op.request_txn !== undefined) return toTxn(op.request_txn, depth + 1);
+    throw etcdError('key-not-found');
+  };
+  return {
+    type: 'txn',
+    compare: compare.map(toComparison),
+    success: success.map(toOperation),
+    failure: failure.map(toOperation),
+  };
+}
+
+const results = { EQUAL: '=', GREATER: '>', LESS: '<', NOT_EQUAL: '!=' } as const;
+const targets = {
+  VERSION: ['version', 'version'],
+  CREATE: ['create', 'create_revision'],
+  MOD: ['mod', 'mod_revision'],
+  VALUE: ['value', 'value'],
+  LEASE: ['lease', 'lease'],
+} as const;
+
+function toComparison(compare: Incoming<'Compare'>): ComparisonV2 {
+  const key = requireKey(compare);
+  // etcd treats such a comparison as true, and writes.
+  if (compare.target === undefined || compare.result === undefined)
+    throw new EtcdError('invalid', 'synod: a condition has a target or a result that etcd does not have.');
+  const [target, field] = targets[compare.target];
+  return { key, rangeEnd: compare.range_end, target, result: results[compare.result], value: compare[field] };
+}
+
+type Header = Outgoing<'Header'>;
+
+export function rangeResponse({ kvs, more, count }: RangeReply, header: Header): Outgoing<'RangeResponse'> {
+  return { header, kvs: kvs.map(toEtcdKeyValue), more, count };
+}
+
+function putResponse({ prevKv }: ResultOf<'put'>, header: Header): Outgoing<'PutResponse'> {
+  return { header, prev_kv: prevKv && toEtcdKeyValue(prevKv) };
+}
+
+function deleteResponse(
+  { deleted, prevKvs }: ResultOf<'delete'>,
+  header: Header,
+): Outgoing<'DeleteResponse'> {
+  return { header, deleted, prev_kvs: prevKvs?.map(toEtcdKeyValue) };
+}
+
+function txnResponse({ succeeded, responses }: ResultOf<'txn'>, header: Header): Outgoing<'TxnResponse'> {
+  return { header, succeeded, responses: responses.map(toResponseOp) };
+}
+
+/** As in etcd, nested headers have only a revision, and those of nested transactions are empty. */
+function toResponseOp(result: ResultV2): Outgoing<'ResponseOp'> {
+  const header = { revision: result.revision };
+  if (result.type === 'range') return { response_range: rangeResponse(result, header) };
+  if (result.type === 'put') return { response_put: putResponse(result, header) };
+  if (result.type === 'delete') return { response_delete_range: deleteResponse(result, header) };
+  return { response_txn: txnResponse(result as ResultOf<'txn'>, {}) };
+}

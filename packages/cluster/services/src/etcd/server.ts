@@ -1,0 +1,166 @@
+import { addressText, type NodeLog, parseAddress, RuntimeError, type TlsFiles } from '@synod/runtime';
+import { logSparingly } from '@synod/runtime/internal';
+import { defaultSettings } from '../store/settings.js';
+import { skipWhileRunning } from '../util/async.js';
+import { Dispatcher } from './dispatcher.js';
+import { serveEndpoint } from './health-endpoints.js';
+import { Learner } from './learner.js';
+import { EtcdMember, type MemberParts } from './member.js';
+import { RangeBudget } from './ranges/range-budget.js';
+import { publishUrl, reconcileMetadata } from './reconfiguration.js';
+import { portLimits } from './wire/limits.js';
+import { openPort } from './wire/port.js';
+
+export interface EtcdOptions {
+  readonly id: string;
+  readonly cluster: string;
+  readonly members: Readonly<Record<string, string>>;
+  /** `HOST:PORT` */
+  readonly etcd: string;
+  /** The interval between progress notifications on idle watches that request them, in seconds. */
+  readonly etcdProgress?: number | undefined;
+  readonly maxRangeMemoryBytes?: number | undefined;
+  /** The member's own setting, which the store may not have applied yet. */
+  readonly maxRequestBytes?: number | undefined;
+  readonly tls?: TlsFiles | undefined;
+  readonly log: NodeLog;
+}
+
+/**
+ * The server of the etcd v3 API. It listens before the member has started, because a new member may wait a long time to
+ * be added.
+ */
+export interface EtcdServer {
+  readonly url: string;
+  /** Call it when the member is waiting to be added. It may be a learner. */
+  serveAsLearner(): void;
+  /** Starts serving requests from this member. */
+  serve(parts: Pick<MemberParts, 'service' | 'handOver' | 'takeSnapshot'>): void;
+  /** Tells clients to go elsewhere, and gives running requests a moment to finish. */
+  close(): Promise<void>;
+}
+
+/** The interval between checks of the member, and the number of checks between reconciliations of the metadata. */
+const tickMs = 50;
+const ticksPerReconcile = 4;
+
+/** @throws RuntimeError if the address or the certificates cannot be used */
+export async function serveEtcd(options: EtcdOptions): Promise<EtcdServer> {
+  const { id, cluster, members, etcd, etcdProgress = 3, tls, log } = options;
+  // `parseAddress` rejects port 0, which is valid for listening.
+  const address = parseAddress(etcd.replace(/:0$/, ':1'));
+  if (address === undefined) {
+    const message = `The address "${etcd}" of etcd's protocol is not HOST:PORT, such as 127.0.0.1:2379.`;
+    throw new RuntimeError('bad-address', message);
+  }
+  if (!(etcdProgress >= 0.01 && etcdProgress <= 86_400)) {
+    const message = `etcdProgress must be from 0.01 to 86400 seconds, and is ${etcdProgress}.`;
+    throw new RuntimeError('bad-option', message);
+  }
+  const dispatcher = new Dispatcher();
+  const budget = new RangeBudget(() => dispatcher.member?.state(), options.maxRangeMemoryBytes);
+  const port = await openPort({
+    id,
+    address: etcd.endsWith(':0') ? { ...address, port: 0 } : address,
+    tls,
+    log,
+    limits: portLimits(
+      () => requestLimit(dispatcher.member, options),
+      () => dispatcher.member?.state().settings.maxTxnOps ?? defaultSettings.maxTxnOps,
+    ),
+    begin: (method, call) => dispatcher.begin(method, call),
+    endpoints: (path, query) => serveEndpoint(dispatcher.member, path, query),
+  });
+  const isWildcard = address.host === '0.0.0.0' || address.host === '::';
+  const host = (isWildcard ? parseAddress(members[id] ?? '')?.host : undefined) ?? address.host;
+  const url = `${tls === undefined ? 'http' : 'https'}://${addressText({ host, port: port.port })}`;
+  const peerOptions = { cluster, ...(tls && { tls }) };
+  let timer: NodeJS.Timeout | undefined;
+  let closing: Promise<void> | undefined;
+  const close = async (): Promise<void> => {
+    clearInterval(timer);
+    port.drain();
+    await dispatcher.stop();
+    port.close();
+    await Promise.all([dispatcher.member?.close(), dispatcher.learner?.close()]);
+  };
+  return {
+    url,
+    serveAsLearner() {
+      if (dispatcher.member !== undefined || dispatcher.learner !== undefined) return;
+      const learner = new Learner({ id, members, url, peerOptions, maxRangeBytes: budget.maxBytes });
+      dispatcher.learner = learner;
+      timer = setInterval(
+        skipWhileRunning(() => learner.refresh().catch(() => {})),
+        ticksPerReconcile * tickMs,
+      );
+    },
+    serve(parts) {
+      const member = new EtcdMember({ ...parts, log, url, peerOptions, budget });
+      dispatcher.serve(member, 1000 * etcdProgress);
+      void dispatcher.learner?.close();
+      clearInterval(timer);
+      timer = setInterval(createTickHandler(member, dispatcher), tickMs);
+    },
+    close: () => (closing ??= close()),
+  };
+}
+
+/** The port admits whatever the store may accept. The store itself enforces the exact limit. */
+function requestLimit(member: EtcdMember | undefined, { maxRequestBytes = 0 }: EtcdOptions): number {
+  return Math.max(
+    maxRequestBytes,
+    member?.size().settings?.maxRequestBytes ?? defaultSettings.maxRequestBytes,
+  );
+}
+
+/** Returns the task to run on each tick. */
+function createTickHandler(member: EtcdMember, dispatcher: Dispatcher): () => void {
+  const { service, log } = member.parts;
+  const rateLimitedLog = logSparingly(log);
+  let [ticks, leaderlessTicks] = [0, 0];
+  const onError = (error: unknown): void => {
+    // Other errors are transient, and the step is retried.
+    if (!(error instanceof RuntimeError) || error.code !== 'members') return;
+    const message = `a member that etcd's protocol has added or moved cannot come in. ${error.message}`;
+    rateLimitedLog('etcd', {
+      level: 'warn',
+      event: 'etcd-member-refused',
+      fields: { detail: error.message },
+      message,
+    });
+  };
+  const reconcile = skipWhileRunning(() => reconcileMetadata(member).catch(onError));
+  const catchUp = skipWhileRunning(async () => {
+    try {
+      await service.readBarrier();
+      // The member's id may depend on the notes.
+      member.refreshStatus();
+      await publishUrl(member);
+      member.hasState = true;
+    } catch {
+      // The next tick retries.
+    }
+  });
+  let lastPosition = '';
+  return () => {
+    ticks += 1;
+    // A full status is most of an idle member's CPU time, so it is read less often while nothing happens.
+    const position = `${service.machine.index} ${service.ballotPosition()?.ballot}`;
+    if (
+      member.hasState &&
+      leaderlessTicks === 0 &&
+      position === lastPosition &&
+      ticks % ticksPerReconcile !== 0
+    )
+      return;
+    lastPosition = position;
+    const { leader, joining, applied, index } = member.refreshStatus();
+    leaderlessTicks = leader === undefined ? leaderlessTicks + 1 : 0;
+    if (!member.hasState && leader !== undefined) catchUp();
+    if (leaderlessTicks * tickMs >= member.timeouts.startupMs)
+      member.hasState ||= joining === undefined && applied >= index;
+    if (leaderlessTicks * tickMs >= member.timeouts.leaderlessMs) dispatcher.endLeaderless();
+    if (member.hasState && ticks % ticksPerReconcile === 0) reconcile();
+  };
+}

@@ -1,0 +1,257 @@
+import { Readable } from 'node:stream';
+import { setImmediate as turn } from 'node:timers/promises';
+import fc from 'fast-check';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { run } from '../../test/applications.js';
+import { memoryService } from '../../test/memory-service.js';
+import { encodeEntry } from '../protocol/entry.js';
+import { createWatchLimit } from '../server/client-limits.js';
+import type { StoreEvent, WatchReply } from '../store/commands.js';
+import { store } from '../store/state-machine.js';
+import { EtcdMember, type MemberParts } from './member.js';
+import { WatchStream } from './watch.js';
+import { Call } from './wire/call.js';
+import { portLimits } from './wire/limits.js';
+import { decodeMessage } from './wire/protobuf.js';
+import { ResponseBudget, ResponseShare } from './wire/response-budget.js';
+import type { Incoming, Outgoing } from './wire/schema.js';
+
+/** A watch stream on a store without a log. Its client reads responses only while it is not `slow`. */
+function openStream(progressIntervalMs = 2 ** 30, responses?: ResponseShare) {
+  const { machine } = memoryService(store);
+  const status = () => ({ member: 'a1', cluster: 'log', addresses: {}, configuration: 1, ballot: 0 });
+  const member = new EtcdMember({
+    service: { machine, status, watches: createWatchLimit() },
+  } as unknown as MemberParts);
+  const received: Outgoing<'WatchResponse'>[] = [];
+  const responder = {
+    unreadBytes: 0,
+    // oxlint-disable-next-line require-yield
+    *encode(message: object) {
+      received.push(message);
+      return new Uint8Array();
+    },
+    write() {},
+    finish() {},
+  };
+  const call = new Call(responder, false, responses && { responses });
+  const stream = new WatchStream(member, call, progressIntervalMs);
+  onTestFinished(() => call.closed());
+  machine.apply(1, encodeEntry({ type: 'open', ttl: 1000 }));
+  let sequence = 0;
+  const send = (request: object) => stream.onRequest(request as Incoming<'WatchRequest'>);
+  return {
+    machine,
+    member,
+    call,
+    received,
+    send,
+    watch: (options: object) =>
+      send({ create_request: { ...decodeMessage('WatchCreate', Buffer.of()), ...options } }),
+    execute: (command: object) => {
+      sequence += 1;
+      machine.apply(sequence + 1, run(1, sequence, command, sequence - 1));
+    },
+    slow: (isSlow: boolean) => {
+      responder.unreadBytes = isSlow ? Infinity : 0;
+      call.drained();
+    },
+    settled: async () => {
+      while (stream.unsynced.size > 0) await turn();
+      await turn();
+    },
+  };
+}
+
+const everything = { key: Buffer.of(0), range_end: Buffer.of(0) };
+const put = (key: string) => ({ type: 'put', key: Buffer.from(key), value: Buffer.from('v') });
+
+/** A revision so large that the store delivers it asynchronously if there are ten or more watchers. */
+const many = { type: 'txn', success: Array.from({ length: 120 }, (_, i) => put(`k${i}`)) };
+
+const step = fc.constantFrom(
+  'put',
+  'many',
+  'watch',
+  'watch old',
+  'progress',
+  'progress',
+  'slow',
+  'quick',
+  'turn',
+  'timer',
+  'restore',
+);
+
+it('never reports progress ahead of the events, and sends each event once', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  let progressCount = 0;
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 20, size: 'max' }), async (steps) => {
+      const fixture = openStream(1000);
+      /** The number of changes in each revision, and the first revision of each watch. */
+      const changes = [0, 0];
+      const starts: number[] = [];
+      const watch = (start: number) => {
+        starts.push(start || changes.length);
+        fixture.watch({ ...everything, start_revision: start, progress_notify: true });
+      };
+      for (let count = 0; count < 10; count += 1) watch(0);
+      for (const one of [...steps, 'quick']) {
+        if (one === 'put' || one === 'many') {
+          fixture.execute(one === 'put' ? put('a') : many);
+          changes.push(one === 'put' ? 1 : 120);
+        } else if (one.startsWith('watch')) watch(one === 'watch' ? 0 : 1);
+        else if (one === 'progress') fixture.send({ progress_request: {} });
+        else if (one === 'slow' || one === 'quick') fixture.slow(one === 'slow');
+        else if (one === 'timer') vi.advanceTimersByTime(2000);
+        else if (one === 'restore') await fixture.machine.restore(fixture.machine.snapshot() as never);
+        else await turn();
+      }
+      await fixture.settled();
+      fixture.call.closed();
+      const due = (id: number, until: number) =>
+        changes.slice(starts[id], until + 1).reduce((sum, count) => sum + count, 0);
+      const counts = new Map<number, number>();
+      for (const { watch_id: watchId, created, events, header } of fixture.received) {
+        const id = Number(watchId);
+        counts.set(id, (counts.get(id) ?? 0) + (events?.length ?? 0));
+        counts.delete(-1);
+        if (created === true) continue;
+        if (events === undefined) progressCount += 1;
+        // Clients resume after the revision of the last header, whether or not it came with events.
+        for (const each of id === -1 ? counts.keys() : [id])
+          expect(counts.get(each)).toBe(due(each, header?.revision ?? 0));
+      }
+      expect([...counts.values()]).toEqual(starts.map((_, id) => due(id, Infinity)));
+    }),
+    { numRuns: 40, endOnFailure: true },
+  );
+  expect(progressCount).toBeGreaterThan(100);
+});
+
+it('buffers nothing for a slow client, which gets "compacted" if the events are gone by then', async () => {
+  const { watch, slow, execute, received, settled, machine } = openStream();
+  watch(everything);
+  slow(true);
+  for (const command of [put('a'), put('b'), put('c'), { type: 'compact', revision: 4 }]) execute(command);
+  expect(received).toHaveLength(1);
+  slow(false);
+  await settled();
+  expect(received.slice(1)).toMatchObject([{ watch_id: '0', canceled: true, compact_revision: 4 }]);
+  expect(machine.subscriberCount()).toBe(0);
+});
+
+it('buffers little for many watches of a client that reads nothing', async () => {
+  const { watch, slow, execute, received, call } = openStream();
+  for (let count = 0; count < 200; count += 1) watch(everything);
+  const send = call.send.bind(call);
+  call.send = (message) => {
+    send(message);
+    slow(true);
+  };
+  execute({ ...put('a'), value: Buffer.alloc(15_000) });
+  await turn();
+  expect(received.filter(({ events }) => events).length).toBeLessThan(10);
+});
+
+it('reports "compacted" for revisions before a restore, including those that the backup never had', () => {
+  const { watch, execute, received, machine } = openStream();
+  execute(put('a'));
+  machine.skip(1_000_000_000);
+  for (const start of [2, 3, 500]) watch({ ...everything, start_revision: start });
+  expect(received.filter(({ canceled }) => canceled).map(({ compact_revision: oldest }) => oldest)).toEqual(
+    Array(3).fill(1_000_000_002),
+  );
+});
+
+it('sends old events in batches of a thousand revisions, or more if they are small', async () => {
+  const { watch, execute, received, settled } = openStream();
+  for (let count = 0; count < 3500; count += 1)
+    execute({ ...put('a'), value: Buffer.alloc(count < 2000 ? 2000 : 1) });
+  watch({ ...everything, start_revision: 1 });
+  await settled();
+  expect(received.slice(1).map(({ events }) => events?.length)).toEqual([1000, 1000, 1500]);
+});
+
+it("delays a revision above the connection's limit while other watches hold too much excess", async () => {
+  const budget = new ResponseBudget({
+    ...portLimits(),
+    maxUnreadBytesPerConnection: 10_000,
+    maxUnreadBytes: 80_000,
+  });
+  const { watch, execute, received, settled } = openStream(undefined, new ResponseShare(budget));
+  const other = openStream(undefined, new ResponseShare(budget)).call;
+  const receivedKeys = () =>
+    received.flatMap(({ events = [] }) => [...events]).map(({ kv }) => String(kv?.key));
+  other.hold(1_000_000);
+  watch(everything);
+  execute(put('small'));
+  execute({ ...put('large'), value: Buffer.alloc(20_000) });
+  await turn();
+  expect(receivedKeys()).toEqual(['small']);
+  other.closed();
+  await settled();
+  expect(receivedKeys()).toEqual(['small', 'large']);
+  expect([budget.unread, budget.excess]).toEqual([0, 0]);
+});
+
+describe('previous values at the compaction revision', () => {
+  const keys = Array.from({ length: 1200 }, (_, i) => `k${i}`);
+  const deleteAll = { type: 'delete', key: Buffer.of(0), rangeEnd: Buffer.of(0) };
+  type Fixture = ReturnType<typeof openStream>;
+  /** Each deletes all keys in one revision, and leaves the store compacted at that revision. */
+  const deletions: Record<string, (fixture: Fixture) => void> = {
+    'a deletion larger than the history': ({ execute }) => {
+      execute({ type: 'quota', history: 1000 });
+      execute(deleteAll);
+    },
+    'a lease expiry larger than the history': ({ execute, machine }) => {
+      execute({ type: 'quota', history: 1000 });
+      machine.apply(10_000, encodeEntry({ type: 'close', session: 1 }));
+    },
+    "a client's compaction": ({ execute }) => {
+      execute(deleteAll);
+      execute({ type: 'compact', revision: keys.length + 2 });
+    },
+  };
+  const cases = Object.keys(deletions).flatMap((cause) =>
+    ['open', 'slow', 'started later', 'moved by a snapshot'].map((watcher) => [watcher, cause] as const),
+  );
+
+  it.each(cases)('reach a watch that is %s, after %s', async (watcher, cause) => {
+    const fixture = openStream();
+    const { machine, execute, received } = fixture;
+    for (const key of keys) execute({ ...put(key), lease: 1 });
+    const revision = keys.length + 2;
+    const native: StoreEvent[] = [];
+    const followNative = (): void => {
+      const send = (reply: unknown) => native.push(...(reply as WatchReply).events) >= 0;
+      machine.follow({ ...deleteAll, type: 'watch', revision, prevKv: true }, send, () => {});
+    };
+    const watch = () => fixture.watch({ ...everything, start_revision: revision, prev_kv: true });
+    const isNativeOpen = watcher === 'open' || watcher === 'slow';
+    if (watcher !== 'started later') watch();
+    if (isNativeOpen) followNative();
+    fixture.slow(watcher === 'slow' || watcher === 'moved by a snapshot');
+    deletions[cause]?.(fixture);
+    expect(fixture.member.size()).toMatchObject({ revision, compacted: revision });
+    if (watcher === 'moved by a snapshot') {
+      const chunks: Buffer[] = [];
+      for await (const chunk of machine.snapshot()) chunks.push(Buffer.from(chunk));
+      await machine.restore(Readable.from(chunks));
+    }
+    await turn();
+    if (watcher === 'started later') watch();
+    if (!isNativeOpen) followNative();
+    fixture.slow(false);
+    await fixture.settled();
+    while (native.length === 0) await turn();
+    const values = keys.map(() => 'v');
+    expect(
+      received.flatMap(({ events = [] }) => [...events]).map((one) => String(one.prev_kv?.value)),
+    ).toEqual(values);
+    expect(native.map((one) => String(one.prevKv?.value))).toEqual(values);
+  });
+});

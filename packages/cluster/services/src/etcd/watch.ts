@@ -1,0 +1,308 @@
+import { hasCode } from '../protocol/errors.js';
+import type { StoreEvent } from '../store/commands.js';
+import type { WatchReplyV2 } from '../store/commands-v2.js';
+import { checkAlarms } from './alarms.js';
+import { type EtcdMember, toEtcdKeyValue } from './member.js';
+import type { Call, Listener } from './wire/call.js';
+import { asEtcdError, etcdError } from './wire/errors.js';
+import type { Incoming, Outgoing } from './wire/schema.js';
+
+type Response = Outgoing<'WatchResponse'>;
+
+/**
+ * As in etcd, old events are sent in batches of a thousand revisions: more if they have less than `minBytes`, and fewer
+ * if they exceed `maxBytes`. New events of the same turn are batched until the stream holds `liveBytes`.
+ */
+const batch = { revisions: 1000, minBytes: 1_048_576, maxBytes: 16_777_216, liveBytes: 65_536 };
+
+/** The size of a fragment, for watches that request fragmentation. It equals the default request limit. */
+const maxFragmentBytes = 1.5 * 1024 * 1024;
+
+const maxWatchesPerStream = 100_000;
+
+/** The id of responses that apply to no watch, or to all. */
+const noWatch = '-1';
+
+/** One call of the etcd Watch service, with any number of watches. */
+export class WatchStream implements Listener<Incoming<'WatchRequest'>> {
+  readonly member: EtcdMember;
+  readonly call: Call<Response>;
+  readonly watches: Map<string, Watch> = new Map();
+  /** The watches that may not have been sent all events yet. */
+  readonly unsynced: Set<Watch> = new Set();
+  /** The size of the events that its watches have buffered. */
+  bufferedBytes = 0;
+  #nextId = 0;
+  #wantsProgress = false;
+
+  /** @param progressIntervalMs the interval between progress notifications on idle watches that request them */
+  constructor(member: EtcdMember, call: Call<Response>, progressIntervalMs: number) {
+    this.member = member;
+    this.call = call;
+    call.allowsExcess = true;
+    const timer = setInterval(() => this.#notifyIdleWatches(), progressIntervalMs);
+    call.onEnd(() => {
+      clearInterval(timer);
+      for (const watch of this.watches.values()) watch.stop();
+    });
+  }
+
+  onRequest({
+    create_request: create,
+    cancel_request: cancel,
+    progress_request: progress,
+  }: Incoming<'WatchRequest'>): void {
+    if (create !== undefined) this.#create(create);
+    else if (progress !== undefined) {
+      this.#wantsProgress = true;
+      this.flushProgress();
+    } else if (cancel !== undefined)
+      this.watches.get(cancel.watch_id)?.cancel({ header: this.member.header() });
+  }
+
+  /** Responds to a pending progress request, once all watches are synced. */
+  flushProgress(): void {
+    if (!this.#wantsProgress || this.unsynced.size > 0) return;
+    this.#wantsProgress = false;
+    this.#sendProgress(noWatch, [...this.watches.values()]);
+  }
+
+  #notifyIdleWatches(): void {
+    if (this.call.isCongested) return;
+    for (const [id, watch] of this.watches) {
+      if (watch.request.progress_notify && watch.isIdle && !this.unsynced.has(watch))
+        this.#sendProgress(id, [watch]);
+      watch.isIdle = true;
+    }
+  }
+
+  /**
+   * Notifies watches that they have all events up to the current revision. This holds for every synced watch: while a
+   * command is applied, the store either delivers its events or marks the watch as unsynced, and responses are sent in
+   * order.
+   */
+  #sendProgress(id: string, watches: readonly Watch[]): void {
+    const { revision } = this.member.size();
+    // A client would resume from this revision, which is before the start revision that it requested.
+    if (watches.length === 0 || watches.some(({ request }) => request.start_revision > revision)) return;
+    for (const watch of watches) watch.send();
+    this.call.send({ header: this.member.header(revision), watch_id: id });
+  }
+
+  #create(request: Incoming<'WatchCreate'>): void {
+    // Nothing would ever stop a watch that is created now.
+    if (this.call.hasEnded) return;
+    checkAlarms(this.member);
+    const { revision } = this.member.size();
+    const header = this.member.header(revision);
+    const problem = this.#validate(request) ?? this.#acquire();
+    if (problem !== undefined)
+      return this.call.send({
+        header,
+        watch_id: noWatch,
+        created: true,
+        canceled: true,
+        cancel_reason: problem,
+      });
+    let id = request.watch_id;
+    if (id === '0') {
+      while (this.watches.has(String(this.#nextId))) this.#nextId += 1;
+      id = String(this.#nextId);
+      this.#nextId += 1;
+    }
+    const watch = new Watch(this, id, request, request.start_revision || revision + 1);
+    this.watches.set(id, watch);
+    this.call.send({ header, watch_id: id, created: true });
+    watch.subscribe();
+  }
+
+  /** Counts a watch against the member's limit, until it stops. @returns the reason to reject it instead */
+  #acquire(): string | undefined {
+    const reason = this.member.parts.service.watches.acquire();
+    return reason && `synod: ${reason}`;
+  }
+
+  #validate(request: Incoming<'WatchCreate'>): string | undefined {
+    const { range_end: end, start_revision: start, watch_id: id } = request;
+    if (start < 0) return etcdError('compacted').message;
+    if (end.length > 0 && Buffer.compare(end, minKey) !== 0 && Buffer.compare(startKey(request), end) >= 0)
+      return 'mvcc: watcher range is empty';
+    if (id !== '0' && this.watches.has(id)) return 'mvcc: duplicate watch ID provided on the WatchStream';
+    return this.watches.size < maxWatchesPerStream
+      ? undefined
+      : `synod: a stream may have ${maxWatchesPerStream} watches.`;
+  }
+}
+
+/** The smallest key. As a range end, it means no upper bound. */
+const minKey = Uint8Array.of(0);
+
+function startKey({ key }: Incoming<'WatchCreate'>): Uint8Array {
+  return key.length === 0 ? minKey : key;
+}
+
+/**
+ * One watch. If its client is slow, it unsubscribes and later resumes at the next revision, so the history acts as its
+ * queue.
+ */
+class Watch {
+  readonly request: Incoming<'WatchCreate'>;
+  /** Whether no events were sent since the last progress interval. */
+  isIdle = true;
+  readonly #stream: WatchStream;
+  readonly #id: string;
+  /** The first revision that it has not received. */
+  #nextRevision: number;
+  #unsent: Outgoing<'Event'>[] = [];
+  #buffered = { revisions: 0, bytes: 0 };
+  #unsubscribe: (() => void) | undefined;
+  #isResumeScheduled = false;
+  #isStopped = false;
+
+  constructor(stream: WatchStream, id: string, request: Incoming<'WatchCreate'>, next: number) {
+    this.#stream = stream;
+    this.#id = id;
+    this.request = request;
+    this.#nextRevision = next;
+  }
+
+  subscribe(): void {
+    const { member, unsynced } = this.#stream;
+    const { range_end: rangeEnd, prev_kv: prevKv } = this.request;
+    const query = {
+      type: 'watch',
+      key: startKey(this.request),
+      rangeEnd,
+      prevKv,
+      revision: this.#nextRevision,
+      inProcess: true,
+    };
+    this.#unsubscribe?.();
+    this.#unsubscribe = undefined;
+    if (this.#isStopped) return;
+    unsynced.add(this);
+    try {
+      const onReply = (reply: unknown): boolean => this.#onReply(reply as WatchReplyV2);
+      this.#unsubscribe = member.parts.service.machine.follow(query, onReply, () => this.#resumeLater());
+    } catch (error) {
+      const reason = hasCode(error, 'compacted')
+        ? { compact_revision: member.size().compacted }
+        : { cancel_reason: asEtcdError(error).message };
+      // etcd sends no revision here.
+      this.cancel({ header: member.header(0), ...reason });
+    }
+  }
+
+  stop(): void {
+    if (!this.#isStopped) this.#stream.member.parts.service.watches.release();
+    this.#isStopped = true;
+    this.#unsubscribe?.();
+    this.#stream.watches.delete(this.#id);
+    this.#stream.unsynced.delete(this);
+  }
+
+  cancel(response: Response): void {
+    this.send();
+    this.stop();
+    this.#stream.call.send({ ...response, watch_id: this.#id, canceled: true });
+    this.#stream.flushProgress();
+  }
+
+  /** @returns false if it accepts no more events for now */
+  #onReply({ revision, events, isBehind }: WatchReplyV2): boolean {
+    const stream = this.#stream;
+    const { unsynced, call } = stream;
+    if (this.#isStopped) return false;
+    // Drop the whole revision. It is requested again on resuming.
+    if (call.isCongested && events.length > 0) {
+      this.#resumeLater();
+      return false;
+    }
+    if (call.lacksCapacityFor(events.reduce((sum, { kv, prevKv }) => sum + sizeOf(kv) + sizeOf(prevKv), 0))) {
+      this.#resumeLater('whenExcessAllowed');
+      return false;
+    }
+    this.#nextRevision = Math.max(this.#nextRevision, revision + 1);
+    if (isBehind === true) unsynced.add(this);
+    const hasCaughtUp = events.length === 0 && isBehind !== true && unsynced.delete(this);
+    this.#buffer(events);
+    const { revisions, bytes } = this.#buffered;
+    const isFull = unsynced.has(this)
+      ? bytes >= (revisions >= batch.revisions ? batch.minBytes : batch.maxBytes)
+      : stream.bufferedBytes >= batch.liveBytes;
+    if (isFull || hasCaughtUp) this.send();
+    else if (revisions === 1 && events.length > 0 && !unsynced.has(this)) setImmediate(() => this.send());
+    // The stream's other watches may not have received the current command's events yet.
+    if (hasCaughtUp) queueMicrotask(() => stream.flushProgress());
+    return true;
+  }
+
+  #resumeLater(when: 'whenFree' | 'whenExcessAllowed' = 'whenFree'): void {
+    const { unsynced, call } = this.#stream;
+    unsynced.add(this);
+    this.send();
+    if (this.#isResumeScheduled) return;
+    this.#isResumeScheduled = true;
+    call[when](() => {
+      this.#isResumeScheduled = false;
+      this.subscribe();
+    });
+  }
+
+  #buffer(events: readonly StoreEvent[]): void {
+    if (events.length === 0) return;
+    const { filters } = this.request;
+    for (const { type, kv, prevKv } of events) {
+      if (filters.includes(type === 'put' ? 'NOPUT' : 'NODELETE')) continue;
+      this.#unsent.push({
+        type: type === 'put' ? 'PUT' : 'DELETE',
+        kv: toEtcdKeyValue(kv),
+        prev_kv: prevKv && toEtcdKeyValue(prevKv),
+      });
+      const bytes = sizeOf(kv) + sizeOf(prevKv);
+      this.#buffered.bytes += bytes;
+      this.#stream.bufferedBytes += bytes;
+    }
+    this.#buffered.revisions += 1;
+    this.#stream.call.hold(this.#stream.bufferedBytes);
+  }
+
+  /**
+   * Sends the buffered events. The header has the revision up to which the watch is complete, because some clients
+   * resume after it.
+   */
+  send(): void {
+    const events = this.#unsent;
+    this.#unsent = [];
+    this.#stream.bufferedBytes -= this.#buffered.bytes;
+    this.#stream.call.hold(this.#stream.bufferedBytes);
+    this.#buffered = { revisions: 0, bytes: 0 };
+    if (events.length === 0) return;
+    const { member, call } = this.#stream;
+    const header = member.header(this.#nextRevision - 1);
+    const parts = this.request.fragment ? toFragments(events) : [events];
+    for (const [i, part] of parts.entries())
+      call.send({ header, watch_id: this.#id, events: part, fragment: i < parts.length - 1 });
+    this.isIdle = false;
+  }
+}
+
+/** An upper bound on the encoded size of a key-value pair. */
+function sizeOf(kv: Pick<Outgoing<'KeyValue'>, 'key' | 'value'> | undefined): number {
+  return kv === undefined ? 0 : (kv.key?.length ?? 0) + (kv.value?.length ?? 0) + 64;
+}
+
+function toFragments(events: readonly Outgoing<'Event'>[]): readonly (readonly Outgoing<'Event'>[])[] {
+  const parts: Outgoing<'Event'>[][] = [];
+  let remainingBytes = -1;
+  for (const event of events) {
+    const size = sizeOf(event.kv) + sizeOf(event.prev_kv);
+    if (size > remainingBytes) {
+      parts.push([]);
+      remainingBytes = maxFragmentBytes;
+    }
+    parts.at(-1)?.push(event);
+    remainingBytes -= size;
+  }
+  return parts;
+}

@@ -1,0 +1,173 @@
+import type { Socket } from 'node:net';
+import type { PortLimits } from './limits.js';
+import type { RequestBudget, RequestShare } from './request-budget.js';
+import { ResponseBudget, ResponseShare } from './response-budget.js';
+
+/** A request and its response, as the connection supervises them. */
+interface OpenExchange {
+  /** The time for which the client has read none of the pending response. */
+  readonly stalledMs: number;
+  tick(elapsedMs: number): void;
+  closed(): void;
+}
+
+/** Serves one version of HTTP on the connections that the port passes to it. */
+export interface HttpServer {
+  accept(connection: Connection): void;
+  /** Tells clients to start their next calls elsewhere. Running calls continue. */
+  drain(): void;
+}
+
+/** The last quarter of the port's calls is reserved for connections that have fewer than this. */
+const lightConnectionCalls = 64;
+
+/** A client that reads this much within each stall timeout is slow, not stalled. */
+const progressBytes = 262_144;
+
+/** Node passes the pending data of all HTTP/2 streams to one write, and `bytesWritten` counts that write when it starts. */
+function bytesSent(socket: Socket): number {
+  const { _handle: handle } = socket as { _handle?: { writeQueueSize?: number } | null };
+  return socket.bytesWritten - (handle?.writeQueueSize ?? 0);
+}
+
+/** One client connection, over either version of HTTP. */
+export class Connection {
+  readonly port: Connections;
+  readonly socket: Socket;
+  readonly exchanges: Set<OpenExchange> = new Set();
+  readonly requests: RequestShare;
+  readonly responses: ResponseShare;
+  /** Checks the timeouts of the HTTP version. */
+  onTick: ((elapsedMs: number) => void) | undefined;
+  /** PINGs since the last tick or the last response data. */
+  pings = 0;
+  #lastProgress = { bytesWritten: 0, agoMs: 0 };
+
+  constructor(port: Connections, socket: Socket) {
+    this.port = port;
+    this.socket = socket;
+    this.requests = { port: port.requests, bytes: 0 };
+    this.responses = new ResponseShare(port.responses);
+  }
+
+  /** @returns the reason to reject another call, if any */
+  rejectionReason(): string | undefined {
+    const { calls, limits } = this.port;
+    const callCount = this.exchanges.size;
+    if (callCount >= limits.maxCallsPerConnection)
+      return `too many concurrent calls on this connection (the limit is ${limits.maxCallsPerConnection})`;
+    if (calls < (callCount < lightConnectionCalls ? limits.maxCalls : 0.75 * limits.maxCalls))
+      return undefined;
+    return `too many concurrent calls on this member (the limit is ${limits.maxCalls})`;
+  }
+
+  tick(elapsedMs: number): void {
+    this.pings = 0;
+    this.onTick?.(elapsedMs);
+    for (const exchange of this.exchanges) exchange.tick(elapsedMs);
+    if (this.responses.unread === 0) return;
+    const bytesWritten = bytesSent(this.socket);
+    if (bytesWritten - this.#lastProgress.bytesWritten < progressBytes) this.#lastProgress.agoMs += elapsedMs;
+    else {
+      this.#lastProgress = { bytesWritten, agoMs: 0 };
+      this.responses.progressedAt = performance.now();
+    }
+  }
+
+  /** Many streams share a slow link, so one of them alone does not show a stall. */
+  hasStalledFor(timeoutMs: number): boolean {
+    return (
+      this.#lastProgress.agoMs > timeoutMs &&
+      [...this.exchanges].some(({ stalledMs }) => stalledMs > timeoutMs)
+    );
+  }
+
+  /** Closes the connection of a client that exceeds a limit, and logs the reason. */
+  drop(reason: string): void {
+    if (!this.socket.destroyed) this.port.report(reason);
+    this.socket.destroy();
+    this.closed();
+  }
+
+  /** Wraps an event handler, so that an exception in it closes this connection instead of ending the process. */
+  guard<Args extends unknown[]>(handler: (...args: Args) => unknown): (...args: Args) => void {
+    return (...args) => {
+      try {
+        handler(...args);
+      } catch (error) {
+        // The handler may have run within one of nghttp2's callbacks, where closing the socket is not safe.
+        setImmediate(() => this.drop(`an internal error occurred on its connection: ${String(error)}`));
+      }
+    };
+  }
+
+  closed(): void {
+    for (const exchange of this.exchanges) this.guard(() => exchange.closed())();
+  }
+}
+
+/** The connections of a port, with the budgets that they share and the clock for their timeouts. */
+export class Connections {
+  readonly limits: PortLimits;
+  readonly report: (reason: string) => void;
+  readonly requests: RequestBudget;
+  readonly responses: ResponseBudget;
+  calls = 0;
+  readonly #all = new Set<Connection>();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(limits: PortLimits, report: (reason: string) => void) {
+    this.limits = limits;
+    this.report = report;
+    this.requests = { limits, bytes: 0, evictable: new Set() };
+    this.responses = new ResponseBudget(limits);
+  }
+
+  add(socket: Socket): Connection {
+    const connection = new Connection(this, socket);
+    this.#all.add(connection);
+    // Timeouts count ticks, so a pause of this process is not held against its clients.
+    const tickMs = Math.min(1000, this.limits.receiveTimeoutMs / 4, this.limits.exhaustedStallTimeoutMs / 3);
+    this.#timer ??= setInterval(() => this.#tick(tickMs), tickMs).unref();
+    socket.once('close', () => {
+      this.#all.delete(connection);
+      connection.closed();
+      if (this.#all.size > 0) return;
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    });
+    return connection;
+  }
+
+  /** Writes that were already running cannot be slowed down, so their responses can overshoot the budget. */
+  checkOvershoot(): void {
+    const limit = 2 * this.limits.maxUnreadBytes;
+    if (this.responses.unread <= limit) return;
+    for (const connection of this.#largestFirst()) {
+      if (this.responses.unread <= 0.75 * limit) return;
+      connection.drop(`unread responses on this member exceed ${limit} bytes`);
+    }
+  }
+
+  #tick(elapsedMs: number): void {
+    for (const connection of this.#all) connection.guard(() => connection.tick(elapsedMs))();
+    // Stalled clients may stay as long as their memory is not needed.
+    const { maxUnreadBytes, maxUnreadBytesPerConnection, stallTimeoutMs } = this.limits;
+    const isExhausted = this.responses.unread >= maxUnreadBytes;
+    const timeoutMs = isExhausted ? this.limits.exhaustedStallTimeoutMs : stallTimeoutMs;
+    for (const connection of this.#largestFirst()) {
+      const isNeeded =
+        this.responses.unread >= maxUnreadBytes / 2 ||
+        connection.responses.unread >= maxUnreadBytesPerConnection;
+      if (!isNeeded) return;
+      if (connection.hasStalledFor(timeoutMs))
+        connection.drop(`it has not read a response for ${timeoutMs / 1000} s, and response memory is short`);
+    }
+  }
+
+  #largestFirst(): readonly Connection[] {
+    return [...this.#all]
+      .filter(({ responses }) => responses.unread > 0)
+      .sort((a, b) => b.responses.unread - a.responses.unread);
+  }
+}

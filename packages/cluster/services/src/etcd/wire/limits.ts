@@ -1,0 +1,58 @@
+import { getHeapStatistics } from 'node:v8';
+
+/** The resource limits of the etcd port. docs/etcd.md lists them for operators. */
+export interface PortLimits {
+  /** The size of one gRPC message. A JSON message may be twice as large, because of base64 and field names. */
+  readonly maxMessageBytes: number;
+  /**
+   * Decoding stops after this many fields, so that a million empty conditions are rejected before they fill the heap.
+   */
+  readonly maxMessageFields: number;
+  readonly maxCallsPerConnection: number;
+  readonly maxCalls: number;
+  /** The bytes of requests that are being received or wait for their response. */
+  readonly maxUnfinishedBytesPerConnection: number;
+  readonly maxUnfinishedBytes: number;
+  /** The bytes of responses that clients have not read yet. */
+  readonly maxUnreadBytesPerConnection: number;
+  readonly maxUnreadBytes: number;
+  /** The time for a client to send its headers, the next 16 KiB of a request, or an acknowledgement. */
+  readonly receiveTimeoutMs: number;
+  /** The time for which a response may stay unread while response memory is short, and while it is exhausted. */
+  readonly stallTimeoutMs: number;
+  readonly exhaustedStallTimeoutMs: number;
+}
+
+const mebibyte = 1_048_576;
+
+/** About four times the heap that an open call takes. */
+const heapBytesPerCall = 24_576;
+
+/** etcd's allowance for the parts of a message that its request limit does not count. */
+const messageOverheadBytes = mebibyte / 2;
+
+/** The parameters return the store's limits, which can change while the member runs. */
+export function portLimits(
+  maxRequestBytes: () => number = () => 1.5 * mebibyte,
+  maxTxnOps: () => number = () => 128,
+): PortLimits {
+  return {
+    get maxMessageBytes() {
+      return maxRequestBytes() + messageOverheadBytes;
+    },
+    // A transaction has three lists, and an entry has up to 15 fields. Nested ones may have 8,192 entries in all.
+    get maxMessageFields() {
+      return Math.max(262_144, 64 * maxTxnOps());
+    },
+    maxCallsPerConnection: 65_536,
+    maxCalls: Math.min(131_072, Math.floor(getHeapStatistics().heap_size_limit / heapBytesPerCall)),
+    // Several times the largest request that the store can be configured to accept.
+    maxUnfinishedBytesPerConnection: 128 * mebibyte,
+    maxUnfinishedBytes: 256 * mebibyte,
+    maxUnreadBytesPerConnection: 32 * mebibyte,
+    maxUnreadBytes: 256 * mebibyte,
+    receiveTimeoutMs: 20_000,
+    stallTimeoutMs: 30_000,
+    exhaustedStallTimeoutMs: 3000,
+  };
+}

@@ -1,0 +1,188 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
+import { type Address, addressText, type NodeLog, RuntimeError, type TlsFiles } from '@synod/runtime';
+import {
+  callerProblem,
+  connectionLimiter,
+  credentials,
+  logSparingly,
+  tlsServer,
+} from '@synod/runtime/internal';
+import { Connections } from './connections.js';
+import { EtcdError } from './errors.js';
+import type { Exchange, Headers, Receiver } from './exchange.js';
+import { handleGrpc, isGrpc, rejectGrpc } from './grpc.js';
+import { http1Server } from './http1-server.js';
+import { http2Server } from './http2-server.js';
+import { type Endpoints, handleJson, rejectJson } from './json-gateway.js';
+import { type PortLimits, portLimits } from './limits.js';
+import type { StartHandler } from './methods.js';
+
+export interface PortOptions {
+  readonly id: string;
+  readonly address: Address;
+  readonly tls: TlsFiles | undefined;
+  readonly log: NodeLog;
+  readonly begin: StartHandler;
+  readonly endpoints: Endpoints;
+  /** Default: `portLimits()`, which also takes the store's request limit. */
+  readonly limits?: PortLimits;
+}
+
+export interface Port {
+  readonly port: number;
+  /** Stops accepting connections, and tells clients to start their next calls elsewhere. */
+  drain(): void;
+  /** Closes all connections. */
+  close(): void;
+}
+
+/** The time that a client has for the TLS handshake, and for its first bytes. */
+const handshakeTimeoutMs = 10_000;
+
+/** How long a rejected client stays connected, so that its first call can return the reason. */
+const rejectionLingerMs = 1000;
+
+/** Probes are served even at the connection limit, so that an orchestrator does not restart a busy member. */
+const probePath = /^\/(?:health|livez|readyz)(?:$|\?)/;
+
+/**
+ * Listens for gRPC, which is HTTP/2, and for JSON over either version of HTTP.
+ *
+ * @throws RuntimeError if the address or the certificates cannot be used
+ */
+export async function openPort(options: PortOptions): Promise<Port> {
+  const { id, address, tls, log, begin, endpoints, limits = portLimits() } = options;
+  const secure = tls && credentials(tls, { member: id });
+  const sockets = new Set<Socket>();
+  const rateLimitedLog = logSparingly(log);
+  const logRejection = (detail: string): void =>
+    rateLimitedLog('etcd', {
+      level: 'warn',
+      event: 'etcd-refused',
+      fields: { detail },
+      message: `a client of etcd's protocol was refused: ${detail}`,
+    });
+  const served = httpServers(limits, logRejection, (exchange, headers, isGrpcCall) =>
+    isGrpcCall ? handleGrpc(exchange, headers, begin) : handleJson(exchange, headers, begin, endpoints),
+  );
+  const rejecting = rejectingServers(options, logRejection);
+  const drain = (): void => {
+    served.drain();
+    rejecting.drain();
+  };
+  const accept = (socket: Socket): void =>
+    detectHttpVersion(socket, (isHttp2) => {
+      const problem = tls === undefined ? undefined : checkClientCertificate(socket);
+      if (problem !== undefined) {
+        logRejection(problem);
+        return rejecting.accept(socket, isHttp2, new EtcdError('unauthenticated', `synod: ${problem}.`));
+      }
+      const excess = guarded.refusal(socket);
+      if (excess === undefined) served.accept(socket, isHttp2);
+      else rejecting.accept(socket, isHttp2, new EtcdError('unavailable', `synod: ${excess}.`));
+    });
+  const calls = { accept, failed: logRejection, protocols: ['h2', 'http/1.1'] };
+  const onConnection =
+    secure === undefined ? accept : tlsServer(secure, { patience: handshakeTimeoutMs }, calls);
+  const server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: 15_000 }, (socket) => {
+    sockets.add(socket);
+    socket.once('close', () => sockets.delete(socket));
+    onConnection(socket);
+  });
+  const guarded = connectionLimiter.guard(server, { name: 'etcd', log });
+  try {
+    await once(server.listen(address.port, address.host), 'listening');
+  } catch (cause) {
+    drain();
+    const { code, message: detail } = cause as NodeJS.ErrnoException;
+    const reason = code === 'EADDRINUSE' ? 'another process listens there' : detail;
+    const message = `etcd's protocol cannot be served at ${addressText(address)}: ${reason}. Give another address for etcd.`;
+    throw new RuntimeError('address-in-use', message, { cause });
+  }
+  return {
+    port: (server.address() as AddressInfo).port,
+    drain() {
+      server.close();
+      drain();
+    },
+    close() {
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+/** Serves both versions of HTTP within one set of limits. */
+function httpServers(
+  limits: PortLimits,
+  report: (reason: string) => void,
+  handle: (exchange: Exchange, headers: Headers, isGrpcCall: boolean) => Receiver | undefined,
+): { accept(socket: Socket, isHttp2: boolean): void; drain(): void } {
+  const connections = new Connections(limits, report);
+  const http1 = http1Server(limits, (exchange, headers) => handle(exchange, headers, false));
+  const http2 = http2Server(limits, (exchange, headers) => handle(exchange, headers, isGrpc(headers)));
+  return {
+    accept: (socket, isHttp2) => (isHttp2 ? http2 : http1).accept(connections.add(socket)),
+    drain() {
+      http1.drain();
+      http2.drain();
+    },
+  };
+}
+
+/**
+ * Fails each call of a rejected client with the reason, because clients do not show the text of a GOAWAY. These servers
+ * have small limits of their own, so unauthenticated clients use no budget that others need.
+ */
+function rejectingServers(
+  { begin, endpoints }: PortOptions,
+  report: (reason: string) => void,
+): { accept(socket: Socket, isHttp2: boolean, reason: EtcdError): void; drain(): void } {
+  const reasons = new WeakMap<Socket, EtcdError>();
+  const limits = { ...portLimits(), maxCallsPerConnection: 128, maxCalls: 4096 };
+  const servers = httpServers(limits, report, (exchange, headers, isGrpcCall) => {
+    const reason = reasons.get(exchange.connection.socket) as EtcdError;
+    if (isGrpcCall) return rejectGrpc(exchange, reason);
+    const isProbe = reason.http === 503 && probePath.test(headers[':path'] ?? '');
+    return isProbe ? handleJson(exchange, headers, begin, endpoints) : rejectJson(exchange, reason);
+  });
+  return {
+    accept(socket, isHttp2, reason) {
+      reasons.set(socket, reason);
+      servers.accept(socket, isHttp2);
+      setTimeout(() => socket.destroy(), rejectionLingerMs).unref();
+    },
+    drain: () => servers.drain(),
+  };
+}
+
+const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
+
+/** Detects the HTTP version from the first bytes, without consuming them. */
+function detectHttpVersion(socket: Socket, onDetected: (isHttp2: boolean) => void): void {
+  const timer = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
+  socket.once('close', () => clearTimeout(timer));
+  socket.on('error', () => {});
+  let first = Buffer.alloc(0);
+  const onReadable = (): void => {
+    first = Buffer.concat([first, (socket.read() as Buffer | null) ?? Buffer.alloc(0)]);
+    const isHttp2 = preface.subarray(0, first.length).equals(first.subarray(0, preface.length));
+    if (isHttp2 && first.length < preface.length) return;
+    clearTimeout(timer);
+    socket.off('readable', onReadable);
+    socket.unshift(first);
+    onDetected(isHttp2);
+  };
+  socket.on('readable', onReadable);
+}
+
+function checkClientCertificate(socket: Socket): string | undefined {
+  if (!(socket instanceof TLSSocket))
+    return 'this member requires TLS with a client certificate; use an https:// endpoint';
+  // Go clients also withhold a certificate whose authority the server does not list.
+  if (socket.getPeerX509Certificate() === undefined)
+    return "no client certificate was presented; this member requires one signed by the cluster's certificate authority";
+  const problem = callerProblem(socket);
+  return problem && `the client certificate was rejected: ${problem}`;
+}

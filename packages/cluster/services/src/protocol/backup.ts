@@ -1,0 +1,21 @@
+/** Identifies the state in a backup, and the member that it came from. */
+export interface BackupInfo {
+  readonly cluster: string;
+  readonly member: string;
+  /** The number of the cluster's configuration. */
+  readonly configuration: number;
+  /** The index of the last command that the backup includes. */
+  readonly index: number;
+}
+
+/** The end of a backup: its length and CRC-32. */
+export interface BackupTrailer {
+  readonly bytes: number;
+  readonly checksum: number;
+}
+
+/**
+ * The messages of a backup stream, in order: null, sent immediately to show that the member supports the request; the
+ * `BackupInfo`; the chunks of the state; and the trailer.
+ */
+export type BackupMessage = null | BackupInfo | Uint8Array | BackupTrailer;

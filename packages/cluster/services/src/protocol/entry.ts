@@ -1,0 +1,145 @@
+import { packed } from '@synod/runtime/internal';
+
+/** A log entry. Entries wrap the application's commands, because sessions are part of the replicated state. */
+export type Entry =
+  /** Opens a session whose id is the index of this entry. It expires after `ttl` milliseconds without activity. */
+  | { readonly type: 'open'; readonly ttl: number }
+  /**
+   * Executes a session's command unless its sequence number has been executed already. `forget` acknowledges the
+   * results of all commands up to that sequence number.
+   */
+  | {
+      readonly type: 'run';
+      readonly session: number;
+      readonly sequence: number;
+      readonly forget: number;
+      readonly command: Uint8Array;
+    }
+  /** A keep-alive for these sessions. */
+  | { readonly type: 'renew'; readonly sessions: readonly number[] }
+  /** The client closes its session. */
+  | { readonly type: 'close'; readonly session: number }
+  /** Expires sessions, except those that have had activity since the given index. */
+  | { readonly type: 'expire'; readonly sessions: readonly ExpiryCandidate[] }
+  /** Discards the last sequence numbers of these ended sessions. */
+  | { readonly type: 'forget'; readonly sessions: readonly number[] }
+  /** Starts a consistency check: each member reports the digest of all results so far, and optionally of its state. */
+  | { readonly type: 'compare'; readonly state: boolean }
+  /** A member's digests after the entry at index `point`. For `member`, see `memberNumber`. */
+  | {
+      readonly type: 'digest';
+      readonly member: number;
+      readonly point: number;
+      readonly answers: number;
+      readonly state?: number | undefined;
+    }
+  /** A member's running result digests after each entry from index `from` on. */
+  | {
+      readonly type: 'digests';
+      readonly member: number;
+      readonly from: number;
+      readonly digests: readonly number[];
+    }
+  /** Enters or leaves the low-disk mode, in which commands that could grow the state are rejected. */
+  | { readonly type: 'room'; readonly isShort: boolean }
+  /** All members support log format version 3. From here on, commands that earlier versions reject are executed. */
+  | { readonly type: 'upgrade' };
+
+/** A session, and the index of its last activity that the leader has seen. */
+export interface ExpiryCandidate {
+  readonly session: number;
+  readonly activity: number;
+}
+
+type EntryOf<Type> = Entry & { readonly type: Type };
+type NumericEntryType = Exclude<Entry['type'], 'run'>;
+
+/** An entry's first byte, the range of how many numbers follow, and the conversions to and from these numbers. */
+type Codec<Type> = readonly [
+  kind: number,
+  least: number,
+  most: number,
+  write: (entry: EntryOf<Type>) => readonly number[],
+  read: (numbers: readonly number[]) => Omit<EntryOf<Type>, 'type'>,
+];
+
+const codecs: { readonly [Type in NumericEntryType]: Codec<Type> } = {
+  open: [1, 1, 1, ({ ttl }) => [ttl], ([ttl = 0]) => ({ ttl })],
+  renew: [3, 0, Infinity, ({ sessions }) => sessions, (sessions) => ({ sessions })],
+  close: [4, 1, 1, ({ session }) => [session], ([session = 0]) => ({ session })],
+  expire: [
+    5,
+    0,
+    Infinity,
+    ({ sessions }) => sessions.flatMap(({ session, activity }) => [session, activity]),
+    (numbers) => ({ sessions: toExpiryCandidates(numbers) }),
+  ],
+  forget: [6, 0, Infinity, ({ sessions }) => sessions, (sessions) => ({ sessions })],
+  compare: [7, 1, 1, ({ state }) => [Number(state)], ([state]) => ({ state: state === 1 })],
+  digest: [
+    8,
+    3,
+    Infinity,
+    ({ member, point, answers, state }) => [member, point, answers, ...(state === undefined ? [] : [state])],
+    ([member = 0, point = 0, answers = 0, state]) => ({ member, point, answers, state }),
+  ],
+  digests: [
+    9,
+    2,
+    Infinity,
+    ({ member, from, digests }) => [member, from, ...digests],
+    ([member = 0, from = 0, ...digests]) => ({ member, from, digests }),
+  ],
+  room: [10, 1, 1, ({ isShort }) => [Number(isShort)], ([isShort]) => ({ isShort: isShort === 1 })],
+  upgrade: [11, 0, 0, () => [], () => ({})],
+};
+
+/** The kind of a `run` entry, whose numbers are followed by the bytes of the command. */
+const runKind = 2;
+
+/** Numbers are big-endian. */
+const numberBytes = 6;
+
+/** The largest TTL that an entry can encode. */
+export const maxTtlMs: number = 2 ** (8 * numberBytes) - 1;
+
+export function encodeEntry(entry: Entry): Uint8Array {
+  if (entry.type === 'run')
+    return packed([runKind], [entry.session, entry.sequence, entry.forget], entry.command);
+  const [kind, , , write] = codecs[entry.type] as Codec<NumericEntryType>;
+  return packed([kind], write(entry));
+}
+
+/** Decodes an entry that may belong to a consistency check. @returns undefined for the lower kinds, which never do */
+export function decodeCheckEntry(bytes: Uint8Array): Entry | undefined {
+  return (bytes[0] ?? 0) < codecs.compare[0] ? undefined : decodeEntry(bytes);
+}
+
+/** @returns undefined for malformed bytes, and for a kind that only later versions know */
+export function decodeEntry(input: Uint8Array): Entry | undefined {
+  const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
+  const count = (bytes.length - 1) / numberBytes;
+  const number = (i: number): number => bytes.readUIntBE(1 + numberBytes * i, numberBytes);
+  if (bytes[0] === runKind && count >= 3) {
+    return {
+      type: 'run',
+      session: number(0),
+      sequence: number(1),
+      forget: number(2),
+      command: bytes.subarray(1 + 3 * numberBytes),
+    };
+  }
+  const [type, codec] = Object.entries(codecs).find(([, [kind]]) => kind === bytes[0]) ?? [];
+  if (codec === undefined || !Number.isInteger(count)) return undefined;
+  const [kind, minCount, maxCount, , read] = codec;
+  if (count < minCount || count > maxCount || (kind === codecs.expire[0] && count % 2 > 0)) return undefined;
+  const numbers = Array.from({ length: count }, (_, i) => number(i));
+  return { type, ...read(numbers) } as Entry;
+}
+
+function toExpiryCandidates(numbers: readonly number[]): readonly ExpiryCandidate[] {
+  const pairs: ExpiryCandidate[] = [];
+  for (let i = 0; i < numbers.length; i += 2)
+    pairs.push({ session: numbers[i] as number, activity: numbers[i + 1] as number });
+  return pairs;
+}

@@ -1,0 +1,94 @@
+/** Why a command or query failed. Applications add their own codes with `Refusal`. */
+export type ServiceErrorCode =
+  /** The request was not executed and never will be. It is safe to retry. */
+  | 'not-executed'
+  /** The command may have executed, or may still. If the client keeps retrying it, the error has an `outcome`. */
+  | 'outcome-unknown'
+  /** The session has ended. `executed` tells whether the command executed before that; if not, it never will. */
+  | 'session-ended'
+  /**
+   * The cluster was replaced by a new one, restored from a backup or forced from one survivor. State that this client
+   * has read or written may be lost. The command did not execute, and the client continues in the new cluster.
+   */
+  | 'new-cluster'
+  /** The request or its response exceeds the size limit. */
+  | 'too-large'
+  /** A member runs an earlier version that does not support the command. It did not execute. */
+  | 'too-old'
+  /** The member or the connection has reached its limit on watches. */
+  | 'too-many-watches'
+  /** Too many requests are pending. The request was not started, so it is safe to retry later. */
+  | 'busy';
+
+/** What is known about the outcome of a failed command. */
+export interface Known {
+  /** For `session-ended`: whether the command executed. */
+  readonly executed?: boolean;
+  /**
+   * For `outcome-unknown`: settles if and when the log reports the command's result. It is absent if the outcome can
+   * never be determined; read the state instead.
+   */
+  readonly outcome?: Promise<unknown>;
+}
+
+/** A failed command or query. Its message says what the caller can do. */
+export class ServiceError extends Error implements Known {
+  override readonly name: string = 'ServiceError';
+  /** A `ServiceErrorCode`, or the code of an application's `Refusal`. */
+  readonly code: string;
+  declare readonly executed?: boolean;
+  declare readonly outcome?: Promise<unknown>;
+
+  constructor(code: string, message: string, known: Known = {}) {
+    super(message);
+    this.code = code;
+    Object.assign(this, known);
+  }
+}
+
+/** The error for a linearizable read that could not reach a quorum. @param reason a sentence to append */
+export function noQuorumError(reason: string | undefined): ServiceError {
+  const detail = reason === undefined ? '' : ` ${reason}`;
+  return new ServiceError(
+    'not-executed',
+    `no current answer could be had, which needs a majority of the members: try again later.${detail}`,
+  );
+}
+
+/** The error for calls after `close`. */
+export function clientClosedError(): ServiceError {
+  return new ServiceError('not-executed', 'this client is closed: connect anew.');
+}
+
+/** The error for a client whose cluster has been replaced by a new one. */
+export function newClusterError(
+  advice = 'nothing was done. Read the state anew, and go on from there',
+): ServiceError {
+  return new ServiceError(
+    'new-cluster',
+    `the members have begun a new cluster, which may lack what this client has seen or done: ${advice}.`,
+  );
+}
+
+export function isNewCluster(error: unknown): boolean {
+  return error instanceof ServiceError && error.code === 'new-cluster';
+}
+
+/**
+ * Thrown by an application to reject a command or query. The client receives a `ServiceError` with the same code. A
+ * rejection is a result like any other, so it must be identical on all members.
+ */
+export class Refusal extends Error {
+  override readonly name = 'Refusal';
+  readonly code: string;
+
+  constructor(code: string, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** Whether the error has this code, either as the application throws it or as a client receives it. */
+export function hasCode(error: unknown, code: string): boolean {
+  return (error instanceof Refusal || error instanceof ServiceError) && error.code === code;
+}

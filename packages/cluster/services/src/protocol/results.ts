@@ -1,0 +1,41 @@
+import { decodeData } from './data.js';
+import { Refusal, ServiceError } from './errors.js';
+
+/** The outcome of a log entry, for the client that sent it. */
+export type Outcome =
+  /** The command executed, in this attempt or an earlier one. `answer` is an encoded `Result`. */
+  | { readonly type: 'answered'; readonly answer: Uint8Array }
+  /** The session is open. */
+  | { readonly type: 'open'; readonly session: number }
+  /** An earlier command of the session has not executed yet, so this one was skipped. Send both again. */
+  | { readonly type: 'early' }
+  /**
+   * The session has ended. `last` is the sequence number of its last executed command, unless that has been discarded.
+   */
+  | { readonly type: 'ended'; readonly last?: number | undefined }
+  /** The entry is not in the log and never will be. Send it again. */
+  | { readonly type: 'not-executed' }
+  /** The outcome is unknown. It is safe to send the entry again in the same session. */
+  | { readonly type: 'unknown' };
+
+/** The application's result, or its rejection of the request. */
+export type Result =
+  | { readonly answer?: unknown }
+  | { readonly refused: { readonly code: string; readonly message: string } };
+
+/** Large results that were already encoded incrementally, keyed by their value. */
+export const encodedResults: WeakMap<object, Uint8Array> = new WeakMap();
+
+/** Converts an error that the application has thrown. */
+export function toRejection(error: unknown): Result {
+  const code = error instanceof Refusal ? error.code : 'refused';
+  return { refused: { code, message: error instanceof Error ? error.message : String(error) } };
+}
+
+/** @throws ServiceError if the application rejected the request */
+export function decodeResult(bytes: Uint8Array): unknown {
+  // Decode from a Buffer so that byte fields are Buffers too, which users can convert to strings.
+  const result = decodeData(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)) as Result;
+  if ('refused' in result) throw new ServiceError(result.refused.code, result.refused.message);
+  return result.answer;
+}

@@ -1,0 +1,92 @@
+import type { LogStatus } from '@synod/log';
+
+/** The status of a member, and the addresses of all members. */
+export interface ServiceStatus extends LogStatus, Condition {
+  readonly sessions: number;
+  /** Set if replicas have diverged. */
+  readonly different?: Difference;
+  readonly addresses: Readonly<Record<string, string>>;
+  /** Whether the member supports client-confirmed reads (`glance` and `confirm` requests). Earlier versions omit it. */
+  readonly glances?: true;
+  /** The size limit of a log entry, if it is not the default. */
+  readonly maxCommandBytes?: number;
+}
+
+/** The health of a member, in addition to the status of its log. Some fields are refreshed only every few seconds. */
+export interface Condition {
+  /** The version of the program that runs the member, if it reports one. */
+  readonly program?: string;
+  /** When the member last saw the leader change or disappear, in milliseconds since the epoch by its own clock. */
+  readonly since?: number;
+  /** Replication lag: the number of possibly acknowledged commands that it has not applied. Undefined if unknown. */
+  readonly behind?: number;
+  /** Undefined if the member has no data directory. */
+  readonly space?: Space;
+  /** The active health warnings. */
+  readonly troubles?: readonly Trouble[];
+  /** The active alarms, if it is a member of a store. */
+  readonly alarms?: readonly AlarmType[];
+}
+
+/** The disk space of a member, in bytes. */
+export interface Space {
+  /** The space available to the member. `total` is the size of the file system. */
+  readonly free: number;
+  readonly total: number;
+  /** The size of its data directory. */
+  readonly data: number;
+}
+
+/** A health warning. A member logs it once when it starts and once when it ends. */
+export type Trouble = 'disk-slow' | 'far-behind';
+
+/** etcd's alarms: the store has reached its quota, or a member's state may be corrupt. */
+export type AlarmType = 'NOSPACE' | 'CORRUPT';
+
+export const alarmTypes: readonly AlarmType[] = ['NOSPACE', 'CORRUPT'];
+
+/** A divergence: replicas have different states or results, although they applied the same commands. */
+export interface Difference {
+  /**
+   * - `answers`: the command at `index` had different results on different members.
+   * - `state`: all results agree, but the states after `index` differ.
+   * - `repetition`: on this member, the command at `index` had a different result on the shadow instance.
+   * - `snapshot`: an instance restored from this member's snapshot behaves differently from `index` on, so the snapshot
+   *   is incomplete.
+   */
+  readonly in: 'answers' | 'state' | 'repetition' | 'snapshot';
+  readonly index: number;
+  /** Set if the divergence may have started before `index`. */
+  readonly isFirst?: false;
+  /** The members that differ from the majority, or all members if there is no majority. */
+  readonly members: readonly string[];
+}
+
+/**
+ * Why a member cannot serve requests, according to its own status. Even without a reason it may be partitioned, which
+ * only a linearizable read reveals.
+ */
+export function unavailableReason(
+  status: LogStatus & { readonly different?: Difference },
+): string | undefined {
+  const { member, waitsFor, joining, full, paused, leader, different } = status;
+  if (waitsFor !== undefined) return `it takes no part before it has met ${waitsFor}`;
+  if (joining !== undefined) return 'it has no state yet, and takes no part';
+  if (paused === true && full === true) return 'its disk is nearly full, and it leaves the work to others';
+  if (paused === true) return 'more commands wait than it may have in memory';
+  if (leader === undefined) return 'it knows no leader';
+  if (different?.members.includes(member) === true) return 'its state differs from that of other members';
+  return undefined;
+}
+
+/**
+ * The cause and the remedy, if a member is waiting for the bootstrap handshake that all members of a new cluster must
+ * complete.
+ */
+export function bootstrapAdvice({
+  member,
+  waitsFor,
+}: Pick<LogStatus, 'member' | 'waitsFor'>): string | undefined {
+  if (waitsFor === undefined) return undefined;
+  return `All members of a new cluster must meet once before it begins, and ${member} has not met ${waitsFor} yet: start ${waitsFor}.`;
+}

@@ -1,0 +1,245 @@
+import { EventEmitter } from 'node:events';
+import { type Configuration, LogError, type MemberChange, openLog, type ReplicatedLog } from '@synod/log';
+import { createReopeningSession, type ReopeningSession } from './client/session.js';
+import { copyData } from './protocol/data.js';
+import { noQuorumError, ServiceError } from './protocol/errors.js';
+import { bootstrapAdvice, type ServiceStatus } from './protocol/status.js';
+import { startApplyLoop } from './server/apply-loop.js';
+import { type ConnectedClients, trackClients } from './server/connected-clients.js';
+import { createEventReporter, type EventReporter, warnIfJoining } from './server/event-reporter.js';
+import { monitorHealth } from './server/health-monitor.js';
+import type { HealthServer } from './server/health-server.js';
+import { type ReplicateOptions, type ServiceEvents, toLogOptions } from './server/options.js';
+import { handleRequest } from './server/request-handler.js';
+import { createService, type Service } from './server/service.js';
+import { type Application, createApplication } from './state/application.js';
+import { withShadowInstance } from './state/determinism-check.js';
+import { createStateMachine } from './state/machine.js';
+import { checkSnapshotRoundTrip } from './state/snapshot-round-trip.js';
+
+/** One member of a replicated application. */
+export interface Replicated<Command, Answer, Question, Reply> {
+  /** Executes a command exactly once on all members. @throws ServiceError */
+  execute(command: Command): Promise<Answer>;
+  /** A linearizable read: the reply reflects every write that was acknowledged before the call. @throws ServiceError */
+  read(question: Question): Promise<Reply>;
+  /** Reads this member's local state, which may be stale. */
+  readStale(question: Question): Reply;
+  status(): ServiceStatus;
+  readonly events: EventEmitter<ServiceEvents>;
+  /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
+  timeToLive(session: number): number | undefined;
+  /**
+   * Changes the membership while the cluster stays available. Call it on the leader.
+   *
+   * @throws RuntimeError `members` if the change is rejected, or LogError if it may not have taken effect
+   */
+  changeMembers(change: MemberChange): Promise<Configuration>;
+  /**
+   * Starts a snapshot now, for example before the data directory is copied. `status().snapshot` shows when it is done.
+   */
+  takeSnapshot(): void;
+  stop(): Promise<void>;
+  /** Resolves when the member has stopped. Rejects with the cause if it has failed. */
+  readonly stopped: Promise<void>;
+}
+
+/** The TTL of the session in which a member runs its in-process commands. */
+const localSessionTtlMs = 30_000;
+
+const maxPendingReads = 16_384;
+
+/**
+ * Starts one member of a replicated state machine, and joins the other members.
+ *
+ * @param create creates the application in its initial state. Instances must not share any state
+ * @throws RuntimeError if the options, the data directory or the address cannot be used
+ */
+export async function replicate<Command, Answer, Question, Reply>(
+  create: () => Application<Command, Answer, Question, Reply>,
+  options: ReplicateOptions,
+): Promise<Replicated<Command, Answer, Question, Reply>> {
+  return (await openMember(create, options)).member;
+}
+
+/** A member, with the internals that a server for another protocol needs. */
+export interface OpenMember<Command, Answer, Question, Reply> {
+  readonly member: Replicated<Command, Answer, Question, Reply>;
+  readonly service: Service;
+  readonly log: Pick<ReplicatedLog, 'handOver'>;
+}
+
+/**
+ * Implements `replicate`.
+ *
+ * @param extend starts the application's background work, and returns the service that clients get
+ */
+export async function openMember<Command, Answer, Question, Reply>(
+  create: () => Application<Command, Answer, Question, Reply>,
+  options: ReplicateOptions,
+  extend: (service: Service, stopped: Promise<void>) => Service = (same) => same,
+): Promise<OpenMember<Command, Answer, Question, Reply>> {
+  const logOptions = toLogOptions(options);
+  const events = new EventEmitter<ServiceEvents>();
+  const reporter = createEventReporter(options, events);
+  const state = createStateMachine(await prepareApplication(create, options, reporter), reporter);
+  let service: Service | undefined;
+  const healthServer = await maybeStartHealthServer(options);
+  const monitor = monitorHealth(options);
+  const clients = trackClients();
+  const log = await openLog({
+    log: warnIfJoining,
+    ...logOptions,
+    metrics: monitor.wrapMetrics(healthServer?.log),
+    snapshot: () => state.snapshot(),
+    snapshotAside: true,
+    onLeader(leader) {
+      monitor.onLeaderChange();
+      reporter.onLeaderChange(leader);
+      if (leader !== undefined) clients.notifyLeaderChange();
+    },
+    onRequest: (request, respond, disconnected, flow) => {
+      clients.register(respond, disconnected);
+      if (service !== undefined) handleRequest(service, request, respond, disconnected, flow);
+    },
+  }).catch((error: unknown) => {
+    healthServer?.close();
+    throw error;
+  });
+  monitor.start(log);
+  const plain = createService(state, log, {
+    ...options,
+    different: () => reporter.divergence,
+    condition: monitor.condition,
+  });
+  // Internal entries bypass the metrics. They have no result, and would count as failed requests.
+  const applyLoop = startApplyLoop({ state, log, reporter, send: plain.send, options });
+  const extended = extend(plain, applyLoop.stopped);
+  const instrumented = healthServer?.instrument(extended) ?? extended;
+  service = instrumented;
+  const lifecycle = trackLifecycle(applyLoop.stopped, reporter, () => healthServer?.close());
+  const session = createLocalSession(instrumented, lifecycle, options);
+  const member: Replicated<Command, Answer, Question, Reply> = {
+    async execute(command) {
+      if (lifecycle.error !== undefined) throw lifecycle.error;
+      return (await session.current()).execute(command) as Promise<Answer>;
+    },
+    read: createReader(instrumented, lifecycle) as (question: Question) => Promise<Reply>,
+    readStale: (question) => copyData(state.query(question)) as Reply,
+    status: instrumented.status,
+    events,
+    timeToLive: state.timeToLive,
+    changeMembers: (change) => log.changeMembers(change),
+    takeSnapshot: () => log.takeSnapshot(),
+    async stop() {
+      lifecycle.isStopped = true;
+      await transferLeadership(log, clients);
+      await applyLoop.stop();
+      await session.close();
+    },
+    stopped: applyLoop.stopped,
+  };
+  return { member, service: instrumented, log };
+}
+
+function createLocalSession(
+  { send, status }: Service,
+  lifecycle: Readonly<Lifecycle>,
+  { timeout = 30_000, maxCommandBytes }: ReplicateOptions,
+): ReopeningSession {
+  return createReopeningSession(
+    // Fail immediately once the member has stopped.
+    async (entry) => (lifecycle.isStopped ? { type: 'ended' } : send(entry)),
+    {
+      ttl: localSessionTtlMs,
+      timeout,
+      why: () => bootstrapAdvice(status()),
+      maxCommandBytes: () => maxCommandBytes,
+    },
+  );
+}
+
+interface Lifecycle {
+  isStopped: boolean;
+  /** The error for all further calls, if the member has failed. */
+  error: ServiceError | undefined;
+}
+
+function trackLifecycle(stopped: Promise<void>, reporter: EventReporter, close: () => void): Lifecycle {
+  const lifecycle: Lifecycle = { isStopped: false, error: undefined };
+  const onStopped = (): void => {
+    lifecycle.isStopped = true;
+    close();
+  };
+  stopped.then(onStopped, (error: unknown) => {
+    lifecycle.error = reporter.onFailure(error);
+    onStopped();
+  });
+  return lifecycle;
+}
+
+/**
+ * Transfers leadership, if this member has it, and waits for its clients to move. It forwards their requests meanwhile.
+ */
+async function transferLeadership(log: ReplicatedLog, clients: ConnectedClients): Promise<void> {
+  if (log.status().role !== 'leading') return;
+  await log.handOver();
+  const { role, leader } = log.status();
+  if (role !== 'leading' && leader !== undefined) await clients.drained();
+}
+
+/** Creates the application, with the determinism check if that is enabled. */
+async function prepareApplication(
+  factory: () => Application,
+  { check = process.env['NODE_ENV'] !== 'production', id }: ReplicateOptions,
+  { onDivergence, report }: EventReporter,
+): Promise<Application> {
+  const create = (): Application => createApplication(factory);
+  if (!check) return create();
+  const problem = await checkSnapshotRoundTrip(create);
+  if (problem !== undefined) report('error', 'no-snapshot', problem);
+  return withShadowInstance({
+    create,
+    onDivergence: (index, afterRestore) =>
+      onDivergence({ in: afterRestore ? 'snapshot' : 'repetition', index, members: [id] }),
+    onSnapshotError: (error) =>
+      report('error', 'no-snapshot', error instanceof Error ? error.message : String(error)),
+    onTooLarge: () => report('info', 'check-ended', 'the state is too large to be there twice'),
+  });
+}
+
+/** Loads and starts the health server, if `http` is set. */
+async function maybeStartHealthServer({
+  http,
+  ...options
+}: ReplicateOptions): Promise<HealthServer | undefined> {
+  if (http === undefined) return undefined;
+  const { startHealthServer } = await import('./server/health-server.js');
+  return startHealthServer({ ...options, http });
+}
+
+function createReader(
+  { readBarrier, machine: state, status }: Service,
+  lifecycle: Readonly<Lifecycle>,
+): (query: unknown) => Promise<unknown> {
+  let pendingReads = 0;
+  return async (query) => {
+    if (pendingReads >= maxPendingReads)
+      throw new ServiceError(
+        'busy',
+        'too many reads wait already: try again when some of them are answered.',
+      );
+    pendingReads += 1;
+    try {
+      await readBarrier();
+    } catch (error) {
+      // A LogError adds no useful detail.
+      const detail = error instanceof Error && !(error instanceof LogError) ? error.message : undefined;
+      throw lifecycle.error ?? noQuorumError(bootstrapAdvice(status()) ?? detail);
+    } finally {
+      pendingReads -= 1;
+    }
+    // Copy the reply, because a caller that mutated part of the state would make this member diverge.
+    return copyData(state.query(query));
+  };
+}

@@ -1,0 +1,113 @@
+import type { NodeLog } from '@synod/runtime';
+import { namesOf, refuseUnknown } from '@synod/runtime/internal';
+import type { MemberConfiguration } from './configuration.js';
+import { openMember, type Replicated } from './replicate.js';
+import { limitConnections } from './server/client-limits.js';
+import { electionOptions } from './server/election-timing.js';
+import type { Figures } from './server/metrics.js';
+import type { ReplicateOptions } from './server/options.js';
+import type { StoreAnswer, StoreCommand, StoreQuestion, StoreReply } from './store/commands.js';
+import { reportAlarms } from './store/server/alarms.js';
+import { splitSettings } from './store/server/configured-settings.js';
+import { maintainStore } from './store/server/maintenance.js';
+import { maxStoreCommandBytes } from './store/settings.js';
+import { type store, storeV2 } from './store/state-machine.js';
+
+export type StoreMember = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
+
+/** A member that `serveStore` runs. */
+export interface ServedStore extends StoreMember {
+  /** The URL of its etcd v3 API, if that is enabled. */
+  readonly etcd?: string;
+}
+
+type ServeOptions = MemberConfiguration & Pick<ReplicateOptions, 'program'>;
+
+const optionNames = namesOf<ServeOptions>()(
+  'id cluster members data http tls listen program etcd etcdProgress heartbeatIntervalMs electionTimeoutMs maxConnections maxWatches maxRangeMemoryBytes quotaBytes historyBytes historyRetentionSeconds autoCompaction maxRequestBytes maxTxnOps',
+);
+
+/**
+ * Runs one member of a key-value store and serves clients over TCP, as `synod serve` does.
+ *
+ * @throws RuntimeError if the options, the data directory or an address cannot be used
+ */
+export async function serveStore(configuration: ServeOptions, log: NodeLog): Promise<ServedStore> {
+  refuseUnknown(configuration, optionNames, 'serveStore');
+  const { maxConnections, ...others } = configuration;
+  const restoreLimit = limitConnections(maxConnections, log);
+  try {
+    const served = await startStore(others, log);
+    served.stopped.then(restoreLimit, restoreLimit);
+    return served;
+  } catch (error) {
+    restoreLimit();
+    throw error;
+  }
+}
+
+async function startStore(
+  configuration: Omit<ServeOptions, 'maxConnections'>,
+  log: NodeLog,
+): Promise<ServedStore> {
+  let member: StoreMember | undefined;
+  const figures = (): Figures => {
+    const status = member?.readStale({ type: 'status' });
+    return status !== undefined && 'quota' in status
+      ? { bytes: status.bytes, quota: status.quota, keys: status.keys, revision: status.revision }
+      : {};
+  };
+  const [
+    settings,
+    { etcd, etcdProgress, maxRangeMemoryBytes, heartbeatIntervalMs, electionTimeoutMs, ...others },
+  ] = splitSettings(configuration);
+  const election = electionOptions({ heartbeatIntervalMs, electionTimeoutMs });
+  const server =
+    etcd === undefined
+      ? undefined
+      : await (await import('./etcd/server.js')).serveEtcd({
+          ...others,
+          etcd,
+          etcdProgress,
+          maxRangeMemoryBytes,
+          maxRequestBytes: settings.maxRequestBytes,
+          log,
+        });
+  const logAndDetectJoining: NodeLog = (line) => {
+    if (line.event === 'joining') server?.serveAsLearner();
+    log(line);
+  };
+  // Disable the determinism check: the store's own tests cover that, and the store may be large. Undefined options
+  // count as absent.
+  const options = {
+    ...others,
+    ...election,
+    log: server === undefined ? log : logAndDetectJoining,
+    figures,
+    check: false,
+    maxCommandBytes: maxStoreCommandBytes,
+  } as ReplicateOptions;
+  // Take a snapshot that earlier versions reject, so that they cannot replay the following commands differently.
+  const create = (): unknown => storeV2(() => setImmediate(() => member?.takeSnapshot()));
+  const opened = await openMember(create as typeof store, options, (service, stopped) =>
+    reportAlarms(maintainStore(service, settings, log, stopped), log, stopped),
+  ).catch(async (error: unknown) => {
+    await server?.close();
+    throw error;
+  });
+  member = opened.member;
+  if (server === undefined) return member;
+  server.serve({
+    service: opened.service,
+    handOver: (to) => opened.log.handOver(to),
+    takeSnapshot: () => opened.member.takeSnapshot(),
+  });
+  const stopped = member.stopped.finally(() => server.close());
+  stopped.catch(() => {});
+  return {
+    ...member,
+    etcd: server.url,
+    stopped,
+    stop: () => server.close().then(() => opened.member.stop()),
+  };
+}

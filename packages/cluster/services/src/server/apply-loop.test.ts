@@ -1,0 +1,54 @@
+import { expect, test, vi } from 'vitest';
+import { decodeEntry } from '../protocol/entry.js';
+import { type ApplyLoopOptions, startApplyLoop } from './apply-loop.js';
+
+/** A leader with an idle log. @returns its proposals, and its status and state, which the test may change */
+function leader(): { sent: unknown[]; status: Record<string, unknown>; state: Record<string, unknown> } {
+  const sent: unknown[] = [];
+  const status = { role: 'leading', configuration: 1, ballot: 1, applied: 5, ledger: 1 };
+  const state = { sessions: new Map(), ended: new Map(), digest: 0, isShort: false };
+  const send = async (entry: Uint8Array): Promise<void> => void sent.push(decodeEntry(entry));
+  const log = { status: () => ({ ...status }), entries: () => ({ [Symbol.asyncIterator]: () => endless }) };
+  const endless = { next: () => new Promise(() => {}) };
+  startApplyLoop({ state, log, send, reporter: {}, options: { id: 'a1' } } as unknown as ApplyLoopOptions);
+  return { sent, status, state };
+}
+
+test('checks consistency early under heavy load, before the retained digests are overwritten', async () => {
+  vi.useFakeTimers();
+  try {
+    const { sent, status, state } = leader();
+    Object.assign(state, { digest: 1 });
+    Object.assign(status, { applied: 30_004 });
+    await vi.advanceTimersByTimeAsync(100);
+    expect(sent).toEqual([]);
+    Object.assign(status, { applied: 30_005 });
+    await vi.advanceTimersByTimeAsync(100);
+    Object.assign(state, { digest: 2 });
+    await vi.advanceTimersByTimeAsync(100);
+    expect(sent).toEqual([{ type: 'compare', state: false }]);
+  } finally {
+    vi.clearAllTimers();
+    vi.useRealTimers();
+  }
+});
+
+test('enters the low-disk mode only if all members support it, and always leaves it', async () => {
+  vi.useFakeTimers();
+  try {
+    const { sent, status, state } = leader();
+    Object.assign(status, { short: true });
+    await vi.advanceTimersByTimeAsync(300);
+    expect(sent).toEqual([]);
+    Object.assign(status, { ledger: 2 });
+    await vi.advanceTimersByTimeAsync(100);
+    expect(sent).toEqual([{ type: 'room', isShort: true }]);
+    Object.assign(state, { isShort: true });
+    Object.assign(status, { ledger: 1, short: false });
+    await vi.advanceTimersByTimeAsync(100);
+    expect(sent.slice(1)).toEqual([{ type: 'room', isShort: false }]);
+  } finally {
+    vi.clearAllTimers();
+    vi.useRealTimers();
+  }
+});

@@ -1,0 +1,177 @@
+import { crc32 } from 'node:zlib';
+import { type LogStatus, paced, type ReplicatedLog } from '@synod/log';
+import { type Entry, encodeEntry } from '../protocol/entry.js';
+import {
+  type ConsistencyCheck,
+  createConsistencyCheck,
+  maxEntriesBetweenChecks,
+} from '../state/consistency-check.js';
+import { createLeaseExpiry } from '../state/lease-expiry.js';
+import { restoreMachine, type SessionStateMachine } from '../state/machine.js';
+import type { EventReporter } from './event-reporter.js';
+import type { ReplicateOptions } from './options.js';
+import type { Service } from './service.js';
+
+export interface ApplyLoopOptions {
+  readonly state: SessionStateMachine;
+  readonly log: ReplicatedLog;
+  readonly reporter: EventReporter;
+  readonly send: Service['send'];
+  readonly options: ReplicateOptions;
+}
+
+/** The loop that applies the log to the state machine. */
+export interface ApplyLoop {
+  stop(): Promise<void>;
+  /** Rejects if the log fails or an entry cannot be applied. */
+  readonly stopped: Promise<void>;
+}
+
+const tickMs = 100;
+
+/**
+ * One consistency check in this many includes the state; fewer if its digest would take more than 1/1000 of the time.
+ */
+const checksPerStateDigest = 60;
+const stateDigestCostFactor = 1000;
+
+/** Applies the log and runs the periodic tasks. If an entry or snapshot cannot be applied, the member stops. */
+export function startApplyLoop(context: ApplyLoopOptions): ApplyLoop {
+  const { state, log, send, options } = context;
+  const { remember } = options;
+  const propose = (entry: Entry): Promise<unknown> => send(encodeEntry(entry));
+  const check = scheduleConsistencyChecks(context, propose);
+  /** Refreshed once per tick, because reading it costs more than applying a small command. */
+  let status = log.status();
+  const leases = createLeaseExpiry({
+    sessions: state.sessions,
+    ended: state.ended,
+    isLeading: () => status.role === 'leading',
+    election: () => `${status.configuration} ${status.ballot}`,
+    propose,
+    tickMs,
+    ...(remember !== undefined && { endedRetentionMs: remember }),
+  });
+  state.timeToLive = (session) => leases.remainingMs(session);
+  let isProposing = false;
+  /** The low-disk mode is entered through the log, because all members must reject the same commands. */
+  const updateLowDiskMode = (): void => {
+    const { role, short = false, ledger = 1 } = status;
+    // Earlier versions ignore the entry. That is harmless only when it leaves the mode.
+    if (role !== 'leading' || short === state.isShort || isProposing || (short && ledger < 2)) return;
+    isProposing = true;
+    void propose({ type: 'room', isShort: short }).finally(() => {
+      isProposing = false;
+    });
+  };
+  const timer = setInterval(() => {
+    status = log.status();
+    leases.tick();
+    updateLowDiskMode();
+    check.tick(status);
+  }, tickMs).unref();
+
+  let failure: { readonly error: unknown } | undefined;
+  const applying = applyAll(context, check).catch((error: unknown) => {
+    failure = { error };
+    return log.stop().catch(() => {});
+  });
+  const end = async (): Promise<void> => {
+    try {
+      await log.stopped;
+      await applying;
+    } finally {
+      clearInterval(timer);
+    }
+    if (failure !== undefined) throw failure.error;
+  };
+  const stopped = end();
+  stopped.catch(() => {});
+  return {
+    async stop() {
+      await log.stop();
+      await applying;
+    },
+    stopped,
+  };
+}
+
+async function applyAll({ state, log }: ApplyLoopOptions, check: ConsistencyCheck): Promise<void> {
+  for await (const entry of log.entries({ skipped: (count) => skip(state, check, count) })) {
+    if (entry.type === 'command') {
+      const { isUpgraded } = state;
+      state.apply(entry.index, entry.command);
+      // Earlier versions reject this snapshot. Without it, they would replay the following commands differently.
+      if (state.isUpgraded !== isUpgraded) log.takeSnapshot();
+      check.onApplied(entry.index, state.digest, entry.command);
+    } else {
+      await restoreMachine(state, entry.chunks, entry.index);
+      check.restart(entry.index, state.digest);
+    }
+  }
+}
+
+/** A survivor was forced into a new cluster, so indexes and counters jump ahead. */
+function skip(state: SessionStateMachine, check: ConsistencyCheck, count: number): void {
+  state.skip(count, 'force');
+  check.restart(state.index ?? 0, state.digest);
+}
+
+/** Runs the consistency check, which the leader schedules. Call `tick` on each tick. */
+function scheduleConsistencyChecks(
+  { state, log, reporter, options }: ApplyLoopOptions,
+  propose: (entry: Entry) => Promise<unknown>,
+): ConsistencyCheck & { readonly tick: (status: LogStatus) => void } {
+  const { id, compareEvery = 10_000 } = options;
+  /** The milliseconds that the last state digest took, and those since the last check of each kind. */
+  let stateDigestMs = 0;
+  let elapsedMs = { answers: 0, state: 0 };
+  let { digest } = state;
+  let lastStatus = log.status();
+  /** The applied index when this member last started a check. */
+  let checkedAt = lastStatus.applied;
+  const check = createConsistencyCheck({
+    id,
+    members: () => Object.keys(log.status().members ?? {}).toSorted(),
+    propose: (entry) => void propose(entry),
+    async stateDigest() {
+      const startedAt = performance.now();
+      const checksum = await computeDigest(state.snapshot());
+      stateDigestMs = performance.now() - startedAt;
+      return checksum;
+    },
+    onDivergence: reporter.onDivergence,
+  });
+  const handleReconfiguration = (status: LogStatus): void => {
+    const before = lastStatus;
+    lastStatus = status;
+    if (lastStatus.configuration === before.configuration) return;
+    check.reset();
+    const wasReplaced = (member: string): boolean =>
+      lastStatus.members?.[member]?.disk !== before.members?.[member]?.disk;
+    if (reporter.divergence?.members.every(wasReplaced) === true) reporter.divergence = undefined;
+  };
+  return {
+    ...check,
+    tick(status) {
+      handleReconfiguration(status);
+      elapsedMs = { answers: elapsedMs.answers + tickMs, state: elapsedMs.state + tickMs };
+      const isDue =
+        elapsedMs.answers >= compareEvery || status.applied - checkedAt >= maxEntriesBetweenChecks;
+      if (!isDue || status.role !== 'leading' || digest === state.digest) return;
+      digest = state.digest;
+      checkedAt = status.applied;
+      const isStateDue =
+        elapsedMs.state >=
+        Math.max(checksPerStateDigest * compareEvery, stateDigestCostFactor * stateDigestMs);
+      elapsedMs = { answers: 0, state: isStateDue ? 0 : elapsedMs.state };
+      void propose({ type: 'compare', state: isStateDue });
+    },
+  };
+}
+
+async function computeDigest(chunks: AsyncIterable<Uint8Array | string>): Promise<number> {
+  let digest = 0;
+  for await (const chunk of paced(chunks, { areCopied: true })) digest = crc32(chunk, digest);
+  return digest;
+}

@@ -1,0 +1,40 @@
+import { EventEmitter } from 'node:events';
+import type { NodeLog } from '@synod/runtime';
+import { expect, it, vi } from 'vitest';
+import { createEventReporter, warnIfJoining } from './event-reporter.js';
+
+it('without a logger, emits a process warning for the first error of each kind', () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  const reporter = createEventReporter({}, new EventEmitter());
+  reporter.report('info', 'check-ended', 'the state is too large');
+  reporter.onDivergence({ in: 'repetition', index: 3, members: ['a1'] });
+  reporter.onDivergence({ in: 'repetition', index: 4, members: ['a1'] });
+  reporter.onError(5, new Error('no such key'));
+  expect(warn.mock.calls).toEqual([
+    [
+      'command 3 had another answer when it ran again (a1): "apply" must use nothing but the state and the command',
+      { type: 'SynodWarning', code: 'different' },
+    ],
+    [expect.stringContaining('no such key'), { type: 'SynodWarning', code: 'application-threw' }],
+  ]);
+
+  const log = vi.fn<NodeLog>();
+  const other = createEventReporter({ log }, new EventEmitter());
+  other.onError(5, new Error('no such key'));
+  expect(log).toHaveBeenCalledOnce();
+  other.onDivergence({ in: 'answers', index: 7, isFirst: false, members: ['a1'] });
+  expect(log.mock.lastCall?.[0].fields['detail']).toContain(
+    'at or before command 7, a command was answered differently (a1)',
+  );
+  expect(warn).toHaveBeenCalledTimes(2);
+  warn.mockRestore();
+});
+
+it('without a logger, warns that a member is waiting to be added', () => {
+  const warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  const message = 'a3 waits to be added to the cluster: synod member replace a3';
+  warnIfJoining({ level: 'warn', event: 'joining', fields: {}, message });
+  warnIfJoining({ level: 'warn', event: 'unreachable', fields: {} });
+  expect(warned.mock.calls).toEqual([[message, { type: 'SynodWarning', code: 'joining' }]]);
+  warned.mockRestore();
+});

@@ -1,0 +1,90 @@
+import type { EventEmitter } from 'node:events';
+import { type NodeLog, RuntimeError } from '@synod/runtime';
+import { ServiceError } from '../protocol/errors.js';
+import type { Difference } from '../protocol/status.js';
+import type { Observer } from '../state/machine.js';
+import type { ServiceEvents } from './options.js';
+
+/** Reports a member's events to its logger and its event listeners. */
+export interface EventReporter extends Required<Observer> {
+  readonly report: (level: 'info' | 'error', event: string, detail: string) => void;
+  readonly onLeaderChange: (onLeaderChange: string | undefined) => void;
+  /** Reports that the member has failed. @returns the error for all further calls */
+  readonly onFailure: (error: unknown) => ServiceError;
+  readonly onDivergence: (difference: Difference) => void;
+  /** The last divergence detected, if any. */
+  divergence: Difference | undefined;
+}
+
+function describeDivergence({ in: where, index, isFirst }: Difference): string {
+  if (where === 'state') return `the states after command ${index} differ, although all answers agree`;
+  if (where === 'snapshot')
+    return `an instance that took back a snapshot answers otherwise since command ${index}`;
+  if (where === 'repetition') return `command ${index} had another answer when it ran again`;
+  return isFirst === false
+    ? `at or before command ${index}, a command was answered differently`
+    : `command ${index} was answered differently`;
+}
+
+function adviceFor({ in: where }: Difference): string {
+  return where === 'snapshot'
+    ? '"snapshot" must give the whole state, and "restore" take it back: JSON, for example, loses each Map, Set and Date'
+    : '"apply" must use nothing but the state and the command';
+}
+
+/** Removal from the cluster is not a failure. */
+function isRemoval(error: unknown): boolean {
+  return error instanceof RuntimeError && error.code === 'removed';
+}
+
+/** Events are deferred, so that a listener cannot throw in the middle of a command. */
+const defer = (emit: () => void): void => process.nextTick(emit);
+
+/** The default logger emits a process warning for the first error of each kind, which would otherwise go unnoticed. */
+function createWarningLogger(): NodeLog {
+  const warned = new Set<string>();
+  return ({ level, event, fields }) => {
+    if (level !== 'error' || warned.has(event)) return;
+    warned.add(event);
+    process.emitWarning(String(fields['detail']), { type: 'SynodWarning', code: event });
+  };
+}
+
+/** The default logger of the replicated log. It reports only what needs an operator's action. */
+export const warnIfJoining: NodeLog = ({ event, message = event }) => {
+  if (event === 'joining') process.emitWarning(message, { type: 'SynodWarning', code: event });
+};
+
+export function createEventReporter(
+  options: { readonly log?: NodeLog },
+  events: EventEmitter<ServiceEvents>,
+): EventReporter {
+  const { log = createWarningLogger() } = options;
+  const report: EventReporter['report'] = (level, event, detail) => log({ level, event, fields: { detail } });
+  const reporter: EventReporter = {
+    divergence: undefined,
+    report,
+    onLeaderChange: (leader) => defer(() => events.emit('leader', leader)),
+    onSessionEnded: (session) => defer(() => events.emit('ended', session)),
+    onError(index, error) {
+      const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
+      log({ level: 'error', event: 'application-threw', fields: { index, detail } });
+    },
+    onFailure(error) {
+      const detail = `this member has ended: ${error instanceof Error ? error.message : String(error)}`;
+      // A caller with a logger is expected to watch `stopped` too. Others would only see a process that no longer
+      // responds.
+      if (options.log === undefined && !isRemoval(error)) report('error', 'ended', detail);
+      return new ServiceError('not-executed', detail);
+    },
+    onDivergence(difference) {
+      if (JSON.stringify(difference) === JSON.stringify(reporter.divergence)) return;
+      reporter.divergence = difference;
+      const { index, members } = difference;
+      const detail = `${describeDivergence(difference)} (${members.join(', ')}): ${adviceFor(difference)}`;
+      log({ level: 'error', event: 'different', fields: { index, members: members.join(' '), detail } });
+      defer(() => events.emit('different', difference));
+    },
+  };
+  return reporter;
+}

@@ -1,0 +1,236 @@
+import { readdir, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { LogMetrics, ReplicatedLog } from '@synod/log';
+import type { NodeLog } from '@synod/runtime';
+import { spaceOn } from '@synod/runtime/internal';
+import type { Condition, Space, Trouble } from '../protocol/status.js';
+import { skipWhileRunning } from '../util/async.js';
+
+export interface HealthMonitorOptions {
+  readonly id: string;
+  readonly program?: string;
+  readonly data?: unknown;
+  readonly log?: NodeLog;
+}
+
+/** Monitors a member, and logs persistent problems: a slow disk and replication lag. */
+export interface HealthMonitor {
+  readonly condition: () => Condition;
+  /** Wraps the log's metrics, so that the monitor sees sync durations too. */
+  readonly wrapMetrics: (metrics: LogMetrics | undefined) => LogMetrics;
+  readonly onLeaderChange: () => void;
+  /** Starts the periodic checks, which run until the log stops. */
+  start(log: MonitoredLog): void;
+}
+
+type MonitoredLog = Pick<ReplicatedLog, 'barrier' | 'status' | 'stopped'>;
+
+const checkIntervalMs = 5000;
+
+/** The results of the latest checks. */
+interface HealthState {
+  since?: number;
+  behind: number | undefined;
+  space: Space | undefined;
+  readonly troubles: Set<Trouble>;
+}
+
+export function monitorHealth(options: HealthMonitorOptions): HealthMonitor {
+  const { program, data } = options;
+  const health: HealthState = { behind: undefined, space: undefined, troubles: new Set() };
+  const disk = createSlowDiskDetector();
+  return {
+    condition() {
+      const { since, behind, space, troubles } = health;
+      return {
+        ...(program !== undefined && { program }),
+        ...(since !== undefined && { since }),
+        ...(behind !== undefined && { behind }),
+        ...(space && { space }),
+        ...(troubles.size > 0 && { troubles: [...troubles] }),
+      };
+    },
+    wrapMetrics: (metrics) => ({
+      connections: () => {},
+      snapshot: () => {},
+      ...metrics,
+      synced(seconds) {
+        disk.synced(seconds);
+        metrics?.synced(seconds);
+      },
+    }),
+    onLeaderChange() {
+      health.since = Date.now();
+    },
+    start(member) {
+      const checkSpace = skipWhileRunning(async () => {
+        health.space = typeof data === 'string' ? await readDiskSpace(data) : undefined;
+      });
+      const checkLag = skipWhileRunning(createLagCheck(options, health, member));
+      const check = (): void => {
+        reportChange(options, health, 'disk-slow', disk.check());
+        checkSpace();
+        checkLag();
+      };
+      const timer = setInterval(check, checkIntervalMs).unref();
+      const stop = (): void => clearInterval(timer);
+      member.stopped.then(stop, stop);
+      check();
+    },
+  };
+}
+
+/** Returns a function that measures how far the member is behind the leader. */
+function createLagCheck(
+  options: HealthMonitorOptions,
+  health: HealthState,
+  member: MonitoredLog,
+): () => Promise<void> {
+  const detect = createLagDetector();
+  return async () => {
+    // The lag is unknown until the leader responds.
+    health.behind = undefined;
+    // A paused member receives no updates. If its application is too slow, it is certainly behind; if its disk is full,
+    // it may not be.
+    const { paused, full } = member.status();
+    const isPaused = paused === true && full !== true;
+    const readIndex = isPaused ? undefined : await member.barrier().catch(() => undefined);
+    const { applied } = member.status();
+    if (readIndex !== undefined) health.behind = Math.max(0, readIndex - applied);
+    const leaderIndex = isPaused ? applied + 1 : readIndex;
+    reportChange(options, health, 'far-behind', detect({ leaderIndex, applied, now: performance.now() }));
+  };
+}
+
+/** Logs a warning when it starts and when it ends. */
+function reportChange(
+  { id, log }: HealthMonitorOptions,
+  { troubles }: HealthState,
+  trouble: Trouble,
+  change: WarningChange,
+): void {
+  if (change === undefined) return;
+  const hasEnded = change === 'over';
+  if (hasEnded) troubles.delete(trouble);
+  else troubles.add(trouble);
+  const message = warningMessages[trouble][change](id);
+  log?.({
+    level: hasEnded ? 'info' : 'warn',
+    event: hasEnded ? `${trouble}-over` : trouble,
+    fields: {},
+    message,
+  });
+}
+
+const warningMessages: Readonly<Record<Trouble, Readonly<Record<'begun' | 'over', (id: string) => string>>>> =
+  {
+    'disk-slow': {
+      begun: (id) => `the disk of ${id} is slow: it often takes more than 0.1 s to make something durable`,
+      over: (id) => `the disk of ${id} is fast enough again`,
+    },
+    'far-behind': {
+      begun: (id) => `${id} is far behind the leader: its state is more than 10 s old`,
+      over: (id) => `${id} has caught up with the leader`,
+    },
+  };
+
+/** Undefined if the file system does not report it. */
+async function readDiskSpace(dir: string): Promise<Space | undefined> {
+  try {
+    return { ...(await spaceOn(dir)), data: await directorySize(dir) };
+  } catch {
+    return undefined;
+  }
+}
+
+async function directorySize(dir: string): Promise<number> {
+  const files = (await readdir(dir, { recursive: true, withFileTypes: true })).filter((entry) =>
+    entry.isFile(),
+  );
+  const sizes = await Promise.all(
+    files.map(async ({ parentPath, name }) => {
+      // The log may have removed the file meanwhile.
+      const { size } = await stat(join(parentPath, name)).catch(() => ({ size: 0 }));
+      return size;
+    }),
+  );
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+/** Whether a warning has started or ended. Undefined if nothing has changed. */
+export type WarningChange = 'begun' | 'over' | undefined;
+
+/** A longer sync counts as slow, because commands wait for it. */
+const slowSyncSeconds = 0.1;
+/**
+ * A disk is slow if at least this many syncs, and half of all, are slow. One is not enough: a process pause causes one
+ * too.
+ */
+const minSyncs = 5;
+/** The length of the sliding window, in checks. */
+const windowChecks = 6;
+
+/** Detects a slow disk from the duration of its syncs. */
+export interface SlowDiskDetector {
+  synced(seconds: number): void;
+  /** Call it periodically. */
+  check(): WarningChange;
+}
+
+export function createSlowDiskDetector(): SlowDiskDetector {
+  let latest = { total: 0, slow: 0 };
+  let samples: readonly { readonly total: number; readonly slow: number }[] = [];
+  let isSlow = false;
+  return {
+    synced(seconds) {
+      latest = { total: latest.total + 1, slow: latest.slow + (seconds > slowSyncSeconds ? 1 : 0) };
+    },
+    check() {
+      samples = [latest, ...samples].slice(0, windowChecks);
+      latest = { total: 0, slow: 0 };
+      const total = samples.reduce((sum, sample) => sum + sample.total, 0);
+      const slowCount = samples.reduce((sum, sample) => sum + sample.slow, 0);
+      const wasSlow = isSlow;
+      if (slowCount >= minSyncs && 2 * slowCount >= total) isSlow = true;
+      // Too few syncs are no evidence of recovery.
+      else if (total >= minSyncs && 10 * slowCount <= total) isSlow = false;
+      if (isSlow === wasSlow) return undefined;
+      return isSlow ? 'begun' : 'over';
+    },
+  };
+}
+
+/** A member is lagging if it has not applied what was acknowledged this long ago. */
+const maxLagMs = 10_000;
+
+/** A member's position at one check. */
+export interface LagSample {
+  /** The index of the last command that may have been acknowledged; undefined if unknown. */
+  readonly leaderIndex: number | undefined;
+  /** The index of the last applied command. */
+  readonly applied: number;
+  /** The time in milliseconds. */
+  readonly now: number;
+}
+
+/**
+ * Detects replication lag by the time that a member takes to reach an earlier position of the leader. A number of
+ * commands would mean little.
+ */
+export function createLagDetector(): (sample: LagSample) => WarningChange {
+  let goal: { readonly index: number; readonly since: number } | undefined;
+  let isLagging = false;
+  return ({ leaderIndex, applied, now }) => {
+    const wasLagging = isLagging;
+    const isCaughtUp = leaderIndex !== undefined && applied >= leaderIndex;
+    if (goal !== undefined && applied >= goal.index) {
+      if (now - goal.since < maxLagMs) isLagging = false;
+      goal = undefined;
+    }
+    if (isCaughtUp) isLagging = false;
+    else if (leaderIndex !== undefined) goal ??= { index: leaderIndex, since: now };
+    if (goal !== undefined && now - goal.since >= maxLagMs) isLagging = true;
+    if (isLagging === wasLagging) return undefined;
+    return isLagging ? 'begun' : 'over';
+  };
+}

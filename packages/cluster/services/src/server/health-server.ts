@@ -1,0 +1,141 @@
+import { once } from 'node:events';
+import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { addressText, type NodeLog, parseAddress, RuntimeError } from '@synod/runtime';
+import { connectionLimiter } from '@synod/runtime/internal';
+import { unavailableReason } from '../protocol/status.js';
+import { withTimeout } from '../util/async.js';
+import { deriveTimeouts } from './election-timing.js';
+import { createMetrics, type MetricsOptions, type ServiceMetrics } from './metrics.js';
+import type { Service } from './service.js';
+
+export interface HealthServerOptions extends MetricsOptions {
+  /** `HOST:PORT` */
+  readonly http: string;
+  readonly log?: NodeLog | undefined;
+}
+
+/** The HTTP server for `/health`, `/ready` and `/metrics`. */
+export interface HealthServer extends Pick<ServiceMetrics, 'log' | 'instrument'> {
+  close(): void;
+}
+
+/**
+ * Serves health, readiness and metrics. It starts before the member, which may take a long time to read its data.
+ *
+ * @throws RuntimeError if the address cannot be used
+ */
+export async function startHealthServer({
+  http,
+  log = () => {},
+  ...options
+}: HealthServerOptions): Promise<HealthServer> {
+  const metrics = createMetrics(options);
+  let service: Service | undefined;
+  const server = createLimitedHttpServer(log, ({ url = '', method = '' }, response) => {
+    const path = url.replace(/\?.*$/s, '');
+    if (method !== 'GET' && method !== 'HEAD') respondText(response, 405, 'Only GET is answered here.');
+    else if (path === '/health') respondText(response, 200, `${options.id} lives.`);
+    else if (path === '/ready') void serveReadiness(response, options.id, service);
+    else if (path === '/metrics') void serveMetrics(response, metrics);
+    else respondText(response, 404, 'There are /health, /ready and /metrics.');
+  });
+  const address = parseAddress(http);
+  if (address === undefined)
+    throw new RuntimeError('bad-address', `The address "${http}" of health and metrics is not HOST:PORT.`);
+  try {
+    await once(server.listen(address.port, address.host), 'listening');
+  } catch (cause) {
+    const { code, message: detail } = cause as NodeJS.ErrnoException;
+    const reason = code === 'EADDRINUSE' ? 'another process listens there' : detail;
+    const message = `health and metrics cannot be served at ${addressText(address)}: ${reason}. Does ${options.id} run already? If not, give another address for http.`;
+    throw new RuntimeError('address-in-use', message, { cause });
+  }
+  return {
+    log: metrics.log,
+    instrument(started) {
+      service = started;
+      return metrics.instrument(started);
+    },
+    close() {
+      server.close();
+      server.closeAllConnections();
+    },
+  };
+}
+
+async function serveReadiness(
+  response: ServerResponse,
+  id: string,
+  service: Service | undefined,
+): Promise<void> {
+  const problem = service === undefined ? 'it is starting' : await checkReadiness(service);
+  if (problem === undefined) respondText(response, 200, `${id} is ready.`);
+  else respondText(response, 503, `${id} is not ready: ${problem}.`);
+}
+
+/**
+ * Why clients should avoid this member, if they should. Its knowledge of the leader may be stale, so it must also
+ * complete a ReadIndex.
+ */
+async function checkReadiness({ status, readBarrier }: Service): Promise<string | undefined> {
+  const problem = unavailableReason(status());
+  if (problem !== undefined) return problem;
+  const { healthCheckMs } = deriveTimeouts(status());
+  const timeoutReason = `its state was not current within ${healthCheckMs / 1000} s`;
+  return withTimeout(healthCheckMs, readBarrier(), () => timeoutReason).then(
+    () => undefined,
+    (error: unknown) => (error === timeoutReason ? timeoutReason : 'no majority of the members answers'),
+  );
+}
+
+async function serveMetrics(response: ServerResponse, metrics: ServiceMetrics): Promise<void> {
+  try {
+    const text = await metrics.text();
+    response.writeHead(200, { 'content-type': metrics.contentType }).end(text);
+  } catch (error) {
+    respondText(response, 500, `The metrics cannot be read: ${String(error)}`);
+  }
+}
+
+function respondText(response: ServerResponse, status: number, line: string): void {
+  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${line}\n`);
+}
+
+/** Node responds with 431 to longer headers. */
+const maxHeaderBytes = 16_384;
+
+/** Node responds with 408 to a request that is still incomplete after this time. */
+const requestTimeoutMs = 5000;
+
+/** A connection that transfers nothing for this time is closed, even if responses are unread. */
+const idleTimeoutMs = 10_000;
+
+/** Node parses pipelined requests without waiting for their responses, so one read could start thousands. */
+const maxPipelinedRequests = 8;
+
+/** Creates the server for health and metrics, with limits on its connections and their requests. */
+export function createLimitedHttpServer(log: NodeLog, listener: RequestListener): Server {
+  const pending = new WeakMap<Socket, number>();
+  const count = (socket: Socket, change: number): number => {
+    const total = (pending.get(socket) ?? 0) + change;
+    pending.set(socket, total);
+    return total;
+  };
+  const options = {
+    maxHeaderSize: maxHeaderBytes,
+    headersTimeout: requestTimeoutMs,
+    requestTimeout: requestTimeoutMs,
+    connectionsCheckingInterval: 1000,
+  };
+  const server = createServer(options, (request, response) => {
+    const { socket } = request;
+    if (count(socket, 1) > maxPipelinedRequests) socket.destroy();
+    if (socket.destroyed) return;
+    response.once('close', () => count(socket, -1));
+    listener(request, response);
+  });
+  // This port needs no certificate, so its connections must not take the slots of clients.
+  connectionLimiter.guard(server, { name: 'metrics', log, maxSlots: 0 });
+  return server.setTimeout(idleTimeoutMs);
+}

@@ -1,0 +1,234 @@
+import { X509Certificate } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { LogMetrics } from '@synod/log';
+import type { Statistics, TlsFiles } from '@synod/runtime';
+import { connectionLimiter } from '@synod/runtime/internal';
+import { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { alarmTypes } from '../protocol/status.js';
+import type { WatchLimit } from './client-limits.js';
+import type { Service } from './service.js';
+
+/** Application-defined gauges, by name. */
+export type Figures = Readonly<Record<string, number>>;
+
+/** The Prometheus metrics of a member. docs/services.md describes them. */
+export interface ServiceMetrics {
+  readonly log: LogMetrics;
+  /** Instruments a service. @returns the service to use instead */
+  instrument(service: Service): Service;
+  text(): Promise<string>;
+  readonly contentType: string;
+}
+
+export interface MetricsOptions {
+  readonly id: string;
+  readonly tls?: TlsFiles | undefined;
+  readonly figures?: (() => Figures) | undefined;
+}
+
+const buckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5];
+
+export function createMetrics(options: MetricsOptions): ServiceMetrics {
+  const registry = new Registry();
+  registry.setDefaultLabels({ node: options.id });
+  const registers = [registry];
+  const histogram = (name: string, help: string) =>
+    new Histogram({ name: `synod_${name}`, help, buckets, registers });
+  const commands = histogram('command_seconds', 'How long clients waited for the answers of commands.');
+  const reads = histogram('read_seconds', 'How long reads waited until the state was current.');
+  const syncs = histogram('sync_seconds', 'How long the disk took to make something durable.');
+  const failures = new Counter({
+    name: 'synod_failed_requests_total',
+    help: 'Commands and reads without an answer. Clients try again.',
+    labelNames: ['outcome'],
+    registers,
+  });
+  const snapshots = new Counter({
+    name: 'synod_snapshots_total',
+    help: 'Snapshots of the whole state that became durable.',
+    registers,
+  });
+  const gauges = registerGauges(registry, options);
+  registerConnectionMetrics(registry);
+  return {
+    log: {
+      connections: gauges.connections,
+      synced: (seconds) => syncs.observe(seconds),
+      snapshot(bytes) {
+        snapshots.inc();
+        gauges.snapshot(bytes);
+      },
+    },
+    instrument(service) {
+      gauges.service(service);
+      registerWatchMetrics(registry, service.watches);
+      return {
+        ...service,
+        async send(entry) {
+          const startedAt = performance.now();
+          const outcome = await service.send(entry);
+          if (outcome.type === 'answered') commands.observe((performance.now() - startedAt) / 1000);
+          else if (outcome.type === 'unknown' || outcome.type === 'not-executed')
+            failures.inc({ outcome: outcome.type });
+          return outcome;
+        },
+        unconfirmedReadPosition() {
+          const position = service.unconfirmedReadPosition();
+          if (position !== undefined) reads.observe(0);
+          return position;
+        },
+        async readBarrier() {
+          const startedAt = performance.now();
+          try {
+            await service.readBarrier();
+            reads.observe((performance.now() - startedAt) / 1000);
+          } catch (error) {
+            failures.inc({ outcome: 'not-current' });
+            throw error;
+          }
+        },
+      };
+    },
+    text() {
+      gauges.refresh();
+      return registry.metrics();
+    },
+    contentType: registry.contentType,
+  };
+}
+
+interface Gauges {
+  readonly connections: (statistics: Statistics) => void;
+  readonly service: (service: Service) => void;
+  readonly snapshot: (bytes: number) => void;
+  /** Refreshes the gauges that are computed at scrape time. */
+  readonly refresh: () => void;
+}
+
+function registerGauges(registry: Registry, { tls, figures }: MetricsOptions): Gauges {
+  const gauge = (name: string, help: string, labelNames: string[] = []): Gauge =>
+    new Gauge({ name: `synod_${name}`, help, labelNames, registers: [registry] });
+  const leading = gauge('leading', '1 on the member that leads, and 0 on the others.');
+  const ballot = gauge('ballot', 'The number of the last election that this member knows of.');
+  const executed = gauge('executed_index', 'The commands that this member knows to be chosen.');
+  const applied = gauge('applied_index', 'The commands that its state has.');
+  const behind = gauge(
+    'behind_commands',
+    'The commands that anybody may have been told of, and that its state lacks.',
+  );
+  const free = gauge('disk_free_bytes', 'The bytes that are free on the disk of its data.');
+  const full = gauge('disk_full', '1 while that is so little that this member takes no part if others can.');
+  const data = gauge('data_bytes', 'The size of its data folder.');
+  const different = gauge('state_different', '1 if members have come to different states.');
+  const alarm = gauge('alarm', '1 while the store has this alarm.', ['type']);
+  const sessions = gauge('sessions', 'Open sessions: one for each client, and one for each lease.');
+  const watches = gauge('watches', 'Clients of this member that wait for changes.');
+  const snapshot = gauge('snapshot_bytes', 'The size of its last snapshot.');
+  const refused = gauge('refused_connections', 'Connections refused or closed, since it started.', [
+    'reason',
+  ]);
+  const certificateExpiry =
+    tls && gauge('certificate_ends_seconds', 'When its certificate ends, in seconds since 1970.');
+  const applicationGauges = new Map<string, Gauge>();
+  let statistics: Statistics | undefined;
+  let service: Service | undefined;
+  return {
+    connections(source) {
+      statistics = source;
+    },
+    service(source) {
+      service = source;
+    },
+    snapshot: (bytes) => snapshot.set(bytes),
+    refresh() {
+      for (const [reason, count] of Object.entries(statistics?.refused ?? {})) refused.set({ reason }, count);
+      if (tls !== undefined) certificateExpiry?.set(readCertificateExpiry(tls));
+      if (service === undefined) return;
+      const { machine } = service;
+      const status = service.status();
+      leading.set(status.role === 'leading' ? 1 : 0);
+      ballot.set(status.ballot);
+      executed.set(status.index);
+      applied.set(status.applied);
+      // Report NaN if the value is unknown, because 0 would look healthy.
+      behind.set(status.behind ?? Number.NaN);
+      free.set(status.space?.free ?? Number.NaN);
+      full.set(status.full === true ? 1 : 0);
+      data.set(status.space?.data ?? Number.NaN);
+      different.set(status.different === undefined ? 0 : 1);
+      if (status.alarms !== undefined)
+        for (const type of alarmTypes) alarm.set({ type }, status.alarms.includes(type) ? 1 : 0);
+      sessions.set(machine.sessions.size);
+      watches.set(machine.subscriberCount());
+      for (const [rawName, value] of Object.entries(figures?.() ?? {})) {
+        // Prometheus allows no other characters, and one invalid name would break the whole scrape.
+        const name = rawName.replaceAll(/\W/g, '_');
+        const metric = applicationGauges.get(name) ?? gauge(`state_${name}`, 'A number of the application.');
+        applicationGauges.set(name, metric);
+        metric.set(value);
+      }
+    },
+  };
+}
+
+/** When the certificate expires, in seconds since the epoch; 0 if it cannot be read. */
+function readCertificateExpiry({ cert }: TlsFiles): number {
+  try {
+    return Date.parse(new X509Certificate(readFileSync(cert)).validTo) / 1000;
+  } catch {
+    return 0;
+  }
+}
+
+export function registerConnectionMetrics(registry: Registry): void {
+  registry.registerMetric(
+    computedGauge('synod_connections', 'Open client connections.', () => connectionLimiter.open),
+  );
+  registry.registerMetric(
+    computedGauge(
+      'synod_connections_limit',
+      'The maximum number of client connections.',
+      () => connectionLimiter.limit,
+    ),
+  );
+  registry.registerMetric(
+    new Counter({
+      name: 'synod_connections_rejected_total',
+      help: 'Connections refused or closed because of the connection limit.',
+      labelNames: ['port'],
+      registers: [],
+      collect() {
+        this.reset();
+        for (const [port, count] of connectionLimiter.rejected) this.inc({ port }, count);
+      },
+    }),
+  );
+}
+
+export function registerWatchMetrics(registry: Registry, watches: WatchLimit): void {
+  registry.registerMetric(
+    computedGauge('synod_watches_limit', 'The maximum number of watches.', () => watches.limit),
+  );
+  registry.registerMetric(
+    new Counter({
+      name: 'synod_watches_rejected_total',
+      help: 'Watches refused because of maxWatches.',
+      registers: [],
+      collect() {
+        this.reset();
+        this.inc(watches.rejected);
+      },
+    }),
+  );
+}
+
+function computedGauge(name: string, help: string, read: () => number): Gauge {
+  return new Gauge({
+    name,
+    help,
+    registers: [],
+    collect() {
+      this.set(read());
+    },
+  });
+}

@@ -1,0 +1,64 @@
+import type { LogOptions } from '@synod/log';
+import { namesOf, needOptions, refuseUnknown } from '@synod/runtime/internal';
+import type { Difference } from '../protocol/status.js';
+import { checkLimit } from './client-limits.js';
+import type { Figures } from './metrics.js';
+
+/** Options of a member: those of its log, except for the ones that `replicate` sets itself. */
+export interface ReplicateOptions
+  extends Omit<LogOptions, 'snapshot' | 'snapshotAside' | 'onRequest' | 'onLeader' | 'metrics'> {
+  /** The version of the program. `status()` reports it, which shows the progress of a rolling upgrade. */
+  readonly program?: string;
+  /**
+   * The command timeout in milliseconds. After it, a command that was sent fails with `outcome-unknown` (default
+   * 30000).
+   */
+  readonly timeout?: number;
+  /** The `HOST:PORT` of the HTTP server for health, readiness and metrics (default: none). */
+  readonly http?: string;
+  /** Returns application-defined gauges for the metrics: `{ bytes: 7 }` becomes `synod_state_bytes`. */
+  readonly figures?: () => Figures;
+  /**
+   * Enables the determinism check (default: true unless `NODE_ENV` is `production`). Each command is replayed on a
+   * shadow instance from `create` and must return the same result. The shadow is periodically restored from a snapshot.
+   * The check takes twice the time and three times the memory, and stops once the state exceeds 16 MiB.
+   */
+  readonly check?: boolean;
+  /**
+   * The interval between consistency checks, in milliseconds (default 10000). Members compare their results if there
+   * were commands, and less often their states.
+   */
+  readonly compareEvery?: number;
+  /** How long the last sequence number of an ended session is retained, in milliseconds (default: one hour). */
+  readonly remember?: number;
+  /** The maximum number of watches that clients have open on this member (default 200000). */
+  readonly maxWatches?: number | undefined;
+}
+
+/** The options that are passed to the log, and those that only `replicate` has. */
+const logOptionNames = namesOf<Pick<ReplicateOptions, keyof ReplicateOptions & keyof LogOptions>>()(
+  'id members cluster data snapshotEvery unread reserve maxCommandBytes listen tls trace transport tick timing limits log',
+);
+const serviceOptionNames = namesOf<Omit<ReplicateOptions, keyof LogOptions>>()(
+  'program timeout http figures check compareEvery remember maxWatches',
+);
+
+/** Validates the options and extracts those of the log. @throws RuntimeError `unknown-option` or `bad-option` */
+export function toLogOptions(options: ReplicateOptions): LogOptions {
+  needOptions(options, 'replicate');
+  refuseUnknown(options, { ...logOptionNames, ...serviceOptionNames }, 'replicate');
+  if (options.maxWatches !== undefined) checkLimit('maxWatches', options.maxWatches, 10_000_000);
+  return Object.fromEntries(
+    Object.entries(options).filter(([name]) => !Object.hasOwn(serviceOptionNames, name)),
+  ) as unknown as LogOptions;
+}
+
+/** The events of a member, with their listener arguments. */
+export interface ServiceEvents {
+  /** The leader has changed. It is undefined if this member knows of no leader. */
+  leader: [leader: string | undefined];
+  /** A session was closed by its client, or has expired. */
+  ended: [session: number];
+  /** Replicas have diverged. */
+  different: [difference: Difference];
+}

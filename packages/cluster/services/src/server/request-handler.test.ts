@@ -1,0 +1,103 @@
+import { setImmediate as turn } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import { encodeData } from '../protocol/data.js';
+import { decodeServiceResponse, encodeServiceRequest, type ServiceRequest } from '../protocol/messages.js';
+import { createStateMachine } from '../state/machine.js';
+import { createWatchLimit } from './client-limits.js';
+import { handleRequest } from './request-handler.js';
+import type { Service } from './service.js';
+
+/** One client of an application that responds to every query with `reply`. */
+function connectClient() {
+  const query = vi.fn<() => string>(() => 'reply');
+  const subscribers = new Set<(event: unknown) => boolean>();
+  const state = createStateMachine({
+    query,
+    apply: () => undefined,
+    snapshot: () => [],
+    restore() {},
+    follow(_, send) {
+      subscribers.add(send);
+      return () => subscribers.delete(send);
+    },
+  });
+  const service = {
+    machine: state,
+    watches: createWatchLimit(1),
+    readBarrier: async () => {},
+    send: async () => ({ type: 'unknown' }),
+    status: () => ({}),
+  } as unknown as Service;
+  const flow = {
+    reserved: 0,
+    isFull: false,
+    isCongested: false,
+    reserve: (): boolean => !flow.isFull && (flow.reserved += 1) > 0,
+    release: (): void => void (flow.reserved -= 1),
+    canSend: (): boolean => !flow.isCongested,
+  };
+  const disconnected = new AbortController();
+  const responses: string[] = [];
+  const answer = (bytes: Uint8Array): void => {
+    const decoded = decodeServiceResponse(bytes);
+    responses.push(`${decoded?.id} ${decoded?.type === 'outcome' ? decoded.outcome.type : decoded?.type}`);
+  };
+  const request = async (type: ServiceRequest['type'], id: number, queryText = ''): Promise<void> => {
+    handleRequest(
+      service,
+      encodeServiceRequest({ type, id, body: encodeData(queryText) }),
+      answer,
+      disconnected.signal,
+      flow,
+    );
+    await turn();
+  };
+  return {
+    service,
+    query,
+    followers: subscribers,
+    flow,
+    disconnected,
+    responses,
+    request,
+  };
+}
+
+it('rejects requests retryably when memory is exhausted, but still reports its status', async () => {
+  const { flow, responses, request } = connectClient();
+  flow.isFull = true;
+  for (const [id, type] of (['send', 'read', 'follow', 'status'] as const).entries()) await request(type, id);
+  expect(responses).toEqual(['0 not-executed', '1 unavailable', '2 unavailable', '3 result']);
+});
+
+it('drops the queued work of a closed connection, and releases its memory and watches', async () => {
+  const { service, query, followers: subscribers, flow, disconnected, responses, request } = connectClient();
+  flow.isCongested = true;
+  await request('read', 1);
+  await request('follow', 2);
+  expect(flow.reserved).toBe(2);
+  disconnected.abort();
+  expect([query.mock.calls.length, subscribers.size, responses.length, flow.reserved]).toEqual([0, 0, 0, 0]);
+  expect(service.watches.acquire()).toBeUndefined();
+});
+
+it('ends the watch of a congested client, which resubscribes later', async () => {
+  const { followers: subscribers, flow, responses, request } = connectClient();
+  await request('follow', 1);
+  const [send] = subscribers;
+  expect(send?.('event')).toBe(true);
+  flow.isCongested = true;
+  expect(send?.('event')).toBe(false);
+  await turn();
+  expect([responses, subscribers.size]).toEqual([['1 result', '1 unavailable'], 0]);
+});
+
+it('a reused id replaces the earlier watch, and a large watch keeps its reservation', async () => {
+  const { followers: subscribers, flow, responses, request } = connectClient();
+  await request('follow', 1);
+  expect(flow.reserved).toBe(0);
+  await request('follow', 1, 'x'.repeat(2000));
+  expect([subscribers.size, flow.reserved, responses]).toEqual([1, 1, []]);
+  await request('end', 1);
+  expect([subscribers.size, flow.reserved]).toEqual([0, 0]);
+});

@@ -1,0 +1,155 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { LogError, type LogStanding, type LogStatus, type ReplicatedLog } from '@synod/log';
+import type { NodeLog } from '@synod/runtime';
+import { decodeData, encodeData } from '../protocol/data.js';
+import { encodeEntry } from '../protocol/entry.js';
+import type { Outcome, Result } from '../protocol/results.js';
+import type { Condition, Difference, ServiceStatus } from '../protocol/status.js';
+import type { SessionStateMachine } from '../state/machine.js';
+import { createWatchLimit, type WatchLimit } from './client-limits.js';
+
+/** A member's interface to its clients, both in-process and over TCP. */
+export interface Service {
+  readonly machine: SessionStateMachine;
+  /** Proposes a log entry and waits until it is applied locally. */
+  readonly send: (entry: Uint8Array) => Promise<Outcome>;
+  /** ReadIndex: resolves when the local state has every write that was acknowledged before the call. */
+  readonly readBarrier: () => Promise<void>;
+  /** This member's configuration and highest ballot; undefined if it is not participating. */
+  readonly ballotPosition: () => LogStanding | undefined;
+  /**
+   * Like `ballotPosition`, but only if the local state is up to date provided that no other member has become leader.
+   */
+  readonly unconfirmedReadPosition: () => LogStanding | undefined;
+  readonly status: () => ServiceStatus;
+  readonly watches: WatchLimit;
+}
+
+export interface ServiceOptions {
+  readonly members: Readonly<Record<string, string>> | readonly string[];
+  readonly maxCommandBytes?: number;
+  readonly different: () => Difference | undefined;
+  readonly condition: () => Condition;
+  readonly maxWatches?: number | undefined;
+  readonly log?: NodeLog | undefined;
+}
+
+/** Creates the service that all clients of a member use, in-process and over TCP. */
+export function createService(
+  state: SessionStateMachine,
+  log: Pick<ReplicatedLog, 'propose' | 'applied' | 'barrier' | 'status' | 'standing'>,
+  { members, different, condition, maxCommandBytes, ...options }: ServiceOptions,
+): Service {
+  const initialAddresses = Array.isArray(members) ? {} : (members as Readonly<Record<string, string>>);
+  const send: Service['send'] = async (entry) => {
+    try {
+      const index = await log.propose(entry);
+      await log.applied(index);
+      return state.outcomeOf(index, entry);
+    } catch (error) {
+      const wasNotExecuted = error instanceof LogError && error.code === 'not-executed';
+      return { type: wasNotExecuted ? 'not-executed' : 'unknown' };
+    }
+  };
+  return {
+    machine: state,
+    watches: createWatchLimit(options.maxWatches, options.log),
+    send: withUpgrade(state, send, () => (log.status().ledger ?? 1) >= 3),
+    readBarrier: createReadBarrier(log),
+    ballotPosition: () => log.standing(),
+    unconfirmedReadPosition() {
+      const position = log.standing();
+      return position?.isCurrent === true ? position : undefined;
+    },
+    status() {
+      const divergence = different();
+      const sessions = state.sessions.size;
+      const logStatus = log.status();
+      const addresses = memberAddresses(logStatus) ?? initialAddresses;
+      return {
+        ...logStatus,
+        ...condition(),
+        addresses,
+        sessions,
+        glances: true,
+        ...(maxCommandBytes !== undefined && { maxCommandBytes }),
+        ...(divergence && { different: divergence }),
+      };
+    },
+  };
+}
+
+/**
+ * Members announce their versions every second. A command that needs an upgrade waits this long for the announcements.
+ */
+const versionWaitMs = 2000;
+
+const tooOldResult = encodeData({
+  refused: {
+    code: 'too-old',
+    message:
+      'a member has an earlier version, which does not know this command, or has not said which it has: upgrade or start all members first.',
+  },
+} satisfies Result);
+
+/**
+ * Upgrades the cluster before the first command that needs it.
+ *
+ * @param canUpgrade whether all members run a version that supports the upgrade
+ */
+function withUpgrade(
+  state: SessionStateMachine,
+  send: Service['send'],
+  canUpgrade: () => boolean,
+): Service['send'] {
+  const upgradeFor = async (entry: Uint8Array): Promise<Outcome> => {
+    const deadline = performance.now() + versionWaitMs;
+    while (!state.isUpgraded && !canUpgrade() && performance.now() < deadline) await sleep(20);
+    if (state.isUpgraded) return send(entry);
+    if (canUpgrade()) {
+      await send(encodeEntry({ type: 'upgrade' }));
+      return state.needsUpgrade(entry) ? { type: 'not-executed' } : send(entry);
+    }
+    // The command must still reach the log, because later ones of its session wait for it. All members reject it, with
+    // a message that does not name the cause.
+    const outcome = await send(entry);
+    const isRejected = outcome.type === 'answered' && 'refused' in (decodeData(outcome.answer) as Result);
+    return isRejected && state.needsUpgrade(entry) ? { type: 'answered', answer: tooOldResult } : outcome;
+  };
+  return (entry) => (state.needsUpgrade(entry) ? upgradeFor(entry) : send(entry));
+}
+
+/** The addresses of the current members. In-process members have none. */
+function memberAddresses({ members }: LogStatus): Readonly<Record<string, string>> | undefined {
+  if (members === undefined) return undefined;
+  const entries = Object.entries(members).map(([id, { address }]) => [id, address] as const);
+  return Object.fromEntries(entries.filter(([, address]) => address !== ''));
+}
+
+interface Reader {
+  readonly resolve: () => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/**
+ * Makes readers wait until the state has every write that was acknowledged before their call. Readers that arrive
+ * together share one ReadIndex request, which is sent after they have all arrived.
+ */
+function createReadBarrier(log: Pick<ReplicatedLog, 'barrier' | 'applied'>): () => Promise<void> {
+  let waiting: Reader[] = [];
+  const requestReadIndex = async (): Promise<void> => {
+    const batch = waiting;
+    waiting = [];
+    try {
+      await log.applied(await log.barrier());
+      for (const { resolve } of batch) resolve();
+    } catch (error) {
+      for (const { reject } of batch) reject(error);
+    }
+  };
+  return () =>
+    new Promise((resolve, reject) => {
+      if (waiting.length === 0) queueMicrotask(() => void requestReadIndex());
+      waiting.push({ resolve, reject });
+    });
+}

@@ -1,0 +1,269 @@
+import { decodeData, encodeData } from '../protocol/data.js';
+import { type Result, toRejection } from '../protocol/results.js';
+import type { Application, CommandContext, Unowned } from './application.js';
+import { copyState } from './snapshot-round-trip.js';
+
+export interface DeterminismCheckOptions {
+  readonly create: () => Application;
+  /**
+   * Called with the first command whose result differs on the shadow instance. The check then stops.
+   *
+   * @param afterRestore whether the shadow was restored from a snapshot, which may have been incomplete
+   */
+  readonly onDivergence: (index: number, afterRestore: boolean) => void;
+  /** Called when the state is too large to keep twice. The check then stops. */
+  readonly onTooLarge: () => void;
+  /** Called if a snapshot cannot be taken or restored. The check then stops. */
+  readonly onSnapshotError: (error: unknown) => void;
+}
+
+const maxStateBytes = 16_777_216;
+
+/** The shadow is restored from a snapshot after 1, 2, 4, … commands, and then at this interval. */
+const maxCommandsBetweenRestores = 1000;
+
+/**
+ * Wraps an application so that each command is replayed slightly later on a shadow instance. A command that depends on
+ * a clock, randomness or other outside input is then likely to return a different result. The shadow is also
+ * periodically restored from a snapshot, as every member is after a restart, which exposes incomplete snapshots.
+ */
+export function withShadowInstance({
+  create,
+  onDivergence,
+  onTooLarge,
+  onSnapshotError,
+}: DeterminismCheckOptions): Application {
+  const application = create();
+  let [commandCount, nextRestoreAt, lastIndex] = [0, 1, 0];
+  const recentQueries = createRecentQueries();
+  let isRestored = false;
+  const diverge = (index: number, afterRestore: boolean): void => {
+    shadow.stop();
+    onDivergence(index, afterRestore);
+  };
+  /** @param isUpToDate whether the shadow has the same state now, and so must behave the same after the restore */
+  const restoreShadow = async (isUpToDate: boolean): Promise<void> => {
+    nextRestoreAt = commandCount + Math.min(Math.max(commandCount, 1), maxCommandsBetweenRestores);
+    const index = lastIndex;
+    const isUnchanged = await shadow.replace(create, async (other, before) => {
+      if (!(await copyState(application, other, maxStateBytes))) {
+        shadow.stop();
+        onTooLarge();
+        return true;
+      }
+      return !isUpToDate || recentQueries.haveSameReplies(before, other);
+    });
+    isRestored = true;
+    if (!isUnchanged) diverge(index, true);
+  };
+  const fail = (error: unknown): void => {
+    if (shadow.isStopped) return;
+    shadow.stop();
+    onSnapshotError(error);
+  };
+  const shadow: ShadowInstance = createShadowInstance(create(), () => {
+    if (commandCount >= nextRestoreAt) restoreShadow(true).catch(fail);
+  });
+  return {
+    apply(command, context) {
+      if (shadow.isStopped) return application.apply(command, context);
+      commandCount += 1;
+      lastIndex = context.index;
+      return applyTwice(application, shadow, [command, context], () => diverge(context.index, isRestored));
+    },
+    query(query, context) {
+      if (!shadow.isStopped) recentQueries.add(query);
+      return application.query(query, context);
+    },
+    snapshot: () => application.snapshot(),
+    async restore(chunks) {
+      nextRestoreAt = Infinity;
+      await application.restore(chunks);
+      if (!shadow.isStopped) await restoreShadow(false).catch(fail);
+    },
+    renumber(by, cause) {
+      application.renumber?.(by, cause);
+      shadow.enqueue((instance) => instance.renumber?.(by, cause));
+    },
+    ended(session, index) {
+      try {
+        application.ended?.(session, index);
+      } finally {
+        // The primary instance throws the same error, and that one is reported.
+        shadow.enqueue((instance) => void attempt(() => instance.ended?.(session, index)));
+      }
+    },
+    ...readOnlyMethods(application),
+  };
+}
+
+/** The read-only methods, which are not replayed. */
+function readOnlyMethods(
+  application: Application,
+): Pick<Application, 'needsNoRoom' | 'needsUpgrade' | 'follow'> {
+  return {
+    ...(application.needsNoRoom && { needsNoRoom: application.needsNoRoom.bind(application) }),
+    ...(application.needsUpgrade && { needsUpgrade: application.needsUpgrade.bind(application) }),
+    ...(application.follow && { follow: application.follow.bind(application) }),
+  };
+}
+
+/** The primary instance has already changed the sessions. */
+const noopSessions: Unowned = { open() {}, renew() {}, close() {} };
+
+function applyTwice(
+  application: Application,
+  shadow: ShadowInstance,
+  [command, context]: readonly [command: unknown, context: CommandContext],
+  diverge: () => void,
+): unknown {
+  // Record the inputs for the replay: the application may mutate the command, and sessions may end meanwhile.
+  const bytes = encodeData(command);
+  const open = new Map<number, boolean>();
+  const isOpen = (session: number): boolean => {
+    const result = context.isOpen(session);
+    open.set(session, result);
+    return result;
+  };
+  const first = attempt(() => application.apply(command, { ...context, isOpen }));
+  shadow.enqueue((instance) => {
+    const sessions = context.sessions && noopSessions;
+    const replayContext = { ...context, sessions, isOpen: (session: number) => open.get(session) === true };
+    const replayed = attempt(() => instance.apply(decodeData(bytes), replayContext));
+    if (!isSame(first, replayed)) diverge();
+  });
+  if ('thrown' in first) throw first.thrown;
+  return first.answer;
+}
+
+const maxRecentQueries = 16;
+
+/** The most recent queries. Two instances with the same state must reply to them identically. */
+function createRecentQueries(): {
+  readonly add: (query: unknown) => void;
+  readonly haveSameReplies: (a: Application, b: Application) => boolean;
+} {
+  const queries = new Map<string, Uint8Array>();
+  return {
+    add(query) {
+      // The query may be undefined or, within a process, not plain data.
+      const bytes = encodeCompletion({ answer: query });
+      if (bytes.length === 0) return;
+      const key = Buffer.from(bytes).toString('latin1');
+      queries.delete(key);
+      queries.set(key, bytes);
+      const [oldest = ''] = queries.size > maxRecentQueries ? queries.keys() : [];
+      queries.delete(oldest);
+    },
+    haveSameReplies(a, b) {
+      return [...queries.values()].every((bytes) => {
+        const run = (instance: Application): Completion =>
+          attempt(() => instance.query((decodeData(bytes) as { readonly answer?: unknown }).answer));
+        const answer = run(a);
+        // A reply may depend on more than the state. In that case the same instance gives two different replies.
+        return isSame(answer, run(b)) || !isSame(answer, run(a));
+      });
+    },
+  };
+}
+
+type Completion = { readonly answer: unknown } | { readonly thrown: unknown };
+
+function attempt(work: () => unknown): Completion {
+  try {
+    return { answer: work() };
+  } catch (thrown) {
+    return { thrown };
+  }
+}
+
+function isSame(first: Completion, replayed: Completion): boolean {
+  return Buffer.compare(encodeCompletion(first), encodeCompletion(replayed)) === 0;
+}
+
+function encodeCompletion(completion: Completion): Uint8Array {
+  const result: Result = 'thrown' in completion ? toRejection(completion.thrown) : completion;
+  try {
+    return encodeData(result);
+  } catch {
+    // Clients never receive such a result, so all of them count as equal. See `executeCommand`.
+    return new Uint8Array();
+  }
+}
+
+/** A second instance of an application, which repeats the primary's work slightly later. */
+interface ShadowInstance {
+  /** Queues work for the instance. It runs after a short delay, in order. */
+  enqueue(work: (instance: Application) => void): void;
+  /**
+   * Replaces the instance. Work that is queued meanwhile waits for the new one.
+   *
+   * @param prepare gives the new instance its state. `before` is the outgoing instance
+   * @returns the result of `prepare`
+   */
+  replace<T>(
+    create: () => Application,
+    prepare: (other: Application, before: Application) => Promise<T>,
+  ): Promise<T>;
+  stop(): void;
+  readonly isStopped: boolean;
+}
+
+/** The replay delay, and the queue length at which the replay starts early. */
+const replayDelayMs = 5;
+const maxQueued = 1000;
+
+/** @param caughtUp called when the queue is empty, so that the shadow has the primary's state */
+function createShadowInstance(first: Application, caughtUp: () => void): ShadowInstance {
+  let application: Application | undefined = first;
+  /** The previous instance is reused, because a lagging member also restores snapshots over an old state. */
+  let spare: Application | undefined;
+  let queue: ((instance: Application) => void)[] = [];
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** Settles when the replacement is done. */
+  let replacing: Promise<unknown> | undefined;
+  const catchUp = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    for (const task of queue.splice(0)) if (application !== undefined) task(application);
+  };
+  const work = (): void => {
+    if (replacing !== undefined) return;
+    catchUp();
+    if (application !== undefined) caughtUp();
+  };
+  return {
+    enqueue(task) {
+      if (application === undefined) return;
+      queue.push(task);
+      if (queue.length >= maxQueued) work();
+      else timer ??= setTimeout(work, replayDelayMs).unref();
+    },
+    async replace(create, prepare) {
+      if (replacing !== undefined) await replacing;
+      catchUp();
+      const before = application ?? create();
+      const other = spare ?? create();
+      const prepared = prepare(other, before);
+      replacing = prepared.catch(() => {});
+      try {
+        const result = await prepared;
+        if (application !== undefined) [application, spare] = [other, before];
+        return result;
+      } finally {
+        replacing = undefined;
+        clearTimeout(timer);
+        timer = queue.length > 0 ? setTimeout(work, replayDelayMs).unref() : undefined;
+      }
+    },
+    stop() {
+      application = undefined;
+      spare = undefined;
+      queue = [];
+      clearTimeout(timer);
+    },
+    get isStopped() {
+      return application === undefined;
+    },
+  };
+}

@@ -1,0 +1,127 @@
+// Lease expiry. Every lease is backed by a session, and this file decides when a session expires. There are three kinds:
+//
+// - A client session deduplicates the commands of one client, which keeps it alive (client/keep-alive.ts).
+// - A native lease (`client.lease()`, and each lock) is an additional session of a client. Its id is the session id.
+// - A detached lease (etcd's LeaseGrant, or `client.grant()`) is a session that the store's commands open and renew.
+//   It belongs to no client, and the store maps its 64-bit id to the session (store/state.ts).
+//
+// The leader proposes an `expire` entry here. Each member applies it in machine.ts and calls `Application.ended`, in
+// which the store deletes the attached keys (`endLease`).
+
+import type { Entry, ExpiryCandidate } from '../protocol/entry.js';
+import type { Session } from './sessions.js';
+
+export interface LeaseExpiryOptions {
+  readonly sessions: ReadonlyMap<number, Pick<Session, 'ttl' | 'activity'>>;
+  /** Ended sessions, in the order in which they ended. */
+  readonly ended?: ReadonlyMap<number, unknown>;
+  readonly isLeading: () => boolean;
+  /** Uniquely identifies the election of the current leader. */
+  readonly election?: () => string;
+  /** Proposes a log entry. Resolves when it is applied or has failed. */
+  readonly propose: (entry: Entry) => Promise<unknown>;
+  readonly tickMs: number;
+  /** How long the last sequence number of an ended session is retained. */
+  readonly endedRetentionMs?: number;
+}
+
+export interface LeaseExpiry {
+  tick(): void;
+  /** The approximate milliseconds until a session expires without a keep-alive. Undefined if it is not open. */
+  remainingMs(session: number): number | undefined;
+}
+
+/** Batch limits of `expire` and `forget` entries. All other commands wait while one is applied. */
+const maxExpiredPerEntry = 100;
+const maxForgottenPerEntry = 10_000;
+
+/** Sessions are scanned on every tick, or proportionally less often if there are more than this. */
+const sessionsPerTick = 10_000;
+
+/**
+ * The leader proposes expiry by its own clock, and the log decides: a keep-alive that comes first in the log keeps the
+ * session open. Time is counted in ticks, so a process pause or a clock jump expires nothing.
+ *
+ * All members count, so each can report a remaining TTL. Only the leader proposes.
+ */
+export function createLeaseExpiry(options: LeaseExpiryOptions): LeaseExpiry {
+  const { sessions, isLeading, election = () => '', tickMs } = options;
+  const lastActivity = new Map<number, { readonly activity: number; readonly since: number }>();
+  const retention = createEndedRetention(options);
+  let now = 0;
+  const leadership = (): string => `${election()} ${isLeading()}`;
+  let countedLeadership = leadership();
+  let isProposing = false;
+  const propose = async (entries: readonly Entry[]): Promise<void> => {
+    isProposing = true;
+    for (const entry of entries) if (isLeading()) await options.propose(entry);
+    isProposing = false;
+  };
+  const scan = (): void => {
+    const expired: ExpiryCandidate[] = [];
+    for (const [session, { ttl, activity }] of sessions) {
+      const last = lastActivity.get(session);
+      if (last?.activity !== activity) lastActivity.set(session, { activity, since: now });
+      else if ((now - last.since) * tickMs > ttl) expired.push({ session, activity });
+    }
+    if (lastActivity.size > sessions.size)
+      for (const session of lastActivity.keys()) if (!sessions.has(session)) lastActivity.delete(session);
+    if (!isLeading() || isProposing) return;
+    const forgettable = retention.old(now);
+    const batches: Entry[] = [];
+    for (let i = 0; i < expired.length; i += maxExpiredPerEntry)
+      batches.push({ type: 'expire', sessions: expired.slice(i, i + maxExpiredPerEntry) });
+    if (batches.length > 0) void propose(batches);
+    else if (forgettable.length > 0) void propose([{ type: 'forget', sessions: forgettable }]);
+  };
+  return {
+    tick() {
+      now += 1;
+      if (countedLeadership !== leadership()) {
+        countedLeadership = leadership();
+        // A new leader restarts every TTL, because clients may have been unable to reach a leader for a while.
+        lastActivity.clear();
+        retention.clear();
+      }
+      if (now % Math.ceil((sessions.size + 1) / sessionsPerTick) === 0) scan();
+    },
+    remainingMs(session) {
+      const open = sessions.get(session);
+      const last = lastActivity.get(session);
+      if (open === undefined) return undefined;
+      const since = last?.activity === open.activity ? last.since : now;
+      return Math.max(0, open.ttl - (now - since) * tickMs);
+    },
+  };
+}
+
+/** Finds the sessions that ended so long ago that no client will ask for their last sequence number. */
+function createEndedRetention({
+  ended = new Map(),
+  tickMs,
+  endedRetentionMs = 3_600_000,
+}: LeaseExpiryOptions): {
+  readonly old: (now: number) => readonly number[];
+  readonly clear: () => void;
+} {
+  /** Samples of the most recently ended session, with the tick at which each was taken. */
+  let samples: { readonly at: number; readonly last: number }[] = [];
+  const step = Math.ceil(endedRetentionMs / tickMs / 60);
+  return {
+    old(now) {
+      const at = samples.at(-1)?.at ?? -Infinity;
+      const last = now - at < step ? undefined : [...ended.keys()].at(-1);
+      if (last !== undefined) samples.push({ at: now, last });
+      const [first] = samples;
+      if (first === undefined || (now - first.at) * tickMs <= endedRetentionMs) return [];
+      const all = [...ended.keys()];
+      const old = all.slice(0, all.indexOf(first.last) + 1);
+      // Sessions beyond the batch limit follow at the next tick.
+      if (old.length === 0) samples = samples.slice(1);
+      return old.slice(0, maxForgottenPerEntry);
+    },
+    clear() {
+      samples = [];
+    },
+  };
+}

@@ -1,0 +1,70 @@
+import type { Unowned } from './application.js';
+
+/** The replicated state of a session. */
+export interface Session {
+  /** It expires after this many milliseconds without activity. */
+  readonly ttl: number;
+  /** The log index of its last command or keep-alive. */
+  activity: number;
+  /** The sequence number of its last executed command. */
+  lastSequence: number;
+  /** The unacknowledged results by sequence number, for deduplicating retries, and their total size. */
+  readonly results: Map<number, Uint8Array>;
+  resultBytes: number;
+}
+
+export interface SessionState {
+  readonly sessions: Map<number, Session>;
+  /** Ended sessions with their last sequence numbers, in the order in which they ended. */
+  readonly ended: Map<number, number>;
+  /** The running checksum of all results, in order. */
+  digest: number;
+  /** Whether commands that could grow the state are rejected, because disk space is low. */
+  isShort: boolean;
+  /** Whether commands that earlier versions reject are executed. */
+  isUpgraded: boolean;
+}
+
+/** The number of ended sessions whose last sequence numbers are retained. */
+const maxEndedSessions = 100_000;
+
+/** Opens, renews and closes sessions on behalf of the log entry at `index`. */
+export class SessionTable implements Unowned {
+  index = 0;
+  readonly #state: SessionState;
+  readonly #onEnded: (session: number, index: number) => void;
+
+  constructor(state: SessionState, ended: (session: number, index: number) => void) {
+    this.#state = state;
+    this.#onEnded = ended;
+  }
+
+  open(ttl: number): void {
+    const { index } = this;
+    this.#state.sessions.set(index, {
+      ttl,
+      activity: index,
+      lastSequence: 0,
+      results: new Map(),
+      resultBytes: 0,
+    });
+  }
+
+  renew(session: number): void {
+    const open = this.#state.sessions.get(session);
+    if (open !== undefined) open.activity = this.index;
+  }
+
+  /** @returns whether it was open */
+  close(session: number): boolean {
+    const { sessions, ended } = this.#state;
+    const open = sessions.get(session);
+    if (open === undefined) return false;
+    sessions.delete(session);
+    ended.set(session, open.lastSequence);
+    const [oldest = 0] = ended.size > maxEndedSessions ? ended.keys() : [];
+    ended.delete(oldest);
+    this.#onEnded(session, this.index);
+    return true;
+  }
+}

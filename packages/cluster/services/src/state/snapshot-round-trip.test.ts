@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { list } from '../../test/applications.js';
+import type { Application } from './application.js';
+import { checkSnapshotRoundTrip } from './snapshot-round-trip.js';
+
+const snapshotFailed = 'the application could not write down its state: ';
+const badChunks = '"snapshot" must give its state as texts or Uint8Arrays, in a list or from a generator.';
+
+it.each<[string, Record<string, unknown>, string | undefined]>([
+  ['no error in a correct application', {}, undefined],
+  ['a number instead of a string', { snapshot: () => [5] }, snapshotFailed + badChunks],
+  ['a string instead of an iterable', { snapshot: () => '5' }, snapshotFailed + badChunks],
+  ['a promise', { snapshot: async () => ['[]'] }, snapshotFailed + badChunks],
+  [
+    'a state that cannot be restored',
+    { snapshot: () => ['{'] },
+    expect.stringMatching(/^the application could not take back its state: .*JSON/),
+  ],
+])('finds %s', async (_, changes, message) => {
+  expect(
+    await checkSnapshotRoundTrip(() => list(changes as Partial<Application<string>>) as Application),
+  ).toEqual(message);
+});

@@ -1,0 +1,182 @@
+import { decodeData, encodeData } from '../protocol/data.js';
+import { ServiceError } from '../protocol/errors.js';
+import type { Application } from './application.js';
+import type { SessionState } from './sessions.js';
+
+/** The session table at the start of a snapshot. Its property names are part of the stored format. */
+interface StoredSessions {
+  readonly format: number;
+  readonly sessions: readonly (readonly [
+    id: number,
+    ttl: number,
+    activity: number,
+    last: number,
+    answers: readonly (readonly [number, Uint8Array])[],
+  ])[];
+  readonly ended: readonly (readonly [number, number])[];
+  readonly digest: number;
+  readonly isShort?: true;
+}
+
+/** Format 2 has the same layout. It stops earlier versions from opening an upgraded state. */
+const formats = { first: 1, upgraded: 2 };
+
+export function encodeSessions({ sessions, ended, digest, isShort, isUpgraded }: SessionState): Uint8Array {
+  const stored: StoredSessions = {
+    format: isUpgraded ? formats.upgraded : formats.first,
+    sessions: Array.from(sessions, ([id, { ttl, activity, lastSequence, results }]) => [
+      id,
+      ttl,
+      activity,
+      lastSequence,
+      [...results],
+    ]),
+    ended: [...ended],
+    digest,
+    ...(isShort && { isShort }),
+  };
+  return encodeData(stored);
+}
+
+/** Replaces all sessions with the stored ones. @throws ServiceError if a later version wrote them */
+export function decodeSessions(bytes: Uint8Array, to: SessionState): void {
+  const stored = decodeData(bytes) as Partial<StoredSessions>;
+  if (stored.format !== formats.first && stored.format !== formats.upgraded)
+    throw new ServiceError(
+      'unknown-format',
+      `the state on disk has format ${String(stored.format)}, and this version knows only up to ${formats.upgraded}: use the version that wrote it.`,
+    );
+  const { sessions = [], ended = [], digest = 0, isShort = false } = stored;
+  to.sessions.clear();
+  to.ended.clear();
+  to.digest = digest;
+  to.isShort = isShort;
+  to.isUpgraded = stored.format === formats.upgraded;
+  for (const [id, ttl, activity, last, answers] of sessions) {
+    // Copy the results, because they are views that would keep the snapshot's buffer in memory.
+    const results = new Map(answers.map(([sequence, answer]) => [sequence, Uint8Array.from(answer)]));
+    const size = answers.reduce((sum, [, { length }]) => sum + length, 0);
+    to.sessions.set(id, { ttl, activity, lastSequence: last, results, resultBytes: size });
+  }
+  for (const [id, last] of ended) to.ended.set(id, last);
+}
+
+/**
+ * The chunks of a snapshot: the length of the session table, the table, and the application's own chunks.
+ *
+ * The application's iterator is started immediately, so that whatever a generator copies before its first `yield` is
+ * the current state.
+ */
+export function snapshotChunks(
+  head: Uint8Array,
+  application: Application,
+): AsyncIterable<Uint8Array | string> {
+  const length = Buffer.alloc(4);
+  length.writeUInt32BE(head.length);
+  const iterator = startSnapshot(application);
+  const read = async (): Promise<IteratorResult<Uint8Array | string>> => iterator.next();
+  const first = read();
+  // It may fail before the snapshot is read. The reader gets the error later.
+  first.catch(() => {});
+  async function* chunks(): AsyncGenerator<Uint8Array | string, void, undefined> {
+    try {
+      yield length;
+      yield head;
+      // Pass on what the reader hands back, so that the application can reuse the buffer.
+      for (let next = await first; next.done !== true; ) {
+        if (!isChunk(next.value)) throw new TypeError(badChunksMessage);
+        next = await iterator.next(yield next.value);
+      }
+    } catch (error) {
+      throw snapshotError(error);
+    } finally {
+      await iterator.return?.();
+    }
+  }
+  return chunks();
+}
+
+function startSnapshot(
+  application: Application,
+): Iterator<Uint8Array | string> | AsyncIterator<Uint8Array | string> {
+  try {
+    const chunks = application.snapshot();
+    if (!isIterable(chunks)) throw new TypeError(badChunksMessage);
+    return Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
+  } catch (error) {
+    throw snapshotError(error);
+  }
+}
+
+/** Checked for JavaScript callers. A number, for example, would be written as nothing, and the state would be lost. */
+const badChunksMessage =
+  '"snapshot" must give its state as texts or Uint8Arrays, in a list or from a generator.';
+
+function isChunk(chunk: unknown): boolean {
+  return typeof chunk === 'string' || ArrayBuffer.isView(chunk);
+}
+
+function isIterable(chunks: unknown): boolean {
+  return (
+    typeof chunks === 'object' &&
+    chunks !== null &&
+    (Symbol.asyncIterator in chunks || Symbol.iterator in chunks)
+  );
+}
+
+function snapshotError(error: unknown): ServiceError {
+  const detail = error instanceof Error ? error.message : String(error);
+  return new ServiceError('no-snapshot', `the application could not write down its state: ${detail}`);
+}
+
+/** Separates the session table from the application's chunks. */
+export async function splitSnapshot(
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<{ readonly head: Uint8Array; readonly rest: AsyncIterable<Uint8Array> }> {
+  const { read, rest } = createChunkReader(chunks, 'state');
+  return { head: await read((await read(4)).readUInt32BE()), rest: rest() };
+}
+
+/**
+ * Reads exact lengths from arbitrarily split chunks.
+ *
+ * @param subject names the data in the error for truncated input
+ */
+export function createChunkReader(
+  chunks: AsyncIterable<Uint8Array>,
+  subject: string,
+): {
+  /** Reads exactly `length` bytes. @throws ServiceError `cut-off` if the input is truncated */
+  readonly read: (length: number) => Promise<Buffer>;
+  /** Iterates over the remaining bytes. */
+  readonly rest: () => AsyncIterable<Uint8Array>;
+} {
+  const iterator = chunks[Symbol.asyncIterator]();
+  let parts: Uint8Array[] = [];
+  let length = 0;
+  return {
+    async read(count) {
+      while (length < count) {
+        const next = await iterator.next();
+        if (next.done === true)
+          throw new ServiceError(
+            'cut-off',
+            `the ${subject} on disk is cut off: restore its folder from a copy.`,
+          );
+        parts.push(next.value);
+        length += next.value.length;
+      }
+      const [first = new Uint8Array()] = parts;
+      const joined =
+        parts.length > 1 ? Buffer.concat(parts) : Buffer.from(first.buffer, first.byteOffset, first.length);
+      parts = [joined.subarray(count)];
+      length -= count;
+      return joined.subarray(0, count);
+    },
+    async *rest() {
+      if (length > 0) yield* parts;
+      for (let next = await iterator.next(); next.done !== true; next = await iterator.next())
+        yield next.value;
+    },
+  };
+}

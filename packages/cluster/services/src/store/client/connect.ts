@@ -1,0 +1,292 @@
+import type { Kinds } from '@synod/runtime/internal';
+import { connectService, type ServiceClient } from '../../client/connect.js';
+import type { ServiceClientOptions } from '../../client/options.js';
+import type { ClientSession } from '../../client/session.js';
+import { ServiceError } from '../../protocol/errors.js';
+import type { StoreSize } from '../commands.js';
+import type {
+  AnyRange,
+  CommandV2,
+  ComparisonV2,
+  OperationV2,
+  QueryV2,
+  ReplyV2,
+  ResultV2,
+  TransactionV2,
+} from '../commands-v2.js';
+import { paginate, type ReadRange, readWholeRange, withBounds } from '../pagination.js';
+import { defaultSettings } from '../settings.js';
+import { type LockOptions, lock, tryLock } from './acquire-lock.js';
+import { checkFields, type Data, type Keys, toBytes, toKeyRange } from './arguments.js';
+import { createGrantClient, type GrantClient } from './detached-leases.js';
+import { createElection, type Election } from './election.js';
+import type { Lock, LockLease, LockStore } from './held-lock.js';
+import type {
+  Condition,
+  DeleteAnswer,
+  KeyValueClient,
+  NestedAnswer,
+  NestedPart,
+  NestedTransaction,
+  PutAnswer,
+  PutOptions,
+  RangeAnswer,
+  RangeOptions,
+  ReadOptions,
+  Stored,
+  Transaction,
+  TransactionAnswer,
+} from './key-value.js';
+import { breakLock, type LockPlace, type LockState, listLocks } from './lock-queue.js';
+import { createVariable, type Variable } from './variable.js';
+import { watch } from './watch.js';
+
+/** A client of the key-value store, including the locks, elections and variables that are built on its keys. */
+export interface StoreClient extends KeyValueClient, GrantClient {
+  txn(transaction: Transaction): Promise<TransactionAnswer>;
+  txn(transaction: NestedTransaction): Promise<NestedAnswer>;
+  /** Waits for a lock and acquires it. */
+  lock(name: string, options?: LockOptions): Promise<Lock>;
+  /**
+   * Like `lock`, but returns undefined if another client still holds the lock after `wait` milliseconds (default 0).
+   */
+  tryLock(name: string, options?: LockOptions): Promise<Lock | undefined>;
+  /** Lists the holder and the waiters of every lock, or of the named one. */
+  locks(name?: string): Promise<readonly LockState[]>;
+  /**
+   * Forcibly releases a lock; with `token`, only if its holder has that token. @returns the former holder, if the lock
+   * was released
+   */
+  breakLock(name: string, token?: number): Promise<LockPlace | undefined>;
+  election(name: string): Election;
+  variable(name: string): Variable;
+  close(): Promise<void>;
+}
+
+export type StoreService = ServiceClient<CommandV2, ResultV2, QueryV2, ReplyV2>;
+
+/**
+ * Connects to a key-value store: to members run by `synod serve`, or to programs that replicate `store`.
+ *
+ * @param addresses the addresses of some or all members
+ * @throws RuntimeError if no member is reachable
+ */
+export async function connectStore(
+  addresses: readonly string[],
+  options?: ServiceClientOptions,
+): Promise<StoreClient> {
+  return createStoreClient(await connectService(addresses, options));
+}
+
+const rangeKinds: Kinds<RangeOptions> = {
+  revision: 'number',
+  limit: 'number',
+  keysOnly: 'flag',
+  countOnly: 'flag',
+  sort: 'any',
+  descending: 'flag',
+  minModRevision: 'number',
+  maxModRevision: 'number',
+  minCreateRevision: 'number',
+  maxCreateRevision: 'number',
+};
+
+const readKinds: Kinds<ReadOptions> = { stale: 'flag' };
+
+const putKinds: Kinds<PutOptions> = {
+  lease: 'lease',
+  leaseId: 'text',
+  keepLease: 'flag',
+  keepValue: 'flag',
+  prevKv: 'flag',
+};
+/** Built once, because a read is so fast that building these per call would be measurable. */
+const rangeReadKinds: Kinds<RangeOptions & ReadOptions> = { ...rangeKinds, ...readKinds };
+const getKinds: Kinds<ReadOptions & Pick<RangeOptions, 'revision'>> = { ...readKinds, revision: 'number' };
+
+export function createStoreClient(service: StoreService): StoreClient {
+  const rangeReader =
+    ({ stale }: ReadOptions): ReadRange<Stored> =>
+    (query) =>
+      (stale === true ? service.readStale(query) : service.read(query)) as Promise<RangeAnswer>;
+  const range = async (keys: Keys, allOptions: RangeOptions & ReadOptions = {}): Promise<RangeAnswer> => {
+    checkFields(allOptions, rangeReadKinds, 'range');
+    const { stale, ...options } = allOptions;
+    return readWholeRange(rangeReader({ stale }), toRangeQuery(keys, options));
+  };
+  const store: StoreClient & LockStore = {
+    range,
+    list: (keys, options) => list(rangeReader, keys, options),
+    ...createGrantClient(service),
+    async put(key, value, options) {
+      checkFields(options, putKinds, 'put');
+      return (await service.execute(toPut(key, value, options))) as PutAnswer;
+    },
+    async get(key, options) {
+      checkFields(options, getKinds, 'get');
+      return (await range(key, options)).kvs[0];
+    },
+    async delete(keys, options) {
+      checkFields(options, { prevKv: 'flag' }, 'delete');
+      return (await service.execute({ type: 'delete', ...toKeyRange(keys), ...options })) as DeleteAnswer;
+    },
+    txn: createTxn(service),
+    watch: (keys, options) => watch(service, keys, options),
+    async compact(revision) {
+      await service.execute({ type: 'compact', revision }).catch((error: unknown) => {
+        if (!(error instanceof ServiceError) || error.code !== 'compacted') throw error;
+        // The store's message is misleading if this is the oldest retained revision, but replicated results must never
+        // change.
+        throw new ServiceError(error.code, `everything before revision ${revision} is forgotten already.`);
+      });
+    },
+    async quota(limits = {}) {
+      checkFields(limits, { bytes: 'number', history: 'number', resetHistory: 'flag' }, 'quota');
+      const { bytes, history, resetHistory } = limits;
+      if (resetHistory === true && history === undefined)
+        await service.execute({ type: 'quota', bytes, history: defaultSettings.historyBytes, mode: 'auto' });
+      else if (bytes !== undefined || history !== undefined)
+        await service.execute({ type: 'quota', bytes, history });
+      return (await service.read({ type: 'status' })) as StoreSize;
+    },
+    lease: async (ttl) => createLease(service, await service.openSession(ttl), ttl),
+    lock: (name, options) => lock(store, name, options),
+    tryLock: (name, options) => tryLock(store, name, options),
+    locks: (name) => listLocks(store, name),
+    breakLock: (name, token) => breakLock(store, name, token),
+    election: (name) => createElection(store, name),
+    variable: (name) => createVariable(store, name),
+    close: () => service.close(),
+  };
+  return store;
+}
+
+function toPut(key: Data, value: Data, options: PutOptions = {}): OperationV2 & { readonly type: 'put' } {
+  const { lease, leaseId, keepLease, keepValue, prevKv } = options;
+  const [leaseChoice, ...conflicting] = [keepLease === true ? 'keep' : undefined, leaseId, lease].filter(
+    (choice) => choice != null,
+  );
+  if (conflicting.length > 0)
+    throw new ServiceError('bad-request', 'a put takes one of lease, leaseId and keepLease.');
+  if (leaseId === 'keep')
+    throw new ServiceError('bad-request', 'leaseId must be the id of a lease: give keepLease.');
+  const bytes = toBytes(value);
+  if (keepValue === true && bytes.length > 0)
+    throw new ServiceError('bad-request', 'a put with keepValue takes an empty value.');
+  return {
+    type: 'put',
+    key: toBytes(key),
+    value: keepValue === true ? 'keep' : bytes,
+    lease: leaseChoice,
+    prevKv,
+  };
+}
+
+function createTxn(runner: { execute(command: CommandV2): Promise<unknown> }): StoreClient['txn'] {
+  return async (transaction: NestedTransaction) =>
+    (await runner.execute(toTransaction(transaction))) as TransactionAnswer;
+}
+
+function createLease(service: StoreService, session: ClientSession, ttl: number): LockLease {
+  const { id } = session;
+  return {
+    id,
+    ttl,
+    txn: createTxn(session),
+    get ended() {
+      return session.ended;
+    },
+    async timeToLive() {
+      const reply = await service.read({ type: 'lease', lease: id });
+      return { left: session.left, keys: 'keys' in reply ? (reply.keys as readonly Buffer[]) : [] };
+    },
+    revoke: () => session.close(),
+  };
+}
+
+/** Iterates over a range page by page. All pages are read at the revision of the first. */
+export async function* list(
+  rangeReader: (options: ReadOptions) => ReadRange<Stored>,
+  keys: Keys,
+  allOptions: ReadOptions & Pick<RangeOptions, 'revision' | 'limit' | 'keysOnly'> = {},
+): AsyncGenerator<Stored, void, undefined> {
+  checkFields(allOptions, { ...readKinds, revision: 'number', limit: 'number', keysOnly: 'flag' }, 'list');
+  const { stale, ...options } = allOptions;
+  // The store would treat 0 as no limit.
+  if (options.limit === 0) return;
+  for await (const { kvs } of paginate(rangeReader({ stale }), toRangeQuery(keys, options))) yield* kvs;
+}
+
+function toRangeQuery(keys: Keys, options: RangeOptions): AnyRange {
+  return withBounds({ type: 'range', ...toKeyRange(keys), ...options });
+}
+
+type Part<Type> = NestedPart & { readonly type: Type };
+
+const transactionKinds: Kinds<NestedTransaction> = { compare: 'list', success: 'list', failure: 'list' };
+const conditionKinds: Kinds<Condition> = {
+  key: 'any',
+  rangeEnd: 'any',
+  target: 'any',
+  result: 'any',
+  value: 'any',
+};
+const partKinds: { readonly [Type in NestedPart['type']]?: Kinds<Part<Type>> } = {
+  put: { type: 'text', key: 'any', value: 'any', ...putKinds },
+  delete: { type: 'text', keys: 'any', prevKv: 'flag' },
+  range: { type: 'text', keys: 'any', ...rangeKinds },
+  txn: { type: 'text', ...transactionKinds },
+};
+
+/**
+ * Converts a transaction to a command. The store validates the field values. @throws ServiceError with the path of the
+ * invalid part
+ */
+function toTransaction(transaction: NestedTransaction): TransactionV2 {
+  checkFields(transaction, transactionKinds, 'a transaction');
+  if (Object(transaction) !== transaction)
+    throw new ServiceError('bad-request', 'a transaction is no object.');
+  const { compare, success, failure } = transaction;
+  return {
+    type: 'txn',
+    compare: convertEach(compare, 'compare', toComparison),
+    success: convertEach(success, 'success', toOperation),
+    failure: convertEach(failure, 'failure', toOperation),
+  };
+}
+
+function convertEach<Input, Output>(
+  inputs: readonly Input[] | null | undefined,
+  name: string,
+  convert: (input: Input) => Output,
+): readonly Output[] {
+  return (inputs ?? []).map((input, i) => {
+    try {
+      return convert(Object(input) as Input);
+    } catch (error) {
+      if (!(error instanceof ServiceError)) throw error;
+      throw new ServiceError(error.code, `${name}[${i}]: ${error.message}`);
+    }
+  });
+}
+
+function toComparison(condition: Condition): ComparisonV2 {
+  checkFields(condition, conditionKinds, 'a condition');
+  const { key, target, value } = condition;
+  // Every operand is a number, except for a key's value and a lease id.
+  const isId = typeof value === 'string' && target === 'lease';
+  const operand = isId || (typeof value === 'number' && target !== 'value') ? value : toBytes(value as Data);
+  return { ...condition, key: toBytes(key), value: operand };
+}
+
+function toOperation(part: NestedPart): OperationV2 {
+  const kinds = partKinds[part.type];
+  if (kinds === undefined)
+    throw new ServiceError('bad-request', 'its type is none of put, delete, range and txn.');
+  checkFields<NestedPart>(part, kinds, part.type);
+  if (part.type === 'put') return toPut(part.key, part.value, part);
+  if (part.type === 'txn')
+    return toTransaction({ compare: part.compare, success: part.success, failure: part.failure });
+  const { keys, ...rest } = part;
+  return rest.type === 'range' ? toRangeQuery(keys, rest) : { ...rest, ...toKeyRange(keys) };
+}

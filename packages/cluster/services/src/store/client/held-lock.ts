@@ -1,0 +1,129 @@
+import { clientClosedError, isNewCluster, ServiceError } from '../../protocol/errors.js';
+import { backoffWithJitter } from '../../util/async.js';
+import type { Condition, KeyValueClient, Lease, Stored } from './key-value.js';
+import { encodeLockValue } from './lock-queue.js';
+import { CompactedError } from './watch.js';
+
+/** A lock that this client holds. */
+export interface Lock {
+  /**
+   * The fencing token, which increases with each holder. A resource that remembers the highest token can reject former
+   * holders.
+   */
+  readonly token: number;
+  /** A `txn` condition that is true while this client holds the lock. */
+  readonly held: Condition;
+  /** Aborted when the lock is lost or may be lost. Stop the work that it protects. */
+  readonly lost: AbortSignal;
+  release(): Promise<void>;
+}
+
+/** The part of the store that a lock uses. */
+export interface LockStore extends Pick<KeyValueClient, 'range' | 'watch'> {
+  lease(ttl: number): Promise<LockLease>;
+}
+
+/**
+ * A lease that runs transactions in its own session. After a cluster is replaced, the `new-cluster` error must reach
+ * the client's next command, and not be consumed by a lock, which retries by itself.
+ */
+export interface LockLease extends Lease, Pick<KeyValueClient, 'txn'> {}
+
+/**
+ * Waits until a key is deleted.
+ *
+ * @param onPut called when the key is overwritten
+ * @throws the signal's reason
+ */
+export async function waitForDeletion(
+  store: LockStore,
+  { key, createRevision }: Pick<Stored, 'key' | 'createRevision'>,
+  from: number,
+  signal: AbortSignal,
+  onPut?: (lease: number) => void,
+): Promise<void> {
+  for (let revision = from; ; ) {
+    try {
+      for await (const { events } of store.watch(key, { revision, signal })) {
+        if (events.some(({ type }) => type === 'delete')) return;
+        for (const { kv } of events) onPut?.(kv.lease);
+      }
+      signal.throwIfAborted();
+      // The only other way for a watch to end is that its client is closed.
+      throw clientClosedError();
+    } catch (error) {
+      // After a compaction, read the key to see what was missed.
+      if (!(error instanceof CompactedError)) throw error;
+    }
+    const now = await store.range(key);
+    if (now.kvs[0]?.createRevision !== createRevision) return;
+    onPut?.(now.kvs[0].lease);
+    revision = now.revision + 1;
+  }
+}
+
+/** Retries `wait` after any error. @throws the signal's reason */
+async function retryUntilAborted(wait: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  for (let attempt = 0; ; attempt += 1) {
+    try {
+      return await wait();
+    } catch (error) {
+      if (signal.aborted) throw error;
+      await backoffWithJitter(attempt);
+    }
+  }
+}
+
+/** Creates the handle of an acquired lock, whose key was the oldest in the queue at `revision`. */
+export function createHeldLock(
+  store: LockStore,
+  { key, token, revision }: { readonly key: Uint8Array; readonly token: number; readonly revision: number },
+  { holder, hasWaited }: { readonly holder: string; readonly hasWaited: boolean },
+  lease: LockLease,
+): Lock {
+  const held: Condition = { key, target: 'create', result: '=', value: token };
+  const since = Date.now();
+  const loss = new AbortController();
+  const released = new AbortController();
+  const lose = (reason: string): void => {
+    if (!released.signal.aborted) loss.abort(lockLostError(reason));
+  };
+  const onLeaseEnded = (): void =>
+    lose(isNewCluster(lease.ended.reason) ? 'the members have begun a new cluster.' : leaseExpiredReason);
+  const write = (): void => {
+    const put = { type: 'put', key, value: encodeLockValue(holder, since), lease: lease.id } as const;
+    // Errors can be ignored: the value is only informational.
+    lease.txn({ compare: [held], success: [put] }).catch(() => undefined);
+  };
+  // If another client overwrites the key without the lease, it would never expire.
+  const onPut = (leaseId: number): void => (leaseId === lease.id ? undefined : write());
+  const end = AbortSignal.any([lease.ended, released.signal]);
+  const ownKey = { key: Buffer.from(key), createRevision: token };
+  // Node retains a composite signal as long as it has listeners, so do not listen to `end`.
+  lease.ended.addEventListener('abort', onLeaseEnded);
+  retryUntilAborted(() => waitForDeletion(store, ownKey, revision + 1, end, onPut), end).then(
+    () => lose('somebody has deleted its key.'),
+    () => undefined,
+  );
+  // The key still records when the wait started, and should record when the lock was acquired.
+  if (hasWaited) write();
+  return {
+    token,
+    held,
+    get lost() {
+      // After a process pause, the caller may run before any timer has.
+      if (lease.ended.aborted) onLeaseEnded();
+      return loss.signal;
+    },
+    async release() {
+      released.abort();
+      await lease.revoke();
+    },
+  };
+}
+
+const leaseExpiredReason = 'its holder gave no sign of life in time.';
+
+export function lockLostError(reason: string = leaseExpiredReason): ServiceError {
+  return new ServiceError('lock-lost', `the lock is lost, or may be: ${reason}`);
+}

@@ -1,0 +1,123 @@
+import type {
+  Bytes,
+  Comparison,
+  KeyRange,
+  KeyValue,
+  Operation,
+  RangeQuestion,
+  RevisionBounds,
+  StoreAnswer,
+  StoreCommand,
+  StoreQuestion,
+  StoreReply,
+  StoreSettings,
+  WatchReply,
+} from './commands.js';
+
+// The complete command set of the store. The public types in `commands.ts` are frozen, because programs switch over
+// their cases exhaustively. Earlier versions reject every command and query that exists only here: see
+// `usesV2Features`.
+
+export type OperationV2 =
+  | (Omit<Extract<Operation, { type: 'put' }>, 'value' | 'lease'> & {
+      /** `keep` retains the current value. The key must then exist. */
+      readonly value: Bytes | 'keep';
+      /** A session id, the id of a detached lease, or `keep` for the key's current lease. */
+      readonly lease?: number | string | undefined;
+    })
+  | Exclude<Operation, { type: 'put' }>
+  | FilteredRange
+  | TransactionV2;
+
+/** All comparisons, including those of nested transactions, see the store as it was before the command. */
+export interface TransactionV2 {
+  readonly type: 'txn';
+  readonly compare: readonly ComparisonV2[];
+  readonly success: readonly OperationV2[];
+  readonly failure?: readonly OperationV2[] | undefined;
+}
+
+export interface ComparisonV2 extends Omit<Comparison, 'value'> {
+  /** A string is the id of a detached lease. */
+  readonly value: Comparison['value'] | string;
+}
+
+/** A range filtered by revision bounds. As in etcd, `count` includes the keys that are filtered out. */
+export type FilteredRange = Omit<RangeQuestion, 'type'> &
+  RevisionBounds & { readonly type: 'filtered-range' };
+
+export type AnyRange = RangeQuestion | FilteredRange;
+
+export type CommandV2 =
+  /** With `large`, the response may have 60 MiB instead of 8. All members stall while they build it. */
+  | (Exclude<OperationV2, AnyRange> & { readonly large?: boolean | undefined })
+  | Extract<StoreCommand, { type: 'compact' }>
+  /**
+   * With `mode`, `history` is not a fixed limit: `managed` marks the commands of automatic retention, and `auto`
+   * returns to automatic retention. Earlier versions ignore it, and it changes neither results nor snapshots.
+   */
+  | (Extract<StoreCommand, { type: 'quota' }> & { readonly mode?: 'managed' | 'auto' | undefined })
+  /**
+   * Grants a detached lease. It ends with `revoke`, or after `ttl` milliseconds without `renew`. Its id is a nonzero
+   * signed 64-bit integer in decimal.
+   */
+  | { readonly type: 'grant'; readonly id: string; readonly ttl: number }
+  | { readonly type: 'renew' | 'revoke'; readonly id: string }
+  /**
+   * Sets or deletes a note: replicated metadata outside the key space, such as settings and etcd's members and alarms.
+   */
+  | { readonly type: 'note'; readonly name: string; readonly text?: string | undefined };
+
+export type ResultV2<Kv = KeyValue> =
+  | StoreAnswer<Kv>
+  | { readonly type: 'grant' | 'renew'; readonly revision: number; readonly ttl: number }
+  | { readonly type: 'revoke' | 'note'; readonly revision: number };
+
+export type QueryV2 =
+  | StoreQuestion
+  | FilteredRange
+  /** It must be read-only. */
+  | TransactionV2
+  /** The TTL of a detached lease, and optionally its keys. */
+  | { readonly type: 'grant'; readonly id: string; readonly keys?: boolean | undefined }
+  | { readonly type: 'grants' | 'notes' }
+  | { readonly type: 'retention'; readonly keep?: number | undefined }
+  /** An in-process watcher is notified when it falls behind, and has no limit on the size of a revision. */
+  | (Extract<StoreQuestion, { type: 'watch' }> & KeyRange & { readonly inProcess: true });
+
+export interface WatchReplyV2 extends WatchReply {
+  /**
+   * With `inProcess`: the watcher is unsynced, and further events come later. A reply with neither events nor this flag
+   * means that it is synced again.
+   */
+  readonly isBehind?: true;
+}
+
+/** A detached lease. Durations are in milliseconds. */
+export interface GrantReply {
+  readonly revision: number;
+  readonly ttl: number;
+  /** The approximate time until it expires unless it is renewed. The leader's value is authoritative. */
+  readonly left: number;
+  readonly keys: readonly Bytes[];
+}
+
+export interface RetentionReply {
+  readonly revision: number;
+  /** Compacting at this revision leaves at most `keep` bytes of history, or only the latest revision. */
+  readonly oldest: number;
+  /** The history limit that the state machine enforces, and the one that an operator has set. */
+  readonly limit: number;
+  readonly fixedLimit: number | undefined;
+  readonly settings: StoreSettings;
+}
+
+export type ReplyV2 =
+  | RetentionReply
+  | StoreReply
+  | WatchReplyV2
+  | Extract<StoreAnswer, { readonly type: 'txn' }>
+  | GrantReply
+  /** The ids of all detached leases, the first to expire first. */
+  | { readonly revision: number; readonly grants: readonly string[] }
+  | { readonly revision: number; readonly notes: readonly (readonly [name: string, text: string])[] };

@@ -1,0 +1,191 @@
+import type { BlockTotals, Block as Items } from './index-block.js';
+import { keyOf } from './items.js';
+import { deleteItem, getItem, type KeyIndex } from './key-index.js';
+import { freeCell } from './slabs.js';
+
+/**
+ * All changes since the last compaction, in order, for watchers and for reads at older revisions. Changes are numbered
+ * from 0 and stored in blocks, because growing an array of a million entries is slow.
+ */
+export class History {
+  blocks: Block[] = [];
+  /** The first change in the blocks, the first that is not compacted, and the next to be added. */
+  first = 0;
+  start = 0;
+  end = 0;
+  /** The first change whose memory is not freed. */
+  freed = 0;
+  /** The total bytes that all changes have retained, and the part of it that has been compacted. */
+  totalBytes = 0;
+  compactedBytes = 0;
+  /** Reads in progress on this member. Changes from their position on are not freed, even if they are compacted. */
+  readonly pins: Set<{ readonly change: number }> = new Set();
+}
+
+const blockLength = 1024;
+
+class Block {
+  /** The item that each change created, or 0 for a deletion. */
+  readonly items: Uint32Array = new Uint32Array(blockLength);
+  /** The key's previous item, or 0. */
+  readonly previousItems: Uint32Array = new Uint32Array(blockLength);
+  readonly revisions: Float64Array = new Float64Array(blockLength);
+  /** `totalBytes` after each change, or after a later change of the same revision. */
+  readonly sums: Float64Array = new Float64Array(blockLength);
+}
+
+/** A snapshot of the history, which later changes and compactions do not affect. */
+export function snapshotHistory(history: History): History {
+  return Object.assign(new History(), history, { blocks: history.blocks.slice() });
+}
+
+/** @param bytes the memory that the change retains */
+export function addChange(
+  history: History,
+  revision: number,
+  item: number,
+  previous: number,
+  bytes: number,
+): void {
+  history.totalBytes += bytes;
+  const index = history.end % blockLength;
+  if (index === 0) history.blocks.push(new Block());
+  const block = history.blocks.at(-1) as Block;
+  block.items[index] = item;
+  block.previousItems[index] = previous;
+  block.revisions[index] = revision;
+  block.sums[index] = history.totalBytes;
+  history.end += 1;
+}
+
+/** Records a bulk deletion. */
+export function addDeletions(history: History, revision: number, deleted: readonly Items[]): void {
+  let remaining = 0;
+  for (const { totals, length } of deleted) {
+    history.totalBytes += bytesOfDeletions(totals, length);
+    remaining += length;
+  }
+  // Full blocks are immutable, so they can share these arrays.
+  const revisions = new Float64Array(blockLength).fill(revision);
+  const sums = new Float64Array(blockLength).fill(history.totalBytes);
+  for (const { refs, length } of deleted) {
+    for (let done = 0; done < length; ) {
+      const index = history.end % blockLength;
+      if (index === 0 && remaining >= blockLength)
+        history.blocks.push(Object.assign(new Block(), { revisions, sums }));
+      else if (index === 0) history.blocks.push(new Block());
+      const block = history.blocks.at(-1) as Block;
+      const count = Math.min(length - done, blockLength - index);
+      block.previousItems.set(refs.subarray(done, done + count), index);
+      if (block.sums !== sums) {
+        block.revisions.fill(revision, index, index + count);
+        block.sums.fill(history.totalBytes, index, index + count);
+      }
+      done += count;
+      remaining -= count;
+      history.end += count;
+    }
+  }
+}
+
+/** The bytes that deletions retain: for each, the key and the deleted item, with an overhead of 200 bytes for both. */
+export function bytesOfDeletions({ keys, values }: BlockTotals, count: number): number {
+  return 2 * keys + values + 400 * count;
+}
+
+function entry(
+  { blocks, first }: History,
+  index: number,
+  column: 'items' | 'previousItems' | 'revisions' | 'sums',
+): number {
+  return (blocks[Math.floor((index - first) / blockLength)] as Block)[column][index % blockLength] as number;
+}
+
+/** The item that a change created, or 0 for a deletion. */
+export const changedItem = (history: History, index: number): number => entry(history, index, 'items');
+
+/** The key's item before a change, or 0. */
+export const itemBefore = (history: History, index: number): number => entry(history, index, 'previousItems');
+
+export const revisionOf = (history: History, index: number): number => entry(history, index, 'revisions');
+
+/** The bytes that are retained only for older revisions. */
+export function historyBytes({ totalBytes, compactedBytes }: History): number {
+  return totalBytes - compactedBytes;
+}
+
+/** The bytes that a revision and all later ones retain. @param index the first change of that revision */
+export function bytesFrom(history: History, index: number): number {
+  return (
+    history.totalBytes - (index > history.start ? entry(history, index - 1, 'sums') : history.compactedBytes)
+  );
+}
+
+/** The first change at or after a revision. */
+export function changeFrom(history: History, revision: number): number {
+  return firstWhere(history, (index) => revisionOf(history, index) >= revision);
+}
+
+/** The first change after a revision that is either not compacted or pinned. */
+export function changeAfter(history: History, revision: number): number {
+  return firstWhere(
+    { start: history.freed, end: history.end },
+    (index) => revisionOf(history, index) > revision,
+  );
+}
+
+/** The value of `compactedBytes` once a revision and all earlier ones are compacted. */
+export function bytesUpTo(history: History, revision: number): number {
+  return history.totalBytes - bytesFrom(history, changeFrom(history, revision + 1));
+}
+
+/** The oldest revision from which on the changes retain at most `bytes`. */
+export function revisionWithin(history: History, bytes: number): number {
+  const index = firstWhere(history, (change) => entry(history, change, 'sums') >= history.totalBytes - bytes);
+  return revisionOf(history, index) + 1;
+}
+
+/** Binary search for the first change that satisfies a monotonic predicate. */
+function firstWhere(
+  { start, end }: Pick<History, 'start' | 'end'>,
+  predicate: (index: number) => boolean,
+): number {
+  let low = start;
+  let high = end;
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (predicate(middle)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+export function compactHistory(history: History, revision: number): void {
+  const start = changeFrom(history, revision);
+  if (start === history.start) return;
+  history.compactedBytes = entry(history, start - 1, 'sums');
+  history.start = start;
+}
+
+/** The first change whose memory is still needed. */
+export function firstNeeded({ start, pins }: History): number {
+  let first = start;
+  for (const { change } of pins) first = Math.min(first, change);
+  return first;
+}
+
+/** Frees the memory of compacted changes incrementally. Its progress is not observable, so members may differ in it. */
+export function freeCompacted(history: History, tombstones: KeyIndex, maxChanges: number): void {
+  const { slabs } = tombstones;
+  const end = Math.min(firstNeeded(history), history.freed + maxChanges);
+  for (; history.freed < end; history.freed += 1) {
+    const previous = itemBefore(history, history.freed);
+    if (previous === 0) continue;
+    if (changedItem(history, history.freed) === 0) {
+      const key = keyOf(slabs.arrays, previous);
+      if (getItem(tombstones, key) === previous) deleteItem(tombstones, key);
+    }
+    freeCell(slabs, previous);
+  }
+  for (; history.freed - history.first >= blockLength; history.first += blockLength) history.blocks.shift();
+}

@@ -1,0 +1,139 @@
+import { expect, it } from 'vitest';
+import { blockCapacity } from './index-block.js';
+import { addItem, keyOf, numberOf } from './items.js';
+import {
+  addBlocks,
+  countItems,
+  createKeyIndex,
+  deleteItem,
+  deletionRevision,
+  getItem,
+  type KeyIndex,
+  setItem,
+  snapshotItems,
+  takeItems,
+  takeLeased,
+  visitItems,
+} from './key-index.js';
+import { copyArrays, createSlabs } from './slabs.js';
+
+const slabs = createSlabs();
+
+const itemOf = (key: string, mod: number): number =>
+  addItem(slabs, { key, value: '', create: 1, mod, version: 1, lease: mod % 2 }, 0, 0);
+
+const textOf = (ref: number, arrays: readonly Buffer[] = slabs.arrays): string =>
+  `${keyOf(arrays, ref)} ${numberOf(arrays, ref, 'mod')}`;
+
+const keysIn = (keyIndex: KeyIndex, from: string, to: string, isDescending: boolean): string[] => {
+  const keys: string[] = [];
+  visitItems(keyIndex, { from, to }, (ref) => keys.push(keyOf(slabs.arrays, ref)) > 0, isDescending);
+  return keys;
+};
+
+/** Each insertion order fills and splits blocks differently. */
+it.each<[string, (i: number) => number]>([
+  ['in ascending order', (i) => i],
+  ['in descending order', (i) => 5000 - i],
+  ['in scattered order', (i) => (i * 1867) % 5000],
+  ['in the middle', (i) => (i % 2 === 0 ? i : 5000 - i)],
+])('keeps 1,200 items sorted that are inserted %s', (_, numberOf) => {
+  const keyIndex = createKeyIndex(slabs);
+  const expected = new Map<string, number>();
+  const keys = Array.from({ length: 1200 }, (_, i) => String(numberOf(i)).padStart(4, '0'));
+  const lost: string[] = [];
+  const copies: [readonly Uint32Array[], readonly Buffer[], string[]][] = [];
+  const inOrder = (): string[] => [...expected.values()].map((ref) => textOf(ref)).sort();
+  const change = (key: string, mod: number): void => {
+    // Every third change is a deletion, some of them of missing keys.
+    if (mod % 3 === 0) {
+      deleteItem(keyIndex, key);
+      expected.delete(key);
+      return;
+    }
+    const item = itemOf(key, mod);
+    setItem(keyIndex, key, item);
+    expected.set(key, item);
+    if (getItem(keyIndex, key) !== item) lost.push(key);
+  };
+  keys.forEach((key, i) => {
+    change(key, 1);
+    change(keys[(i * 7) % (i + 1)] as string, i);
+    if (i % 500 === 499) copies.push([snapshotItems(keyIndex), copyArrays(slabs), inOrder()]);
+  });
+  expect(lost).toEqual([]);
+  const all = inOrder().map((text) => text.slice(0, 4));
+  expect(keyIndex.size).toBe(all.length);
+  for (const [from, to] of [
+    ['', '~'],
+    ['1000', '1000'],
+    ['2000', '1000'],
+    ['0100', '4100'],
+    ['2499', '2501'],
+  ] as const) {
+    const inRange = all.filter((key) => from <= key && key < to);
+    expect(countItems(keyIndex, { from, to })).toBe(inRange.length);
+    expect(keysIn(keyIndex, from, to, false)).toEqual(inRange);
+    expect(keysIn(keyIndex, from, to, true)).toEqual(inRange.toReversed());
+  }
+  // A snapshot keeps the items that it was taken with.
+  for (const [copy, arrays, expectedThen] of copies)
+    expect(copy.flatMap((places) => Array.from(places, (ref) => textOf(ref, arrays)))).toEqual(expectedThen);
+  for (const key of all) deleteItem(keyIndex, key);
+  expect([keyIndex.size, keyIndex.blocks.length]).toEqual([0, 0]);
+});
+
+it('moves a span of whole blocks in between existing items', () => {
+  const [live, tombstones] = [createKeyIndex(slabs), createKeyIndex(slabs)];
+  const keys = Array.from({ length: 5 * blockCapacity }, (_, i) => `k${String(i).padStart(4, '0')}`);
+  const [first, last] = [keys[3] as string, keys[4 * blockCapacity] as string];
+  for (const key of keys) setItem(live, key, itemOf(key, 3));
+  for (const key of ['a', 'k0002!', 'k9', 'z']) setItem(tombstones, key, itemOf(key, 2), 5);
+  const taken = takeItems(live, { from: first, to: last });
+  addBlocks(tombstones, taken, 9);
+  const moved = keys.slice(3, 4 * blockCapacity);
+  expect(keysIn(live, '', '~', false)).toEqual([...keys.slice(0, 3), ...keys.slice(4 * blockCapacity)]);
+  expect(keysIn(tombstones, '', '~', false)).toEqual(['a', 'k0002!', ...moved, 'k9', 'z']);
+  expect([
+    live.size + tombstones.size,
+    deletionRevision(tombstones, first),
+    deletionRevision(tombstones, 'k9'),
+  ]).toEqual([keys.length + 4, 9, 5]);
+  expect(taken.reduce((sum, { totals }) => sum + totals.keys + totals.leased, 0)).toBe(6 * moved.length);
+  // The moved items can be changed without affecting the blocks that were taken.
+  setItem(tombstones, `${first}!`, itemOf(`${first}!`, 4), 10);
+  for (const key of moved) deleteItem(tombstones, key);
+  expect(keysIn(tombstones, '', '~', false)).toEqual(['a', 'k0002!', `${first}!`, 'k9', 'z']);
+  expect(
+    taken.flatMap(({ refs, length }) =>
+      Array.from(refs.subarray(0, length), (ref) => keyOf(slabs.arrays, ref)),
+    ),
+  ).toEqual(moved);
+});
+
+it.each([2, 7, 500])(
+  'moves the items of a lease in between existing tombstones, one for every %d keys',
+  (rarity) => {
+    const [live, tombstones] = [createKeyIndex(slabs), createKeyIndex(slabs)];
+    const keys = Array.from({ length: 3 * blockCapacity }, (_, i) => `k${String(i).padStart(4, '0')}`);
+    // Items of even revisions have no lease, those of odd ones have lease 1.
+    const isLeased = (i: number): boolean => (i >> 2) % 3 > 0;
+    keys.forEach((key, i) => setItem(live, key, itemOf(key, isLeased(i) ? 3 : 2)));
+    const before = keys.filter((_, i) => i % rarity === 0).map((key) => `${key}!`);
+    for (const key of before) setItem(tombstones, key, itemOf(key, 2), 5);
+    const copy = snapshotItems(live);
+    addBlocks(tombstones, takeLeased(live, 1), 9);
+    const moved = keys.filter((_, i) => isLeased(i));
+    expect(keysIn(live, '', '~', false)).toEqual(keys.filter((_, i) => !isLeased(i)));
+    expect(keysIn(tombstones, '', '~', false)).toEqual([...moved, ...before].sort());
+    expect([live.size, tombstones.size]).toEqual([keys.length - moved.length, moved.length + before.length]);
+    expect(
+      [...moved, ...before].filter(
+        (key) => deletionRevision(tombstones, key) !== (key.endsWith('!') ? 5 : 9),
+      ),
+    ).toEqual([]);
+    expect(copy.flatMap((places) => [...places]).length).toBe(keys.length);
+    for (const key of keys) deleteItem(live, key);
+    expect(live.size).toBe(0);
+  },
+);

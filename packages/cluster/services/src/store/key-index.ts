@@ -1,0 +1,312 @@
+import {
+  type Block,
+  blockCapacity,
+  emptyBlock,
+  insertAt,
+  mergeTombstones,
+  packBlocks,
+  partitionBlock,
+  positionIn,
+  removeFrom,
+  replaceAt,
+  sliceBlock,
+  type Tombstones,
+} from './index-block.js';
+import { compareKey, keyOf, numberOf } from './items.js';
+import type { Span } from './keys.js';
+import type { Slabs } from './slabs.js';
+
+/**
+ * The refs of items in key order, in blocks of a few hundred. A lookup takes two binary searches, and a span is counted
+ * or removed in whole blocks.
+ */
+export interface KeyIndex {
+  readonly slabs: Slabs;
+  blocks: Block[];
+  /** For each block, a lower bound: greater than all keys of earlier blocks, and not greater than its own. */
+  lowerBounds: string[];
+  size: number;
+  /** Incremented for each snapshot. A block of an older generation is copied before it is changed. */
+  generation: number;
+  /** Caches the last lookup, because a command looks up the same key several times. */
+  lastLookup: Position;
+}
+
+interface Position {
+  readonly key: string;
+  readonly block: number;
+  /** The first item in the block whose key is not less than `key`. */
+  readonly offset: number;
+}
+
+const noPosition: Position = { key: '', block: 0, offset: 0 };
+
+export function createKeyIndex(slabs: Slabs): KeyIndex {
+  return { slabs, blocks: [], lowerBounds: [], size: 0, generation: 0, lastLookup: noPosition };
+}
+
+/** @returns the ref of a key's item, or 0 */
+export function getItem(keyIndex: KeyIndex, key: string): number {
+  const { block, offset } = positionOf(keyIndex, key);
+  const found = keyIndex.blocks[block];
+  if (found === undefined || offset === found.length) return 0;
+  const ref = found.refs[offset] as number;
+  return compareKey(keyIndex.slabs.arrays, ref, key) === 0 ? ref : 0;
+}
+
+/** The revision that deleted a key. The key must be in the index. */
+export function deletionRevision(keyIndex: KeyIndex, key: string): number {
+  const { block, offset } = positionOf(keyIndex, key);
+  return (keyIndex.blocks[block] as Block).deletedAt[offset] as number;
+}
+
+/** Inserts an item, or replaces the one with the same key. */
+export function setItem(keyIndex: KeyIndex, key: string, ref: number, deletedIn = 0): void {
+  const { arrays } = keyIndex.slabs;
+  const exists = getItem(keyIndex, key) !== 0;
+  const { block, offset } = positionOf(keyIndex, key);
+  if (exists) replaceAt(arrays, writableBlock(keyIndex, block), offset, ref, deletedIn);
+  else insertItem(keyIndex, { block, offset }, ref, deletedIn);
+}
+
+export function deleteItem(keyIndex: KeyIndex, key: string): void {
+  if (getItem(keyIndex, key) === 0) return;
+  const { block, offset } = positionOf(keyIndex, key);
+  removeFromBlock(keyIndex, block, offset, offset + 1);
+  if (keyIndex.blocks[block]?.length === 0) removeBlocks(keyIndex, block, 1);
+}
+
+export function countItems(keyIndex: KeyIndex, { from, to }: Span): number {
+  if (to === undefined) return getItem(keyIndex, from) === 0 ? 0 : 1;
+  if (from >= to) return 0;
+  const first = positionOf(keyIndex, from);
+  const end = positionOf(keyIndex, to);
+  let count = end.offset - first.offset;
+  for (let block = first.block; block < end.block; block += 1)
+    count += (keyIndex.blocks[block] as Block).length;
+  return count;
+}
+
+/** Calls `visit` for the items of a span in ascending or descending order, until it returns false. */
+export function visitItems(
+  keyIndex: KeyIndex,
+  span: Span,
+  visit: (ref: number, deletedIn: number) => boolean,
+  isDescending = false,
+): void {
+  if (span.to === undefined) {
+    const ref = getItem(keyIndex, span.from);
+    if (ref !== 0) visit(ref, deletionRevision(keyIndex, span.from));
+    return;
+  }
+  for (const { block, low, high } of partsOf(keyIndex, span, isDescending)) {
+    const { refs, deletedAt } = keyIndex.blocks[block] as Block;
+    for (let i = 0; i < high - low; i += 1) {
+      const offset = isDescending ? high - 1 - i : low + i;
+      if (!visit(refs[offset] as number, deletedAt[offset] as number)) return;
+    }
+  }
+}
+
+/** A copy-on-write snapshot of the current refs, for iterating later. */
+export function snapshotItems(keyIndex: KeyIndex): readonly Uint32Array[] {
+  keyIndex.generation += 1;
+  return keyIndex.blocks.map(({ refs, length }) => refs.subarray(0, length));
+}
+
+/** Removes all items of a span. @returns them in blocks, which must not be modified */
+export function takeItems(keyIndex: KeyIndex, span: Span): readonly Block[] {
+  const taken: Block[] = [];
+  let [first, wholeBlocks] = [0, 0];
+  for (const { block: index, low, high } of partsOf(keyIndex, span)) {
+    const block = keyIndex.blocks[index] as Block;
+    if (high - low === block.length) {
+      taken.push(block);
+      keyIndex.size -= block.length;
+      first = index - wholeBlocks;
+      wholeBlocks += 1;
+    } else if (low < high) {
+      taken.push(sliceBlock(keyIndex.slabs.arrays, block, low, high, 0));
+      removeFromBlock(keyIndex, index, low, high);
+    }
+  }
+  removeBlocks(keyIndex, first, wholeBlocks);
+  return taken;
+}
+
+/** Removes all items that are attached to a lease. @returns them in blocks, which must not be modified */
+export function takeLeased(keyIndex: KeyIndex, lease: number): readonly Block[] {
+  const { slabs, generation } = keyIndex;
+  const isAttached = (ref: number): boolean => numberOf(slabs.arrays, ref, 'lease') === lease;
+  const taken: Block[] = [];
+  const remaining = { blocks: [] as Block[], lowerBounds: [] as string[] };
+  for (const [offset, block] of keyIndex.blocks.entries()) {
+    const [attached, others] =
+      block.totals.leased === 0
+        ? [undefined, block]
+        : partitionBlock(slabs.arrays, block, isAttached, generation);
+    if (attached !== undefined) {
+      taken.push(attached);
+      keyIndex.size -= attached.length;
+    }
+    if (others === undefined) continue;
+    remaining.blocks.push(others);
+    remaining.lowerBounds.push(keyIndex.lowerBounds[offset] as string);
+  }
+  Object.assign(keyIndex, remaining, { lastLookup: noPosition });
+  return taken;
+}
+
+/** Adds sorted blocks whose keys were all deleted by one revision. None of the keys may be in the index already. */
+export function addBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deletedIn: number): void {
+  const [first, last] = [blocks[0], blocks.at(-1)];
+  if (first === undefined || last === undefined) return;
+  const { arrays } = keyIndex.slabs;
+  const lastKey = keyOf(arrays, last.refs[last.length - 1] as number);
+  const span = { from: keyOf(arrays, first.refs[0] as number), to: `${lastKey}\0` };
+  const between = countItems(keyIndex, span);
+  if (between === 0) {
+    insertBlocks(keyIndex, blocks, deletedIn);
+  } else if (blocks.length > 1) {
+    const half = blocks.length >> 1;
+    addBlocks(keyIndex, blocks.slice(0, half), deletedIn);
+    addBlocks(keyIndex, blocks.slice(half), deletedIn);
+  } else if (between > 4 * first.length) {
+    for (const ref of first.refs.subarray(0, first.length))
+      setItem(keyIndex, keyOf(arrays, ref), ref, deletedIn);
+  } else {
+    const others: Tombstones = { refs: [], deletedAt: [] };
+    visitItems(
+      keyIndex,
+      span,
+      (ref, revision) => others.refs.push(ref) + others.deletedAt.push(revision) > 0,
+    );
+    takeItems(keyIndex, span);
+    insertBlocks(keyIndex, packBlocks(arrays, mergeTombstones(arrays, first, deletedIn, others)));
+  }
+}
+
+/**
+ * Inserts blocks between two adjacent keys. @param deletedIn the revision that deleted all of their keys, if it was the
+ * same
+ */
+function insertBlocks(keyIndex: KeyIndex, blocks: readonly Block[], deletedIn?: number): void {
+  const { arrays } = keyIndex.slabs;
+  const lowOf = ({ refs }: Block): string => keyOf(arrays, refs[0] as number);
+  const lowerBounds = blocks.map(lowOf);
+  const { block, offset } = positionOf(keyIndex, lowerBounds[0] as string);
+  const before = offset > 0 ? block + 1 : block;
+  if (offset > 0 && offset < (keyIndex.blocks[block] as Block).length) splitBlock(keyIndex, block, offset);
+  // The next block may have lost its first items, so its old lower bound may be below the inserted keys.
+  const next = keyIndex.blocks[before];
+  if (next !== undefined) keyIndex.lowerBounds[before] = lowOf(next);
+  for (const { length } of blocks) keyIndex.size += length;
+  keyIndex.lastLookup = noPosition;
+  // The blocks share arrays with each other and with snapshots. Generation -1 makes them copy-on-write.
+  const deletedAt = deletedIn === undefined ? undefined : new Float64Array(blockCapacity).fill(deletedIn);
+  const inserted = blocks.map((shared) => ({
+    ...shared,
+    deletedAt: deletedAt ?? shared.deletedAt,
+    generation: -1,
+  }));
+  keyIndex.blocks = [...keyIndex.blocks.slice(0, before), ...inserted, ...keyIndex.blocks.slice(before)];
+  keyIndex.lowerBounds = [
+    ...keyIndex.lowerBounds.slice(0, before),
+    ...lowerBounds,
+    ...keyIndex.lowerBounds.slice(before),
+  ];
+}
+
+/** The parts of blocks that a span covers, in ascending or descending order. */
+function* partsOf(
+  keyIndex: KeyIndex,
+  { from, to = `${from}\0` }: Span,
+  isDescending = false,
+): Generator<{ readonly block: number; readonly low: number; readonly high: number }> {
+  if (from >= to || keyIndex.size === 0) return;
+  const first = positionOf(keyIndex, from);
+  const end = positionOf(keyIndex, to);
+  for (let count = 0; count <= end.block - first.block; count += 1) {
+    const block = isDescending ? end.block - count : first.block + count;
+    const low = block === first.block ? first.offset : 0;
+    const high = block === end.block ? end.offset : (keyIndex.blocks[block] as Block).length;
+    yield { block, low, high };
+  }
+}
+
+function positionOf(keyIndex: KeyIndex, key: string): Position {
+  if (keyIndex.lastLookup.key === key) return keyIndex.lastLookup;
+  const { lowerBounds, blocks, slabs } = keyIndex;
+  let low = 0;
+  let high = lowerBounds.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((lowerBounds[middle] as string) <= key) low = middle + 1;
+    else high = middle;
+  }
+  const index = Math.max(0, low - 1);
+  const block = blocks[index];
+  const offset = block === undefined ? 0 : positionIn(slabs.arrays, block, key);
+  const position = { key, block: index, offset };
+  keyIndex.lastLookup = position;
+  return position;
+}
+
+function insertItem(
+  keyIndex: KeyIndex,
+  { block: index, offset }: Omit<Position, 'key'>,
+  ref: number,
+  deletedIn: number,
+): void {
+  const { slabs, blocks, lowerBounds, generation } = keyIndex;
+  let [block, position] = [index, offset];
+  if ((blocks[index]?.length ?? blockCapacity) === blockCapacity) {
+    // Keys that are inserted in ascending order fill whole blocks.
+    if (index >= blocks.length - 1 && (offset === blockCapacity || blocks.length === 0)) {
+      block = blocks.length;
+      position = 0;
+      blocks.push(emptyBlock(generation));
+      lowerBounds.push(keyOf(slabs.arrays, ref));
+    } else {
+      const half = blockCapacity / 2;
+      splitBlock(keyIndex, index, half);
+      if (offset > half) [block, position] = [index + 1, offset - half];
+    }
+  }
+  insertAt(slabs.arrays, writableBlock(keyIndex, block), position, ref, deletedIn);
+  keyIndex.lastLookup = noPosition;
+  keyIndex.size += 1;
+}
+
+/** Moves the items from a position on into a new block. */
+function splitBlock(keyIndex: KeyIndex, index: number, offset: number): void {
+  const { arrays } = keyIndex.slabs;
+  const block = writableBlock(keyIndex, index);
+  const rest = sliceBlock(arrays, block, offset, block.length, keyIndex.generation);
+  removeFrom(arrays, block, offset, block.length);
+  keyIndex.blocks.splice(index + 1, 0, rest);
+  keyIndex.lowerBounds.splice(index + 1, 0, keyOf(arrays, rest.refs[0] as number));
+}
+
+function removeFromBlock(keyIndex: KeyIndex, index: number, low: number, high: number): void {
+  removeFrom(keyIndex.slabs.arrays, writableBlock(keyIndex, index), low, high);
+  keyIndex.lastLookup = noPosition;
+  keyIndex.size -= high - low;
+}
+
+function removeBlocks(keyIndex: KeyIndex, first: number, count: number): void {
+  if (count === 0) return;
+  keyIndex.lastLookup = noPosition;
+  keyIndex.blocks.splice(first, count);
+  keyIndex.lowerBounds.splice(first, count);
+}
+
+/** Returns a block for modification, after copying it if a snapshot may share it. */
+function writableBlock(keyIndex: KeyIndex, offset: number): Block {
+  const { blocks, generation, slabs } = keyIndex;
+  const block = blocks[offset] as Block;
+  if (block.generation === generation) return block;
+  const copy = sliceBlock(slabs.arrays, block, 0, block.length, generation);
+  blocks[offset] = copy;
+  return copy;
+}

@@ -1,0 +1,41 @@
+import type { Bytes } from './commands.js';
+
+/**
+ * Keys and values are held as binary strings, with one character per byte. `<` orders them bytewise, and they take less
+ * memory than arrays.
+ */
+export function toBinaryString(bytes: Bytes): string {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
+}
+
+export function fromBinaryString(text: string): Bytes {
+  return Buffer.from(text, 'latin1');
+}
+
+/** The keys from `from` up to but excluding `to`. Without `to`, the single key `from`. */
+export interface Span {
+  readonly from: string;
+  readonly to?: string;
+}
+
+/** Greater than every key, because no byte has this value. */
+const afterAll = '\u0100';
+
+/** Converts etcd's key and range end. A `rangeEnd` of one zero byte means no upper bound. */
+export function toSpan(key: string, rangeEnd: string): Span {
+  if (rangeEnd === '') return { from: key };
+  return { from: key, to: rangeEnd === '\0' ? afterAll : rangeEnd };
+}
+
+export function isWithin({ from, to }: Span, key: string): boolean {
+  return to === undefined ? key === from : from <= key && key < to;
+}
+
+/** The `rangeEnd` that selects all keys with the prefix `key`. To select all keys, pass a key of one zero byte. */
+export function prefixEnd(key: Bytes): Bytes {
+  const last = key.findLastIndex((byte) => byte < 0xff);
+  if (last < 0) return Uint8Array.of(0);
+  const end = new Uint8Array(key.subarray(0, last + 1));
+  end[last] = (end[last] as number) + 1;
+  return end;
+}

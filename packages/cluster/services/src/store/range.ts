@@ -1,0 +1,240 @@
+import { Refusal } from '../protocol/errors.js';
+import type { KeyValue, RangeReply } from './commands.js';
+import { changedItem, changeFrom, itemBefore, revisionOf } from './history.js';
+import {
+  isItemWithin,
+  itemAt,
+  keyBytesOf,
+  keyOf,
+  leaseIdOf,
+  numberOf,
+  type SlabBuffers,
+  sizeAt,
+  sizeOf,
+  valueBytesOf,
+  valueLength,
+  valueOf,
+} from './items.js';
+import { countItems, visitItems } from './key-index.js';
+import { fromBinaryString, type Span } from './keys.js';
+import type { Range } from './parse-command.js';
+import type { State } from './state.js';
+
+/** Rejects a revision that is compacted or in the future. @throws Refusal */
+export function checkRevision({ revision, compacted }: State, requested: number): void {
+  if (requested > revision)
+    throw new Refusal(
+      'future-revision',
+      `the store is at revision ${revision}: there is no ${requested} yet.`,
+    );
+  if (requested !== 0 && requested < compacted)
+    throw new Refusal('compacted', `revision ${requested} is forgotten: the oldest one is ${compacted}.`);
+}
+
+/**
+ * Checks the revision of a read. Revisions that a restore skipped are rejected too: the old cluster may have used them
+ * for changes that the backup lacks.
+ *
+ * @throws Refusal
+ */
+export function checkReadable(state: State, requested: number): void {
+  checkRevision(state, requested);
+  const { history, restoredAt } = state;
+  // Revision 1 is the empty store, and has no change.
+  if (requested <= 1 || requested >= restoredAt) return;
+  const next = changeFrom(history, requested);
+  if (next < history.end && revisionOf(history, next) <= requested + 1) return;
+  throw new Refusal(
+    'compacted',
+    `revision ${requested} is not in the backup from which the store was restored.`,
+  );
+}
+
+/** The bytes that a response may still take. A larger response would block the member for too long. */
+export interface ResultBudget {
+  remainingBytes: number;
+  readonly totalBytes: number;
+}
+
+/** @param isLarge for a write, whose response cannot be paginated */
+export function createResultBudget(isLarge = false): ResultBudget {
+  const bytes = (isLarge ? 60 : 8) * 1024 * 1024;
+  return { remainingBytes: bytes, totalBytes: bytes };
+}
+
+const minItemBytes = sizeOf({ key: '', value: '' });
+
+/** @throws Refusal if the item exceeds the budget */
+export function chargeBudget(budget: ResultBudget, size: number): void {
+  // With a raised request limit, one value can exceed the response limit. It must still be readable.
+  const isFirst = budget.remainingBytes === budget.totalBytes;
+  budget.remainingBytes -= size;
+  if (budget.remainingBytes >= 0 || isFirst || size === 0) return;
+  throw new Refusal(
+    'too-large',
+    `the answer would have more than ${budget.totalBytes} bytes: set a limit, and go on after the last key.`,
+  );
+}
+
+/** Reads a range whose revision was already checked. @param now the current revision as the caller sees it */
+export function queryRange(
+  state: State,
+  range: Range,
+  budget: ResultBudget,
+  now: number = state.revision,
+): RangeReply {
+  const { revision, limit, countOnly, keysOnly } = range;
+  const pastRevision = revision === 0 || revision >= now ? undefined : revision;
+  const count = countAt(state, range, pastRevision);
+  // More items than this cannot fit in the budget, however small they are.
+  const maxItems = Math.min(limit === 0 ? count : limit, count, Math.ceil(budget.totalBytes / minItemBytes));
+  const isFiltered = range.bounds.length > 0;
+  const items = countOnly
+    ? []
+    : firstItems(state, range, pastRevision, count, isFiltered ? maxItems + 1 : maxItems);
+  const more = !countOnly && maxItems < (isFiltered ? items.length : count);
+  if (items.length > maxItems) items.pop();
+  const { arrays } = state.slabs;
+  const kvs = items.map((ref) => {
+    chargeBudget(budget, sizeAt(arrays, ref) - (keysOnly ? valueLength(arrays, ref) : 0));
+    return readKeyValue(arrays, ref, keysOnly);
+  });
+  return { revision: now, kvs, more, count };
+}
+
+function firstItems(
+  state: State,
+  range: Range,
+  revision: number | undefined,
+  count: number,
+  maxItems: number,
+): number[] {
+  if (range.sort === 'key') return itemsAt(state, range, revision, maxItems, range.descending);
+  // In any other order, every item is a candidate. Keep only the best so far, because sorting a million would be slow.
+  const order = orderOf(state.slabs.arrays, range);
+  let first: number[] = [];
+  let last: number | undefined;
+  for (const item of itemsAt(state, range, revision, count)) {
+    if (last !== undefined && order(item, last) > 0) continue;
+    first.push(item);
+    if (first.length <= 2 * maxItems) continue;
+    first = first.sort(order).slice(0, maxItems);
+    last = first.at(-1);
+  }
+  return first.sort(order).slice(0, maxItems);
+}
+
+/** The first items of a range in key order, at the current or an older revision. */
+export function itemsAt(
+  { live, tombstones, slabs }: State,
+  { span, bounds }: Pick<Range, 'span' | 'bounds'>,
+  revision: number | undefined,
+  maxItems: number,
+  descending = false,
+): number[] {
+  const { arrays } = slabs;
+  const items: number[] = [];
+  if (maxItems === 0) return items;
+  const add = (latest: number, end: number): void => {
+    const item = revision === undefined ? latest : itemAt(arrays, latest, end, revision);
+    if (item !== 0 && (bounds.length === 0 || isWithinBounds(arrays, item, bounds))) items.push(item);
+  };
+  visitItems(
+    live,
+    span,
+    (ref, end) => {
+      add(ref, end);
+      return items.length < maxItems;
+    },
+    descending,
+  );
+  const { length } = items;
+  if (revision === undefined || (span.to === undefined && length > 0)) return items;
+  // Keys that existed then may have been deleted since. Those beyond the last item found cannot be among the first.
+  const last = length < maxItems ? undefined : keyOf(arrays, items.at(-1) as number);
+  const rest = last === undefined ? span : descending ? { ...span, from: last } : { ...span, to: last };
+  visitItems(tombstones, rest, (ref, end) => {
+    add(ref, end);
+    return true;
+  });
+  if (length === items.length) return items;
+  return items.sort(orderOf(arrays, { sort: 'key', descending })).slice(0, maxItems);
+}
+
+function isWithinBounds(arrays: SlabBuffers, item: number, bounds: Range['bounds']): boolean {
+  return bounds.every(({ of, sign, revision }) => sign * (numberOf(arrays, item, of) - revision) >= 0);
+}
+
+/**
+ * The number of keys in a range. For an older revision, it scans either the keys or the later changes, whichever are
+ * fewer.
+ */
+function countAt(state: State, range: Range, revision: number | undefined): number {
+  const { live, tombstones, history } = state;
+  const { span } = range;
+  const now = countItems(live, span);
+  if (revision === undefined) return now;
+  const start = changeFrom(history, revision + 1);
+  const candidates = now + countItems(tombstones, span);
+  if (candidates < history.end - start)
+    return itemsAt(state, { span, bounds: [] }, revision, candidates).length;
+  return now + keysRemovedBy(state, span, start, history.end);
+}
+
+/** The number of keys in a span that a part of the history deleted, minus the number that it created. */
+export function keysRemovedBy({ history, slabs }: State, span: Span, start: number, end: number): number {
+  let count = 0;
+  for (let i = start; i < end; i += 1) {
+    const [item, before] = [changedItem(history, i), itemBefore(history, i)];
+    if ((item === 0) === (before === 0) || !isItemWithin(slabs.arrays, item || before, span)) continue;
+    count += item === 0 ? 1 : -1;
+  }
+  return count;
+}
+
+/** Ties are broken by ascending key. */
+function orderOf(
+  arrays: SlabBuffers,
+  { sort, descending }: Pick<Range, 'sort' | 'descending'>,
+): (a: number, b: number) => number {
+  const sign = descending ? -1 : 1;
+  const byKey = (a: number, b: number): number => compare(keyOf(arrays, a), keyOf(arrays, b));
+  if (sort === 'key') return (a, b) => sign * byKey(a, b);
+  if (sort === 'value')
+    return (a, b) => sign * compare(valueOf(arrays, a), valueOf(arrays, b)) || byKey(a, b);
+  return (a, b) => sign * (numberOf(arrays, a, sort) - numberOf(arrays, b, sort)) || byKey(a, b);
+}
+
+export function compare<T extends string | number | bigint>(a: T, b: T): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
+}
+
+export function readKeyValue(arrays: SlabBuffers, ref: number, keysOnly = false): KeyValue {
+  return withMetadata(
+    arrays,
+    ref,
+    fromBinaryString(keyOf(arrays, ref)),
+    fromBinaryString(keysOnly ? '' : valueOf(arrays, ref)),
+  );
+}
+
+const noValue = Buffer.alloc(0);
+
+/** Like `readKeyValue` without copying: the key and value are views of the slabs, valid until the item is freed. */
+export function viewKeyValue(arrays: SlabBuffers, ref: number, keysOnly = false): KeyValue {
+  return withMetadata(arrays, ref, keyBytesOf(arrays, ref), keysOnly ? noValue : valueBytesOf(arrays, ref));
+}
+
+function withMetadata(arrays: SlabBuffers, ref: number, key: Uint8Array, value: Uint8Array): KeyValue {
+  const leaseId = leaseIdOf(arrays, ref);
+  const kv = {
+    key,
+    value,
+    createRevision: numberOf(arrays, ref, 'create'),
+    modRevision: numberOf(arrays, ref, 'mod'),
+    version: numberOf(arrays, ref, 'version'),
+    lease: numberOf(arrays, ref, 'lease'),
+  };
+  return leaseId === undefined ? kv : { ...kv, leaseId };
+}

@@ -1,0 +1,112 @@
+import { RuntimeError } from '@synod/runtime';
+import { shown } from '@synod/runtime/internal';
+import type { StoreSettings, StoreSize } from '../commands.js';
+import type { CommandV2, RetentionReply } from '../commands-v2.js';
+import { noHistoryLimit } from '../history-limit.js';
+import { defaultSettings, type SettingName, settingNames, settingNote, settingProblem } from '../settings.js';
+
+/** Separates the store's settings from a member's other options. @throws RuntimeError `bad-option` */
+export function splitSettings<Options extends StoreSettings>(
+  options: Options,
+): readonly [StoreSettings, Omit<Options, SettingName>] {
+  const others = Object.entries(options).filter(([name]) => !Object.hasOwn(defaultSettings, name));
+  return [readSettings(options), Object.fromEntries(others) as Omit<Options, SettingName>];
+}
+
+function readSettings(options: StoreSettings): StoreSettings {
+  const present = settingNames.filter((name) => options[name] !== undefined);
+  for (const name of present) {
+    const problem = settingProblem(name, options[name]);
+    if (problem !== undefined)
+      throw new RuntimeError('bad-option', `${name} must be ${problem}, but is ${shown(options[name])}.`);
+  }
+  const conflict = present.find((name) => name === 'historyBytes' || name === 'historyRetentionSeconds');
+  if (options.autoCompaction === false && conflict !== undefined)
+    throw new RuntimeError(
+      'bad-option',
+      `${conflict} needs automatic compaction, but autoCompaction is false.`,
+    );
+  return Object.fromEntries(present.map((name) => [name, options[name]]));
+}
+
+/**
+ * The settings that the store currently uses. The two history settings are undefined unless an operator has set them.
+ */
+export function effectiveSettings(
+  { quota }: StoreSize,
+  { settings, fixedLimit }: RetentionReply,
+): StoreSettings {
+  return {
+    ...defaultSettings,
+    historyRetentionSeconds: undefined,
+    ...settings,
+    quotaBytes: quota,
+    historyBytes: fixedLimit,
+  };
+}
+
+export interface SettingsView {
+  readonly id: string;
+  readonly members: readonly string[];
+  readonly notes: ReadonlyMap<string, string>;
+  readonly effective: StoreSettings;
+}
+
+/** The note in which a member records the configuration that it last applied. */
+export function recordNote(id: string): string {
+  return `configured ${id}`;
+}
+
+function readRecord(notes: SettingsView['notes'], id: string): StoreSettings | undefined {
+  try {
+    return readSettings(JSON.parse(notes.get(recordNote(id)) ?? '') as StoreSettings);
+  } catch {
+    // There is no record, or a client has overwritten it.
+    return undefined;
+  }
+}
+
+/**
+ * The settings that this member has to apply: those that were edited since it last applied its configuration. Restarts and
+ * elections therefore change nothing, even if the members' files disagree or `synod kv quota` has overridden them.
+ */
+export function editedSettings(configured: StoreSettings, view: SettingsView): readonly SettingName[] {
+  const { id, members, notes, effective } = view;
+  const record = readRecord(notes, id);
+  const others = members.filter((other) => other !== id).map((other) => readRecord(notes, other));
+  return settingNames.filter((name) => {
+    const [value, previous] = [configured[name], record?.[name]];
+    const isShared = (candidate: unknown): boolean => others.some((other) => other?.[name] === candidate);
+    if (value === previous || value === effective[name]) return false;
+    // A removed setting is reset by the last member that had it, unless it was overridden meanwhile.
+    if (value === undefined) return effective[name] === previous && !isShared(previous);
+    // A new member with a copy of the others' file has not edited anything.
+    return record !== undefined || !isShared(value);
+  });
+}
+
+/** The commands that apply the edited settings, and then record the configuration. */
+export function settingsCommands(configured: StoreSettings, view: SettingsView): readonly CommandV2[] {
+  const commands = editedSettings(configured, view).flatMap((name) => commandsFor(name, configured));
+  const text = Object.keys(configured).length === 0 ? undefined : JSON.stringify(configured);
+  const name = recordNote(view.id);
+  return view.notes.get(name) === text ? commands : [...commands, { type: 'note', name, text }];
+}
+
+function commandsFor(name: SettingName, configured: StoreSettings): readonly CommandV2[] {
+  const automatic = { type: 'quota', history: defaultSettings.historyBytes, mode: 'auto' } as const;
+  if (name === 'quotaBytes') return [{ type: 'quota', bytes: configured[name] ?? defaultSettings[name] }];
+  if (name === 'historyBytes')
+    return [configured[name] === undefined ? automatic : { type: 'quota', history: configured[name] }];
+  if (name === 'historyRetentionSeconds')
+    return [{ type: 'note', name: settingNote(name), text: configured[name]?.toString() }];
+  // These notes are never deleted, because they stop earlier versions from opening data that they would treat
+  // differently.
+  const note = {
+    type: 'note',
+    name: settingNote(name),
+    text: String(configured[name] ?? defaultSettings[name]),
+  } as const;
+  // A fixed history limit would still compact.
+  return configured[name] === false ? [note, { ...automatic, history: noHistoryLimit }] : [note];
+}

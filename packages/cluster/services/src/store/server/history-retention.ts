@@ -1,0 +1,104 @@
+import { totalmem } from 'node:os';
+import type { ServiceStatus } from '../../protocol/status.js';
+import type { StoreSize } from '../commands.js';
+import type { CommandV2, RetentionReply } from '../commands-v2.js';
+import { isManagedLimit, noHistoryLimit } from '../history-limit.js';
+import { defaultSettings, settingNote } from '../settings.js';
+
+/** The log format version (`status.ledger`) from which members manage retention and support all settings. */
+export const settingsVersion = 4;
+
+/** A member's view of the store and the cluster. */
+export interface RetentionView {
+  readonly size: StoreSize;
+  readonly retention: (keep?: number) => RetentionReply;
+  readonly status: Pick<ServiceStatus, 'role' | 'ledger' | 'short' | 'space'>;
+}
+
+const allowance = defaultSettings.historyBytes;
+
+/** Memory and disk space that are not available for data. */
+const reserveBytes = 512 * 1024 ** 2;
+
+/** The number of samples that cover the retention period, and so of compactions by age within it. */
+const samplesPerPeriod = 20;
+
+/**
+ * Decides when the history is compacted. Only this class reads a clock: its decisions reach the state machine as `quota` and
+ * `compact` commands, which earlier versions apply in the same way.
+ */
+export class HistoryRetention {
+  /** The store's revision at earlier times, oldest first. After a restart, all history counts as new. */
+  readonly #samples: { readonly time: number; readonly revision: number }[] = [];
+  /** The revision that the store had a retention period ago, or earlier. */
+  #expired = 0;
+  readonly #memoryBytes: number;
+
+  constructor(memoryBytes: number = Math.min(totalmem(), process.constrainedMemory() || Infinity)) {
+    this.#memoryBytes = memoryBytes;
+  }
+
+  /** Call it regularly on every member, so that a new leader knows the age of the history. @param now in milliseconds */
+  observe({ revision, settings }: RetentionReply, now: number): void {
+    const period = 1000 * (settings.historyRetentionSeconds ?? defaultSettings.historyRetentionSeconds);
+    const samples = this.#samples;
+    if (now - (samples.at(-1)?.time ?? -Infinity) >= period / samplesPerPeriod)
+      samples.push({ time: now, revision });
+    while (now - (samples[0]?.time ?? now) >= period) this.#expired = samples.shift()?.revision ?? 0;
+  }
+
+  /** The next command that this member should propose, if any. */
+  next(view: RetentionView): CommandV2 | undefined {
+    const { role, ledger = 1 } = view.status;
+    const { limit, fixedLimit, settings } = view.retention();
+    const isManaged =
+      limit === noHistoryLimit && fixedLimit === undefined && settings.autoCompaction !== false;
+    // An earlier version does not compact when it leads, so any member restores the limit when one comes back.
+    if (ledger === settingsVersion - 1 && isManaged)
+      return { type: 'quota', history: allowance, mode: 'managed' };
+    if (role !== 'leading') return undefined;
+    const targetLimit = fixedLimit ?? this.#managedLimit(view);
+    if (targetLimit !== limit) return { type: 'quota', history: targetLimit, mode: 'managed' };
+    const noted = fixedLimit !== undefined && isManagedLimit(fixedLimit) ? fixedLimit : undefined;
+    if (noted !== settings.historyBytes && ledger >= settingsVersion)
+      return { type: 'note', name: settingNote('historyBytes'), text: noted?.toString() };
+    if (settings.autoCompaction === false) return undefined;
+    const revision = this.#compactionTarget(view);
+    return revision > Math.max(1, view.size.compacted) ? { type: 'compact', revision } : undefined;
+  }
+
+  /** The state machine enforces the allowance exactly. The limit is lifted while there is space for clearly more. */
+  #managedLimit(view: RetentionView): number {
+    const { limit, settings } = view.retention();
+    if (settings.autoCompaction === false) return noHistoryLimit;
+    const availableBytes = this.#availableBytes(view);
+    if (availableBytes <= allowance) return allowance;
+    return availableBytes >= 1.125 * allowance && (view.status.ledger ?? 1) >= settingsVersion
+      ? noHistoryLimit
+      : limit;
+  }
+
+  #compactionTarget(view: RetentionView): number {
+    const { limit, fixedLimit, settings } = view.retention();
+    const isManaged = limit === noHistoryLimit && fixedLimit === undefined;
+    // By default, the history within the allowance does not expire.
+    const expirable = isManaged ? view.retention(allowance).oldest : 0;
+    const byAge = Math.min(
+      this.#expired,
+      settings.historyRetentionSeconds === undefined ? expirable : Infinity,
+    );
+    const availableBytes = this.#availableBytes(view);
+    if (!isManaged || view.size.history <= availableBytes) return byAge;
+    // Free a little more than necessary, so that the next write does not need another compaction.
+    return Math.max(byAge, view.retention(Math.max(allowance, availableBytes - allowance / 4)).oldest);
+  }
+
+  /** The bytes available for history: within the quota, and within what this machine can hold. */
+  #availableBytes({ size, status: { short, space } }: RetentionView): number {
+    if (short === true) return 0;
+    // The disk holds two snapshots while one is written, and a log that may be longer than a snapshot.
+    const disk = space === undefined ? Infinity : (space.free + space.data - reserveBytes) / 5;
+    const memory = (this.#memoryBytes - reserveBytes) / 2.5;
+    return Math.floor(Math.min(size.quota, disk, memory)) - size.bytes;
+  }
+}

@@ -1,0 +1,199 @@
+import type { NodeLog } from '@synod/runtime';
+import { openSession } from '../../client/session.js';
+import type { ServiceStatus } from '../../protocol/status.js';
+import type { Service } from '../../server/service.js';
+import { skipWhileRunning } from '../../util/async.js';
+import type { StoreSettings, StoreSize } from '../commands.js';
+import type { CommandV2, RetentionReply } from '../commands-v2.js';
+import { gatedSettings, hasGatedSettings, settingNames } from '../settings.js';
+import {
+  editedSettings,
+  effectiveSettings,
+  recordNote,
+  type SettingsView,
+  settingsCommands,
+} from './configured-settings.js';
+import { HistoryRetention, type RetentionView, settingsVersion } from './history-retention.js';
+
+/** The interval between steps while commands are being applied, and while the store is idle. */
+const intervalMs = 50;
+const idleIntervalMs = 1000;
+
+/** How long clients wait for the member's settings once there is a leader. Members announce their versions every second. */
+const maxStartupDelayMs = 2500;
+
+/**
+ * Applies a member's settings to the replicated state, and manages the history.
+ *
+ * @returns the service for clients, whose first requests wait for the settings
+ */
+export function maintainStore(
+  service: Service,
+  configured: StoreSettings,
+  log: NodeLog,
+  stopped: Promise<void>,
+): Service {
+  const maintenance = new Maintenance(service, configured, log);
+  // A failed step is planned again from the current state.
+  const step = skipWhileRunning(() => maintenance.step().catch(() => {}));
+  const timer = setInterval(step, intervalMs).unref();
+  const stop = (): void => {
+    clearInterval(timer);
+    maintenance.stop();
+  };
+  stopped.then(stop, stop);
+  const afterStartup =
+    <Args extends unknown[], Result>(call: (...args: Args) => Promise<Result>) =>
+    (...args: Args): Promise<Result> =>
+      maintenance.starting?.then(() => call(...args)) ?? call(...args);
+  if (maintenance.starting === undefined) return service;
+  return {
+    ...service,
+    send: afterStartup(service.send),
+    readBarrier: afterStartup(service.readBarrier),
+    unconfirmedReadPosition: () =>
+      maintenance.starting === undefined ? service.unconfirmedReadPosition() : undefined,
+  };
+}
+
+class Maintenance {
+  /** Pending while requests wait for the settings. */
+  starting: Promise<void> | undefined;
+  #release = (): void => {};
+  readonly #service: Service;
+  readonly #configured: StoreSettings;
+  readonly #log: NodeLog;
+  readonly #retention = new HistoryRetention();
+  #isConfigured = false;
+  #isStopped = false;
+  /** When the member first had an up-to-date state. */
+  #upToDateSince: number | undefined;
+  #hasWarned = false;
+  #lastStep: { readonly index: number; readonly time: number } | undefined;
+
+  constructor(service: Service, configured: StoreSettings, log: NodeLog) {
+    this.#service = service;
+    this.#configured = configured;
+    this.#log = log;
+    if (Object.keys(configured).length === 0) return;
+    this.starting = new Promise((resolve) => {
+      this.#release = () => {
+        this.starting = undefined;
+        resolve();
+      };
+    });
+    // Without a leader, requests must still fail in the usual way.
+    setTimeout(this.#release, 2 * maxStartupDelayMs).unref();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#release();
+  }
+
+  async step(): Promise<void> {
+    const [{ index }, time, last] = [this.#service.machine, performance.now(), this.#lastStep];
+    const isIdle =
+      this.starting === undefined &&
+      last !== undefined &&
+      last.index === index &&
+      time - last.time < idleIntervalMs;
+    if (index === undefined || isIdle) return;
+    const status = this.#service.status();
+    if (status.leader === undefined) return;
+    this.#lastStep = { index, time };
+    if (!this.#isConfigured) await this.#configure(status);
+    const view = this.#view(status);
+    this.#retention.observe(view.retention(), performance.now());
+    if (this.#retention.next(view) !== undefined) await this.#run(this.#retentionCommands());
+    if (this.#isConfigured) this.#release();
+  }
+
+  /** Each command is planned just before it is sent, from the latest state. */
+  *#retentionCommands(): Generator<CommandV2> {
+    for (;;) {
+      const command = this.#retention.next(this.#view(this.#service.status()));
+      if (command === undefined) return;
+      yield command;
+      // Under load there is always more to compact: the next step samples the clock first.
+      if (command.type === 'compact') return;
+    }
+  }
+
+  async #configure(status: ServiceStatus): Promise<void> {
+    const { machine } = this.#service;
+    const configured = this.#configured;
+    // Without settings, there is work only if some were removed. Check each time: the record may appear while the log
+    // is replayed.
+    if (Object.keys(configured).length === 0 && !this.#notes().has(recordNote(status.member))) return;
+    if (this.#upToDateSince === undefined) await this.#service.readBarrier();
+    this.#upToDateSince ??= performance.now();
+    const view = this.#settingsView(status);
+    const edited = editedSettings(configured, view);
+    const { ledger = 1 } = status;
+    const isGated =
+      edited.some((name) => gatedSettings.includes(name)) &&
+      !hasGatedSettings(this.#queryRetention().settings);
+    if (isGated ? ledger < settingsVersion : !machine.isUpgraded && ledger < settingsVersion - 1)
+      return this.#waitForMembers(this.#upToDateSince);
+    const commands = settingsCommands(configured, view);
+    if (commands.length > 0) await this.#run(commands);
+    this.#isConfigured = true;
+    this.#report(edited, this.#settingsView(status).effective);
+  }
+
+  #waitForMembers(since: number): void {
+    if (this.#hasWarned || performance.now() - since < maxStartupDelayMs) return;
+    this.#hasWarned = true;
+    this.#release();
+    const message = 'the configured store settings take effect when all members are running this version.';
+    this.#log({ level: 'warn', event: 'settings-pending', fields: {}, message });
+  }
+
+  #report(edited: readonly string[], effective: StoreSettings): void {
+    for (const name of settingNames) {
+      const [requested, value = 'auto'] = [this.#configured[name], effective[name]];
+      const fields = { setting: name, value: String(value) };
+      if (edited.includes(name))
+        this.#log({ level: 'info', event: 'setting-applied', fields, message: `${name} is now ${value}.` });
+      else if (requested !== undefined && requested !== value) {
+        const message = `${name} is configured as ${requested}, but the store uses ${value}, which was set later by another member or with "synod kv quota".`;
+        this.#log({ level: 'warn', event: 'setting-overridden', fields, message });
+      }
+    }
+  }
+
+  /** Runs commands in a temporary session, so that an idle store writes no keep-alives to its log. */
+  async #run(commands: Iterable<CommandV2>): Promise<void> {
+    const send: Service['send'] = async (entry) =>
+      this.#isStopped ? { type: 'ended' } : this.#service.send(entry);
+    const session = await openSession(send, { ttl: 30_000, timeout: 10_000 });
+    try {
+      for (const command of commands) await session.execute(command);
+    } finally {
+      await session.close();
+    }
+  }
+
+  #queryRetention(keep?: number): RetentionReply {
+    return this.#service.machine.query({ type: 'retention', keep }) as RetentionReply;
+  }
+
+  #view(status: ServiceStatus): RetentionView {
+    const size = this.#service.machine.query({ type: 'status' }) as StoreSize;
+    return { size, status, retention: (keep) => this.#queryRetention(keep) };
+  }
+
+  #notes(): ReadonlyMap<string, string> {
+    return new Map((this.#service.machine.query({ type: 'notes' }) as { notes: [string, string][] }).notes);
+  }
+
+  #settingsView(status: ServiceStatus): SettingsView {
+    return {
+      id: status.member,
+      members: Object.keys(status.addresses),
+      notes: this.#notes(),
+      effective: effectiveSettings(this.#view(status).size, this.#queryRetention()),
+    };
+  }
+}

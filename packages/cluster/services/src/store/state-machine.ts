@@ -1,0 +1,244 @@
+import { Refusal } from '../protocol/errors.js';
+import type { Application, CommandContext, QuestionContext } from '../state/application.js';
+import type { Bytes, StoreAnswer, StoreCommand, StoreQuestion, StoreReply, StoreSize } from './commands.js';
+import type { CommandV2, QueryV2, ReplyV2, ResultV2 } from './commands-v2.js';
+import { firstNeeded, freeCompacted, historyBytes } from './history.js';
+import { effectiveHistoryLimit, queryRetention } from './history-limit.js';
+import { fromBinaryString } from './keys.js';
+import { parseCommand, parseRange, type Request, usesV2Features } from './parse-command.js';
+import {
+  badRequest,
+  type Fields,
+  parseBoolean,
+  parseLeaseId,
+  parseObject,
+  parseUnsigned,
+} from './parse-fields.js';
+import { checkReadable, checkRevision, createResultBudget, queryRange } from './range.js';
+import { leaseNotFound, runOperation } from './run-operation.js';
+import { hasGatedSettings, settingsIn } from './settings.js';
+import { readSnapshot, takeSnapshot } from './snapshot.js';
+import { addGrant, compact, endLease, type Grant, oldestWatchable, State, trimHistory } from './state.js';
+import { createWatchRegistry } from './watch/registry.js';
+
+/**
+ * Creates an empty key-value store with etcd's semantics. Pass it to `replicate`, or use it directly in a test.
+ * `synod serve` runs it.
+ */
+export function store(): Application<StoreCommand, StoreAnswer, StoreQuestion, StoreReply> {
+  return storeV2() as ReturnType<typeof store>;
+}
+
+/** A query for the `State` itself, to read it in steps. A symbol cannot arrive over the network. */
+export const stateQuery: unique symbol = Symbol('state');
+
+/** The number of compacted changes whose memory is freed in one turn of the event loop. */
+const freedPerTurn = 2000;
+
+/**
+ * Like `store`, typed with the complete command set.
+ *
+ * @param onFormatChange called when a command makes the state unreadable for earlier versions
+ */
+export function storeV2(onFormatChange?: () => void): Application<CommandV2, ResultV2, QueryV2, ReplyV2> {
+  let state = new State();
+  const registry = createWatchRegistry();
+  let freeing: NodeJS.Immediate | undefined;
+  // Commands free too little after a large compaction, and an idle store has none.
+  const freeLater = (): void => {
+    if (freeing !== undefined || state.history.freed >= firstNeeded(state.history)) return;
+    freeing = setImmediate(() => {
+      freeing = undefined;
+      freeCompacted(state.history, state.tombstones, freedPerTurn);
+      freeLater();
+    });
+  };
+  const afterChange = (before: number): void => {
+    registry.notify(state, state.revision > before);
+    trimHistory(state);
+    freeLater();
+  };
+  return {
+    apply(command, context) {
+      const { revision, settings } = state;
+      const { isOld = false } = context;
+      const request = parseCommand(command, settings, isOld);
+      const result = runCommand(
+        state,
+        request,
+        context,
+        !isOld && 'large' in command && command.large === true,
+      );
+      afterChange(revision);
+      if (state.settings !== settings && hasGatedSettings(state.settings) && !hasGatedSettings(settings))
+        onFormatChange?.();
+      return result;
+    },
+    needsNoRoom: (command, context) =>
+      cannotGrowStore(parseObject(command, 'The command'), context?.isOld === true),
+    needsUpgrade: (command) => usesV2Features(command),
+    query: (query: unknown, context) =>
+      query === stateQuery ? (state as never) : runQuery(state, parseObject(query, 'The question'), context),
+    follow: (query, send, end) => registry.follow(state, query, send, end),
+    snapshot: () => takeSnapshot(state),
+    async restore(chunks) {
+      state = await readSnapshot(chunks);
+      registry.clear();
+    },
+    renumber(by, cause) {
+      state.revision += by;
+      state.restoredAt = state.revision;
+      // A forced restart is replayed from the log, and must give the same state as in earlier versions, which compacted here.
+      if (cause === 'force') compact(state, state.revision);
+      // The notes describe the members of the old cluster.
+      state.notes.clear();
+      state.settings = {};
+    },
+    ended(session) {
+      const { revision } = state;
+      endLease(state, session);
+      afterChange(revision);
+    },
+  };
+}
+
+/**
+ * Whether a command cannot grow the store. It may be invalid in other ways, which `apply` reports.
+ *
+ * @param isOld behaves like earlier versions, which assume that an unknown command needs space
+ */
+function cannotGrowStore(command: Fields, isOld: boolean): boolean {
+  const { type } = command;
+  if (type === 'txn')
+    return hasOnly(command, ['delete', 'range', ...(isOld ? [] : ['filtered-range', 'txn'])]);
+  if (type === 'delete' || type === 'compact' || type === 'quota') return true;
+  return !isOld && (type === 'renew' || type === 'revoke' || type === 'note');
+}
+
+/** Whether all operations of a transaction, including nested ones, have one of these types. */
+function hasOnly({ success = [], failure = [] }: Fields, types: readonly unknown[]): boolean {
+  const operations = [success, failure].flat() as readonly (Fields | null)[];
+  return operations.every(
+    (operation) =>
+      types.includes(operation?.['type']) && (operation?.['type'] !== 'txn' || hasOnly(operation, types)),
+  );
+}
+
+function runQuery(state: State, fields: Fields, context: QuestionContext | undefined): ReplyV2 {
+  const { revision, leases, grants } = state;
+  const keysOf = (session: number): Bytes[] => [...(leases.get(session) ?? [])].sort().map(fromBinaryString);
+  const remainingMs = ({ session, ttl }: Grant): number => context?.timeToLive(session) ?? ttl;
+  switch (fields['type']) {
+    case 'range':
+    case 'filtered-range': {
+      const range = parseRange(fields);
+      checkReadable(state, range.revision);
+      return queryRange(state, range, createResultBudget());
+    }
+    case 'txn': {
+      const request = parseCommand(fields, state.settings);
+      if (request.type !== 'txn' || !hasOnly(fields, ['range', 'filtered-range', 'txn']))
+        throw badRequest('A transaction that writes', 'is no question');
+      return runOperation(state, request, createResultBudget(), () => false) as ReplyV2;
+    }
+    case 'lease':
+      return { revision, keys: keysOf(parseUnsigned(fields, 'lease', '')) };
+    case 'grant': {
+      const grant = requireGrant(state, parseLeaseId(fields, 'id', ''));
+      const keys = parseBoolean(fields, 'keys', '') ? keysOf(grant.session) : [];
+      return { revision, ttl: grant.ttl, left: remainingMs(grant), keys };
+    }
+    case 'grants': {
+      const all = Array.from(grants, ([id, grant]) => ({ id, left: remainingMs(grant) }));
+      return { revision, grants: all.sort((a, b) => a.left - b.left).map(({ id }) => id) };
+    }
+    case 'notes':
+      return { revision, notes: [...state.notes] };
+    case 'status':
+      return sizeOfStore(state);
+    case 'retention':
+      return queryRetention(state, fields['keep'] == null ? Infinity : parseUnsigned(fields, 'keep', ''));
+    case 'watch':
+      throw new Refusal('bad-request', 'a watch has no single answer: follow it.');
+    default:
+      throw new Refusal('bad-request', 'type is no question of the store.');
+  }
+}
+
+function sizeOfStore(state: State): StoreSize {
+  const { revision, bytes, quota, live } = state;
+  const { quotaBytes: _quota, historyBytes: _history, ...settings } = state.settings;
+  return {
+    revision,
+    compacted: oldestWatchable(state),
+    bytes,
+    quota,
+    keys: live.size,
+    history: historyBytes(state.history),
+    historyQuota: effectiveHistoryLimit(state),
+    ...(Object.keys(settings).length > 0 && { settings }),
+  };
+}
+
+function requireGrant({ grants }: State, id: string): Grant {
+  const grant = grants.get(id);
+  if (grant === undefined) throw leaseNotFound(id);
+  return grant;
+}
+
+/** The total length of all notes. They do not count against the quota. */
+const maxNotesLength = 1_048_576;
+
+/**
+ * Executes a parsed command. It rejects the command before it changes anything.
+ *
+ * @throws Refusal, which is a result: members of different versions compare their results, so its message must never
+ * change
+ */
+function runCommand(state: State, request: Request, context: CommandContext, isLarge: boolean): ResultV2 {
+  const { index, isOpen, sessions } = context;
+  switch (request.type) {
+    case 'compact': {
+      const { revision } = request;
+      if (revision <= state.compacted)
+        throw new Refusal('compacted', `the store has forgotten revision ${revision} already.`);
+      checkRevision(state, revision);
+      compact(state, revision);
+      return { type: 'compact', revision: state.revision };
+    }
+    case 'quota':
+      state.quota = request.bytes ?? state.quota;
+      state.historyQuota = request.history ?? state.historyQuota;
+      if (request.history !== undefined && request.mode !== 'managed')
+        state.requestedHistory = request.mode ?? request.history;
+      return { type: 'quota', revision: state.revision };
+    case 'grant': {
+      const { id, ttl } = request;
+      if (state.grants.has(id)) throw new Refusal('lease-exists', `there is a lease ${id} already.`);
+      sessions?.open(ttl);
+      addGrant(state, id, { session: index, ttl });
+      return { type: 'grant', revision: state.revision, ttl };
+    }
+    case 'renew': {
+      const { session, ttl } = requireGrant(state, request.id);
+      sessions?.renew(session);
+      return { type: 'renew', revision: state.revision, ttl };
+    }
+    case 'revoke': {
+      const { session } = requireGrant(state, request.id);
+      sessions?.close(session);
+      endLease(state, session);
+      return { type: 'revoke', revision: state.revision };
+    }
+    case 'note': {
+      const { name, text } = request;
+      if (text === undefined) state.notes.delete(name);
+      else if ([...state.notes, [name, text]].join().length <= maxNotesLength) state.notes.set(name, text);
+      else throw new Refusal('too-large', `all notes together may have ${maxNotesLength} characters.`);
+      state.settings = settingsIn(state.notes);
+      return { type: 'note', revision: state.revision };
+    }
+    default:
+      return runOperation(state, request, createResultBudget(isLarge), isOpen);
+  }
+}

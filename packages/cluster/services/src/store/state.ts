@@ -1,0 +1,215 @@
+import type { StoreSettings } from './commands.js';
+import {
+  addChange,
+  addDeletions,
+  bytesOfDeletions,
+  compactHistory,
+  freeCompacted,
+  History,
+  historyBytes,
+  revisionWithin,
+} from './history.js';
+import { type Block, blockCapacity } from './index-block.js';
+import { addItem, type Item, keyLength, keyOf, numberOf, sizeAt, sizeOf, valueLength } from './items.js';
+import {
+  addBlocks,
+  countItems,
+  createKeyIndex,
+  deleteItem,
+  deletionRevision,
+  getItem,
+  type KeyIndex,
+  setItem,
+  takeItems,
+  takeLeased,
+  visitItems,
+} from './key-index.js';
+import type { Span } from './keys.js';
+import { defaultSettings } from './settings.js';
+import { createSlabs, type Slabs } from './slabs.js';
+
+/** The whole state of a store. It must be identical on all members, so it depends only on commands. */
+export class State {
+  /** The revision of the last change. An empty store is at 1, as in etcd. */
+  revision = 1;
+  /** The oldest readable revision; 0 if the store was never compacted. */
+  compacted = 0;
+  /**
+   * The revision to which the last restore jumped, or 0. Snapshots do not store it, because members of different versions
+   * compare them: it is recovered from the gap in the history.
+   */
+  restoredAt = 0;
+  quota: number = defaultSettings.quotaBytes;
+  /** The size limit of the history. Beyond it, the store compacts the oldest revisions automatically. */
+  historyQuota: number = defaultSettings.historyBytes;
+  /** The history limit that an operator last asked for. Snapshots do not store it, so no command may depend on it. */
+  requestedHistory: number | 'auto' | undefined;
+  /** The settings in `notes`, parsed. */
+  settings: StoreSettings = {};
+  /** The size of all live keys and values. */
+  bytes = 0;
+  slabs: Slabs = createSlabs();
+  /** The live keys, and the last items of the keys that were deleted since the last compaction. */
+  live: KeyIndex = createKeyIndex(this.slabs);
+  tombstones: KeyIndex = createKeyIndex(this.slabs);
+  leases: Map<number, Set<string>> = new Map();
+  history: History = new History();
+  /** The detached leases by id, and their ids by session. */
+  grants: Map<string, Grant> = new Map();
+  grantIds: Map<number, string> = new Map();
+  /** Replicated metadata outside the key space. Notes have no revisions. */
+  notes: Map<string, string> = new Map();
+}
+
+/** A detached lease. A detached session tracks its TTL. */
+export interface Grant {
+  readonly session: number;
+  readonly ttl: number;
+}
+
+export function addGrant(state: State, id: string, grant: Grant): void {
+  state.grants.set(id, grant);
+  state.grantIds.set(grant.session, id);
+}
+
+/** Removes a lease of either kind, and deletes its keys in a new revision. */
+export function endLease(state: State, session: number): void {
+  state.grants.delete(state.grantIds.get(session) ?? '');
+  state.grantIds.delete(session);
+  if (deleteLeased(state, state.revision + 1, session) > 0) state.revision += 1;
+}
+
+/** Writes a key at the revision `mod`. @returns its previous item, or 0 */
+export function putItem(state: State, mod: number, put: Pick<Item, 'key' | 'value' | 'lease'>): number {
+  const { key, value, lease } = put;
+  const { arrays } = state.slabs;
+  const old = getItem(state.live, key);
+  const create = old === 0 ? mod : numberOf(arrays, old, 'create');
+  const version = old === 0 ? 1 : numberOf(arrays, old, 'version') + 1;
+  changeItem(state, { key, value, create, mod, version, lease, leaseId: state.grantIds.get(lease) });
+  return old;
+}
+
+/** Makes an item the current version of its key, and keeps any previous version as history. */
+export function changeItem(state: State, item: Item): void {
+  const { live, tombstones, history, slabs } = state;
+  const { key, mod, lease } = item;
+  const old = getItem(live, key);
+  const deleted = old === 0 ? getItem(tombstones, key) : 0;
+  const ref = addItem(slabs, item, old + deleted, deleted === 0 ? 0 : deletionRevision(tombstones, key));
+  if (deleted !== 0) deleteItem(tombstones, key);
+  setItem(live, key, ref);
+  const size = old === 0 ? 0 : sizeAt(slabs.arrays, old);
+  state.bytes += sizeOf(item) - size;
+  moveLease(state, key, old === 0 ? 0 : numberOf(slabs.arrays, old, 'lease'), lease);
+  addChange(history, mod, ref, old, 50 + size);
+}
+
+/** Loads an item that predates the retained history. */
+export function loadItem(state: State, item: Item): void {
+  setItem(state.live, item.key, addItem(state.slabs, item, 0, 0));
+  state.bytes += sizeOf(item);
+  moveLease(state, item.key, 0, item.lease);
+}
+
+/** Deletes all keys of a span at a revision. @returns their number */
+export function deleteSpan(state: State, revision: number, span: Span): number {
+  const { live } = state;
+  const count = countItems(live, span);
+  if (count > blockCapacity) deleteMany(state, revision, takeItems(live, span));
+  else {
+    const refs: number[] = [];
+    visitItems(live, span, (ref) => refs.push(ref) > 0);
+    for (const ref of refs) deleteOne(state, revision, ref);
+  }
+  return count;
+}
+
+/** Deletes the keys of a lease at a revision. @returns their number */
+function deleteLeased(state: State, revision: number, lease: number): number {
+  const { live, leases } = state;
+  const keys = leases.get(lease) ?? new Set();
+  const { size } = keys;
+  // Scanning an item is far cheaper than deleting one individually, so scan the whole index for a large lease.
+  if (size > blockCapacity && size > live.size / 64) deleteMany(state, revision, takeLeased(live, lease));
+  else for (const key of [...keys].sort()) deleteSpan(state, revision, { from: key });
+  return size;
+}
+
+function deleteOne(state: State, revision: number, ref: number): void {
+  const { live, tombstones, history, slabs } = state;
+  const { arrays } = slabs;
+  const key = keyOf(arrays, ref);
+  deleteItem(live, key);
+  setItem(tombstones, key, ref, revision);
+  state.bytes -= sizeAt(arrays, ref);
+  moveLease(state, key, numberOf(arrays, ref, 'lease'), 0);
+  const sums = { keys: keyLength(arrays, ref), values: valueLength(arrays, ref), leased: 0 };
+  addChange(history, revision, 0, ref, bytesOfDeletions(sums, 1));
+}
+
+/** Deletes items that were already removed from the live index. A million take a few milliseconds. */
+function deleteMany(state: State, revision: number, deleted: readonly Block[]): void {
+  for (const { totals, length } of deleted) state.bytes -= totals.keys + totals.values + 200 * length;
+  detachFromLeases(
+    state,
+    deleted.filter(({ totals }) => totals.leased > 0),
+  );
+  addBlocks(state.tombstones, deleted, revision);
+  addDeletions(state.history, revision, deleted);
+}
+
+/** Detaches deleted keys from their leases. A lease that loses all its keys is dropped without decoding them. */
+function detachFromLeases(state: State, deleted: readonly Block[]): void {
+  const { leases, slabs } = state;
+  const losses = new Map<number, number>();
+  const visit = (onItem: (ref: number, lease: number) => void): void => {
+    for (const { refs, length } of deleted)
+      for (const ref of refs.subarray(0, length)) onItem(ref, numberOf(slabs.arrays, ref, 'lease'));
+  };
+  visit((_, lease) => losses.set(lease, (losses.get(lease) ?? 0) + 1));
+  losses.delete(0);
+  for (const [lease, count] of losses)
+    if (leases.get(lease)?.size === count) {
+      leases.delete(lease);
+      losses.delete(lease);
+    }
+  if (losses.size > 0)
+    visit((ref, lease) => {
+      if (losses.has(lease)) moveLease(state, keyOf(slabs.arrays, ref), lease, 0);
+    });
+}
+
+function moveLease({ leases }: State, key: string, from: number, to: number): void {
+  if (from === to) return;
+  const old = leases.get(from);
+  old?.delete(key);
+  if (old?.size === 0) leases.delete(from);
+  if (to === 0) return;
+  const keys = leases.get(to);
+  if (keys === undefined) leases.set(to, new Set([key]));
+  else keys.add(key);
+}
+
+/** Discards the history before a revision. */
+export function compact(state: State, revision: number): void {
+  state.compacted = revision;
+  compactHistory(state.history, revision);
+}
+
+/** The oldest revision at which a watch can start. Changes that the old cluster made after its backup are unknown. */
+export function oldestWatchable({ compacted, restoredAt }: State): number {
+  return Math.max(compacted, restoredAt);
+}
+
+/** Freeing a million changes at once would stall the member. */
+const freedPerCommand = 200;
+
+/** Enforces the history limit and frees some compacted memory. It runs after each command. */
+export function trimHistory(state: State): void {
+  if (historyBytes(state.history) > state.historyQuota) {
+    const revision = Math.min(state.revision, revisionWithin(state.history, state.historyQuota));
+    if (revision > state.compacted) compact(state, revision);
+  }
+  freeCompacted(state.history, state.tombstones, freedPerCommand);
+}

@@ -1,0 +1,178 @@
+import { Refusal } from '../../protocol/errors.js';
+import { changeFrom } from '../history.js';
+import { itemAt, keyOf } from '../items.js';
+import { getItem } from '../key-index.js';
+import { parseBoolean, parseObject, parseSpan, parseUnsigned } from '../parse-fields.js';
+import { checkRevision } from '../range.js';
+import { oldestWatchable, type State } from '../state.js';
+import {
+  createUnsyncedWatchers,
+  exceedsSyncLimit,
+  isFarBehind,
+  maxSyncChanges,
+  type UnsyncedWatchers,
+  viewHistory,
+} from './unsynced.js';
+import {
+  type Change,
+  catchUp,
+  changeAt,
+  isWatched,
+  lastChangeOf,
+  sendChanges,
+  sendTo,
+  type Watcher,
+} from './watcher.js';
+
+/**
+ * The watchers of a store. None has a queue: one that falls behind is dropped, and resubscribes at its next revision,
+ * which the history still has.
+ */
+export interface WatchRegistry {
+  /**
+   * @param end called when the client must resubscribe
+   * @throws Refusal if the query is invalid, or its revision is compacted
+   */
+  follow(state: State, query: unknown, send: Watcher['send'], end?: () => void): () => void;
+  /** Delivers the new revision, if there is one. It runs after each command. */
+  notify(state: State, isNew: boolean): void;
+  clear(): void;
+}
+
+export function createWatchRegistry(): WatchRegistry {
+  const synced: SyncedWatchers = new Map();
+  /** All synced watchers have been notified of this revision or a later one. */
+  let notifiedRevision = 0;
+  const join = (state: State, watcher: Watcher): void => {
+    if (synced.size === 0) notifiedRevision = state.revision;
+    const key = keyWatched(watcher);
+    synced.set(key, (synced.get(key) ?? new Set()).add(watcher));
+  };
+  const unsynced: UnsyncedGroups = {
+    ranges: createUnsyncedWatchers(join),
+    singleKeys: createUnsyncedWatchers(join),
+  };
+  return {
+    follow(state, query, send, end = () => {}) {
+      const watcher = parseWatcher(state, query, send, end);
+      if (isFarBehind(state, watcher)) unsynced.ranges.add(state, watcher);
+      else if (catchUp(state, watcher)) join(state, watcher);
+      else return () => {};
+      return () => {
+        for (const group of [unsynced.ranges, unsynced.singleKeys]) group.remove(watcher);
+        remove(synced, watcher);
+      };
+    },
+    notify(state, isNew) {
+      if (synced.size === 0) return;
+      const { history } = state;
+      const start = isNew ? changeFrom(history, state.revision) : history.end;
+      if (exceedsSyncLimit(history, start, synced.get(undefined)?.size))
+        notifyAsynchronously(synced, state, unsynced);
+      else if (start < history.end) notifyAll(synced, state, start);
+      // Send progress well ahead of compaction, so that a watcher can still resume after a lost connection.
+      if (notifiedRevision >= (oldestWatchable(state) + state.revision) / 2) return;
+      notifiedRevision = state.revision;
+      for (const group of synced.values()) for (const watcher of group) notifyOne(synced, state, watcher, []);
+    },
+    clear() {
+      for (const group of [unsynced.ranges, unsynced.singleKeys, synced]) group.clear();
+      notifiedRevision = 0;
+    },
+  };
+}
+
+/**
+ * The synced watchers by key, with range watchers under undefined. Most watch a single key, and a change must not visit
+ * them all.
+ */
+type SyncedWatchers = Map<string | undefined, Set<Watcher>>;
+
+function keyWatched({ span }: Watcher): string | undefined {
+  return span.to === undefined ? span.from : undefined;
+}
+
+function remove(synced: SyncedWatchers, watcher: Watcher): void {
+  const key = keyWatched(watcher);
+  const group = synced.get(key);
+  if (group?.delete(watcher) === true && group.size === 0) synced.delete(key);
+}
+
+/** Single-key watchers have little to catch up on, so they do not queue behind range watchers. */
+interface UnsyncedGroups {
+  readonly ranges: UnsyncedWatchers;
+  readonly singleKeys: UnsyncedWatchers;
+}
+
+function notifyOne(synced: SyncedWatchers, state: State, watcher: Watcher, changes: readonly Change[]): void {
+  if (!sendChanges(state.slabs.arrays, watcher, state.revision, changes)) remove(synced, watcher);
+}
+
+/** Delivers the changes from this position in the history on. They all belong to one revision. */
+function notifyAll(synced: SyncedWatchers, state: State, start: number): void {
+  const { history, slabs } = state;
+  const changes = Array.from({ length: history.end - start }, (_, i) => changeAt(history, start + i));
+  const { arrays } = slabs;
+  const ranges = synced.get(undefined);
+  if (synced.size > (ranges === undefined ? 0 : 1))
+    for (const change of changes) {
+      const key = keyOf(arrays, change[0] || change[1]);
+      for (const watcher of synced.get(key) ?? []) notifyOne(synced, state, watcher, [change]);
+    }
+  for (const watcher of ranges ?? []) {
+    const matching = changes.filter((change) => isWatched(arrays, watcher, change));
+    if (matching.length > 0) notifyOne(synced, state, watcher, matching);
+  }
+}
+
+/** Delivers a large revision asynchronously, so that it does not block the member. */
+function notifyAsynchronously(synced: SyncedWatchers, state: State, unsynced: UnsyncedGroups): void {
+  const { revision } = state;
+  // The revision may be compacted before all watchers have received it.
+  const view = viewHistory(state);
+  const due: (readonly [Watcher, Change])[] = [];
+  const fallBehind = (watcher: Watcher): boolean => {
+    remove(synced, watcher);
+    return (
+      watcher.inProcess !== true || sendTo(watcher, { revision: revision - 1, events: [], isBehind: true })
+    );
+  };
+  for (const [key, group] of synced) {
+    const change = key === undefined ? undefined : lastChange(state, key);
+    if (change !== undefined) for (const watcher of group) due.push([watcher, change]);
+  }
+  if (due.length <= maxSyncChanges)
+    for (const [watcher, change] of due) notifyOne(synced, state, watcher, [change]);
+  else
+    for (const [watcher, change] of due)
+      if (fallBehind(watcher))
+        unsynced.singleKeys.add(state, watcher, { arrays: view.arrays, revision, change });
+  for (const watcher of synced.get(undefined) ?? []) {
+    watcher.from = Math.max(watcher.from, revision);
+    if (fallBehind(watcher)) unsynced.ranges.add(state, watcher, view);
+  }
+}
+
+/** The change of a key in the current revision, if there is one. */
+function lastChange(state: State, key: string): Change | undefined {
+  const { live, tombstones, slabs, revision } = state;
+  if (lastChangeOf(state, key) !== revision) return undefined;
+  const item = getItem(live, key);
+  return item === 0 ? [0, getItem(tombstones, key)] : [item, itemAt(slabs.arrays, item, 0, revision - 1)];
+}
+
+function parseWatcher(state: State, query: unknown, send: Watcher['send'], end: () => void): Watcher {
+  const fields = parseObject(query, 'The question');
+  if (fields['type'] !== 'watch')
+    throw new Refusal('bad-request', 'only questions of type watch are followed.');
+  const revision = parseUnsigned(fields, 'revision', '');
+  const [prevKv, inProcess] = [parseBoolean(fields, 'prevKv', ''), parseBoolean(fields, 'inProcess', '')];
+  const watcher = { span: parseSpan(fields), prevKv, inProcess, send, end };
+  // As in etcd, a watch may start at a future revision.
+  if (revision <= state.revision) checkRevision(state, revision);
+  if (revision !== 0 && revision < state.restoredAt) {
+    const message = `a watch cannot start before the restore: the oldest revision for it is ${state.restoredAt}.`;
+    throw new Refusal('compacted', message);
+  }
+  return { ...watcher, from: revision === 0 ? state.revision + 1 : revision };
+}

@@ -1,0 +1,114 @@
+import type { Bytes, KeyValue, StoreEvent } from '../commands.js';
+import type { WatchReplyV2 } from '../commands-v2.js';
+import { changedItem, changeFrom, type History, itemBefore, revisionOf } from '../history.js';
+import { isItemWithin, keyOf, numberOf, type SlabBuffers } from '../items.js';
+import { deletionRevision, getItem } from '../key-index.js';
+import { fromBinaryString, type Span } from '../keys.js';
+import { readKeyValue } from '../range.js';
+import type { State } from '../state.js';
+
+/** A subscription to the changes of a key range. */
+export interface Watcher {
+  readonly span: Span;
+  /** The first revision to deliver. */
+  from: number;
+  readonly prevKv: boolean;
+  /** Whether it receives reply objects rather than their encoding. */
+  readonly inProcess?: boolean;
+  /** @returns false if nothing more can be sent */
+  readonly send: (event: WatchReplyV2) => boolean;
+  /** Makes the client resubscribe. */
+  readonly end: () => void;
+}
+
+/** A change of one key: the item that it created, or 0 for a deletion; and the key's previous item, or 0. */
+export type Change = readonly [item: number, before: number];
+
+export function changeAt(history: History, index: number): Change {
+  return [changedItem(history, index), itemBefore(history, index)];
+}
+
+export function isWatched(arrays: SlabBuffers, { span }: Watcher, [item, previous]: Change): boolean {
+  return isItemWithin(arrays, item || previous, span);
+}
+
+/**
+ * Sends the changes of one revision, or a progress notification if there are none. @returns false if nothing more can
+ * be sent
+ */
+export function sendChanges(
+  arrays: SlabBuffers,
+  watcher: Watcher,
+  revision: number,
+  changes: readonly Change[],
+): boolean {
+  if (changes.length > 0 && revision < watcher.from) return true;
+  const events = changes.map((change) => toEvent(arrays, watcher, revision, change));
+  return sendTo(watcher, { revision, events });
+}
+
+export function sendTo({ send }: Watcher, reply: WatchReplyV2): boolean {
+  try {
+    return send(reply);
+  } catch {
+    // A disconnected client must not affect the outcome of a command on this member.
+    return false;
+  }
+}
+
+/** Converts a change to the event that watchers receive. */
+export function toEvent(
+  arrays: SlabBuffers,
+  { prevKv }: Pick<Watcher, 'prevKv'>,
+  revision: number,
+  [item, previous]: Change,
+): StoreEvent {
+  const event: StoreEvent =
+    item === 0
+      ? { type: 'delete', kv: deletionOf(fromBinaryString(keyOf(arrays, previous)), revision) }
+      : { type: 'put', kv: readKeyValue(arrays, item) };
+  return prevKv && previous !== 0 ? { ...event, prevKv: readKeyValue(arrays, previous) } : event;
+}
+
+function deletionOf(key: Bytes, modRevision: number): KeyValue {
+  return { key, value: fromBinaryString(''), createRevision: 0, modRevision, version: 0, lease: 0 };
+}
+
+/** The revision that last changed or deleted a key; 0 if there is none, or the deletion was compacted. */
+export function lastChangeOf({ live, tombstones, slabs }: State, key: string): number {
+  const item = getItem(live, key);
+  if (item !== 0) return numberOf(slabs.arrays, item, 'mod');
+  return getItem(tombstones, key) === 0 ? 0 : deletionRevision(tombstones, key);
+}
+
+/** The first position in the history that may hold a change that the watcher has not received. */
+export function firstMissedChange(state: State, { span, from }: Watcher): number {
+  const { history } = state;
+  // Most single-key watchers have missed nothing, however much else was written.
+  if (span.to === undefined && lastChangeOf(state, span.from) < from) return history.end;
+  return changeFrom(history, from);
+}
+
+/**
+ * Sends a watcher all revisions that it has missed, and then a progress notification. @returns false if nothing more
+ * can be sent
+ */
+export function catchUp(state: State, watcher: Watcher): boolean {
+  const { history, slabs, revision: now } = state;
+  const { arrays } = slabs;
+  let revision = 0;
+  let changes: Change[] = [];
+  for (let index = firstMissedChange(state, watcher); index < history.end; index += 1) {
+    const change = changeAt(history, index);
+    if (!isWatched(arrays, watcher, change)) continue;
+    const mod = revisionOf(history, index);
+    if (mod > revision && changes.length > 0) {
+      if (!sendChanges(arrays, watcher, revision, changes)) return false;
+      changes = [];
+    }
+    revision = mod;
+    changes.push(change);
+  }
+  if (changes.length > 0 && !sendChanges(arrays, watcher, revision, changes)) return false;
+  return sendChanges(arrays, watcher, now, []);
+}

@@ -1,0 +1,218 @@
+import type { Json } from '../store/etcd-requests.js';
+
+/**
+ * A named request to etcd's JSON gateway. A string body is sent verbatim, and an array is a stream of messages. A case
+ * with only the name of an earlier request collects the responses that it has received since.
+ */
+export type EdgeCase =
+  | readonly [name: string, path: string, body: Json | readonly Json[] | string]
+  | readonly [name: string];
+
+export const base64 = (text: string): string => Buffer.from(text).toString('base64');
+
+export const key = (text: string, more?: Json): Json => ({ key: base64(text), ...more });
+
+export const pair = (text: string, value: string, more?: Json): Json =>
+  key(text, { value: base64(value), ...more });
+
+export const span = (from: string, to: string, more?: Json): Json =>
+  key(from, { range_end: base64(to), ...more });
+
+export const put = (text: string, value = '1', more?: Json): Json => ({
+  request_put: pair(text, value, more),
+});
+
+const get = (keys: Json): Json => ({ request_range: keys });
+
+export const drop = (keys: Json): Json => ({ request_delete_range: keys });
+
+export const inner = (txn: Json): Json => ({ request_txn: txn });
+
+const letters = (more?: Json): Json => span('a', 'z', more);
+
+const exists = (keys: Json): Json => ({ ...keys, target: 'VERSION', result: 'GREATER', version: 0 });
+
+const compareCase = (name: string, condition: Json): EdgeCase => [name, 'kv/txn', { compare: [condition] }];
+
+const txnCase = (name: string, ...success: readonly Json[]): EdgeCase => [name, 'kv/txn', { success }];
+
+const gets = (count: number): readonly Json[] =>
+  Array.from({ length: count }, () => get(key('none', { count_only: true })));
+
+const deep = (depth: number): Json => (depth === 0 ? put('deep') : inner({ success: [deep(depth - 1)] }));
+
+const mebibyte = 1024 * 1024;
+
+export const keyCases: readonly EdgeCase[] = [
+  ['first revision', 'kv/range', key('a')],
+  ['put a', 'kv/put', pair('a', '1', { prev_kv: true })],
+  ['put without a key', 'kv/put', pair('', '1')],
+  ['range without a key', 'kv/range', {}],
+  ['range with an end alone', 'kv/range', span('', 'z')],
+  ['delete without a key', 'kv/deleterange', {}],
+  ['keep the value of no key', 'kv/put', key('none', { ignore_value: true })],
+  ['keep the lease of no key', 'kv/put', pair('none', '1', { ignore_lease: true })],
+  ['keep the value, and give one', 'kv/put', pair('a', '1', { ignore_value: true })],
+  ['keep the lease, and give one', 'kv/put', pair('a', '1', { ignore_lease: true, lease: 5 })],
+  ['keep the value', 'kv/put', key('a', { ignore_value: true, prev_kv: true })],
+  ['keep the lease', 'kv/put', pair('a', '2', { ignore_lease: true, prev_kv: true })],
+  ['put b', 'kv/put', pair('b', '0')],
+  ['put c', 'kv/put', pair('c', '5')],
+  ['put an empty value', 'kv/put', key('d')],
+  ['all keys', 'kv/range', span('\0', '\0')],
+  ['all keys from c', 'kv/range', span('c', '\0')],
+  ['negative limit', 'kv/range', letters({ limit: -1 })],
+  ['largest limit', 'kv/range', letters({ limit: '9223372036854775806', keys_only: true })],
+  ['limit of all keys', 'kv/range', letters({ limit: 4, keys_only: true })],
+  ['negative revision', 'kv/range', key('a', { revision: -1 })],
+  ['future revision', 'kv/range', key('a', { revision: 1000 })],
+  ['largest revision', 'kv/range', key('a', { revision: '9223372036854775807' })],
+  ['serializable', 'kv/range', key('a', { serializable: true })],
+  ['changed since', 'kv/range', letters({ min_mod_revision: 5 })],
+  ['changed until, at a revision', 'kv/range', letters({ max_mod_revision: 4, revision: 5 })],
+  ['changed since, with a limit', 'kv/range', letters({ min_mod_revision: 6, limit: 1 })],
+  ['created until, with a limit', 'kv/range', letters({ max_create_revision: 5, limit: 1 })],
+  ['created until, all within the limit', 'kv/range', letters({ max_create_revision: 5, limit: 2 })],
+  ['created since, counted', 'kv/range', letters({ min_create_revision: 5, count_only: true })],
+  ['created until a negative revision', 'kv/range', letters({ max_create_revision: -1 })],
+  [
+    'last created until',
+    'kv/range',
+    letters({ max_create_revision: 6, sort_target: 'CREATE', sort_order: 'DESCEND', limit: 1 }),
+  ],
+  ['by value', 'kv/range', letters({ sort_target: 'VALUE' })],
+  [
+    'by value, keys alone',
+    'kv/range',
+    letters({ sort_target: 'VALUE', sort_order: 'ASCEND', keys_only: true }),
+  ],
+  ['by value, downwards', 'kv/range', letters({ sort_target: 'VALUE', sort_order: 'DESCEND', limit: 2 })],
+  ['by version', 'kv/range', letters({ sort_target: 'VERSION', sort_order: 'DESCEND', limit: 1 })],
+  ['by change', 'kv/range', letters({ sort_target: 'MOD', sort_order: 'DESCEND', keys_only: true })],
+  ['by an unknown target', 'kv/range', letters({ sort_target: 7 })],
+  ['in an unknown order', 'kv/range', letters({ sort_order: 7 })],
+  ['end before the key', 'kv/range', span('z', 'a')],
+  ['end at the key', 'kv/range', span('a', 'a')],
+  ['delete with the end before the key', 'kv/deleterange', span('z', 'a')],
+  ['keys alone, and counted', 'kv/range', letters({ keys_only: true, count_only: true, limit: 1 })],
+  ['too large a value', 'kv/put', pair('big', 'x'.repeat(1.5 * mebibyte))],
+  ['a large value', 'kv/put', pair('big', 'x'.repeat(1.49 * mebibyte))],
+  ['delete the large value', 'kv/deleterange', key('big')],
+];
+
+export const transactionCases: readonly EdgeCase[] = [
+  ['empty transaction', 'kv/txn', {}],
+  txnCase('empty operation', {}),
+  compareCase('condition without a key', exists(key(''))),
+  compareCase('condition with a key alone', key('none')),
+  compareCase('version above -1', key('none', { target: 'VERSION', result: 'GREATER', version: -1 })),
+  compareCase(
+    'change below the largest',
+    key('a', { target: 'MOD', result: 'LESS', mod_revision: '9223372036854775807' }),
+  ),
+  compareCase('number of another target', key('a', { target: 'MOD', result: 'GREATER', version: 1000 })),
+  compareCase('value of no key', pair('none', '1', { target: 'VALUE', result: 'NOT_EQUAL' })),
+  compareCase('empty value', key('d', { target: 'VALUE' })),
+  compareCase('versions of no keys', span('x', 'y', { target: 'VERSION', version: 0 })),
+  txnCase('put without a key, in a transaction', put('')),
+  ['put without a key, not taken', 'kv/txn', { failure: [put('')] }],
+  txnCase('delete and put', drop(key('a')), put('a')),
+  txnCase('put, and delete a range', put('b'), drop(letters())),
+  txnCase('delete twice', drop(key('d', { prev_kv: true })), drop(key('d', { prev_kv: true }))),
+  txnCase('read before and after', get(key('e')), put('e'), get(key('e'))),
+  txnCase('put, and read a future revision', put('f'), get(key('a', { revision: 1000 }))),
+  txnCase('keep the value, in a transaction', put('a', '', { ignore_value: true, prev_kv: true })),
+  txnCase('put, and keep the value of no key', put('f'), put('none', '', { ignore_value: true })),
+  ['keep the value of no key, not taken', 'kv/txn', { failure: [put('none', '', { ignore_value: true })] }],
+  ['128 operations', 'kv/txn', { failure: gets(128) }],
+  ['129 operations', 'kv/txn', { failure: gets(129) }],
+  ['129 conditions', 'kv/txn', { compare: Array.from({ length: 129 }, () => exists(key('a'))) }],
+  txnCase('nested, empty', inner({})),
+  txnCase(
+    'nested, fails',
+    inner({ compare: [exists(key('none'))], failure: [put('f'), get(key('a'))] }),
+    put('g'),
+  ),
+  txnCase('nested, on a range', inner({ compare: [exists(letters())], success: [put('h')] })),
+  txnCase('nested, reads alone', inner({ success: [get(key('h'))] }), get(key('g'))),
+  txnCase(
+    'nested condition after a put',
+    put('i'),
+    inner({ compare: [exists(key('i'))], failure: [get(key('i'))] }),
+  ),
+  txnCase(
+    'nested condition after a deletion',
+    drop(key('i')),
+    inner({ compare: [exists(key('i'))], success: [get(key('i'))] }),
+  ),
+  txnCase('nested, same key', inner({ success: [put('j')] }), put('j')),
+  txnCase('nested, same key not taken', inner({ failure: [put('j')] }), put('j')),
+  txnCase('nested, same key in both parts', inner({ success: [put('j', '1')], failure: [put('j', '2')] })),
+  txnCase('nested twice, same key', inner({ success: [put('j')] }), inner({ failure: [put('j')] })),
+  txnCase('nested put, and a deletion', drop(span('j', 'k')), inner({ success: [put('j')] })),
+  txnCase('nested deletion, and a put', inner({ success: [drop(key('j'))] }), put('j')),
+  txnCase('nested put or deletion', inner({ success: [put('j', '3')], failure: [drop(key('j'))] })),
+  txnCase('nested put without a key', inner({ failure: [put('')] })),
+  txnCase('nested future revision', put('k'), inner({ success: [get(key('a', { revision: 1000 }))] })),
+  txnCase('nested, 127 operations', inner({ failure: gets(127) })),
+  txnCase('nested, 128 operations', inner({ failure: gets(128) })),
+  txnCase('nested five times', deep(5)),
+  ['after the transactions', 'kv/range', letters()],
+];
+
+export const jsonSyntaxCases: readonly EdgeCase[] = [
+  [
+    'camel case',
+    'kv/range',
+    key('a', { rangeEnd: base64('c'), keysOnly: true, sortOrder: 'DESCEND', minModRevision: 1 }),
+  ],
+  [
+    'camel case in a transaction',
+    'kv/txn',
+    {
+      compare: [key('a', { target: 'MOD', result: 'GREATER', modRevision: 1000 })],
+      failure: [{ requestRange: key('a') }],
+    },
+  ],
+  ['numbers for names', 'kv/range', span('a', 'd', { sort_target: 4, sort_order: 2 })],
+  compareCase('numbers for names in a condition', key('a', { target: 1, result: 2, create_revision: '3' })),
+  ['texts for numbers', 'kv/range', letters({ limit: '1', revision: '3' })],
+  ['a number with an exponent', 'kv/range', `{"key":"YQ==","revision":3e0}`],
+  ['null', 'kv/range', key('a', { range_end: null, limit: null, keys_only: null, sort_order: null })],
+  ['an unknown field', 'kv/range', key('a', { colour: 'red' })],
+  ['base64 without padding', 'kv/range', { key: 'YQ' }],
+  ['base64 for URLs', 'kv/put', { key: '-_8=', value: '-_8' }],
+  ['base64 as usual', 'kv/deleterange', { key: '+/8=', prev_kv: true }],
+  ['no base64', 'kv/range', { key: 'a b!' }],
+  ['a number for a key', 'kv/range', { key: 1 }],
+  ['a fraction', 'kv/range', key('a', { limit: 1.5 })],
+  ['a word for a number', 'kv/range', key('a', { limit: 'many' })],
+  ['a number of 65 bits', 'kv/range', key('a', { limit: '9223372036854775808' })],
+  ['a text for a truth', 'kv/range', key('a', { keys_only: 'true' })],
+  ['no list', 'kv/txn', { success: put('a') }],
+  txnCase('two operations in one', { ...put('a'), ...get(key('a')) }),
+  ['no JSON', 'kv/range', '{"key":'],
+  ['no object', 'kv/range', '[]'],
+  ['no body', 'kv/txn', ''],
+  ['no such path', 'kv/nothing', {}],
+  ['alarms', 'maintenance/alarm', {}],
+  ['defragment', 'maintenance/defragment', {}],
+];
+
+export const compactionCases: readonly EdgeCase[] = [
+  ['compact 0', 'kv/compaction', { revision: 0 }],
+  ['compact -1', 'kv/compaction', { revision: -1 }],
+  ['compact', 'kv/compaction', { revision: 6, physical: true }],
+  ['compact again', 'kv/compaction', { revision: 6 }],
+  ['compact less', 'kv/compaction', { revision: 5 }],
+  ['compact the future', 'kv/compaction', { revision: 1000 }],
+  ['forgotten revision', 'kv/range', key('a', { revision: 5 })],
+  ['oldest revision', 'kv/range', letters({ revision: 6 })],
+  txnCase('nested forgotten revision', put('k'), inner({ success: [get(key('a', { revision: 5 }))] })),
+  ['watch from a forgotten revision', 'watch', { create_request: key('a', { start_revision: 5 }) }],
+  [
+    'watch from the oldest revision',
+    'watch',
+    { create_request: span('c', 'f', { start_revision: 6, prev_kv: true }) },
+  ],
+];

@@ -1,0 +1,72 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { forceLog, memoryNetwork } from '@synod/log';
+import { type Application, type CommandContext, type Replicated, replicate, store } from '@synod/services';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+
+let data: string;
+beforeEach(() => {
+  data = mkdtempSync(join(tmpdir(), 'synod-alone-'));
+});
+afterEach(() => rmSync(data, { recursive: true }));
+
+async function start<C, A, Q, R>(create: () => Application<C, A, Q, R>): Promise<Replicated<C, A, Q, R>> {
+  const transport = memoryNetwork(['a1']).transport('a1');
+  return replicate(create, { id: 'a1', members: ['a1'], data, transport, tick: 5, log: () => {} });
+}
+
+const force = (): Promise<unknown> => forceLog({ folder: data, node: 'a1', cluster: 'log', address: '' });
+
+const jump = 1_000_000_000;
+
+test('a forced cluster reuses no revision, and reports older ones as compacted', async () => {
+  const key = Buffer.from('job');
+  const put = { type: 'put', key, value: key } as const;
+  let member = await start(store);
+  const { revision } = await member.execute(put);
+  await member.stop();
+  for (const time of [1, 2]) {
+    await force();
+    member = await start(store);
+    const before = { type: 'range', key, revision } as const;
+    await expect(member.read(before)).rejects.toMatchObject({ code: 'compacted' });
+    const next = await member.execute(put);
+    expect(next.revision).toBe(revision + time * jump + time);
+    await member.stop();
+  }
+  // Only the first start after forcing skips revisions.
+  member = await start(store);
+  expect(await member.execute(put)).toEqual({ type: 'put', revision: revision + 2 * jump + 3 });
+  await member.stop();
+});
+
+/** Issues numbers from its own counter, and returns the index and session of each command. */
+function tickets(): Application<string, readonly number[], void, number> {
+  let last = 0;
+  return {
+    apply: (_, { index, session }: CommandContext) => [(last += 1), index, session],
+    query: () => last,
+    snapshot: () => [String(last)],
+    async restore(chunks) {
+      let text = '';
+      for await (const chunk of chunks) text += Buffer.from(chunk).toString();
+      last = Number(text);
+    },
+    renumber: (by) => {
+      last += by;
+    },
+  };
+}
+
+test('a forced cluster reuses no application counter, log index or session id', async () => {
+  let member = await start(tickets);
+  const first = await member.execute('x');
+  await member.stop();
+  await force();
+  member = await start(tickets);
+  const next = await member.execute('x');
+  for (const [i, number] of next.entries()) expect(number).toBeGreaterThan(jump + (first[i] ?? 0));
+  expect(member.status().different).toBeUndefined();
+  await member.stop();
+});

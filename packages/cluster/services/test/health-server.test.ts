@@ -1,0 +1,113 @@
+import { readFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { memoryLogDisk, memoryNetwork } from '@synod/log';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { replicate } from '../src/index.js';
+import type { ServiceStatus } from '../src/protocol/status.js';
+import { createWatchLimit } from '../src/server/client-limits.js';
+import { startHealthServer } from '../src/server/health-server.js';
+import type { Figures } from '../src/server/metrics.js';
+import type { Service } from '../src/server/service.js';
+import { createStateMachine } from '../src/state/machine.js';
+import { list } from './applications.js';
+
+const healthy: ServiceStatus = {
+  member: 'a1',
+  cluster: 'shop',
+  configuration: 1,
+  role: 'leading',
+  leader: 'a1',
+  ballot: 4,
+  index: 9,
+  applied: 8,
+  slot: 3,
+  snapshot: 0,
+  addresses: {},
+  sessions: 0,
+};
+
+const noop = (): void => undefined;
+
+async function freeAddress(): Promise<string> {
+  const server = createServer();
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const { port } = server.address() as AddressInfo;
+  await new Promise((resolve) => server.close(resolve));
+  return `127.0.0.1:${port}`;
+}
+
+it('serves health, readiness and metrics', async () => {
+  const http = await freeAddress();
+  const figures = (): Figures => ({ 'own-number': 5, votes: 7, bytes: 7, quota: 9, keys: 1, revision: 2 });
+  const tls = { ca: 'none', cert: 'none', key: 'none' };
+  const healthServer = await startHealthServer({ id: 'a1', http, figures, tls });
+  onTestFinished(() => healthServer.close());
+  const get = async (path: string): Promise<readonly [number, string]> => {
+    const response = await fetch(`http://${http}${path}`);
+    return [response.status, await response.text()];
+  };
+  expect(await get('/health')).toEqual([200, 'a1 lives.\n']);
+  expect(await get('/ready')).toEqual([503, 'a1 is not ready: it is starting.\n']);
+  let status = healthy;
+  let readBarrier: Service['readBarrier'] = () => Promise.resolve();
+  const service = healthServer.instrument({
+    machine: createStateMachine({ apply: noop, query: noop, snapshot: () => [], restore: noop }),
+    status: () => status,
+    readBarrier: () => readBarrier(),
+    watches: createWatchLimit(),
+    ballotPosition: () => undefined,
+    unconfirmedReadPosition: () => undefined,
+    send: () => Promise.resolve({ type: 'unknown' }),
+  });
+  expect(await get('/ready')).toEqual([200, 'a1 is ready.\n']);
+  status = { ...healthy, leader: undefined };
+  expect(await get('/ready')).toEqual([503, 'a1 is not ready: it knows no leader.\n']);
+  status = { ...healthy, waitsFor: 'a2' };
+  expect(await get('/ready')).toEqual([503, 'a1 is not ready: it takes no part before it has met a2.\n']);
+  status = { ...healthy, paused: true, full: true };
+  expect((await get('/ready'))[1]).toContain('its disk is nearly full, and it leaves the work to others');
+  status = { ...healthy, different: { in: 'answers', index: 5, members: ['a1'] } };
+  expect(await get('/ready')).toEqual([
+    503,
+    'a1 is not ready: its state differs from that of other members.\n',
+  ]);
+  // The member still believes in a leader that has lost its quorum.
+  status = healthy;
+  readBarrier = () => Promise.reject(new Error('no quorum'));
+  expect(await get('/ready')).toEqual([503, 'a1 is not ready: no majority of the members answers.\n']);
+  await service.send(new Uint8Array());
+  const [, metrics] = await get('/metrics');
+  const values = ['leading', 'ballot', 'executed_index', 'applied_index', 'state_bytes'].map(
+    (name) => new RegExp(`^synod_${name}\\{node="a1"\\} (.*)$`, 'm').exec(metrics)?.[1],
+  );
+  expect(values).toEqual(['1', '4', '9', '8', '7']);
+  expect(metrics).toContain('synod_failed_requests_total{outcome="unknown",node="a1"} 1\n');
+  expect(metrics).toContain('synod_state_own_number{node="a1"} 5\n');
+  const page = readFileSync(join(import.meta.dirname, '../../../../docs/services.md'), 'utf8');
+  const described = new Set(Array.from(page.matchAll(/\bsynod_[a-z_]+/g), ([name]) => name));
+  expect(described.size).toBeGreaterThan(20);
+  expect([...described].filter((name) => !metrics.includes(`# HELP ${name} `))).toEqual([]);
+  await expect(startHealthServer({ id: 'a2', http })).rejects.toThrow(
+    `health and metrics cannot be served at ${http}: another process listens there. Does a2 run already?`,
+  );
+});
+
+it('does not count the entries of a consistency check as failed requests', async () => {
+  const http = await freeAddress();
+  const members = ['a1'];
+  const transport = memoryNetwork(members).transport('a1');
+  const options = { id: 'a1', members, transport, data: memoryLogDisk(), http, tick: 10, compareEvery: 0 };
+  const member = await replicate<string, unknown, string, unknown>(list as never, {
+    ...options,
+    log: () => {},
+  });
+  onTestFinished(() => member.stop());
+  await member.execute('x');
+  const { index } = member.status();
+  // The member starts a consistency check, and reports its digest.
+  await vi.waitFor(() => expect(member.status().applied).toBeGreaterThan(index + 1), 10_000);
+  const metrics = await (await fetch(`http://${http}/metrics`)).text();
+  expect(metrics).toContain('synod_command_seconds_count{node="a1"} 1\n');
+  expect(metrics).not.toContain('synod_failed_requests_total{');
+});

@@ -1,0 +1,42 @@
+/** A fixed pseudo-random sequence of commands: valid ones, invalid ones, and those that need an upgrade. */
+export function* randomCommands(count: number): Generator {
+  let seed = 1;
+  const below = (limit: number) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+  const oneOf = (...all: readonly unknown[]) => all[below(all.length)];
+  const rarely = (times: number, rare: unknown, usual?: unknown) => (below(times) === 0 ? rare : usual);
+  const key = () => rarely(40, oneOf(Buffer.of(), 'x', 5, null), Buffer.of(below(4)));
+  const list = (make: () => unknown) =>
+    below(60) === 0 ? oneOf(5, [null], Array(129).fill(null)) : Array.from({ length: below(3) }, make);
+  const condition = () => ({
+    key: key(),
+    target: oneOf('version', 'lease', 'value', 'mod', 'create'),
+    result: rarely(9, 'x', oneOf('=', '!=', '<', '>')),
+    value: oneOf(0, 1, 2, 0, 1, -1, '1', key()),
+  });
+  const txn = (depth: number): object => ({
+    type: 'txn',
+    large: rarely(9, true),
+    compare: list(condition),
+    success: list(() => operation(depth)),
+    failure: list(() => operation(depth)),
+  });
+  const operation = (depth: number): object =>
+    below(12) === 0 && depth < 3
+      ? txn(depth + 1)
+      : {
+          type: rarely(
+            9,
+            oneOf('filtered-range', 'grant', 'renew', 'note', null),
+            oneOf('put', 'delete', 'range'),
+          ),
+          key: key(),
+          rangeEnd: rarely(2, key()),
+          value: rarely(12, 'keep', key()),
+          lease: rarely(6, oneOf(1, '1', 'keep', -1, 9)),
+          prevKv: below(2) === 0,
+          limit: below(3),
+          sort: oneOf('key', 'mod', 'value'),
+          minModRevision: rarely(3, below(500)),
+        };
+  for (let i = 0; i < count; i += 1) yield below(2) === 0 ? operation(0) : txn(0);
+}

@@ -1,0 +1,25 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import type { Application } from '../src/index.js';
+import { list } from './applications.js';
+import { clientOf, memoryService } from './memory-service.js';
+
+it('the subscription example from the documentation delivers changes across lost connections', async () => {
+  const page = readFileSync(new URL('../../../../docs/services.md', import.meta.url), 'utf8');
+  const code = /```js\n([^`]*export function announced.*?)```/su.exec(page)?.[1] ?? '';
+  const { announced } = (await import(`data:text/javascript,${encodeURIComponent(code)}`)) as {
+    readonly announced: (create: () => Application<string>) => () => unknown;
+  };
+  const service = memoryService(announced(() => list()));
+  const client = clientOf(service);
+  const received: unknown[] = [];
+  for await (const texts of client.follow(() => undefined)) {
+    received.push(texts);
+    if (texts === 'a b') break;
+    if (texts === 'a') service.dropConnections();
+    void client.execute(texts === 'a' ? 'b' : 'a');
+  }
+  expect(received[0]).toBe('');
+  expect(received.at(-1)).toBe('a b');
+  await client.close();
+});
