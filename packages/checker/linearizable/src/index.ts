@@ -1,6 +1,3 @@
-export { HistoryError, type HistoryEvent, type Operation, operationsOf } from './client-history.js';
-export { drawSvg, drawText, explain, type TextOptions } from './draw-part.js';
-export type { Model, Revision } from './history-model.js';
 export {
   judge,
   type Limits,
@@ -8,16 +5,19 @@ export {
   type NotLinearizable,
   type Unknown,
   type Verdict,
-} from './judge-history.js';
+} from './check.js';
+export { HistoryError, type HistoryEvent, type Operation, operationsOf } from './history.js';
+export type { Model, Revision } from './model.js';
 export {
   type ModelName,
   type ModelOptions,
   modelFor,
   modelNamed,
   modelNames,
-} from './models/choose-model.js';
-export { lock, mutex } from './models/lock-model.js';
-export { queue, unorderedQueue, valueSet } from './models/queue-model.js';
-export { register } from './models/register-model.js';
-export { store } from './models/store-model.js';
-export { type HistoryText, type ReadOptions, readHistory } from './read/read-history.js';
+} from './models/catalogue.js';
+export { queue, unorderedQueue, valueSet } from './models/collections.js';
+export { lock, mutex } from './models/lock.js';
+export { register } from './models/register.js';
+export { store } from './models/store.js';
+export { type HistoryText, type ReadOptions, readHistory } from './read/formats.js';
+export { drawSvg, drawText, explain, type TextOptions } from './report.js';

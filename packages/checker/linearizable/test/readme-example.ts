@@ -1,6 +1,6 @@
 import { drawText, type HistoryEvent, judge, type Model, register } from '@synod/linearizable';
 
-/** Two clients and a register: the second write has returned, and then the first value is read. */
+/** Two clients and a register. The first value is read after the second write has completed. */
 const history: readonly HistoryEvent[] = [
   { process: 'ada', type: 'invoke', f: 'write', value: 1 },
   { process: 'ada', type: 'ok', f: 'write' },
@@ -10,18 +10,18 @@ const history: readonly HistoryEvent[] = [
   { process: 'ada', type: 'ok', f: 'read', value: 1 },
 ];
 
-/** The part of a history that cannot be explained, or the verdict. */
+/** A diagram of the counterexample, or the verdict. */
 export function verdictOn(events: readonly HistoryEvent[] = history): string {
   const verdict = judge(events, register(), { seconds: 10 });
   return verdict.type === 'not-linearizable' ? drawText(verdict) : verdict.type;
 }
 
-/** A model of your own: a counter that answers with the number it has reached. */
+/** A custom model: a counter that returns its new value. */
 export const counter: Model<number> = {
   name: 'counter',
   init: 0,
   step(count, _f, _args, answer) {
-    // Nobody knows the answer of a call that was lost. If it took effect, it counted too.
+    // The result is undefined if the outcome is unknown. If the operation took effect, it incremented the counter.
     return answer === undefined || answer === count + 1 ? count + 1 : undefined;
   },
 };

@@ -5,16 +5,16 @@ import { counter, verdictOn } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example in the README is the one that is tested here', () => {
+test('the README shows this example verbatim', () => {
   expect(/```ts\n(.*?)```/su.exec(text('../README.md'))?.[1]).toBe(text('readme-example.ts'));
 });
 
-test('it draws what the README shows', () => {
+test('the example draws the diagram in the README', () => {
   expect(text('../README.md')).toContain(`\`\`\`text\n${verdictOn()}\n\`\`\``);
   expect(verdictOn([])).toBe('linearizable');
 });
 
-test('the counter counts calls that were lost, or not', () => {
+test('an increment of unknown outcome may or may not take effect', () => {
   const calls = (...answers: readonly (number | undefined)[]): HistoryEvent[] =>
     answers.flatMap((value, process): HistoryEvent[] => [
       { process, type: 'invoke', f: 'next' },

@@ -1,8 +1,8 @@
-import type { Operation } from '../client-history.js';
-import type { Model } from '../history-model.js';
-import type { States } from './states.js';
+import type { Operation } from '../history.js';
+import type { Model } from '../model.js';
+import type { StateTable } from './state-table.js';
 
-/** An operation with the time in which it takes effect. One is before another if it ends before the other begins. */
+/** An operation with the interval in which it takes effect. One precedes another if it ends before the other starts. */
 export interface Span {
   readonly operation: Operation;
   readonly from: number;
@@ -10,48 +10,52 @@ export interface Span {
   readonly to: number;
 }
 
-/** A moment in which an operation returns: by then it has taken effect. */
-export interface Moment extends Going {
+/** The completion of an operation, by which it must have taken effect. */
+export interface Completion extends PendingOperation {
   readonly operation: Operation;
-  /** The others that go on and will return, those first that return first. None of them has the slot of another. */
-  readonly pending: readonly Going[];
-  /** The operations that may take effect or not. */
-  readonly unknown: readonly Unknown[];
+  /** The other pending operations that will complete, in completion order. Each has a distinct slot. */
+  readonly pending: readonly PendingOperation[];
+  /** The operations of unknown outcome, which may or may not take effect. */
+  readonly unknown: readonly UnknownGroup[];
 }
 
-export interface Going {
+export interface PendingOperation {
   readonly kind: number;
   readonly slot: number;
-  /** When it returns. */
-  readonly at: number;
-  /** Those with lower numbers are tried first; `Infinity` if nothing is known. */
+  /** The time of its completion. */
+  readonly completesAt: number;
+  /** Lower ranks are tried first; `Infinity` if the model gives no hint. */
   readonly rank: number;
-  /** The parts of the state that it is about; undefined for all. */
+  /** The parts of the state that it accesses; undefined for all. */
   readonly parts: readonly string[] | undefined;
 }
 
-export interface Unknown {
+export interface UnknownGroup {
   readonly kind: number;
-  /** How many there are of this kind. */
+  /** The number of operations of this kind that have been invoked. */
   readonly count: number;
-  /** All of this kind, those that were called first come first. Later ones are added. */
+  /** All operations of this kind, in invocation order. The array grows as more are invoked. */
   readonly spans: readonly Span[];
   readonly parts: readonly string[] | undefined;
 }
 
-/** The operations that return, in the order of their moments. */
-export function returnsOf(spans: readonly Span[]): Span[] {
-  return spans.filter(({ to }) => to < Infinity).sort((one, other) => one.to - other.to);
+/** The operations that complete, in completion order. */
+export function inCompletionOrder(spans: readonly Span[]): Span[] {
+  return spans.filter(({ to }) => to < Infinity).sort((a, b) => a.to - b.to);
 }
 
-/** The moments of a history in their order. */
-export function* scheduleOf(spans: readonly Span[], model: Model, states: States): Generator<Moment> {
-  const calls = spans.toSorted((one, other) => one.from - other.from);
-  const returns = returnsOf(spans);
+/** The completions of a history, in order. */
+export function* completionsOf(
+  spans: readonly Span[],
+  model: Model,
+  states: StateTable,
+): Generator<Completion> {
+  const calls = spans.toSorted((a, b) => a.from - b.from);
+  const returns = inCompletionOrder(spans);
   const order = model.order?.(spans.map(({ operation }) => operation));
-  const going = new Map<Span, Going>();
+  const active = new Map<Span, PendingOperation>();
   const slots: number[] = [];
-  let unknown: readonly Unknown[] = [];
+  let unknown: readonly UnknownGroup[] = [];
   let next = 0;
   for (const span of returns) {
     for (let call = calls[next]; call !== undefined && call.from <= span.to; call = calls[++next]) {
@@ -60,54 +64,54 @@ export function* scheduleOf(spans: readonly Span[], model: Model, states: States
       const parts = model.parts?.(f, args);
       if (call.to < Infinity) {
         const rank = order?.get(call.operation) ?? Infinity;
-        going.set(call, { kind, slot: slots.pop() ?? going.size, at: call.to, rank, parts });
+        active.set(call, { kind, slot: slots.pop() ?? active.size, completesAt: call.to, rank, parts });
       }
-      // An unknown answer to a question says nothing.
-      else if (!states.reads(kind)) unknown = including(unknown, { kind, parts, span: call });
+      // A read with an unknown result constrains nothing.
+      else if (!states.reads(kind)) unknown = addUnknown(unknown, { kind, parts, span: call });
     }
-    const own = going.get(span) as Going;
-    going.delete(span);
-    const pending = [...going.values()].sort((one, other) => one.at - other.at);
-    yield { operation: span.operation, ...own, pending, unknown };
-    slots.push(own.slot);
+    const completing = active.get(span) as PendingOperation;
+    active.delete(span);
+    const pending = [...active.values()].sort((a, b) => a.completesAt - b.completesAt);
+    yield { operation: span.operation, ...completing, pending, unknown };
+    slots.push(completing.slot);
   }
 }
 
-function including(
-  unknown: readonly Unknown[],
-  { kind, parts, span }: Pick<Unknown, 'kind' | 'parts'> & { readonly span: Span },
-): Unknown[] {
-  const known = unknown.find((one) => one.kind === kind);
+function addUnknown(
+  unknown: readonly UnknownGroup[],
+  { kind, parts, span }: Pick<UnknownGroup, 'kind' | 'parts'> & { readonly span: Span },
+): UnknownGroup[] {
+  const known = unknown.find((group) => group.kind === kind);
   const spans = (known?.spans ?? []) as Span[];
-  // Earlier moments have the same list, and a smaller count.
+  // Earlier completions share the array, with a smaller count.
   spans.push(span);
-  return [...unknown.filter((one) => one !== known), { kind, count: spans.length, spans, parts }];
+  return [...unknown.filter((group) => group !== known), { kind, count: spans.length, spans, parts }];
 }
 
 /** Operations that can take effect before another. */
-export type Others = Pick<Moment, 'pending' | 'unknown'>;
+export type Candidates = Pick<Completion, 'pending' | 'unknown'>;
 
 /**
- * The operations that can matter to the one that returns: first those about the same parts, then those about the same parts as
- * these, and so on. All that are left can as well take effect after it.
+ * Groups the operations that can affect the completing one by distance: first those that share a part with it, then
+ * those that share a part with these, and so on. The rest can just as well take effect after it.
  */
-export function nearest({ parts, pending, unknown }: Moment): readonly Others[] {
+export function candidatesByDistance({ parts, pending, unknown }: Completion): readonly Candidates[] {
   if (parts === undefined) return [{ pending, unknown }];
   const touched = new Set(parts);
-  const groups: Others[] = [];
-  let far: Others = { pending, unknown };
+  const groups: Candidates[] = [];
+  let far: Candidates = { pending, unknown };
   for (;;) {
-    const isNear = (one: Going | Unknown): boolean =>
-      one.parts === undefined || one.parts.some((part) => touched.has(part));
+    const isNear = (candidate: PendingOperation | UnknownGroup): boolean =>
+      candidate.parts === undefined || candidate.parts.some((part) => touched.has(part));
     const near = { pending: far.pending.filter(isNear), unknown: far.unknown.filter(isNear) };
     const all = [...near.pending, ...near.unknown];
     if (all.length === 0) return groups;
     groups.push(near);
     far = {
-      pending: far.pending.filter((one) => !isNear(one)),
-      unknown: far.unknown.filter((one) => !isNear(one)),
+      pending: far.pending.filter((candidate) => !isNear(candidate)),
+      unknown: far.unknown.filter((candidate) => !isNear(candidate)),
     };
-    if (all.some((one) => one.parts === undefined)) return [...groups, far];
-    for (const one of all) for (const part of one.parts ?? []) touched.add(part);
+    if (all.some((candidate) => candidate.parts === undefined)) return [...groups, far];
+    for (const candidate of all) for (const part of candidate.parts ?? []) touched.add(part);
   }
 }

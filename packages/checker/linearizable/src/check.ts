@@ -1,0 +1,296 @@
+import { checkOptionNames, type HistoryEvent, type Operation, operationsOf } from './history.js';
+import { type Deadline, minimizeCounterexample } from './minimize.js';
+import type { Model } from './model.js';
+import { isQueue } from './models/collections.js';
+import { findQueueViolation } from './models/queue-violations.js';
+import { type Partition, projectOntoParts, splitIntoObjects } from './partition.js';
+import { findOversubscribed, type RevisionWindow, revisionWindows } from './revisions/free-revisions.js';
+import { assignIntervals } from './revisions/intervals.js';
+import { findLinearizationPoints } from './revisions/linearization-points.js';
+import { mergeObjects, withTotalOrder } from './revisions/total-order.js';
+import { type Budget, type Chosen, linearize, type Stuck } from './search/linearize.js';
+import type { Span } from './search/schedule.js';
+import { canonical } from './values.js';
+
+/** Resource limits of a check. If one is reached, the verdict is `unknown`. */
+export interface Limits {
+  /**
+   * The time limit in seconds (default 60). If a violation is found near the limit, up to two more seconds are spent on
+   * minimizing the counterexample.
+   */
+  readonly seconds?: number | undefined;
+  /** The maximum number of search configurations in memory (default one million, which takes 100 to 500 MB). */
+  readonly configurations?: number | undefined;
+}
+
+const limitNames: Record<keyof Limits, true> = { seconds: true, configurations: true };
+
+export type Verdict = Linearizable | NotLinearizable | Unknown;
+
+export interface Linearizable {
+  readonly type: 'linearizable';
+  /** The number of operations checked, excluding failed ones. */
+  readonly operations: number;
+  /** How many of them have an unknown outcome. If all do, the verdict is vacuous. */
+  readonly unknown: number;
+  /** The number of objects, such as keys, that were checked independently. */
+  readonly objects: number;
+}
+
+export interface NotLinearizable {
+  readonly type: 'not-linearizable';
+  /** The key of the object with the violation, if the history has many. */
+  readonly key?: unknown;
+  /** The first operation whose result is impossible in every linearization. */
+  readonly operation: Operation;
+  /** The results that it could have had. Omitted if the model cannot list them. */
+  readonly possible?: readonly unknown[];
+  /** The counterexample: operations that cannot be linearized, either alone or with any outcome of the others. */
+  readonly part: readonly Operation[];
+  /**
+   * Whether the counterexample is minimal, so that no operation can be removed. False if minimization ran out of steps
+   * or time.
+   */
+  readonly isShortest: boolean;
+  /** `revisions` if the revisions in the results contradict each other or the real-time order. */
+  readonly cause: 'answer' | 'revisions';
+}
+
+export interface Unknown {
+  readonly type: 'unknown';
+  /** The limit that was reached. */
+  readonly reason: 'time' | 'memory';
+  /** The key of the object that exceeded the limit, if the history has many. */
+  readonly key?: unknown;
+}
+
+/** One object, or a set of keys that share operations, with the interval in which each operation took effect. */
+interface Case {
+  readonly key?: unknown;
+  readonly spans: readonly Span[];
+  /** The partition that it was split into, or is a part of. */
+  readonly parts: Partition | undefined;
+}
+
+/**
+ * Checks whether a history is linearizable with respect to a model.
+ *
+ * @throws HistoryError if the history is malformed, or has operations that the model does not support
+ */
+export function judge(history: Iterable<HistoryEvent>, model: Model, limits: Limits = {}): Verdict {
+  checkOptionNames(limits, limitNames, 'judge');
+  const operations = operationsOf(history).map((operation) => withKeyInArguments(operation, model));
+  const timing = assignIntervals(operations, model);
+  if ('earlier' in timing) {
+    const { earlier, later } = timing;
+    const part = [...new Set([earlier, later])];
+    return { type: 'not-linearizable', operation: later, part, isShortest: true, cause: 'revisions' };
+  }
+  const spanOf = new Map(timing.spans.map((span) => [span.operation, span]));
+  const cases = splitIntoObjects(operations, model).map(
+    ({ operations: objectOperations, ...named }): Case => {
+      const spans = objectOperations.map((operation) => spanOf.get(operation) as Span);
+      return { ...named, spans, parts: projectOntoParts(spans, timing.model) };
+    },
+  );
+  const budget = createBudget(limits);
+  const context: CheckContext = { model: timing.model, budget, chosenBySpans: new Map() };
+  // Check each part first: a violation within one part is found faster without the others.
+  const partCases = cases.flatMap(
+    (object) => object.parts?.cases.map((part) => ({ ...part, parts: object.parts })) ?? [object],
+  );
+  const verdict =
+    (isQueue(model) ? checkQueues(partCases, context) : undefined) ??
+    checkAll(partCases, context) ??
+    checkWholeObjects(
+      cases,
+      context,
+      timing.taken && { taken: timing.taken, model: withTotalOrder(model, timing.taken) },
+    );
+  if (verdict !== undefined) return verdict;
+  const unknown = operations.filter(({ answer }) => answer === undefined).length;
+  return { type: 'linearizable', operations: operations.length, unknown, objects: cases.length };
+}
+
+type TimedBudget = Omit<Budget, 'maxSteps'> & {
+  /** The deadline, in milliseconds since the epoch. */
+  readonly deadline: number;
+};
+
+/**
+ * The context of a check. `chosen` records the operations of unknown outcome that each object's linearization needed.
+ */
+interface CheckContext {
+  readonly model: Model;
+  readonly budget: TimedBudget;
+  readonly chosenBySpans: Map<readonly Span[], readonly Chosen[]>;
+}
+
+/** The revisions that are taken, and a model in which no two changes share a revision. */
+interface Revisions {
+  readonly taken: ReadonlySet<number>;
+  readonly model: Model;
+}
+
+/** Objects that are linearizable together, and the free revisions that this requires. */
+interface Group {
+  readonly cases: readonly Case[];
+  readonly needs: readonly RevisionWindow[];
+}
+
+/** Checks objects whose parts are linearizable: each object as a whole, and then all of them together. */
+function checkWholeObjects(
+  cases: readonly Case[],
+  context: CheckContext,
+  revisions: Revisions | undefined,
+): NotLinearizable | Unknown | undefined {
+  const { model, budget, chosenBySpans } = context;
+  const hard = cases.filter(({ spans, parts }) => {
+    if (parts === undefined) return false;
+    const chosen = parts.isExact
+      ? parts.cases.flatMap((part) => chosenBySpans.get(part.spans) ?? [])
+      : revisions && findLinearizationPoints(parts, model, { ...budget, maxSteps: 2 ** 17 });
+    if (chosen === undefined) return true;
+    chosenBySpans.set(
+      spans,
+      chosen.toSorted((a, b) => a.before - b.before),
+    );
+    return false;
+  });
+  return checkAll(hard, context) ?? (revisions && checkRevisions(cases, context, revisions));
+}
+
+/** Merges and rechecks objects that compete for the same revision, until every change has its own. */
+function checkRevisions(
+  all: readonly Case[],
+  { model, budget, chosenBySpans }: CheckContext,
+  revisions: Revisions,
+): NotLinearizable | Unknown | undefined {
+  const groupOf = (cases: readonly Case[], chosen: readonly Chosen[]): Group => {
+    const spans = cases.flatMap((object) => object.spans);
+    return { cases, needs: revisionWindows(spans, chosen, model) };
+  };
+  for (let groups = all.map((object) => groupOf([object], chosenBySpans.get(object.spans) ?? [])); ; ) {
+    const needs = groups.flatMap((group) => group.needs.map((need) => ({ ...need, group })));
+    const conflicting = new Set(findOversubscribed(needs, revisions.taken).map(({ group }) => group));
+    if (conflicting.size === 0) return undefined;
+    const cases = [...conflicting].flatMap((group) => group.cases);
+    const { spans, originals } = mergeObjects(cases.map((object) => object.spans));
+    const key = cases.length === 1 ? cases[0]?.key : undefined;
+    const object: Case = {
+      spans,
+      parts: { cases: [], isExact: false, originals },
+      ...(key !== undefined && { key }),
+    };
+    const context: CheckContext = { model: revisions.model, budget, chosenBySpans: new Map() };
+    const verdict = checkAll([object], context);
+    if (verdict !== undefined) return verdict;
+    const chosen = (context.chosenBySpans.get(spans) ?? []).map(({ span, before }): Chosen => {
+      const operation = originals.get(span.operation) as Operation;
+      return { span: { ...span, operation }, before };
+    });
+    groups = [...groups.filter((group) => !conflicting.has(group)), groupOf(cases, chosen)];
+  }
+}
+
+/** A multi-key model receives the key in the arguments. */
+function withKeyInArguments(operation: Operation, model: Model): Operation {
+  if (model.parts === undefined || operation.key === undefined) return operation;
+  return { ...operation, arguments: [operation.key, operation.arguments] };
+}
+
+function createBudget({ seconds = 60, configurations = 1_000_000 }: Limits): TimedBudget {
+  const deadline = Date.now() + seconds * 1000;
+  return { maxConfigurations: configurations, deadline, isExpired: () => Date.now() > deadline };
+}
+
+/** Splits the remaining time between the two minimization strategies. Each gets at least one second. */
+function minimizationDeadlines({ deadline }: TimedBudget): () => Deadline {
+  const durationMs = Math.max(1000, (deadline - Date.now()) / 2);
+  return () => {
+    const until = Date.now() + durationMs;
+    return () => Date.now() > until;
+  };
+}
+
+/** Finds queue violations directly, because the search would try all orders of the values before it fails. */
+function checkQueues(
+  cases: readonly Case[],
+  { model, budget }: Pick<CheckContext, 'model' | 'budget'>,
+): NotLinearizable | undefined {
+  for (const { spans, key } of cases) {
+    const violation = findQueueViolation(spans.map(({ operation }) => operation));
+    if (violation === undefined) continue;
+    // A short search may also find the possible results.
+    const result = linearize(spans, model, { ...budget, maxConfigurations: 1000, maxSteps: 2 ** 11 });
+    const isSame = result.type === 'stuck' && result.operation === violation.operation;
+    return {
+      type: 'not-linearizable',
+      ...(key === undefined ? {} : { key }),
+      ...violation,
+      ...(isSame ? possibleResults(result, model) : {}),
+      isShortest: true,
+      cause: 'answer',
+    };
+  }
+  return undefined;
+}
+
+function checkAll(
+  cases: readonly Case[],
+  { model, budget, chosenBySpans }: CheckContext,
+): NotLinearizable | Unknown | undefined {
+  let unknown: Unknown | undefined;
+  // One violation is enough, and it may be in an easy object. So give all objects a small step budget first, and then
+  // raise it.
+  for (let remaining = cases, steps = 2 ** 17; remaining.length > 0; steps *= 4) {
+    const hard: Case[] = [];
+    for (const object of remaining) {
+      const result = linearize(object.spans, model, { ...budget, maxSteps: steps });
+      const named = object.key === undefined ? {} : { key: object.key };
+      if (result.type === 'stuck') return { ...toViolation(result, object, model, budget), ...named };
+      if (result.type === 'linearizable') {
+        chosenBySpans.set(object.spans, result.chosen);
+        continue;
+      }
+      if (result.reason === 'steps') hard.push(object);
+      else unknown ??= { type: 'unknown', reason: result.reason, ...named };
+      if (result.reason === 'time') return unknown;
+    }
+    remaining = hard;
+  }
+  return unknown;
+}
+
+function possibleResults({ operation, states }: Stuck, model: Model): Pick<NotLinearizable, 'possible'> {
+  const answers = states.map((state) => model.answer?.(state, operation.f, operation.arguments));
+  if (answers.includes(undefined)) return {};
+  const named = new Map(answers.map((answer) => [canonical(answer), answer]));
+  return {
+    possible: [...named].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, answer]) => answer),
+  };
+}
+
+function toViolation(
+  stuck: Stuck,
+  { spans, parts }: Case,
+  model: Model,
+  budget: TimedBudget,
+): NotLinearizable {
+  const { operations: part, isShortest } = minimizeCounterexample(
+    spans,
+    stuck,
+    model,
+    minimizationDeadlines(budget),
+  );
+  // Map projected operations back to those of the history.
+  const original = (operation: Operation): Operation => parts?.originals.get(operation) ?? operation;
+  return {
+    type: 'not-linearizable',
+    operation: original(stuck.operation),
+    ...possibleResults(stuck, model),
+    part: [...new Set(part.map(original))],
+    isShortest,
+    cause: 'answer',
+  };
+}

@@ -1,0 +1,175 @@
+import type { Operation } from './history.js';
+import type { Model } from './model.js';
+import { linearize, type Stuck } from './search/linearize.js';
+import type { Span } from './search/schedule.js';
+
+/** The total number of search steps for one minimization strategy. */
+const maxSteps = 2_000_000;
+
+/** Returns whether the time limit has passed. */
+export type Deadline = () => boolean;
+
+export interface Counterexample {
+  readonly operations: readonly Operation[];
+  /** Whether no operation can be removed. False if the budget ran out first. */
+  readonly isShortest: boolean;
+}
+
+/**
+ * Finds a small set of operations that cannot be linearized, whatever the outcome of all others. There are two
+ * strategies:
+ *
+ * - Recent operations that are impossible from every state that the object has reached, such as a write followed by a
+ *   read of another value. Operations that completed before them can be ignored.
+ * - Operations from any time. Every other operation may take effect at any time after its invocation, or never. So the
+ *   values that they wrote can be read, but only the real-time order within the counterexample counts.
+ *
+ * @param stuck the first operation that cannot be linearized
+ * @param startDeadline starts the time limit of one strategy. When it passes, the smallest counterexample so far is
+ * used
+ */
+export function minimizeCounterexample(
+  spans: readonly Span[],
+  stuck: Stuck,
+  model: Model,
+  startDeadline: () => Deadline,
+): Counterexample {
+  const end = spans.find(({ operation }) => operation === stuck.operation)?.to ?? Infinity;
+  const started = spans.filter(({ from }) => from <= end).map(withValues);
+  const last = started.filter(({ operation }) => operation === stuck.operation);
+  const returned = started
+    .filter(({ to, operation }) => to <= end && operation !== stuck.operation)
+    .sort((a, b) => b.to - a.to);
+  const recent = new Shrinker(started, model, stuck.reachedStates, startDeadline()).shortest(last, returned);
+  if (recent !== undefined && recent.operations.length <= 2) return recent;
+  const values = new Set(last.flatMap((a) => a.values));
+  const related = returned.filter((a) => a.values.some((scalar) => values.has(scalar)));
+  const any = new Shrinker(started, model, undefined, startDeadline()).shortest(
+    [...last, ...related],
+    returned,
+  );
+  const all = { operations: [...last, ...returned].map(({ operation }) => operation), isShortest: false };
+  const [shortest = all] = [recent, any]
+    .filter((part) => part !== undefined)
+    .sort((a, b) => a.operations.length - b.operations.length);
+  return { ...shortest, operations: shortest.operations.toSorted((a, b) => a.called - b.called) };
+}
+
+interface SpanWithValues extends Span {
+  readonly values: readonly string[];
+}
+
+/** Adds the scalar values in the arguments and the result. */
+function withValues(span: Span): SpanWithValues {
+  const values = new Set<string>();
+  const add = (value: unknown): void => {
+    if (typeof value === 'object' && value !== null) Object.values(value).forEach(add);
+    else if (typeof value === 'string' || typeof value === 'number') values.add(String(value));
+  };
+  add(span.operation.arguments);
+  add(span.operation.answer);
+  return { ...span, values: [...values] };
+}
+
+class Shrinker {
+  readonly #spans: readonly SpanWithValues[];
+  readonly #model: Model;
+  readonly #starts: readonly unknown[] | undefined;
+  readonly #isExpired: Deadline;
+  /** Whether strings are appended. A read then returns different values than the writes contain. */
+  readonly #appendsStrings: boolean;
+  #stepsLeft = maxSteps;
+  /** The number of inconclusive searches. */
+  #inconclusive = 0;
+
+  /** @param starts the possible initial states; undefined to start from the model's, with all operations */
+  constructor(
+    spans: readonly SpanWithValues[],
+    model: Model,
+    starts: readonly unknown[] | undefined,
+    isExpired: Deadline,
+  ) {
+    this.#spans = spans;
+    this.#model = model;
+    this.#starts = starts;
+    this.#isExpired = isExpired;
+    this.#appendsStrings = spans.some(
+      ({ operation: { f, arguments: args } }) => f === 'append' && typeof [args].flat().at(-1) === 'string',
+    );
+  }
+
+  get #isExhausted(): boolean {
+    if (this.#stepsLeft > 0 && this.#isExpired()) this.#stepsLeft = 0;
+    return this.#stepsLeft <= 0;
+  }
+
+  /** Adds operations until they cannot be linearized, and then removes those that are not needed. */
+  shortest(
+    required: readonly SpanWithValues[],
+    others: readonly SpanWithValues[],
+  ): Counterexample | undefined {
+    for (let count = 0; ; count = count * 2 + 1) {
+      const part = [...new Set([...required, ...others.slice(0, count)])];
+      if (this.isViolation(part)) return this.shrink(part);
+      if (count >= others.length || this.#isExhausted) return undefined;
+    }
+  }
+
+  /** Removes as many operations as possible: large chunks first, and the oldest first. */
+  shrink(part: readonly SpanWithValues[]): Counterexample {
+    let rest = part.toSorted((a, b) => a.to - b.to);
+    for (let size = Math.ceil(rest.length / 2); size > 0; ) {
+      const before = rest.length;
+      // Only the last pass, one operation at a time, proves minimality.
+      this.#inconclusive = 0;
+      for (let index = 0; index < rest.length && !this.#isExhausted; ) {
+        const fewer = rest.toSpliced(index, size);
+        if (fewer.length > 0 && this.isViolation(fewer)) rest = fewer;
+        else index += size;
+      }
+      // Removing the first operation makes the counterexample start later, which can make others unnecessary.
+      const isDone = size === 1 && (this.#starts === undefined || rest.length === before);
+      size = isDone ? 0 : Math.ceil(size / 2);
+    }
+    const isShortest = rest.length === 1 || (this.#stepsLeft > 0 && this.#inconclusive === 0);
+    return { operations: rest.map(({ operation }) => operation), isShortest };
+  }
+
+  /** Whether these operations cannot be linearized, whatever the outcome of the others. */
+  isViolation(part: readonly SpanWithValues[]): boolean {
+    if (this.#isExhausted) return false;
+    const start = this.#starts === undefined ? -Infinity : Math.min(...part.map(({ from }) => from));
+    const others = this.#relatedTo(part, start).map((span) => ({ ...span, to: Infinity }));
+    const steps = Math.min(this.#stepsLeft, maxSteps / 10);
+    const budget = { maxConfigurations: 200_000, maxSteps: steps, isExpired: this.#isExpired };
+    const result = linearize([...part, ...others], this.#model, budget, this.#starts);
+    this.#stepsLeft -= result.steps;
+    if (result.type === 'unknown') this.#inconclusive++;
+    return result.type === 'stuck';
+  }
+
+  /**
+   * The other operations that had not completed at `start` and that share a value with the counterexample, directly or
+   * transitively.
+   */
+  #relatedTo(part: readonly SpanWithValues[], start: number): readonly SpanWithValues[] {
+    const chosen = new Set(part);
+    const values = new Set(part.flatMap((span) => span.values));
+    let unrelated = this.#spans.filter((span) => span.to >= start && !chosen.has(span));
+    if (this.#appendsStrings) return unrelated;
+    const related: SpanWithValues[] = [];
+    for (let size = -1; size < related.length; ) {
+      size = related.length;
+      const left: SpanWithValues[] = [];
+      for (const span of unrelated) {
+        if (span.values.length > 0 && !span.values.some((scalar) => values.has(scalar))) left.push(span);
+        else {
+          related.push(span);
+          for (const scalar of span.values) values.add(scalar);
+        }
+      }
+      unrelated = left;
+    }
+    return related;
+  }
+}

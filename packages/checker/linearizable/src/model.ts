@@ -1,0 +1,99 @@
+import type { Operation } from './history.js';
+
+/**
+ * The sequential specification of an object. A history is linearizable if this object could have produced all its
+ * results.
+ *
+ * @typeParam State any value except undefined. States must be immutable, because the search backtracks to them
+ */
+export interface Model<State = unknown> {
+  /** The name, for reports. */
+  readonly name: string;
+  readonly init: State;
+  /**
+   * Applies one operation.
+   *
+   * @param args the value of the invocation; null if it has none
+   * @param answer the result. If it is undefined, the result is unknown, and the operation takes effect whatever it
+   * returned
+   * @returns the next state, or undefined if this result is impossible in this state
+   * @throws HistoryError `operation` if the object has no such operation
+   */
+  step(state: State, f: string, args: unknown, answer: unknown): State | undefined;
+  /**
+   * All states that an operation with an unknown result can lead to, if there are several, as when a value is removed
+   * from a bag. By default, `step` gives the only one.
+   */
+  outcomes?(state: State, f: string, args: unknown): readonly State[];
+  /**
+   * A string that identifies the state: equal states must have equal keys. The default is JSON with sorted properties.
+   */
+  key?(state: State): string;
+  /** Whether an operation is read-only in every state. It speeds up histories with many concurrent reads. */
+  reads?(f: string, args: unknown, answer: unknown): boolean;
+  /** The result that the operation would have in this state, for reports. */
+  answer?(state: State, f: string, args: unknown): unknown;
+  /**
+   * The parts of the state, such as keys, that an operation accesses; undefined means all. Operations without a common
+   * part are checked independently, each from `init`. A model with this method receives an event's `key` in its
+   * arguments, as `[key, value]`. For other models, each key is a separate object.
+   */
+  parts?(f: string, args: unknown): readonly string[] | undefined;
+  /**
+   * Projects a multi-part operation onto one part. The projected operations must be possible whenever the original is.
+   * Without this method, parts that share an operation must be checked together, which takes much longer.
+   */
+  on?(part: string, f: string, args: unknown, answer: unknown): OnPart;
+  /**
+   * A search heuristic for concurrent operations whose order later results reveal. Lower ranks are tried first, and
+   * `-Infinity` as soon as the operation is possible. It does not affect the verdict.
+   */
+  order?(operations: readonly Operation[]): ReadonlyMap<Operation, number>;
+  /** The revision that the result reports, if any. Operations must take effect in revision order. */
+  revision?(f: string, args: unknown, answer: unknown): Revision | undefined;
+}
+
+/** The projection of an operation onto one part of the state. */
+export interface OnPart {
+  readonly operations: readonly { readonly f: string; readonly args: unknown; readonly answer: unknown }[];
+  /**
+   * Whether the projection is exact: the operation is possible if all its projections are possible at the same instant.
+   */
+  readonly isWhole: boolean;
+}
+
+/** The revision of a state. Each change creates a new one. */
+export interface Revision {
+  readonly number: number;
+  /** Whether the operation created this revision; undefined if the result does not show it. */
+  readonly isNew: boolean | undefined;
+}
+
+/** A model whose results can report when a part of the state changed, and what it was at a revision. */
+export interface RevisionedModel<State = unknown> extends Model<State> {
+  reportedChanges(f: string, args: unknown, answer: unknown): readonly Change[];
+  observations(f: string, args: unknown, answer: unknown): readonly Observation[];
+}
+
+/** A revision that changed this part. */
+export interface Change {
+  readonly part: string;
+  readonly revision: number;
+}
+
+/** The state of a part that has a value. Fields that the result does not report are undefined. */
+export interface ObservedState {
+  readonly value?: unknown;
+  /** Its create revision, mod revision and version. */
+  readonly created?: number | undefined;
+  readonly changed?: number | undefined;
+  readonly version?: number | undefined;
+}
+
+/** A result's report of the state of a part at a revision. */
+export interface Observation {
+  readonly part: string;
+  readonly revision: number;
+  /** Undefined if the part had no value. */
+  readonly observed: ObservedState | undefined;
+}

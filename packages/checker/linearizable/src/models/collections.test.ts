@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { judge } from '../check.js';
+import type { HistoryEvent } from '../history.js';
+import { queue, valueSet } from './collections.js';
+
+/** In each round, three clients enqueue concurrently, and the value that was invoked last is dequeued first. */
+function rounds(count: number): HistoryEvent[] {
+  const events: HistoryEvent[] = [];
+  for (let round = 0; round < count; round++) {
+    const values = [0, 1, 2].map((client) => round * 3 + client);
+    for (const [process, value] of values.entries())
+      events.push({ process, type: 'invoke', f: 'enqueue', value });
+    for (const process of values.keys()) events.push({ process, type: 'ok', f: 'enqueue' });
+  }
+  for (let round = 0; round < count; round++) {
+    for (const client of [2, 1, 0]) {
+      events.push({ process: 0, type: 'invoke', f: 'dequeue' });
+      events.push({ process: 0, type: 'ok', f: 'dequeue', value: round * 3 + client });
+    }
+  }
+  return events;
+}
+
+it('infers the enqueue order of a long queue from the dequeues', () => {
+  expect(judge(rounds(50), queue(), { configurations: 5000 }).type).toBe('linearizable');
+  const wrong = [...rounds(2), ...rounds(1).slice(-2)];
+  expect(judge(wrong, queue()).type).toBe('not-linearizable');
+});
+
+it('does not mistake a counter for a set', () => {
+  const history: readonly HistoryEvent[] = [
+    { process: 1, type: 'invoke', f: 'read' },
+    { process: 1, type: 'ok', f: 'read', value: 0 },
+  ];
+  expect(() => judge(history, valueSet())).toThrow(
+    'a set answers "read" with a list of its values, and not with 0',
+  );
+});

@@ -1,0 +1,122 @@
+import { HistoryError, type Operation } from '../history.js';
+import type { Model } from '../model.js';
+import { canonical, isSame, unknownOperation } from '../values.js';
+
+/**
+ * A FIFO queue.
+ *
+ * - `enqueue`: appends the argument
+ * - `dequeue`: removes and returns the first value; null if the queue is empty
+ * - `drain`: removes and returns all values
+ */
+export function queue(): Model<readonly unknown[]> {
+  return {
+    name: 'queue',
+    init: [],
+    reads: isEmptyDequeue,
+    step: queueStep,
+    answer: (values, f) => (f === 'drain' ? values : (values[0] ?? null)),
+    order: rankByDequeue,
+  };
+}
+
+function queueStep(
+  values: readonly unknown[],
+  f: string,
+  args: unknown,
+  answer: unknown,
+): readonly unknown[] | undefined {
+  if (f === 'enqueue') return [...values, args];
+  if (f === 'drain') return answer === undefined || isSame(answer, values) ? [] : undefined;
+  if (f !== 'dequeue') throw unknownOperation('queue', f, 'enqueue, dequeue and drain');
+  return answer === undefined || isSame(answer, values[0] ?? null) ? values.slice(1) : undefined;
+}
+
+/**
+ * Whether a model is the standard, initially empty queue. A custom model may be derived from it and behave differently.
+ */
+export function isQueue(model: Model): boolean {
+  const isChanged = model.outcomes !== undefined || model.parts !== undefined || model.revision !== undefined;
+  return model.step === queueStep && !isChanged && isSame(model.init, []);
+}
+
+function isEmptyDequeue(f: string, _args: unknown, answer: unknown): boolean {
+  return f === 'dequeue' && answer === null;
+}
+
+/** Ranks enqueues by when their values are dequeued. Dequeues can safely take effect as early as possible. */
+function rankByDequeue(operations: readonly Operation[]): ReadonlyMap<Operation, number> {
+  const dequeuedAt = new Map<string, number>();
+  for (const { f, answer, returned } of operations) {
+    if (f === 'dequeue' && answer !== undefined) dequeuedAt.set(canonical(answer), returned);
+  }
+  return new Map(
+    operations.map((operation) => [
+      operation,
+      operation.f === 'enqueue' ? (dequeuedAt.get(canonical(operation.arguments)) ?? Infinity) : -Infinity,
+    ]),
+  );
+}
+
+/** A queue that returns its values in any order. */
+export function unorderedQueue(): Model<readonly unknown[]> {
+  return {
+    name: 'unordered queue',
+    init: [],
+    reads: isEmptyDequeue,
+    step(values, f, args, answer) {
+      if (f === 'enqueue') return sorted([...values, args]);
+      if (f === 'drain') {
+        const isAll = answer === undefined || (Array.isArray(answer) && hasSameValues(answer, values));
+        return isAll ? [] : undefined;
+      }
+      if (f !== 'dequeue') throw unknownOperation('queue', f, 'enqueue, dequeue and drain');
+      if (answer === null) return values.length === 0 ? values : undefined;
+      const index = values.findIndex((value) => isSame(value, answer));
+      return index < 0 ? undefined : values.toSpliced(index, 1);
+    },
+    outcomes(values, f, args) {
+      if (f === 'enqueue') return [sorted([...values, args])];
+      return f === 'drain' ? [[]] : values.map((_, index) => values.toSpliced(index, 1));
+    },
+    answer: (values, f) => (f === 'drain' ? values : undefined),
+  };
+}
+
+/**
+ * A set of values.
+ *
+ * - `add`, `remove`: the argument is the value
+ * - `read`: returns a list of all values, in any order
+ */
+export function valueSet(): Model<readonly unknown[]> {
+  return {
+    name: 'set',
+    init: [],
+    reads: (f) => f === 'read',
+    step(values, f, args, answer) {
+      const others = f === 'read' ? values : values.filter((value) => !isSame(value, args));
+      if (f === 'add') return sorted([...others, args]);
+      if (f === 'remove') return others;
+      if (f !== 'read') throw unknownOperation('set', f, 'add, remove and read');
+      if (answer === undefined) return values;
+      if (answer !== null && !Array.isArray(answer)) {
+        const message = `a set answers "read" with a list of its values, and not with ${canonical(answer)}; a counter needs a model of your own`;
+        throw new HistoryError('operation', message);
+      }
+      return hasSameValues(answer ?? [], values) ? values : undefined;
+    },
+    answer: (values, f) => (f === 'read' ? values : undefined),
+  };
+}
+
+/**
+ * Whether a result has exactly the sorted values of a state. Most mismatches differ in length, which avoids the sort.
+ */
+function hasSameValues(answer: readonly unknown[], values: readonly unknown[]): boolean {
+  return answer.length === values.length && isSame(sorted(answer), values);
+}
+
+function sorted(values: readonly unknown[]): readonly unknown[] {
+  return values.toSorted((a, b) => (canonical(a) < canonical(b) ? -1 : 1));
+}

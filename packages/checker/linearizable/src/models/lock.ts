@@ -1,0 +1,101 @@
+import { HistoryError } from '../history.js';
+import type { Model } from '../model.js';
+import { canonical, isRecord, unknownOperation } from '../values.js';
+
+interface LockState {
+  /** The highest token issued; null before the first. */
+  readonly token: number | string | null;
+  /**
+   * `yes`: the holder of `token` may still hold the lock, because lease expiry is not observed. `perhaps`: the holder
+   * may be a client with an unknown token that is at least `token`. `no`: the lock is free.
+   */
+  readonly held: 'yes' | 'no' | 'perhaps';
+}
+
+/**
+ * A lock with leases and fencing tokens. When a lease expires, the lock passes on while its holder may still believe
+ * that it holds it. So two clients may appear to hold it at once, and only the tokens show which came later.
+ *
+ * - `acquire`: returns a token higher than all earlier ones, also as `{ token }`; or false if the lock is held
+ * - `release`: takes the token. The result true means that the token held the lock until now
+ * - `holds`: takes the token, and returns whether it holds the lock
+ */
+export function lock(): Model<LockState> {
+  return {
+    name: 'lock',
+    init: { token: null, held: 'no' },
+    step(state, f, args, answer) {
+      if (f === 'acquire' || f === 'lock') return acquire(state, answer);
+      const isRelease = f === 'release' || f === 'unlock';
+      if (!isRelease && f !== 'holds') throw unknownOperation('lock', f, 'acquire, release and holds');
+      const token = tokenOf(args);
+      const mayHold = state.held !== 'no' && (token === undefined || isHighest(token, state));
+      if (answer === true) {
+        if (!mayHold) return undefined;
+        return {
+          token: token ?? state.token,
+          held: isRelease ? 'no' : token === undefined ? state.held : 'yes',
+        };
+      }
+      // Without a token, the caller may not be the holder. With one, a lease that was seen to have expired does not
+      // come back.
+      const isHolder = mayHold && token !== undefined && state.held === 'yes';
+      return isHolder && (isRelease || answer === false) ? { ...state, held: 'no' } : state;
+    },
+    answer(state, f) {
+      if (f !== 'acquire' && f !== 'lock') return undefined;
+      return state.token === null ? 'any token' : `a token higher than ${state.token}`;
+    },
+  };
+}
+
+function acquire(state: LockState, answer: unknown): LockState | undefined {
+  if (answer === undefined) return { token: nextToken(state.token), held: 'perhaps' };
+  if (answer === false) return state.held === 'no' ? undefined : state;
+  const token = tokenOf(answer);
+  if (token === undefined) {
+    const message = `"acquire" must answer with a token, a whole number, and has answered ${canonical(answer)}; without tokens, use the model "mutex"`;
+    throw new HistoryError('operation', message);
+  }
+  return state.token === null || BigInt(token) > BigInt(state.token) ? { token, held: 'yes' } : undefined;
+}
+
+/** Whether this can be the highest token issued. */
+function isHighest(token: number | string, state: LockState): boolean {
+  if (state.token === null) return true;
+  const [candidate, highest] = [BigInt(token), BigInt(state.token)];
+  return state.held === 'perhaps' ? candidate >= highest : candidate === highest;
+}
+
+/** The next higher token. */
+function nextToken(token: LockState['token']): LockState['token'] {
+  return token === null ? null : (tokenOf(String(BigInt(token) + 1n)) ?? null);
+}
+
+/** The token in arguments or a result. A large token is a string of digits. */
+export function tokenOf(value: unknown): number | string | undefined {
+  const token = isRecord(value) ? value['token'] : value;
+  if (typeof token === 'number' && Number.isSafeInteger(token)) return token;
+  return typeof token === 'string' && /^-?\d+$/.test(token) ? token : undefined;
+}
+
+/**
+ * A lock that is held until it is released, with `acquire` and `release`. A lock with leases does not satisfy this
+ * model.
+ */
+export function mutex(): Model<boolean> {
+  return {
+    name: 'mutex',
+    init: false,
+    step(isHeld, f, _args, answer) {
+      if (f === 'acquire' || f === 'lock') {
+        if (answer === false) return isHeld ? isHeld : undefined;
+        return isHeld ? undefined : true;
+      }
+      if (f !== 'release' && f !== 'unlock') throw unknownOperation('mutex', f, 'acquire and release');
+      if (answer === false) return isHeld ? undefined : isHeld;
+      return isHeld ? false : undefined;
+    },
+    answer: (isHeld, f) => (f === 'acquire' || f === 'lock' ? !isHeld : isHeld),
+  };
+}

@@ -1,0 +1,93 @@
+import { HistoryError, type Operation } from '../history.js';
+import type { Model } from '../model.js';
+import { append, canonical, isSame, unknownOperation } from '../values.js';
+
+/**
+ * A single value that can be read and written. A key-value store with only single-key operations is a set of registers.
+ *
+ * - `read`, `get`: returns the value; null if there is none
+ * - `write`, `put`, `set`: the argument is the new value
+ * - `cas`: the argument is `[expected, new]`; returns false if the value differs
+ * - `append`: appends a string to a string, or an element to a list
+ * - `delete`
+ *
+ * @param initial the initial value
+ */
+export function register(initial: unknown = null): Model {
+  return {
+    name: 'register',
+    init: initial,
+    reads: isRead,
+    order: rankByReads,
+    step(state, f, args, answer) {
+      if (isRead(f)) return answer === undefined || isSame(answer, state) ? state : undefined;
+      if (f === 'write' || f === 'put' || f === 'set') return args;
+      if (f === 'delete') return null;
+      if (f === 'append') return append(state, args);
+      if (f !== 'cas') throw unknownOperation('register', f, 'read, write, cas, append and delete');
+      const [expected, next] = parseCas(args);
+      const swaps = isSame(expected, state);
+      if (answer === false) return swaps ? undefined : state;
+      if (swaps) return next;
+      return answer === undefined ? state : undefined;
+    },
+    answer(state, f, args) {
+      if (isRead(f)) return state;
+      return f === 'cas' ? isSame(parseCas(args)[0], state) : undefined;
+    },
+  };
+}
+
+function isRead(f: string): boolean {
+  return f === 'read' || f === 'get';
+}
+
+/** The number of reads after a write that are searched for its value. */
+const maxReadsSearched = 30;
+
+/**
+ * With appends, the first read that contains a value shows when it was added and after which others. With plain writes,
+ * many values are equal, so this would reveal nothing.
+ */
+function rankByReads(operations: readonly Operation[]): ReadonlyMap<Operation, number> {
+  const ranks = new Map<Operation, number>();
+  if (!operations.some(({ f }) => f === 'append')) return ranks;
+  const reads = operations
+    .filter(({ f, answer }) => isRead(f) && (typeof answer === 'string' || Array.isArray(answer)))
+    .sort((a, b) => a.returned - b.returned);
+  const results = reads.map(({ answer }) =>
+    typeof answer === 'string' ? answer : (answer as readonly unknown[]).map(canonical),
+  );
+  for (const read of reads) ranks.set(read, read.returned);
+  let next = 0;
+  // Operations are in invocation order.
+  for (const operation of operations) {
+    const { f, arguments: value, called } = operation;
+    if (isRead(f)) continue;
+    while (next < reads.length && (reads[next] as Operation).returned < called) next++;
+    for (const [index, answer] of results.slice(next, next + maxReadsSearched).entries()) {
+      const position = answer.indexOf(typeof answer === 'string' ? String(value) : canonical(value));
+      if (position < 0) continue;
+      ranks.set(
+        operation,
+        (reads[next + index] as Operation).returned - 1 + (position + 1) / (answer.length + 2),
+      );
+      break;
+    }
+  }
+  // A value that was never read must have been overwritten by a later write.
+  const writes = operations.filter((a) => a.f !== 'append' && !isRead(a.f) && ranks.has(a));
+  const sorted = writes.sort((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0));
+  for (const operation of operations) {
+    if (ranks.has(operation) || isRead(operation.f)) continue;
+    const overwriter = sorted.find(({ returned }) => returned > operation.called);
+    if (overwriter !== undefined) ranks.set(operation, (ranks.get(overwriter) ?? 0) - 1e-6);
+  }
+  return ranks;
+}
+
+function parseCas(args: unknown): readonly [unknown, unknown] {
+  if (Array.isArray(args) && args.length === 2) return args as [unknown, unknown];
+  const message = `"cas" needs the expected and the new value, [old, new], and has ${canonical(args)}`;
+  throw new HistoryError('operation', message);
+}

@@ -1,0 +1,251 @@
+import { HistoryError } from '../history.js';
+import type { Observation, ObservedState, OnPart, Revision } from '../model.js';
+import { canonical, isRecord, unknownOperation } from '../values.js';
+
+/** One operation within a request to a store. */
+export interface Action {
+  readonly type: 'get' | 'put' | 'append' | 'delete';
+  readonly key: string;
+  readonly value: unknown;
+}
+
+/** A condition on one key. */
+export interface Comparison {
+  readonly key: string;
+  readonly target: 'value' | 'version' | 'created' | 'changed' | 'lease';
+  readonly result: string;
+  readonly value: unknown;
+}
+
+/** A request to a store: the actions to run if all conditions hold, and those to run otherwise. */
+export interface Request {
+  readonly compare: readonly Comparison[];
+  readonly success: readonly Action[];
+  readonly failure: readonly Action[];
+  /** Whether it is a single action, so that its result is not a list. */
+  readonly isSingle: boolean;
+}
+
+const actionTypes: Readonly<Record<string, Action['type']>> = {
+  get: 'get',
+  read: 'get',
+  r: 'get',
+  range: 'get',
+  put: 'put',
+  write: 'put',
+  w: 'put',
+  append: 'append',
+  delete: 'delete',
+};
+
+const targets: Readonly<Record<string, Comparison['target']>> = {
+  value: 'value',
+  version: 'version',
+  created: 'created',
+  changed: 'changed',
+  create: 'created',
+  createRevision: 'created',
+  mod: 'changed',
+  modRevision: 'changed',
+  lease: 'lease',
+};
+
+/** @throws HistoryError `operation` if it is not a valid request */
+export function parseRequest(f: string, args: unknown): Request {
+  // Some tests name a read-only transaction "read".
+  if (f !== 'txn' && f !== 'transaction' && !isMicroOpList(args)) {
+    return { compare: [], success: [parseAction(f, args)], failure: [], isSingle: true };
+  }
+  if (Array.isArray(args))
+    return { compare: [], success: args.map(parseListAction), failure: [], isSingle: false };
+  if (!isRecord(args)) throw invalidRequest('a transaction is a list, or has "compare" and "success"', args);
+  const { compare = [], success = [], failure = [] } = args;
+  if (!Array.isArray(compare) || !Array.isArray(success) || !Array.isArray(failure)) {
+    throw invalidRequest('"compare", "success" and "failure" are lists', args);
+  }
+  return {
+    compare: compare.map(parseComparison),
+    success: success.map(parseObjectAction),
+    failure: failure.map(parseObjectAction),
+    isSingle: false,
+  };
+}
+
+/** Whether the arguments are a list of `[operation, key, value]`, as in Jepsen's transactions. */
+export function isMicroOpList(args: unknown): boolean {
+  return (
+    Array.isArray(args) &&
+    args.length > 0 &&
+    args.every((element) => Array.isArray(element) && Object.hasOwn(actionTypes, String(element[0])))
+  );
+}
+
+/** The keys that a request may read or change. */
+export function keysOf({ compare, success, failure }: Request): string[] {
+  return [...new Set([...compare, ...success, ...failure].map(({ key }) => key))];
+}
+
+/** The response to each action; undefined if the result does not have one. */
+export function responsesOf({ isSingle }: Request, answer: unknown): readonly unknown[] {
+  if (isSingle) return [answer];
+  const list = isRecord(answer) ? answer['responses'] : answer;
+  if (!Array.isArray(list)) return [];
+  // Jepsen's transactions repeat the request, with the values that were read. Any other list is a value.
+  return list.map((response: unknown) =>
+    Array.isArray(response) && isMicroOpList([response]) ? (response[2] as unknown) : response,
+  );
+}
+
+/** Projects a request onto one key. */
+export function projectOntoKey(key: string, request: Request, answer: unknown): OnPart {
+  const { compare, success, failure } = request;
+  const isOnKey = (item: { readonly key: string }): boolean => item.key === key;
+  const isDecidedHere = compare.every(isOnKey);
+  if (answer === undefined) {
+    const [first, second] = [success.filter(isOnKey), failure.filter(isOnKey)];
+    const operations = isDecidedHere
+      ? [txn({ compare, success: first, failure: second }, undefined)]
+      : // Either branch may have run.
+        [first, second].map((actions) => txn({ success: actions }, undefined));
+    return { operations, isWhole: false };
+  }
+  const fields = isRecord(answer) ? answer : {};
+  const succeeded = compare.length === 0 || fields['succeeded'] !== false;
+  const branch = succeeded ? success : failure;
+  const responses = responsesOf(request, answer)
+    .filter((_, index) => branch[index]?.key === key)
+    .map((response) => ['get', key, response]);
+  const actions = branch.filter(isOnKey);
+  const projectedResult = { ...fields, responses };
+  if (succeeded) {
+    return {
+      operations: [txn({ compare: compare.filter(isOnKey), success: actions }, projectedResult)],
+      isWhole: true,
+    };
+  }
+  const args = isDecidedHere ? { compare, success: [], failure: actions } : { success: actions };
+  return { operations: [txn(args, projectedResult)], isWhole: isDecidedHere };
+}
+
+function txn(args: object, answer: unknown): OnPart['operations'][number] {
+  return { f: 'txn', args, answer };
+}
+
+function parseListAction(action: unknown): Action {
+  if (!Array.isArray(action)) throw invalidRequest('each action is [operation, key, value]', action);
+  const [f, ...args] = action as readonly unknown[];
+  return parseAction(String(f), args);
+}
+
+function parseObjectAction(action: unknown): Action {
+  if (!isRecord(action) || typeof action['type'] !== 'string') {
+    throw invalidRequest('each action has a "type": get, put, append or delete', action);
+  }
+  return parseAction(action['type'], action);
+}
+
+function parseAction(f: string, args: unknown): Action {
+  const type = Object.hasOwn(actionTypes, f) ? actionTypes[f] : undefined;
+  if (type === undefined) throw unknownOperation('store', f, 'get, put, append, delete and txn');
+  if (isRecord(args)) {
+    const { key, value = null, rangeEnd, revision } = args;
+    if (key === undefined) throw invalidRequest('it needs a "key"', args);
+    if (rangeEnd !== undefined) throw invalidRequest('ranges of keys are not judged', args);
+    if (revision !== undefined) throw invalidRequest('reads of an earlier state are not judged', args);
+    return { type, key: keyToString(key), value };
+  }
+  const [key, value = null] = Array.isArray(args) ? (args as readonly unknown[]) : [args];
+  if (key === undefined || key === null) throw invalidRequest(`"${f}" needs a key`, args);
+  return { type, key: keyToString(key), value };
+}
+
+function parseComparison(input: unknown): Comparison {
+  const { key, target = 'value', result = '=', value = null } = isRecord(input) ? input : {};
+  const known = Object.hasOwn(targets, String(target)) ? targets[String(target)] : undefined;
+  if (key === undefined || known === undefined || !['=', '!=', '<', '>'].includes(String(result))) {
+    throw invalidRequest('a comparison has "key", "target", "result" (=, !=, < or >) and "value"', input);
+  }
+  return { key: keyToString(key), target: known, result: String(result), value };
+}
+
+function keyToString(key: unknown): string {
+  return typeof key === 'string' ? key : canonical(key);
+}
+
+function invalidRequest(reason: string, input: unknown): HistoryError {
+  return new HistoryError(
+    'operation',
+    `a store cannot do this (${reason}): ${canonical(input).slice(0, 200)}`,
+  );
+}
+
+/** The states of keys that a result reports, if it has a revision. */
+export function observationsOf(
+  request: Request,
+  answer: unknown,
+  revision: Revision | undefined,
+): readonly Observation[] {
+  if (revision?.isNew === undefined) return [];
+  // A request that writes observes the previous revision.
+  const observedAt = revision.isNew ? revision.number - 1 : revision.number;
+  const succeeded = !isRecord(answer) || answer['succeeded'] !== false;
+  const { compare, success, failure } = request;
+  // If one of several conditions failed, it is unknown which.
+  const decided = succeeded || compare.length === 1 ? compare : [];
+  const observations: Observation[] = [];
+  for (const comparison of decided) {
+    const observed = observedByComparison(comparison, succeeded);
+    if (observed !== 'unknown') observations.push({ part: comparison.key, revision: observedAt, observed });
+  }
+  const changed = new Set<string>();
+  const branch = succeeded ? success : failure;
+  for (const [index, response] of responsesOf(request, answer).entries()) {
+    const action = branch[index];
+    if (action === undefined) break;
+    const { type, key } = action;
+    const observed = type === 'get' ? observedByGet(response) : observedByPrevKv(response);
+    if (observed !== 'unknown' && !changed.has(key))
+      observations.push({ part: key, revision: observedAt, observed });
+    if (type !== 'get') changed.add(key);
+  }
+  return observations;
+}
+
+function observedByGet(response: unknown): ObservedState | undefined | 'unknown' {
+  if (!isRecord(response) || !Array.isArray(response['kvs'])) return 'unknown';
+  const [first] = response['kvs'] as readonly unknown[];
+  return isRecord(first) ? toObservedState(first) : undefined;
+}
+
+function observedByPrevKv(response: unknown): ObservedState | 'unknown' {
+  const before = isRecord(response) ? response['prevKv'] : undefined;
+  return isRecord(before) ? toObservedState(before) : 'unknown';
+}
+
+function toObservedState({
+  value,
+  createRevision,
+  modRevision,
+  version,
+}: Readonly<Record<string, unknown>>): ObservedState {
+  return {
+    value,
+    created: numberIn(createRevision),
+    changed: numberIn(modRevision),
+    version: numberIn(version),
+  };
+}
+
+const numberIn = (value: unknown): number | undefined => (typeof value === 'number' ? value : undefined);
+
+/** An equality that holds reveals the value. */
+function observedByComparison(
+  { target, result, value }: Comparison,
+  holds: boolean,
+): ObservedState | undefined | 'unknown' {
+  // For a missing key, both `=` and `!=` on the value are false.
+  if (target === 'value') return holds && result === '=' ? { value } : 'unknown';
+  const isEqual = result === (holds ? '=' : '!=');
+  if (target === 'lease' || !isEqual || typeof value !== 'number') return 'unknown';
+  return value === 0 ? undefined : { [target]: value };
+}

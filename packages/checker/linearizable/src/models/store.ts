@@ -1,0 +1,263 @@
+import { HistoryError } from '../history.js';
+import type { Change, Model, Revision, RevisionedModel } from '../model.js';
+import { append, canonical, isRecord, isSame } from '../values.js';
+import {
+  type Action,
+  type Comparison,
+  keysOf,
+  observationsOf,
+  parseRequest,
+  projectOntoKey,
+  type Request,
+  responsesOf,
+} from './store-requests.js';
+
+/** The keys that have a value. */
+type Entries = ReadonlyMap<string, Entry>;
+
+/**
+ * A key-value store with transactions.
+ *
+ * - `get`, `put`, `append`, `delete`: the arguments are a key, `[key, value]` or `{ key, value }`
+ * - `txn`: a list of `[operation, key, value]`, whose result is the same list with the values that were read; or etcd's
+ *   `{ compare, success, failure }`, whose result is `{ succeeded, responses }`
+ *
+ * A result may include the store's `revision`, and for a read also `value` or `kvs`. The check then also requires that
+ * operations took effect in revision order.
+ *
+ * @param initial the value of a key that was never written
+ */
+export function store(initial: unknown = null): Model<Entries> {
+  const model: RevisionedModel<Entries> = {
+    name: 'store',
+    init: new Map(),
+    key: (entries) =>
+      [...entries]
+        .map(([key, { text }]) => `${JSON.stringify(key)}:${text}`)
+        .sort()
+        .join(),
+    parts: (f, args) => keysOf(parseRequest(f, args)),
+    on: (key, f, args, answer) => projectOntoKey(key, parseRequest(f, args), answer),
+    revision: (f, args, answer) => revisionOf(parseRequest(f, args), answer),
+    reads: (f, args, answer) => {
+      const { success, failure } = parseRequest(f, args);
+      // A read with a revision is not read-only for the model, which records the key's revisions from it.
+      return (
+        reportedRevision(answer) === undefined && [...success, ...failure].every(({ type }) => type === 'get')
+      );
+    },
+    step(state, f, args, answer) {
+      const request = parseRequest(f, args);
+      const branch = branchOf(request, state, answer);
+      return branch && run(state, branch, responsesOf(request, answer), reportedRevision(answer), initial);
+    },
+    outcomes(state, f, args) {
+      const request = parseRequest(f, args);
+      const holds = allHold(request, state);
+      const branches = [holds !== false ? request.success : [], holds !== true ? request.failure : []];
+      return branches.map((branch) => run(state, branch, [], undefined, initial) ?? state);
+    },
+    reportedChanges: (f, args, answer) => changesInResult(parseRequest(f, args), answer),
+    observations: (f, args, answer) => {
+      const request = parseRequest(f, args);
+      return observationsOf(request, answer, revisionOf(request, answer));
+    },
+    answer(state, f, args) {
+      const { success, compare, isSingle } = parseRequest(f, args);
+      if (compare.length > 0) return allHold({ compare }, state);
+      const read = success
+        .filter(({ type }) => type === 'get')
+        .map(({ key }) => valueIn(state, key, initial));
+      return isSingle ? read[0] : read;
+    },
+  };
+  return model;
+}
+
+/** The create and mod revisions of keys that a result reports. */
+function changesInResult(request: Request, answer: unknown): readonly Change[] {
+  const branch = isRecord(answer) && answer['succeeded'] === false ? request.failure : request.success;
+  return responsesOf(request, answer).flatMap((response, index) => {
+    const { kvs, prevKv } = isRecord(response) ? response : {};
+    const part = branch[index]?.key;
+    const found: readonly unknown[] = Array.isArray(kvs) ? kvs : [prevKv];
+    return found
+      .flatMap((kv) => (isRecord(kv) ? [kv['createRevision'], kv['modRevision']] : []))
+      .flatMap((revision) =>
+        typeof revision === 'number' && part !== undefined ? [{ part, revision }] : [],
+      );
+  });
+}
+
+function valueIn(entries: Entries, key: string, initial: unknown): unknown {
+  const found = entries.get(key);
+  return found === undefined ? initial : found.value;
+}
+
+/** Applies the actions. @returns undefined if any response is impossible */
+function run(
+  before: Entries,
+  actions: readonly Action[],
+  responses: readonly unknown[],
+  revision: number | undefined,
+  initial: unknown,
+): Entries | undefined {
+  const entries = new Map(before);
+  for (const [index, action] of actions.entries()) {
+    const current = checkResponse(entries.get(action.key), action, responses[index], initial);
+    if (current === 'wrong') return undefined;
+    // A result cannot observe a later change.
+    if (revision !== undefined && current?.changed !== undefined && current.changed > revision)
+      return undefined;
+    const next = changed(current, action, revision);
+    if (next === undefined) entries.delete(action.key);
+    else entries.set(action.key, next);
+  }
+  return entries;
+}
+
+function allHold({ compare }: Pick<Request, 'compare'>, entries: Entries): boolean | undefined {
+  const results = new Set(
+    compare.map((comparison) => evaluateComparison(entries.get(comparison.key), comparison)),
+  );
+  if (results.has(false)) return false;
+  return results.has(undefined) ? undefined : true;
+}
+
+/** The branch that ran; undefined if the result contradicts the conditions. */
+function branchOf(request: Request, state: Entries, answer: unknown): readonly Action[] | undefined {
+  if (request.compare.length === 0) return request.success;
+  const succeeded = isRecord(answer) ? answer['succeeded'] : answer;
+  if (typeof succeeded !== 'boolean') {
+    throw new HistoryError('operation', 'the answer to a transaction with conditions has no "succeeded"');
+  }
+  const holds = allHold(request, state);
+  if (holds !== undefined && holds !== succeeded) return undefined;
+  return succeeded ? request.success : request.failure;
+}
+
+function reportedRevision(answer: unknown): number | undefined {
+  const revision = isRecord(answer) ? answer['revision'] : undefined;
+  return typeof revision === 'number' ? revision : undefined;
+}
+
+function revisionOf(request: Request, answer: unknown): Revision | undefined {
+  const number = reportedRevision(answer);
+  if (number === undefined) return undefined;
+  const succeeded = !isRecord(answer) || answer['succeeded'] !== false;
+  const responses = responsesOf(request, answer);
+  const effects = new Set(
+    (succeeded ? request.success : request.failure).map(({ type }, index) => {
+      if (type !== 'delete') return type !== 'get';
+      const response = responses[index];
+      const deleted = isRecord(response) ? response['deleted'] : response;
+      return typeof deleted === 'number' || typeof deleted === 'boolean' ? Boolean(deleted) : undefined;
+    }),
+  );
+  if (effects.has(true)) return { number, isNew: true };
+  return { number, isNew: effects.has(undefined) ? undefined : false };
+}
+
+/** A key that has a value. */
+interface Entry {
+  readonly value: unknown;
+  /** Its create revision, mod revision and version; undefined if no result has reported them. */
+  readonly created: number | undefined;
+  readonly changed: number | undefined;
+  readonly version: number | undefined;
+  /** The canonical JSON of the other fields. */
+  readonly text: string;
+}
+
+function createEntry(fields: Omit<Entry, 'text'>): Entry {
+  return { ...fields, text: canonical(fields) };
+}
+
+/**
+ * The entry after an action.
+ *
+ * @param revision the revision that the action creates, if it is known
+ */
+function changed(
+  before: Entry | undefined,
+  { type, value }: Action,
+  revision: number | undefined,
+): Entry | undefined {
+  if (type === 'get') return before;
+  if (type === 'delete') return undefined;
+  // Count versions only if revisions are known, because states without them are equal more often.
+  const first = revision === undefined ? undefined : 1;
+  const version =
+    before === undefined ? first : before.version === undefined ? undefined : before.version + 1;
+  return createEntry({
+    value: type === 'put' ? value : append(before?.value ?? null, value),
+    created: before === undefined ? revision : before.created,
+    changed: revision,
+    version,
+  });
+}
+
+/**
+ * Checks the response to an action against the current entry.
+ *
+ * @returns the entry, completed with what the response reports, or `wrong`
+ */
+function checkResponse(
+  before: Entry | undefined,
+  { type }: Action,
+  response: unknown,
+  initial: unknown,
+): Entry | undefined | 'wrong' {
+  if (response === undefined) return before;
+  if (type === 'delete') {
+    const deleted = isRecord(response) ? response['deleted'] : response;
+    const isCounted = typeof deleted === 'number' || typeof deleted === 'boolean';
+    return isCounted && Boolean(deleted) !== (before !== undefined) ? 'wrong' : before;
+  }
+  if (type !== 'get') {
+    const previous = isRecord(response) ? response['prevKv'] : undefined;
+    return isRecord(previous) ? mergeKeyValue(before, previous) : before;
+  }
+  if (isRecord(response) && Array.isArray(response['kvs'])) {
+    const [found] = response['kvs'] as readonly unknown[];
+    if (isRecord(found)) return mergeKeyValue(before, found);
+    return before === undefined ? before : 'wrong';
+  }
+  const value = isRecord(response) && 'revision' in response ? (response['value'] ?? null) : response;
+  if (before !== undefined) return isSame(value, before.value) ? before : 'wrong';
+  // A list without appends may be reported as empty or as missing.
+  const isEmpty = initial === null && Array.isArray(value) && value.length === 0;
+  return isEmpty || isSame(value, initial) ? before : 'wrong';
+}
+
+/** Merges an etcd-style key-value pair, which has the key's revisions, into the entry. */
+function mergeKeyValue(before: Entry | undefined, found: Readonly<Record<string, unknown>>): Entry | 'wrong' {
+  if (before === undefined || ('value' in found && !isSame(found['value'], before.value))) return 'wrong';
+  const { text: _, ...known } = before;
+  const reported = {
+    created: found['createRevision'],
+    changed: found['modRevision'],
+    version: found['version'],
+  } as const;
+  const next: Record<string, unknown> = { ...known };
+  for (const [name, number] of Object.entries(reported)) {
+    if (typeof number !== 'number') continue;
+    if (next[name] !== undefined && next[name] !== number) return 'wrong';
+    next[name] = number;
+  }
+  return createEntry(next as unknown as Omit<Entry, 'text'>);
+}
+
+/** Whether a condition holds; undefined if that is unknown. */
+function evaluateComparison(
+  found: Entry | undefined,
+  { target, result, value }: Comparison,
+): boolean | undefined {
+  // As in etcd, every comparison of a missing value is false, even `!=`.
+  if (target === 'value' && found === undefined) return false;
+  const actual = found === undefined ? 0 : target === 'lease' ? undefined : found[target];
+  if (actual === undefined) return undefined;
+  if (result === '=' || result === '!=') return isSame(actual, value) === (result === '=');
+  const isLess = (actual as number | string) < (value as number | string);
+  return result === '<' ? isLess : !isLess && !isSame(actual, value);
+}

@@ -1,0 +1,136 @@
+import type { Operation } from './history.js';
+import type { Model } from './model.js';
+import type { Span } from './search/schedule.js';
+import { canonical } from './values.js';
+
+/** The operations on one independent object. */
+export interface ObjectHistory {
+  /** The key of the object, if the history has many. */
+  readonly key?: unknown;
+  readonly operations: readonly Operation[];
+}
+
+/**
+ * Partitions a history into objects: one per key, or per set of keys that share operations. Linearizability is local: a
+ * history is linearizable if and only if the history of each object is.
+ */
+export function splitIntoObjects(operations: readonly Operation[], model: Model): ObjectHistory[] {
+  if (model.parts === undefined) {
+    const named = groupBy(operations, ({ key }) => (key === undefined ? '' : canonical(key)));
+    return [...named.values()].map((members) => ({ ...keyOf(members[0]), operations: members }));
+  }
+  const groups = new UnionFind();
+  const parts = operations.map(({ f, arguments: args }) => model.parts?.(f, args));
+  // An operation on all parts joins them all.
+  if (parts.includes(undefined)) return [{ operations }];
+  for (const names of parts) groups.join(names ?? []);
+  const objects = groupBy(operations, (_, index) => groups.find(parts[index]?.[0] ?? ''));
+  return [...objects].map(([name, members]) => ({
+    ...(groups.size(name) === 1 ? { key: name } : {}),
+    operations: members,
+  }));
+}
+
+function keyOf(operation: Operation | undefined): { readonly key?: unknown } {
+  return operation?.key === undefined ? {} : { key: operation.key };
+}
+
+function groupBy(
+  operations: readonly Operation[],
+  nameOf: (operation: Operation, index: number) => string,
+): Map<string, Operation[]> {
+  const groups = new Map<string, Operation[]>();
+  for (const [index, operation] of operations.entries()) {
+    const name = nameOf(operation, index);
+    const group = groups.get(name);
+    if (group === undefined) groups.set(name, [operation]);
+    else group.push(operation);
+  }
+  return groups;
+}
+
+/** Union-find over names. */
+class UnionFind {
+  readonly #parents = new Map<string, string>();
+  readonly #sizes = new Map<string, number>();
+
+  find(name: string): string {
+    let root = name;
+    for (let parent = this.#parents.get(root); parent !== undefined; parent = this.#parents.get(root))
+      root = parent;
+    // Path compression.
+    for (let node = name; node !== root; ) {
+      const parent = this.#parents.get(node) as string;
+      this.#parents.set(node, root);
+      node = parent;
+    }
+    return root;
+  }
+
+  size(root: string): number {
+    return this.#sizes.get(root) ?? 1;
+  }
+
+  join([first, ...others]: readonly string[]): void {
+    for (const other of others) {
+      const [rootA, rootB] = [this.find(first ?? ''), this.find(other)];
+      if (rootA === rootB) continue;
+      this.#parents.set(rootB, rootA);
+      this.#sizes.set(rootA, this.size(rootA) + this.size(rootB));
+    }
+  }
+}
+
+/** The operations on one part of an object, projected onto that part. */
+export interface PartHistory {
+  readonly key: string;
+  readonly spans: readonly Span[];
+}
+
+export interface Partition {
+  readonly cases: readonly PartHistory[];
+  /** Whether the whole history is linearizable if the history of each part is. */
+  readonly isExact: boolean;
+  /** Maps each projected operation to its original in the history. */
+  readonly originals: ReadonlyMap<Operation, Operation>;
+}
+
+/**
+ * Projects multi-part operations onto each part. If one part is not linearizable, neither is the history. The converse
+ * holds if every multi-part operation takes effect at a known instant.
+ *
+ * @returns undefined if the object has one part, or cannot be split
+ */
+export function projectOntoParts(spans: readonly Span[], model: Model): Partition | undefined {
+  const byPart = new Map<string, Span[]>();
+  const originals = new Map<Operation, Operation>();
+  let isExact = true;
+  for (const span of spans) {
+    const { operation, from, to } = span;
+    const { f, arguments: args, answer } = operation;
+    const names = model.parts?.(f, args);
+    if (names === undefined || model.on === undefined) return undefined;
+    for (const name of names) {
+      const members = byPart.get(name) ?? [];
+      byPart.set(name, members);
+      if (names.length === 1) {
+        members.push(span);
+        continue;
+      }
+      const { operations, isWhole } = model.on(name, f, args, answer);
+      isExact &&= isWhole && from === to;
+      for (const projection of operations) {
+        const partial = {
+          ...operation,
+          f: projection.f,
+          arguments: projection.args,
+          answer: projection.answer,
+        };
+        originals.set(partial, operation);
+        members.push({ ...span, operation: partial });
+      }
+    }
+  }
+  if (byPart.size < 2) return undefined;
+  return { cases: [...byPart].map(([key, members]) => ({ key, spans: members })), isExact, originals };
+}

@@ -1,0 +1,91 @@
+import { HistoryError, type HistoryEvent } from '../history.js';
+import { isMicroOpList } from '../models/store-requests.js';
+import { canonical } from '../values.js';
+
+const types: ReadonlySet<unknown> = new Set(['invoke', 'ok', 'fail', 'info']);
+
+/**
+ * Converts a parsed value to an event: an object with its fields, or `[process, type, f, value]`.
+ *
+ * @throws HistoryError `syntax` if it is not an event
+ */
+export function parseEvent(input: unknown, line: number | undefined): HistoryEvent {
+  const fields = Array.isArray(input) ? tuple(input) : input;
+  if (typeof fields !== 'object' || fields === null) throw invalidEvent('an event is an object', input, line);
+  const { process, type, f, value, key, time } = fields as Readonly<Record<string, unknown>>;
+  const name = stripColon(type);
+  if (!types.has(name)) throw invalidEvent('its "type" must be invoke, ok, fail or info', input, line);
+  const processId = stripColon(process);
+  if (typeof processId !== 'number' && typeof processId !== 'string')
+    throw invalidEvent('it needs a "process"', input, line);
+  // Elle's histories consist only of transactions, and omit `f`.
+  const operation = stripColon(f === undefined && isMicroOpList(value) ? 'txn' : f);
+  if (typeof operation !== 'string' && processId !== 'nemesis')
+    throw invalidEvent('it needs "f"', input, line);
+  return {
+    process: processId,
+    type: name as HistoryEvent['type'],
+    f: String(operation),
+    ...(value === undefined ? {} : { value }),
+    ...(key === undefined || key === null ? {} : { key }),
+    ...(typeof time === 'number' ? { time } : {}),
+    ...(line === undefined ? {} : { line }),
+  };
+}
+
+function tuple([process, type, f, value]: readonly unknown[]): object {
+  return { process, type, f, value };
+}
+
+/** Strips the colon of a keyword that was written as a string. */
+function stripColon(value: unknown): unknown {
+  return typeof value === 'string' ? value.replace(/^:/, '') : value;
+}
+
+function invalidEvent(reason: string, input: unknown, line: number | undefined): HistoryError {
+  const text = canonical(input);
+  const shown = text.length > 100 ? `${text.slice(0, 100)}…` : text;
+  return new HistoryError('syntax', `this is no event of a history (${reason}): ${shown}`, { line });
+}
+
+/**
+ * Extracts the key from values of the form `[key, value]`, as written by Jepsen's independent-key tests.
+ *
+ * @param independent undefined to detect the form: in it, even the invocation of a read has a value, `[key, nil]`
+ * @throws HistoryError `syntax` if an invocation has another form
+ */
+export function withKeys(
+  events: readonly HistoryEvent[],
+  independent: boolean | undefined,
+): { readonly events: readonly HistoryEvent[]; readonly isIndependent: boolean } {
+  if (!(independent ?? isIndependent(events))) return { events, isIndependent: false };
+  return { events: events.map(extractKey), isIndependent: true };
+}
+
+function isIndependent(events: readonly HistoryEvent[]): boolean {
+  const calls = events.filter(({ type, process }) => type === 'invoke' && process !== 'nemesis');
+  const reads = calls.filter(({ f }) => f === 'read' || f === 'get');
+  return reads.length > 0 && reads.every(isKeyedRead) && calls.every(({ value }) => isKeyed(value));
+}
+
+function isKeyedRead({ value }: HistoryEvent): boolean {
+  return Array.isArray(value) && value.length === 2 && value[0] !== null && value[1] === null;
+}
+
+function extractKey(event: HistoryEvent): HistoryEvent {
+  const { process, type, value, line } = event;
+  if (process === 'nemesis') return event;
+  if (isKeyed(value)) {
+    const [key, ...others] = value;
+    // Some tests write `[key, old, new]` for `[key, [old, new]]`.
+    return { ...event, key, value: others.length === 1 ? others[0] : others };
+  }
+  // A failure may have its reason instead of the value.
+  if (type === 'fail' || type === 'info') return event;
+  const message = 'with independent objects, each value is [key value], and this one is not';
+  throw new HistoryError('syntax', message, { line });
+}
+
+function isKeyed(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value) && (value.length === 2 || value.length === 3);
+}

@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import { type HistoryEvent, operationsOf } from '../history.js';
+import { readHistory } from './formats.js';
+
+/** Process 1 swaps 3 for 4, and the outcome of process 2's write of 5 is unknown. */
+const expected: readonly HistoryEvent[] = [
+  { process: 1, type: 'invoke', f: 'cas', value: [3, 4] },
+  { process: 2, type: 'invoke', f: 'write', value: 5 },
+  { process: 1, type: 'ok', f: 'cas', value: [3, 4] },
+  { process: 2, type: 'info', f: 'write' },
+];
+
+describe('every format gives the same history', () => {
+  const json = expected.map((event) => JSON.stringify(event));
+  const edn = [
+    '{:process 1, :type :invoke, :f :cas, :value [3 4]}',
+    '{:index 1 :process 2 :type :invoke :f :write :value 5 :time 12}',
+    '#jepsen.history.Op{:process 1, :type :ok, :f :cas, :value [3 4], :error #{:a "}"}}',
+    '{:process 2, :type :info, :f :write, :value 5, :error [:timeout #inst "2024-01-01"]}',
+  ];
+  const log = [
+    '1\t:invoke\t:cas\t[3 4]',
+    '2\t:invoke\t:write\t5',
+    '1\t:ok\t:cas\t[3 4]',
+    '2\t:info\t:write\t5\tindeterminate: {',
+  ];
+  it.each([
+    ['JSON lines', `# two clients\r\n\r\n${json.join('\r\n')}`],
+    ['a JSON array', `\uFEFF[${json.join(',\n')}]`],
+    ['multi-line objects', expected.map((event) => JSON.stringify(event, null, 2)).join('\n')],
+    ['an array with a trailing comma', `[\n${json.join(',\n')},\n]`],
+    ['an array with comments and CR line endings', `// two clients\r[\r${json.join(',\r# then\r')}]`],
+    ['an object with the history', JSON.stringify({ name: ['x'], history: expected })],
+    ['a Markdown code block', `\`\`\`json\n${json.join('\n')}\n\`\`\`\n`],
+    ['EDN, one per line', edn.join('\n')],
+    ['an EDN vector', `; the swap\n[${edn.join('\n ; and\n #_{:left out}')}]`],
+    ['a whole test', `{:name "x", :history (${edn.join()})}`],
+    ['tuples', '[[1 :invoke :cas [3 4]] [2 :invoke :write 5] [1 :ok :cas [3 4]] [2 :info :write nil]]'],
+    ['history.txt', log.join('\n')],
+    ['history.txt with a comment', `# from the second run\n${log.join('\r')}`],
+    ['an old log', log.map((line) => `INFO  jepsen.util - ${line}`).join('\n')],
+    [
+      'a log',
+      `Starting\n${log.map((line) => `INFO [2019-04-01 11:25:23,791] jepsen worker 1 - jepsen.util ${line}`).join('\nnoise\n')}`,
+    ],
+    [
+      'a newer log',
+      log
+        .map((line) => `2021-02-26 23:39:01,300{GMT}\tINFO\t[jepsen worker 1] jepsen.util: ${line}`)
+        .join('\r\n'),
+    ],
+    ['a log in brackets', log.map((line) => `[2019-04-01 11:25:23] ${line}`).join('\n')],
+  ])('%s', (_, text) => {
+    const known = operationsOf(readHistory(text).events).map(({ line: _line, times: _times, ...one }) => one);
+    expect(known).toEqual(operationsOf(expected));
+  });
+});
+
+it('extracts the keys from the values of independent objects', () => {
+  const text = '0 :invoke :read [7 nil]\n0 :ok :read [7 1]\n0 :invoke :cas [8 1 2]\n0 :invoke :cas [8 [1 2]]';
+  expect(readHistory(text).events.map(({ key, value }) => [key, value])).toEqual([
+    [7, null],
+    [7, 1],
+    [8, [1, 2]],
+    [8, [1, 2]],
+  ]);
+});
+
+it('distinguishes integers that JavaScript would round to the same number', () => {
+  const [one, two] = ['9007199254740993', '9007199254740992'].map(
+    (value) => readHistory(`{"process":0,"type":"invoke","f":"write","value":${value}}`).events[0]?.value,
+  );
+  expect(one).not.toEqual(two);
+});
+
+it.each([
+  ['', 'there is no event in it'],
+  ['{:process 0 :type :invoke :f :read}\n{:process 1', '2: "{" is not closed'],
+  ['{"process":0,"type":"invoke","f":"read"}\n{"process":0,"ty', '2: this is not JSON'],
+  [
+    '[\n{"process":0,"type":"invoke","f":"read"},\n{"process":0,\n"ty',
+    '3: "{" is not closed: the file may be',
+  ],
+  ['[\n{"process":0,"type":"invoke","f":"read"},\n', '2: the array around the events is not closed'],
+  ['[\n{"process":0,"type":"invoke"},\n{"process" 0}]', '2: this is no event of a history (it needs "f")'],
+  ['[\n{"process":0 "type":"ok"}]', '2: this is not JSON'],
+  ['[\n\n{"process":0,"type":"ok","f":"read"}]', '3: process 0 returns from "read", which it has not'],
+  ['{"process":0,"type":"begin","f":"read"}', '1: this is no event of a history (its "type"'],
+  [
+    '0 :invoke :read nil\n0 :invoke :read nil',
+    '2: process 0 calls "read" before its call of "read" in line 1',
+  ],
+  ['0 :invoke :read nil\n\n1 :ok :read 3', '3: process 1 returns from "read", which it has not called'],
+  ['0 :invoke :write 3\n0 :ok :read 3', '2: process 0 returns from "read", but it has called "write"'],
+  ['0 :invoke :write [3', '1: "[" is not closed: the file may be cut: [3'],
+])('reports the location of the error in %j', (text, message) => {
+  let reported = '';
+  try {
+    operationsOf(readHistory(text).events);
+  } catch (error) {
+    const { line, message: reason } = error as Error & { readonly line?: number };
+    reported = line === undefined ? reason : `${line}: ${reason}`;
+  }
+  expect(reported.slice(0, message.length)).toBe(message);
+});
+
+it('skips annotations and nemesis events, and lets a process continue after an unknown outcome', () => {
+  const text = `:nemesis :info :start nil
+0 :invoke :write 1
+:nemesis :info :start "Cut off {:n1 #{:n2}}"
+0 :info :write :timed-out
+0 :info :crash nil
+0 :invoke :read nil
+0 :fail :read :timed-out
+0 :invoke :read nil`;
+  expect(operationsOf(readHistory(text).events).map(({ f, answer }) => [f, answer])).toEqual([
+    ['write', undefined],
+    ['read', undefined],
+  ]);
+});
+
+it('reads transactions that have no `f`', () => {
+  const events = readHistory('{:process 1, :type :invoke, :value [[:append 253 1] [:r 255 nil]]}').events;
+  expect(events.map(({ f }) => f)).toEqual(['txn']);
+});

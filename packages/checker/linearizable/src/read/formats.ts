@@ -1,0 +1,222 @@
+import { checkOptionNames, HistoryError, type HistoryEvent } from '../history.js';
+import { parseEdn, parseFirstEdn, parseInteger } from './edn.js';
+import { parseEvent, withKeys } from './events.js';
+
+export interface ReadOptions {
+  /**
+   * Whether each value is `[key, value]`, as in Jepsen's independent-key tests (default: detected from the invocations
+   * of reads).
+   */
+  readonly independent?: boolean | undefined;
+}
+
+export interface HistoryText {
+  readonly events: readonly HistoryEvent[];
+  /** The detected format. */
+  readonly format: 'json' | 'edn' | 'log';
+  /** Whether values were read as `[key, value]`. */
+  readonly isIndependent: boolean;
+  /** The number of lines of a Jepsen log that are not events. */
+  readonly otherLines: number;
+}
+
+/**
+ * Parses a history: JSON events, one per line or in an array; a Jepsen history in EDN; or Jepsen's log output.
+ *
+ * @throws HistoryError `syntax`, with the line
+ */
+export function readHistory(text: string, options: ReadOptions = {}): HistoryText {
+  checkOptionNames(options, { independent: true } satisfies Record<keyof ReadOptions, true>, 'readHistory');
+  const { format, events, otherLines = 0 } = parseAnyFormat(normalize(text));
+  if (events.length === 0) throw new HistoryError('syntax', 'there is no event in it');
+  const { events: keyed, isIndependent } = withKeys(events, options.independent);
+  return { events: keyed, format, isIndependent, otherLines };
+}
+
+/** Normalizes line endings, and removes comments and Markdown fences. Line numbers are preserved. */
+function normalize(text: string): string {
+  return text
+    .replace(/^\uFEFF/, '')
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(/^[ \t]*(?:#[ \t]|\/\/|```).*/gm, '');
+}
+
+function parseAnyFormat(text: string): {
+  readonly format: HistoryText['format'];
+  readonly events: readonly HistoryEvent[];
+  readonly otherLines?: number;
+} {
+  if (isJson(text)) return { format: 'json', events: readJson(text) };
+  if (isLog(text)) return { format: 'log', ...readLog(text) };
+  const { values, lineOf } = parseEdn(text);
+  const events = eventsIn(values).map((value) => parseEvent(value, lineOf(value)));
+  return { format: 'edn', events };
+}
+
+/** Finds the events: the values themselves, a list of them, or the `history` of a whole test. */
+function eventsIn(values: readonly unknown[]): readonly unknown[] {
+  const [only] = values;
+  if (values.length !== 1 || typeof only !== 'object' || only === null) return values;
+  if ('history' in only && Array.isArray(only.history)) return only.history;
+  const isList =
+    Array.isArray(only) && only.every((element) => typeof element === 'object' && element !== null);
+  return isList ? only : values;
+}
+
+/** The process, the event type, the operation, and its value or an error. A logger may have added any prefix. */
+const printedEvent = /(?:^|[\s:\]])(:?[\w-]+)\s+:(invoke|ok|fail|info)\s+:?([^\s,:]+)(?:\s+(.*))?$/;
+
+/** Whether the text is Jepsen's log output, in which events are mixed with other lines. */
+function isLog(text: string): boolean {
+  const first = text.split('\n').find((line) => !/^\s*(?:;|$)/.test(line)) ?? '';
+  // A logger's timestamp may start like an EDN vector.
+  return !/^\s*[([{#]/.test(first) || /^\s*\[\d{4}-/.test(first);
+}
+
+/**
+ * Reads the events that Jepsen logs during a test, and skips all other lines.
+ *
+ * @throws HistoryError `syntax` if the value of an event cannot be parsed
+ */
+function readLog(text: string): {
+  readonly events: readonly HistoryEvent[];
+  readonly otherLines: number;
+} {
+  const events: HistoryEvent[] = [];
+  let otherLines = 0;
+  for (const [index, line] of text.split('\n').entries()) {
+    const found = printedEvent.exec(line.trimEnd());
+    if (found === null) {
+      if (line.trim() !== '') otherLines++;
+      continue;
+    }
+    const [, process = '', type = '', f = '', rest = ''] = found;
+    const processId = /^\d+$/.test(process) ? Number(process) : process;
+    const value = parseValue(rest, type, index + 1);
+    events.push(parseEvent({ process: processId, type, f, value }, index + 1));
+  }
+  return { events, otherLines };
+}
+
+/** Parses the value of an event. An `info` or `fail` event has a reason instead, which need not be EDN. */
+function parseValue(text: string, type: string, line: number): unknown {
+  if (type === 'info' || type === 'fail') return null;
+  try {
+    return parseFirstEdn(text);
+  } catch (error) {
+    if (!(error instanceof HistoryError)) throw error;
+    throw new HistoryError('syntax', `${error.message}: ${text.slice(0, 80)}`, { line });
+  }
+}
+
+const comment = /^\s*(?:$|#|\/\/|;)/;
+
+/** Whether a text is JSON rather than EDN, in which no colon follows a quoted name. */
+function isJson(text: string): boolean {
+  const first = text.split('\n').find((line) => !comment.test(line)) ?? '';
+  const start = text.slice(text.indexOf(first)).trimStart();
+  return /^(?:\[\s*)*\{\s*"(?:[^"\\]|\\.)*"\s*:/.test(start) || /^(?:\[\s*){1,2}[^[\]]*,\s*"/.test(start);
+}
+
+/**
+ * Reads JSON events: an array of them, an object with that array as `history`, or a sequence of them, usually one per
+ * line. Blank lines and comments after `#`, `//` or `;` are skipped.
+ */
+function readJson(text: string): HistoryEvent[] {
+  const whole = parse(text);
+  if (whole === undefined) return isJsonLines(text) ? readLines(text) : readFragments(text);
+  const { value } = whole;
+  const isNamed = typeof value === 'object' && value !== null && 'history' in value;
+  const list = isNamed ? value.history : value;
+  if (!Array.isArray(list) || !list.every((event) => typeof event === 'object'))
+    return [parseEvent(value, 1)];
+  const lines = Array.from(
+    splitFragments(text, isNamed ? text.search(/"history"\s*:\s*\[/) + 9 : 0),
+    ({ line }) => line,
+  );
+  return list.map((event, index) => parseEvent(event, lines[index]));
+}
+
+function isJsonLines(text: string): boolean {
+  const first = text.split('\n').find((line) => !comment.test(line)) ?? '';
+  return parse(withoutComma(first)) !== undefined;
+}
+
+function readLines(text: string): HistoryEvent[] {
+  const events: HistoryEvent[] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    if (comment.test(line)) continue;
+    const read = parse(withoutComma(line));
+    if (read === undefined) throw notJson(line, index + 1);
+    events.push(parseEvent(read.value, index + 1));
+  }
+  return events;
+}
+
+function withoutComma(line: string): string {
+  return line.replace(/,\s*$/, '');
+}
+
+/** Reads multi-line objects, and arrays that are truncated or have comments or a trailing comma. */
+function readFragments(text: string): HistoryEvent[] {
+  return Array.from(splitFragments(text.replaceAll(/^[ \t]*(?:#|;).*/gm, ''), 0), ({ source, line }) => {
+    const read = parse(source);
+    if (read === undefined) throw notJson(source, line);
+    return parseEvent(read.value, line);
+  });
+}
+
+interface Fragment {
+  readonly source: string;
+  /** The line on which it starts. */
+  readonly line: number;
+}
+
+/** The top-level objects and arrays of a text, or the elements of the array around them. */
+function* splitFragments(text: string, from: number): Generator<Fragment> {
+  const marks = /"(?:[^"\\\n]|\\.)*"|[[\]{}\n]/g;
+  marks.lastIndex = from;
+  let line = text.slice(0, from).split('\n').length;
+  let depth = 0;
+  let start = { at: from, line };
+  let outerDepth = 0;
+  for (let found = marks.exec(text); found !== null; found = marks.exec(text)) {
+    const { 0: mark, index } = found;
+    if (mark === '\n') line++;
+    else if (mark === '{' || mark === '[') {
+      if (depth === 0) start = { at: index, line };
+      if (depth === 0 && mark === '[' && /^\s*[[{]/.test(text.slice(index + 1, index + 100))) outerDepth++;
+      else depth++;
+    } else if (mark === ']' && depth === 0) outerDepth--;
+    else if ((mark === '}' || mark === ']') && depth > 0) {
+      depth--;
+      if (depth === 0) yield { source: text.slice(start.at, index + 1), line: start.line };
+    }
+  }
+  if (depth > 0 || outerDepth > 0) {
+    const what = depth > 0 ? `"${text[start.at]}"` : 'the array around the events';
+    const message = `${what} is not closed: the file may be cut`;
+    throw new HistoryError('syntax', message, { line: start.line });
+  }
+}
+
+function notJson(text: string, line: number): HistoryError {
+  const shown = text.trim().replaceAll(/\s+/g, ' ').slice(0, 80);
+  return new HistoryError('syntax', `this is not JSON; the line may be cut: ${shown}`, { line });
+}
+
+/**
+ * Integers that a JavaScript number cannot represent become strings, because rounding would make different ones equal.
+ */
+function parse(text: string): { readonly value: unknown } | undefined {
+  const exact = /\d{16}/.test(text)
+    ? text.replaceAll(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, (found) =>
+        found.startsWith('"') ? found : JSON.stringify(parseInteger(found)),
+      )
+    : text;
+  try {
+    return { value: JSON.parse(exact) };
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,167 @@
+import type { Operation } from '../history.js';
+import type { Model } from '../model.js';
+import type { Chosen } from '../search/linearize.js';
+import { inCompletionOrder, type Span } from '../search/schedule.js';
+import { canonical } from '../values.js';
+
+/**
+ * A change of unknown revision that a linearization needs. Its revision must be greater than `after` and at most
+ * `upTo`.
+ */
+export interface RevisionWindow {
+  readonly after: number;
+  readonly upTo: number;
+}
+
+/**
+ * Bounds the revision of each change of unknown outcome by its neighbours on the same parts in a linearization.
+ *
+ * @param chosen the changes, in order
+ */
+export function revisionWindows(
+  spans: readonly Span[],
+  chosen: readonly Chosen[],
+  model: Model,
+): RevisionWindow[] {
+  if (chosen.length === 0) return [];
+  const partsOf = ({ operation }: Span): readonly string[] => constrainedParts(operation, model);
+  const returns = inCompletionOrder(spans);
+  /** For each part, the last revision that accessed it (forward pass), and the next one (backward pass). */
+  const latest = new Map<string, number>();
+  const soonest = new Map<string, number>();
+  let next = 0;
+  const lowerBounds = chosen.map(({ span, before }) => {
+    for (let done = returns[next]; done !== undefined && done.to < before; done = returns[++next])
+      // Revision n is created at time 2n.
+      for (const part of partsOf(done))
+        latest.set(part, Math.max(latest.get(part) ?? 0, Math.floor(done.to / 2)));
+    const parts = partsOf(span);
+    const after = Math.max(Math.floor(span.from / 2), ...parts.map((part) => latest.get(part) ?? 0));
+    for (const part of parts) latest.set(part, after + 1);
+    return { parts, after, before };
+  });
+  next = returns.length - 1;
+  const windows = lowerBounds.toReversed().map(({ parts, after, before }): RevisionWindow => {
+    for (let done = returns[next]; done !== undefined && done.to >= before; done = returns[--next])
+      for (const part of partsOf(done))
+        soonest.set(part, Math.min(soonest.get(part) ?? Infinity, Math.floor(done.to / 2) + 1));
+    const upTo = Math.min(...parts.map((part) => soonest.get(part) ?? Infinity)) - 1;
+    for (const part of parts) soonest.set(part, upTo);
+    return { after, upTo };
+  });
+  return windows.toReversed();
+}
+
+/** The parts for which the time of an operation matters. */
+function constrainedParts({ f, arguments: args, answer }: Operation, model: Model): readonly string[] {
+  const names = model.parts?.(f, args) ?? [''];
+  if (answer !== undefined || names.length < 2) return names;
+  const parts = names.map((name) => ({ name, on: model.on?.(name, f, args, answer).operations ?? [] }));
+  // If it has conditions, its effect on one part depends on the others.
+  if (parts.some(({ on }) => on.length !== 1)) return names;
+  // Its reads are unconstrained, because their results are unknown.
+  const isRead = ({ on }: (typeof parts)[number]): boolean =>
+    on.every((projection) => model.reads?.(projection.f, projection.args, answer) === true);
+  return parts.filter((part) => !isRead(part)).map(({ name }) => name);
+}
+
+/**
+ * Assigns each change a distinct free revision, earliest deadline first. This finds an assignment if there is any.
+ *
+ * @param taken the revisions that are not free
+ * @returns a set of changes that cannot all get a revision; empty if all can
+ */
+export function findOversubscribed<Item extends RevisionWindow>(
+  windows: readonly Item[],
+  taken: ReadonlySet<number>,
+): readonly Item[] {
+  const sorted = windows.toSorted((a, b) => a.after - b.after);
+  const waiting: Item[] = [];
+  let assigned: Item[] = [];
+  let revision = 0;
+  for (let next = 0; next < sorted.length || waiting.length > 0; ) {
+    if (waiting.length === 0 && (sorted[next] as Item).after >= revision) {
+      revision = (sorted[next] as Item).after;
+      // Earlier assignments cannot conflict with later ones.
+      assigned = [];
+    }
+    for (revision++; taken.has(revision); ) revision++;
+    for (let a = sorted[next]; a !== undefined && a.after < revision; a = sorted[++next]) waiting.push(a);
+    const first = waiting.reduce((a, b) => (b.upTo < a.upTo ? b : a));
+    if (first.upTo < revision) {
+      const free = assigned.findLastIndex(({ upTo }) => upTo > first.upTo);
+      return [...assigned.slice(free + 1), first];
+    }
+    waiting.splice(waiting.indexOf(first), 1);
+    assigned.push(first);
+  }
+  return [];
+}
+
+/** A state, and for each part the number of free revisions that had passed when an operation last accessed it. */
+export interface StateWithGaps {
+  readonly state: unknown;
+  readonly free: ReadonlyMap<string, number>;
+}
+
+/**
+ * A model in which an operation of unknown outcome needs a revision that no other operation has created. So it cannot
+ * take effect between two operations whose revisions leave no gap.
+ *
+ * @param taken the revisions created by operations of known outcome
+ */
+export function withFreeRevisions(model: Model, taken: readonly number[]): Model<StateWithGaps> {
+  const sorted = taken.toSorted((a, b) => a - b);
+  /** The number of revisions up to this one that no known operation has created. */
+  const freeUpTo = (revision: number): number => {
+    let [low, high] = [0, sorted.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((sorted[middle] as number) <= revision) low = middle + 1;
+      else high = middle;
+    }
+    return revision - low;
+  };
+  const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
+  const partsOf = (f: string, args: unknown): readonly string[] => model.parts?.(f, args) ?? [''];
+  const touched = (
+    free: StateWithGaps['free'],
+    parts: readonly string[],
+    count: number,
+  ): StateWithGaps['free'] => {
+    const next = new Map(free);
+    for (const part of parts) next.set(part, count);
+    return next;
+  };
+  const after = ({ state, free }: StateWithGaps, next: unknown, f: string, args: unknown): StateWithGaps => {
+    if (keyOf(next) === keyOf(state)) return { state, free };
+    const parts = partsOf(f, args);
+    const count = Math.max(...parts.map((part) => free.get(part) ?? 0)) + 1;
+    return { state: next, free: touched(free, parts, count) };
+  };
+  return {
+    ...model,
+    name: model.name,
+    init: { state: model.init, free: new Map() },
+    key: ({ state, free }) => {
+      const counts = Array.from(free, ([part, count]) => `${JSON.stringify(part)}${count}`);
+      return `${counts.sort().join('')} ${keyOf(state)}`;
+    },
+    reads: (f, args, answer) => answer === undefined && model.reads?.(f, args, answer) === true,
+    step(before, f, args, answer) {
+      const next = model.step(before.state, f, args, answer);
+      if (next === undefined) return undefined;
+      const revision = answer === undefined ? undefined : model.revision?.(f, args, answer);
+      if (revision === undefined) return after(before, next, f, args);
+      const parts = partsOf(f, args);
+      const count = freeUpTo(revision.number);
+      if (parts.some((part) => (before.free.get(part) ?? 0) > count)) return undefined;
+      return { state: next, free: touched(before.free, parts, count) };
+    },
+    outcomes(before, f, args) {
+      const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];
+      return all.filter((next) => next !== undefined).map((next) => after(before, next, f, args));
+    },
+    answer: ({ state }, f, args) => model.answer?.(state, f, args),
+  };
+}

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import { judge } from '../check.js';
+import type { HistoryEvent } from '../history.js';
+import { store } from '../models/store.js';
+import { explain } from '../report.js';
+
+const unknownPuts: readonly HistoryEvent[] = ['a', 'b', 'c', 'd'].map((process) => ({
+  process,
+  type: 'invoke',
+  f: 'put',
+  value: ['x', 1],
+}));
+
+const kv = (createRevision: number, modRevision: number, version: number): object => ({
+  kvs: [{ key: 'x', value: 1, createRevision, modRevision, version }],
+});
+const none = { kvs: [] };
+const get = 'x';
+
+/** The verdict on sequential results, while other operations of unknown outcome write the key. */
+function verdictOn(...results: readonly (readonly [args: unknown, answer: object])[]): string {
+  const calls = results.flatMap(([value, answer]): HistoryEvent[] => {
+    const f = typeof value === 'string' ? 'get' : 'txn';
+    return [
+      { process: 1, type: 'invoke', f, value },
+      { process: 1, type: 'ok', f, value: answer },
+    ];
+  });
+  const verdict = judge([...unknownPuts, ...calls], store());
+  return verdict.type === 'not-linearizable' ? (explain(verdict)[0] ?? '') : verdict.type;
+}
+
+it('all results must agree on a state that operations of unknown outcome created', () => {
+  expect(verdictOn([get, { revision: 2, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 3) }])).toBe(
+    'linearizable',
+  );
+  expect(verdictOn([get, { revision: 1, ...none }], [get, { revision: 3, ...kv(2, 3, 2) }])).toBe(
+    'linearizable',
+  );
+  expect(verdictOn([get, { revision: 1, ...none }], [get, { revision: 3, ...kv(1, 3, 2) }])).toMatch(
+    /contradicts that of/,
+  );
+  expect(verdictOn([get, { revision: 3, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 3) }])).toMatch(
+    /contradicts that of/,
+  );
+  expect(verdictOn([get, { revision: 2, ...kv(1, 2, 2) }], [get, { revision: 4, ...kv(1, 3, 2) }])).toMatch(
+    /contradicts that of/,
+  );
+});
+
+it('a condition reveals the state of a key', () => {
+  const ifNew = { compare: [{ key: 'x', target: 'create', value: 0 }], success: [] };
+  const later = [get, { revision: 3, ...kv(1, 1, 1) }] as const;
+  expect(verdictOn([ifNew, { revision: 2, succeeded: false, responses: [] }], later)).toBe('linearizable');
+  expect(verdictOn([ifNew, { revision: 2, succeeded: true, responses: [] }], later)).toMatch(
+    /contradicts that of/,
+  );
+});
+
+it.each([
+  ['created after it was changed', kv(3, 2, 1)],
+  ['changed after the revision of the result', kv(1, 5, 2)],
+  ['changed more often than there are revisions', kv(2, 3, 3)],
+  ['changed, but still at version 1', kv(1, 3, 1)],
+])('detects a self-contradictory result: %s', (_, answer) => {
+  expect(verdictOn([get, { revision: 4, ...answer }])).toMatch(
+    /: the revisions in get .* contradict each other$/,
+  );
+});

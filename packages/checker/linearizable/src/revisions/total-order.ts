@@ -1,0 +1,74 @@
+import type { Operation } from '../history.js';
+import type { Model } from '../model.js';
+import type { Span } from '../search/schedule.js';
+import { canonical } from '../values.js';
+
+/** A state, and the revision that created it. */
+interface Ordered {
+  readonly state: unknown;
+  readonly revision: number;
+}
+
+/** The operations of several objects that are checked together, with a map to the original operations. */
+export interface MergedObjects {
+  readonly spans: readonly Span[];
+  readonly originals: ReadonlyMap<Operation, Operation>;
+}
+
+/** Prepares the operations of several objects for a model from `withTotalOrder`. */
+export function mergeObjects(objects: readonly (readonly Span[])[]): MergedObjects {
+  const originals = new Map<Operation, Operation>();
+  const spans = objects.flat().map((span): Span => {
+    const { operation, from } = span;
+    // The operations that preceded it may be on other objects.
+    const after = operation.answer === undefined ? Math.max(0, Math.floor(from / 2)) : 0;
+    const wrapped = { ...operation, arguments: [after, operation.arguments] };
+    originals.set(wrapped, operation);
+    return { ...span, operation: wrapped };
+  });
+  return { spans, originals };
+}
+
+/**
+ * A model in which the changes of all keys are totally ordered, each with a distinct revision. It is exact, but much
+ * slower than checking each key independently.
+ *
+ * @param taken the revisions created by operations of known outcome
+ */
+export function withTotalOrder(model: Model, taken: ReadonlySet<number>): Model<Ordered> {
+  const keyOf = (state: unknown): string => model.key?.(state) ?? canonical(state);
+  const nextFreeRevision = (after: number): number => {
+    let revision = after + 1;
+    while (taken.has(revision)) revision++;
+    return revision;
+  };
+  const outcomes = (before: Ordered, f: string, wrappedArgs: unknown): readonly Ordered[] => {
+    const [after, args] = wrappedArgs as [number, unknown];
+    const all = model.outcomes?.(before.state, f, args) ?? [model.step(before.state, f, args, undefined)];
+    const text = keyOf(before.state);
+    return all
+      .filter((state) => state !== undefined)
+      .map((state) =>
+        keyOf(state) === text
+          ? before
+          : { state, revision: nextFreeRevision(Math.max(after, before.revision)) },
+      );
+  };
+  return {
+    name: model.name,
+    init: { state: model.init, revision: 0 },
+    key: ({ state, revision }) => `${revision} ${keyOf(state)}`,
+    reads: (f, wrappedArgs, answer) =>
+      answer === undefined && model.reads?.(f, (wrappedArgs as unknown[])[1], answer) === true,
+    step(before, f, wrappedArgs, answer) {
+      if (answer === undefined) return outcomes(before, f, wrappedArgs)[0];
+      const args = (wrappedArgs as unknown[])[1];
+      const { number = 0, isNew } = model.revision?.(f, args, answer) ?? {};
+      if (isNew === true ? number <= before.revision : number < before.revision) return undefined;
+      const state = model.step(before.state, f, args, answer);
+      return state === undefined ? undefined : { state, revision: number };
+    },
+    outcomes,
+    answer: ({ state }, f, wrappedArgs) => model.answer?.(state, f, (wrappedArgs as unknown[])[1]),
+  };
+}

@@ -1,0 +1,70 @@
+/**
+ * Interned multisets of small integers. Each is identified by an id, so equality is a comparison of numbers, and
+ * insertions are memoized.
+ */
+export class MultisetTable {
+  readonly empty: number = 0;
+  readonly #members: (readonly number[])[] = [[]];
+  readonly #ids = new Map<string, number>([['', 0]]);
+  readonly #insertions = new Map<number, number>();
+  readonly #width: number;
+
+  /** @param width an exclusive upper bound on the elements */
+  constructor(width: number) {
+    this.#width = width;
+  }
+
+  members(bag: number): readonly number[] {
+    return this.#members[bag] as readonly number[];
+  }
+
+  size(bag: number): number {
+    return this.members(bag).length;
+  }
+
+  has(bag: number, member: number): boolean {
+    return this.members(bag).includes(member);
+  }
+
+  count(bag: number, member: number): number {
+    let count = 0;
+    for (const element of this.members(bag)) if (element === member) count++;
+    return count;
+  }
+
+  with(bag: number, member: number): number {
+    const step = bag * this.#width + member;
+    const known = this.#insertions.get(step);
+    if (known !== undefined) return known;
+    const next = this.#intern([...this.members(bag), member].sort((a, b) => a - b));
+    this.#insertions.set(step, next);
+    return next;
+  }
+
+  without(bag: number, member: number): number {
+    return this.#intern(this.members(bag).filter((element) => element !== member));
+  }
+
+  /** Whether this multiset is a subset of the other, counting multiplicities. */
+  isSubset(bag: number, other: number): boolean {
+    if (bag === other || bag === this.empty) return true;
+    const larger = this.members(other);
+    let index = 0;
+    for (const member of this.members(bag)) {
+      while (index < larger.length && (larger[index] as number) < member) index++;
+      if (larger[index] !== member) return false;
+      index++;
+    }
+    return true;
+  }
+
+  #intern(members: readonly number[]): number {
+    const text = members.join();
+    const known = this.#ids.get(text);
+    if (known !== undefined) return known;
+    const id = this.#members.length;
+    this.#members.push(members);
+    this.#ids.set(text, id);
+    return id;
+  }
+}

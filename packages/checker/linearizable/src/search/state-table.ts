@@ -1,0 +1,94 @@
+import type { Model } from '../model.js';
+import { canonical } from '../values.js';
+
+/** An operation as the search sees it. Equal operations share one id. */
+export interface Kind {
+  readonly f: string;
+  readonly args: unknown;
+  /** Undefined if the outcome is unknown. */
+  readonly answer: unknown;
+  readonly reads: boolean;
+}
+
+/** Interns the states of a model, and memoizes the transitions between them. */
+export class StateTable {
+  readonly #model: Model;
+  readonly #states: unknown[] = [];
+  readonly #ids = new Map<string, number>();
+  readonly #kinds: Kind[] = [];
+  readonly #kindIds = new Map<string, number>();
+  readonly #steps: Map<number, number>[] = [];
+  #characters = 0;
+  readonly #outcomes = new Map<string, readonly number[]>();
+
+  constructor(model: Model) {
+    this.#model = model;
+  }
+
+  /** All states reached so far, by id. */
+  get all(): readonly unknown[] {
+    return this.#states;
+  }
+
+  /** Interns an operation, and returns its id. */
+  kind(f: string, args: unknown, answer: unknown): number {
+    const text = `${f} ${canonical(args)} ${answer === undefined ? '' : canonical(answer)}`;
+    const known = this.#kindIds.get(text);
+    if (known !== undefined) return known;
+    const id = this.#kinds.length;
+    this.#kinds.push({ f, args, answer, reads: this.#model.reads?.(f, args, answer) ?? false });
+    this.#kindIds.set(text, id);
+    return id;
+  }
+
+  reads(kind: number): boolean {
+    return (this.#kinds[kind] as Kind).reads;
+  }
+
+  /** The state after an operation; -1 if its result is impossible. */
+  step(state: number, kind: number): number {
+    const steps = this.#steps[state] as Map<number, number>;
+    const known = steps.get(kind);
+    if (known !== undefined) return known;
+    const { f, args, answer } = this.#kinds[kind] as Kind;
+    const next = this.#model.step(this.#states[state], f, args, answer);
+    const id = next === undefined ? -1 : this.intern(next);
+    steps.set(kind, id);
+    return id;
+  }
+
+  /** The other states that an operation can lead to. There can be several if its result is unknown. */
+  outcomes(state: number, kind: number): readonly number[] {
+    const key = `${state} ${kind}`;
+    let found = this.#outcomes.get(key);
+    if (found === undefined) {
+      const { f, args, answer } = this.#kinds[kind] as Kind;
+      const next = answer === undefined ? this.#model.outcomes?.(this.#states[state], f, args) : undefined;
+      found = (next?.map((successor) => this.intern(successor)) ?? [this.step(state, kind)]).filter(
+        (successor) => successor >= 0 && successor !== state,
+      );
+      this.#outcomes.set(key, found);
+    }
+    return found;
+  }
+
+  /**
+   * The memory of the states, in units of configurations. One takes about as much as a hundred characters of a state.
+   */
+  get weight(): number {
+    return this.#characters / 100;
+  }
+
+  /** Interns a state, and returns its id. */
+  intern(state: unknown): number {
+    const text = this.#model.key?.(state) ?? canonical(state);
+    const known = this.#ids.get(text);
+    if (known !== undefined) return known;
+    const id = this.#states.length;
+    this.#states.push(state);
+    this.#steps.push(new Map());
+    this.#ids.set(text, id);
+    this.#characters += text.length;
+    return id;
+  }
+}

@@ -1,0 +1,104 @@
+import type { HistoryEvent } from '../src/history.js';
+import type { Model } from '../src/model.js';
+import { seededRandom } from './brute-force.js';
+
+export interface SimulationOptions {
+  readonly seed: number;
+  readonly operations: number;
+  readonly keys: number;
+  readonly clients: number;
+  /** One in this many writes has an unknown outcome. Half of those take effect. */
+  readonly lost: number;
+  /** Whether results have revisions, and some operations access two keys. */
+  readonly revisions?: boolean;
+  /** One in this many results is wrong. */
+  readonly wrong?: number;
+}
+
+interface Call {
+  readonly event: HistoryEvent;
+  readonly keys: readonly number[];
+  readonly fate: 'answered' | 'done' | 'lost';
+  answer?: unknown;
+}
+
+/** The history of a store whose operations take effect atomically, between invocation and completion. */
+export function simulateHistory(options: SimulationOptions): HistoryEvent[] {
+  const { seed, operations, keys, clients, lost, revisions = false, wrong = 0 } = options;
+  const below = seededRandom(seed);
+  const events: HistoryEvent[] = [];
+  const open = new Map<number, Call>();
+  const values = new Map<number, number>();
+  const names = Array.from({ length: clients }, (_, index) => index);
+  let revision = 0;
+  let called = 0;
+  const call = (process: number): void => {
+    const f = (['get', 'put', revisions ? 'txn' : 'put'] as const)[below(3)] ?? 'get';
+    const [one, other, value] = [below(keys), below(keys), called++];
+    const actions = [
+      ['get', one],
+      ['put', other, value],
+    ];
+    const fate = f === 'get' || below(lost) > 0 ? 'answered' : below(2) === 0 ? 'done' : 'lost';
+    const event: HistoryEvent = {
+      process,
+      type: 'invoke',
+      f,
+      value: f === 'put' ? value : f === 'txn' ? actions : null,
+    };
+    events.push(f === 'txn' ? event : { ...event, key: one });
+    open.set(process, { event, keys: [one, other], fate });
+  };
+  const act = ({ event: { f, value }, keys: [one = 0, other = 0] }: Call): unknown => {
+    const read = values.get(one) ?? null;
+    if (f !== 'get') {
+      revision++;
+      values.set(
+        f === 'put' ? one : other,
+        f === 'put' ? (value as number) : ((value as number[][])[1]?.[2] ?? 0),
+      );
+    }
+    const reportedValue = wrong > 0 && below(wrong) === 0 ? below(called) : read;
+    const reportedRevision = wrong > 0 && below(wrong) === 0 ? below(revision + 1) : revision;
+    if (!revisions) return f === 'get' ? reportedValue : null;
+    if (f === 'txn') return { revision: reportedRevision, responses: [reportedValue, null] };
+    return f === 'get'
+      ? { revision: reportedRevision, value: reportedValue }
+      : { revision: reportedRevision };
+  };
+  for (;;) {
+    if (called === operations && open.size === 0) return events;
+    const client = below(clients);
+    const process = names[client] ?? 0;
+    const pending = open.get(process);
+    if (pending === undefined) {
+      if (called < operations) call(process);
+    } else if (pending.answer === undefined && pending.fate !== 'lost') pending.answer = act(pending);
+    else {
+      const type = pending.fate === 'answered' ? 'ok' : 'info';
+      events.push({ ...pending.event, type, value: type === 'ok' ? pending.answer : null });
+      open.delete(process);
+      if (type === 'info') names[client] = process + clients;
+    }
+  }
+}
+
+/** A model in which each change has a higher revision than all before it. */
+export function withIncreasingRevisions(model: Model): Model<readonly [revision: number, state: unknown]> {
+  const isChange = (a: unknown, b: unknown): boolean => model.key?.(a) !== model.key?.(b);
+  return {
+    name: 'numbered',
+    init: [0, model.init],
+    step([before, state], f, args, answer) {
+      const next = model.step(state, f, args, answer);
+      const revision = model.revision?.(f, args, answer);
+      if (next === undefined || revision === undefined) return undefined;
+      const isRight = revision.isNew === true ? revision.number > before : revision.number >= before;
+      return isRight ? [revision.number, next] : undefined;
+    },
+    outcomes([revision, state], f, args) {
+      const all = model.outcomes?.(state, f, args) ?? [];
+      return all.map((next) => [isChange(next, state) ? revision + 1 : revision, next]);
+    },
+  };
+}
