@@ -17,7 +17,7 @@ test('an open client keeps its process alive even without a connection, and a cl
   const timers = (): number =>
     spies
       .flatMap(({ mock }) => mock.results)
-      .map(({ value }) => value as NodeJS.Timeout & { readonly _destroyed: boolean })
+      .map(({ value }) => value as { hasRef(): boolean; readonly _destroyed: boolean })
       .filter((timer) => timer.hasRef() && !timer._destroyed).length;
   const service = memoryService(store);
   const client = clientOf(service);

@@ -135,8 +135,8 @@ export function createMemberConnection(channel: ClientChannel): MemberConnection
         if (isOpen) start(type, body, pendingRequest(resolve));
         else resolve(undefined);
       }),
-    stream(body, onResponse, type = 'follow') {
-      const id = isOpen && !isRetired ? start(type, body, pendingRequest(onResponse, true)) : 0;
+    stream(query, onResponse, type = 'follow') {
+      const id = isOpen && !isRetired ? start(type, query, pendingRequest(onResponse, true)) : 0;
       if (id === 0) queueMicrotask(() => onResponse(undefined));
       const sendControl = (kind: 'taken' | 'end', body: Uint8Array): void => {
         if (pending.has(id)) channel.send(encodeServiceRequest({ type: kind, id, body }));

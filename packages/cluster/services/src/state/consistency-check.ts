@@ -69,24 +69,14 @@ export function createConsistencyCheck(options: ConsistencyCheckOptions): Consis
     const states = new Map(
       [...byMember].flatMap(([sender, { state }]) => (state === undefined ? [] : [[sender, state] as const])),
     );
+    const report = (kind: 'answers' | 'state', values: ReadonlyMap<number, number>): void =>
+      onDivergence({ in: kind, index: point, isFirst: false, members: minorityMembers(values, members()) });
     if (isDifferent(answers)) {
       // The other members sent their histories before this member restarted, and do not repeat them.
       if (!isLocated && historySentAt !== undefined && point > historySentAt) unlocatedAt ??= point;
-      if (!isLocated && point === unlocatedAt)
-        onDivergence({
-          in: 'answers',
-          index: point,
-          isFirst: false,
-          members: minorityMembers(answers, members()),
-        });
+      if (!isLocated && point === unlocatedAt) report('answers', answers);
       proposeHistory();
-    } else if (isDifferent(states))
-      onDivergence({
-        in: 'state',
-        index: point,
-        isFirst: false,
-        members: minorityMembers(states, members()),
-      });
+    } else if (isDifferent(states)) report('state', states);
     else if (byMember.size === members().length) agreed = Math.max(agreed, point);
   };
   return {

@@ -122,12 +122,8 @@ function createApplier(
     if (open === undefined) return;
     open.activity = index;
     discardResults(open, forget);
-    if (
-      sequence !== open.lastSequence + 1 ||
-      open.results.size >= maxCachedResults ||
-      open.resultBytes >= maxCachedResultBytes
-    )
-      return;
+    const isCacheFull = open.results.size >= maxCachedResults || open.resultBytes >= maxCachedResultBytes;
+    if (sequence !== open.lastSequence + 1 || isCacheFull) return;
     const { isUpgraded, isShort } = state;
     const context = { index, session, isOpen, isOld: !isUpgraded, sessions: isUpgraded ? table : undefined };
     const result = executeCommand(application, command, { context, isShort }, observer);
