@@ -9,10 +9,10 @@ const service = serviceMistakes.find(({ id }) => id === 'store/two-revisions') a
 
 /** A mistake that runs a statement whenever a store is created. */
 function inStore(statement: string): Mistake {
-  const find = 'const watching = watchers()';
+  const find = 'const registry = createWatchRegistry()';
   return {
     ...service,
-    patches: [{ file: 'store/key-value-store.js', find, replace: `${statement}; ${find}` }],
+    patches: [{ file: 'store/state-machine.js', find, replace: `${statement}; ${find}` }],
   };
 }
 
