@@ -177,7 +177,7 @@ describe('two against one', () => {
       what: 'a compiler that reads a comparison otherwise',
       change: {
         package: 'conformance',
-        file: 'transcription/open-sides.js',
+        file: 'check/transcription/open-sides.js',
         from: 'compileModel({ modules,',
         to: `compileModel({ modules: new Map([...modules].map(([name, one]) => [name, name === 'Paxos' ? JSON.parse(JSON.stringify(one).replace('"name":">"', '"name":">="')) : one])),`,
       },
@@ -193,7 +193,7 @@ describe('two against one', () => {
       what: 'compiled operators of other values',
       change: {
         package: 'conformance',
-        file: 'operators/compiled-column.js',
+        file: 'check/operators/compiled-column.js',
         from: 'meaning(number) === true ? 1 : 0',
         to: 'meaning(number) === true ? 0 : 1',
       },
