@@ -100,7 +100,7 @@ describe('a log that grows', () => {
   it('could not be judged if the time is over first', slow, async () => {
     const file = write('late.ndjson', chosen);
     const { status, stdout, stderr } = await follow([file, '--timeout', '1']).ended;
-    expect(stderr).toMatch(/^synod: late\.ndjson: time ran out after \d events: give a longer --timeout\n$/);
+    expect(stderr).toMatch(/^synod: late\.ndjson: time ran out after \d events?: give a longer --timeout\n$/);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   });
 
@@ -138,7 +138,7 @@ describe('standard input that stays open', () => {
     child.stdin?.write(`${chosen.join('\n')}\n`);
     const { status, stderr } = await ended;
     expect(stderr).toMatch(
-      /^synod: standard input: time ran out after \d events: give a longer --timeout\n$/,
+      /^synod: standard input: time ran out after \d events?: give a longer --timeout\n$/,
     );
     expect(status).toBe(2);
   });
