@@ -42,6 +42,18 @@ describe('the command line in few files', () => {
     expect(loadedWith(containing('selfcheck/mutants/handler'))).not.toContain('acorn');
   });
 
+  it('does not load the transcribed specifications to validate a trace', () => {
+    const chunks = [...loadedWith(containing('checker/validate/handler'))].filter((name) =>
+      name.startsWith('./'),
+    );
+    const text = chunks.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
+    const modules = text.match(/^\/\/ packages\/.*/gm);
+    expect(modules).toContain('// packages/models/dist/project.js');
+    expect(modules?.filter((line) => /packages\/(?:consensus|voting|paxos|multipaxos)\//.test(line))).toEqual(
+      [],
+    );
+  });
+
   it('names no place on the machine that it was made on', () => {
     for (const name of readdirSync(folder)) {
       expect(readFileSync(join(folder, name), 'utf8').includes(root), name).toBe(false);
