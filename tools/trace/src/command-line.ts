@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Help, type Option } from 'commander';
 import { furtherCommands, summaries } from './command-table.js';
-import type { Add, Run } from './terminal/define-command.js';
+import type { CommandDefinition, CommandRunner } from './terminal/define-command.js';
 
 /** The first words of the help. Who reads them knows neither this project nor TLA+. */
 const description = `Checks that programs do what their TLA+ specifications say.
@@ -14,7 +14,7 @@ A specification (NAME.tla) says which steps a system may take. A cfg file (NAME.
 export interface CommandLine {
   readonly synod: Command;
   /** Gives a command its options and its work. */
-  readonly define: (command: Command, add: Add) => void;
+  readonly define: (command: Command, add: CommandDefinition) => void;
 }
 
 /**
@@ -63,7 +63,7 @@ Example:
   synod validate synod/trace.ndjson --spec synod/Tickets.tla${manual()}`,
   );
 
-  const run: Run = async (work) => {
+  const run: CommandRunner = async (work) => {
     const { color, project } = synod.opts<{ readonly project?: string; readonly color: boolean }>();
     const open = async () => {
       const { openProject } = await import('@synod/models/internal');
@@ -71,7 +71,7 @@ Example:
     };
     finish(await work({ color, project: open }));
   };
-  const define = (command: Command, add: Add): void => {
+  const define = (command: Command, add: CommandDefinition): void => {
     add(command, run);
     if (command.commands.length > 0) command.exitOverride(explainOrder(command));
   };

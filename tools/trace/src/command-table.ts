@@ -1,4 +1,4 @@
-import type { Add } from './terminal/define-command.js';
+import type { CommandDefinition } from './terminal/define-command.js';
 
 /** The summaries of all commands, as the help lists them. */
 export const summaries = {
@@ -60,7 +60,7 @@ type Summaries = typeof summaries;
 type Name = { [Group in keyof Summaries]: keyof Summaries[Group] }[keyof Summaries];
 
 /** Loads the options and the work of a command. A start loads those of the command that it runs, and no others. */
-export const load: Readonly<Record<Name, () => Promise<Add>>> = {
+export const load: Readonly<Record<Name, () => Promise<CommandDefinition>>> = {
   init: async () => (await import('./checker/init/command.js')).addInit,
   explore: async () => (await import('./checker/explore/command.js')).addExplore,
   validate: async () => (await import('./checker/validate/command.js')).addValidate,

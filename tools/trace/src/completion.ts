@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { commandLine } from './command-line.js';
-import { explain, type Run } from './terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from './terminal/define-command.js';
 
 const shells = ['bash', 'zsh', 'fish', 'powershell'];
 
@@ -9,8 +9,8 @@ Prints a script with which your shell completes the names of commands and option
 source <(synod completion bash)
 synod completion fish | source`;
 
-export function addCompletion(completion: Command, run: Run): void {
-  explain(completion, completionHelp)
+export function addCompletion(completion: Command, run: CommandRunner): void {
+  applyHelpText(completion, completionHelp)
     .addArgument(completion.createArgument('<shell>', 'the shell that you use').choices(shells))
     .action((shell: string) =>
       run(async () => {
@@ -26,7 +26,7 @@ export function addCompletion(completion: Command, run: Run): void {
 }
 
 /** `synod complete -- WORDS…`, which the script calls at each Tab. */
-export function addComplete(complete: Command, run: Run): void {
+export function addComplete(complete: Command, run: CommandRunner): void {
   complete.argument('[words...]').action((words: string[]) =>
     run(async () => {
       const { default: tab } = await import('@bomb.sh/tab/commander');

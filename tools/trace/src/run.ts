@@ -1,7 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { commandLine } from './command-line.js';
 import { load } from './command-table.js';
-import { asksForJson } from './terminal/json-frame.js';
+import { hasJsonFlag } from './terminal/json-frame.js';
 
 /**
  * Runs the command that `process.argv` names, and sets the exit code.
@@ -17,7 +17,7 @@ export async function run(onPrint?: () => void): Promise<void> {
     process.exit(2);
   });
   let isPrinted = false;
-  if (asksForJson(process.argv.slice(2))) {
+  if (hasJsonFlag(process.argv.slice(2))) {
     const write = stdout.write.bind(stdout);
     stdout.write = ((...given: Parameters<typeof write>) => {
       if (!isPrinted) onPrint?.();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asksForJson } from '../src/terminal/json-frame.js';
+import { hasJsonFlag } from '../src/terminal/json-frame.js';
 import { expectOneLine, synod } from './synod.js';
 
 describe('a command that was asked for JSON and has no result', () => {
@@ -36,7 +36,7 @@ describe('a command that was asked for JSON and has no result', () => {
   });
 
   it('is not one that was asked by what stands behind --', () => {
-    expect(asksForJson(['drive', '--json', '--', 'node', 'queue.js'])).toBe(true);
-    expect(asksForJson(['drive', '--', 'node', 'queue.js', '--json'])).toBe(false);
+    expect(hasJsonFlag(['drive', '--json', '--', 'node', 'queue.js'])).toBe(true);
+    expect(hasJsonFlag(['drive', '--', 'node', 'queue.js', '--json'])).toBe(false);
   });
 });

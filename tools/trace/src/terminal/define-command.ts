@@ -2,17 +2,17 @@ import type { Project } from '@synod/models/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 
 /** The options that stand before every command. */
-export interface Global {
+export interface GlobalOptions {
   readonly color: boolean;
   /** Opens the folder with the bundled models. Most commands do without it. */
   readonly project: () => Promise<Project>;
 }
 
 /** Does the work of a command; its exit code becomes the program's. */
-export type Run = (work: (global: Global) => Promise<number>) => Promise<void>;
+export type CommandRunner = (work: (global: GlobalOptions) => Promise<number>) => Promise<void>;
 
 /** Gives a command its description, its options and its work. */
-export type Add = (command: Command, run: Run) => void;
+export type CommandDefinition = (command: Command, run: CommandRunner) => void;
 
 /**
  * Gives a command its description, arguments, options and examples, from a text that reads as its help does: a line for each. The
@@ -21,7 +21,7 @@ export type Add = (command: Command, run: Run) => void;
  *
  * @param special changes options by their names, for what the text cannot say
  */
-export function explain(
+export function applyHelpText(
   command: Command,
   help: string,
   special: Readonly<Record<string, (option: Option) => Option>> = {},
@@ -52,15 +52,15 @@ export function explain(
  * @param work is given the arguments and the options
  * @param prepare adds what comes before the options of the text
  */
-export function described(
+export function defineCommand(
   help: string,
-  work: (global: Global, ...given: never[]) => Promise<number>,
-  special?: Parameters<typeof explain>[2],
+  work: (global: GlobalOptions, ...given: never[]) => Promise<number>,
+  special?: Parameters<typeof applyHelpText>[2],
   prepare: (command: Command) => Command = (command) => command,
-): Add {
+): CommandDefinition {
   return (command, run) => {
     // Commander adds the command to the arguments and the options.
-    explain(prepare(command), help, special).action((...given: unknown[]) =>
+    applyHelpText(prepare(command), help, special).action((...given: unknown[]) =>
       run((global) => work(global, ...(given.slice(0, -1) as never[]))),
     );
   };
@@ -104,7 +104,7 @@ const specification = `
 
 /** Says which specification is meant, in the same words for each command. */
 export function addSpecification(command: Command): Command {
-  return explain(command.optionsGroup('The specification:'), specification).optionsGroup('Options:');
+  return applyHelpText(command.optionsGroup('The specification:'), specification).optionsGroup('Options:');
 }
 
 /** Names with commas between them. */
@@ -122,7 +122,7 @@ function positive(text: string): number {
 }
 
 /** A time, or 0 for none. */
-export function secondsOrNone(text: string): number {
+export function parseSecondsOrZero(text: string): number {
   return Number(text) === 0 && text.trim() !== '' ? 0 : positive(text);
 }
 

@@ -9,7 +9,7 @@ export const wide = 100;
  * Sentences and figures for people. In a narrow terminal, lines that would be broken there are broken between words, and go on below
  * the text that they begin with: below the last column if they have two or three.
  */
-export function fitted(text: string, columns: number = columnsHere()): string {
+export function wrapToTerminal(text: string, columns: number = columnsHere()): string {
   if (columns >= wide) return text;
   return text
     .split('\n')

@@ -1,5 +1,5 @@
 /** Whether a command is asked for JSON. What stands behind `--` is another program's. */
-export function asksForJson(args: readonly string[]): boolean {
+export function hasJsonFlag(args: readonly string[]): boolean {
   const end = args.indexOf('--');
   return (end < 0 ? args : args.slice(0, end)).includes('--json');
 }
@@ -17,25 +17,25 @@ function verdictOf(exitCode: number): string {
  * @param own what only this command has; a `verdict` in it takes the place of the usual one
  * @param indent 0 for one line
  */
-export function framed(exitCode: number, own: object, indent: number = 2): string {
+export function resultJson(exitCode: number, own: object, indent: number = 2): string {
   return JSON.stringify({ format: 1, exitCode, verdict: verdictOf(exitCode), ...own }, undefined, indent);
 }
 
 /** The same for a command that checks nothing, but answers a question. */
-export function answered(own: object, indent?: number): string {
-  return framed(0, { verdict: 'done', ...own }, indent);
+export function doneJson(own: object, indent?: number): string {
+  return resultJson(0, { verdict: 'done', ...own }, indent);
 }
 
 /**
  * Prints the answer of a command: as JSON if it was asked for that; else as text, which says on standard error why the exit code is 1.
  */
-export function tell<Code extends 0 | 1>(
+export function printResult<Code extends 0 | 1>(
   isJson: boolean | undefined,
   exitCode: Code,
   own: object,
   text?: string,
 ): Code {
-  if (isJson === true) console.log(framed(exitCode, exitCode === 0 ? { verdict: 'done', ...own } : own));
+  if (isJson === true) console.log(resultJson(exitCode, exitCode === 0 ? { verdict: 'done', ...own } : own));
   else if (exitCode === 1) console.error(`synod: ${text}`);
   else if (text !== undefined) console.log(text);
   return exitCode;
@@ -47,5 +47,5 @@ export function tell<Code extends 0 | 1>(
  * @param message that line, without the program's name
  */
 export function failureJson(message: string): string {
-  return framed(2, { error: message });
+  return resultJson(2, { error: message });
 }

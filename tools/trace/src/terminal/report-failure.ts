@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { describe, InputError, isOutOfMemory, SynodError, whyUnreadable } from '@synod/tla';
 import { CommanderError } from 'commander';
-import { asksForJson, failureJson } from './json-frame.js';
+import { failureJson, hasJsonFlag } from './json-frame.js';
 
 /**
  * Says what is wrong in one line. Anything but a user's mistake is a defect: it keeps its stack, and is no verdict either.
@@ -11,7 +11,7 @@ import { asksForJson, failureJson } from './json-frame.js';
 export function reportFailure(error: unknown, isPrinted: boolean): number {
   const fail = (message: string): number => {
     console.error(`synod: ${message}`);
-    if (!isPrinted && asksForJson(process.argv.slice(2))) console.log(failureJson(message));
+    if (!isPrinted && hasJsonFlag(process.argv.slice(2))) console.log(failureJson(message));
     return 2;
   };
   if (error instanceof CommanderError) {

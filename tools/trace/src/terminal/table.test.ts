@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import pc from 'picocolors';
 import { expect, it } from 'vitest';
-import { fitted } from './display.js';
+import { wrapToTerminal } from './display.js';
 import { plainList, plainTable } from './table.js';
 
 const head = ['model', 'states', 'operators', 'refinement steps', 'invariants', 'time', 'verdict'];
@@ -76,8 +76,8 @@ it('a name that is longer than the terminal is broken between words or after a s
 it('a sentence is broken between words in a narrow terminal, and goes on below its beginning', () => {
   const { bold } = pc.createColors(true);
   const text = `${bold('Majority')}: the next step settles it\n  open   13  can still lead to different decisions\n\nshort`;
-  expect(fitted(text, 100)).toBe(text);
-  expect(stripVTControlCharacters(fitted(text, 28))).toBe(`\
+  expect(wrapToTerminal(text, 100)).toBe(text);
+  expect(stripVTControlCharacters(wrapToTerminal(text, 28))).toBe(`\
 Majority: the next step
 settles it
   open   13  can still lead

@@ -1,4 +1,4 @@
-import { type Add, addSpecification, described } from '../../terminal/define-command.js';
+import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { ValidateOptions } from '../validate/command.js';
 
 /** The options of `synod coverage`. Those that `synod validate` has too mean the same. */
@@ -32,7 +32,7 @@ export interface CoverageOptions
   readonly out?: string;
 }
 
-export const addCoverage: Add = described(
+export const addCoverage: CommandDefinition = defineCommand(
   `
 Counts how many actions, steps and states of a specification the logs of a program show. Exit code 1: a log diverges, or less was covered than you ask for. 2: it could not find out, and says why.
 [trace...]               the logs, as "synod validate" takes them

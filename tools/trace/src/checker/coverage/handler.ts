@@ -14,7 +14,7 @@ import { headline, visible } from '@synod/conformance/text';
 import type { Project } from '@synod/models/internal';
 import { describe, InputError, jsonFault } from '@synod/tla';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { quoted } from '../../terminal/quoted.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { cfgOf, openNamed, refuseCombinations as refuseOptions } from '../open/specification.js';
@@ -64,7 +64,7 @@ export async function coverageCommand(
   }
   // The problem with each trace has been reported already.
   if (report.traces.every(({ verdict }) => verdict === 'could not tell')) {
-    if (options.json === true) await writeToStandardOutput([`${framed(2, report)}\n`]);
+    if (options.json === true) await writeToStandardOutput([`${resultJson(2, report)}\n`]);
     return 2;
   }
   const { minActions: actions, minSteps: steps, minStates: states } = options;
@@ -78,7 +78,7 @@ export async function coverageCommand(
 async function print(report: CoverageReport, code: number, options: CoverageOptions): Promise<void> {
   // Where every trace conforms, too little was covered.
   const diverges = report.traces.some(({ verdict }) => verdict === 'diverges');
-  const json = `${framed(code, { ...(code === 1 && !diverges ? { verdict: 'too little' } : {}), ...report })}\n`;
+  const json = `${resultJson(code, { ...(code === 1 && !diverges ? { verdict: 'too little' } : {}), ...report })}\n`;
   const text =
     options.json === true ? json : `${coverageText(report, options.all === true, colours(options.color))}\n`;
   await writeToStandardOutput([text]);

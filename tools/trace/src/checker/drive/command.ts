@@ -1,12 +1,17 @@
 import type { Cover } from '@synod/conformance';
 import type { Option } from 'commander';
-import { type Add, addSpecification, atLeastOne, described } from '../../terminal/define-command.js';
+import {
+  addSpecification,
+  atLeastOne,
+  type CommandDefinition,
+  defineCommand,
+} from '../../terminal/define-command.js';
 import { covers } from '../generate/options.js';
 import type { SpecificationOptions } from '../open/specification.js';
 
 const some = (option: Option): Option => option.argParser(atLeastOne);
 
-export const addDrive: Add = described(
+export const addDrive: CommandDefinition = defineCommand(
   `
 Leads a program through the steps of a specification. It must take each step that is allowed, and refuse each that is not. Exit code 0: it does. 1: it does not, and the shortest way there is shown. 2: it could not find out, and says why.
 [command...]         after --: the program and its arguments. It reads requests from standard input and answers each, in lines of JSON

@@ -9,7 +9,7 @@ import {
 } from '@synod/conformance';
 import type { Project } from '@synod/models/internal';
 import { colours, type Progress, terminalProgress } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { openNamed, refuse, refuseCombinations as refuseOptions } from '../open/specification.js';
 import type { DriveCommandOptions } from './command.js';
@@ -46,7 +46,7 @@ export async function driveCommand(
     const exitCode = report.failure === undefined ? 0 : 1;
     const text =
       options.json === true
-        ? framed(exitCode, { ...report, ...(seed === undefined ? {} : { seed }), graphSteps: reached })
+        ? resultJson(exitCode, { ...report, ...(seed === undefined ? {} : { seed }), graphSteps: reached })
         : driveText(report, how, reached, colours(options.color));
     await writeToStandardOutput([`${text}\n`]);
     return exitCode;

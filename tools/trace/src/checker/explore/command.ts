@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { ExploreFlags } from './flags.js';
 
-export const addExplore: Add = described(
+export const addExplore: CommandDefinition = defineCommand(
   `
 Finds every state that a specification can reach, and checks there what its cfg file asks for. Exit code 0: all of it holds. 1: something does not, and the shortest way there is shown. 2: it could not find out, and says why.
 <model>                   a specification of your own (NAME.tla), or a model that comes with synod

@@ -2,7 +2,7 @@ import type { CheckModelOptions } from '@synod/explorer';
 import { type CheckRun, runCheck } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import { describe, thousands } from '@synod/tla';
-import { fitted, terminalProgress } from '../../terminal/display.js';
+import { terminalProgress, wrapToTerminal } from '../../terminal/display.js';
 import { type ExploreFlags, flagNames, toOptions } from './flags.js';
 import { countMismatch, exitCodeOf, mainTrace, type Report, toReport } from './report.js';
 import { resolveModel } from './resolve-model.js';
@@ -60,9 +60,9 @@ async function print(report: Report): Promise<void> {
   if (flags.json === true) {
     console.log((await import('./json.js')).reportJson(report));
   } else if (trace === undefined && result.alwaysPossible === undefined && result.unfairLoops.length === 0) {
-    console.log(fitted(summaryText(report)));
+    console.log(wrapToTerminal(summaryText(report)));
   } else {
-    console.log((await import('./trace-text.js')).withTraces(report, fitted(summaryText(report))));
+    console.log((await import('./trace-text.js')).withTraces(report, wrapToTerminal(summaryText(report))));
   }
   if (flags.html !== undefined) {
     const { writeExploredPage } = await import('../page/exploration.js');

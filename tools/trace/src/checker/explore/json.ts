@@ -1,7 +1,7 @@
 import type { AlwaysPossibleResult, Loop, TraceStep, UnfairLoop } from '@synod/explorer';
 import { describe } from '@synod/tla';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { alternatives } from './alternatives.js';
 import {
   evaluatedChecks,
@@ -23,7 +23,7 @@ export function reportJson(report: Report): string {
   const trace = mainTrace(result);
   const checked = walks === undefined ? evaluatedChecks(report) : [];
   const isQuery = until !== undefined || search.ending.type === 'walked';
-  return framed(exitCode, {
+  return resultJson(exitCode, {
     ...(isQuery ? { verdict: exitCode === 2 ? 'could not tell' : 'done' } : {}),
     model: result.model,
     outcome: outcomeName(report),

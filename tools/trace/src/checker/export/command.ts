@@ -1,9 +1,9 @@
 import { InputError } from '@synod/tla';
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { ExportOptions } from './handler.js';
 import type { ExportOwnOptions } from './user-spec.js';
 
-export const addExport: Add = described(
+export const addExport: CommandDefinition = defineCommand(
   `
 Lets TLC find all states and steps of a specification, and writes them into a folder that the other commands read with --graph (needs Java).
 [model...]      without --spec: models that come with synod (default: all but the largest)

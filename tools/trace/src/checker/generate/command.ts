@@ -1,7 +1,12 @@
-import { type Add, addSpecification, atLeastOne, described } from '../../terminal/define-command.js';
+import {
+  addSpecification,
+  atLeastOne,
+  type CommandDefinition,
+  defineCommand,
+} from '../../terminal/define-command.js';
 import { covers, type GenerateCommandOptions, observations } from './options.js';
 
-export const addGenerate: Add = described(
+export const addGenerate: CommandDefinition = defineCommand(
   `
 Generates test cases from a specification: few and short sequences of steps (behaviours) that together cover all of it.
 --cover <what>         cover all actions, all states or all steps (required)

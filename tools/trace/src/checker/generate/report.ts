@@ -1,7 +1,7 @@
 import type { Cover, Generated, Model, SpaceBehaviour, Uncovered } from '@synod/conformance';
 import { counted, thousands } from '@synod/tla';
-import { type Colours, fitted } from '../../terminal/display.js';
-import { answered } from '../../terminal/json-frame.js';
+import { type Colours, wrapToTerminal } from '../../terminal/display.js';
+import { doneJson } from '../../terminal/json-frame.js';
 import type { GenerateCommandOptions } from './options.js';
 
 /** How many behaviours are shown where none are written, how many steps of each, and how much of what is not covered. */
@@ -19,7 +19,7 @@ export function generatedText(
   if (figures.uncovered.length > 0) parts.push(uncoveredText(figures));
   if (figures.out === undefined) parts.push(behavioursText(behaviours, colours));
   else parts.push(`written to ${figures.out}: ${files(figures.behaviours)}`);
-  return fitted(parts.join('\n\n'));
+  return wrapToTerminal(parts.join('\n\n'));
 }
 
 function figuresText(figures: Figures, colours: Colours): string {
@@ -149,5 +149,5 @@ export function figuresJson(figures: Figures): string {
         }
       : { ...thing, needs: thing.needs ?? null },
   );
-  return answered({ ...figures, uncovered });
+  return doneJson({ ...figures, uncovered });
 }

@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { GraphOptions } from './handler.js';
 
-export const addGraph: Add = described(
+export const addGraph: CommandDefinition = defineCommand(
   `
 Converts the states and steps that TLC wrote down, of any specification, into a format that other programs read, or prints figures of them.
 <file>               what TLC wrote: a dump, an error trace, the folder of an export, or - for standard input

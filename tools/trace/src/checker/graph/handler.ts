@@ -15,7 +15,7 @@ import {
 } from '@synod/conformance/internal';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { answered } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-frame.js';
 import { writeToFile, writeToStandardOutput } from '../../terminal/write-output.js';
 import { findState } from './find-state.js';
 import { statisticsText } from './text.js';
@@ -65,7 +65,7 @@ export async function graphCommand(path: string, options: GraphOptions): Promise
   }
   if (options.stats === true) {
     const figures = graphStatistics(exported, numbering);
-    const text = options.json === true ? answered(figures) : statisticsText(figures, colours(options.color));
+    const text = options.json === true ? doneJson(figures) : statisticsText(figures, colours(options.color));
     console.log(text);
   }
   return 0;

@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { HistoryOptions } from './check-file.js';
 
-export const addHistory: Add = described(
+export const addHistory: CommandDefinition = defineCommand(
   `
 Judges histories: the calls that clients made at the same time, and the answers that they got. A history is right (linearizable) if a service that handles one call after the other could have given the same answers, each between call and return. Exit code 0: it is right. 1: it is wrong, and the shortest wrong part is shown. 2: it could not find out, and says why.
 <file...>                 the histories: JSON lines, Jepsen's EDN, or what Jepsen prints; - for standard input

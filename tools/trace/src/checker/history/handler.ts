@@ -1,7 +1,7 @@
 import { drawSvg } from '@synod/linearizable';
 import { describe, InputError } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import { type HistoryOptions, type JudgedFile, judgeFile, type OwnModel, ownModel } from './check-file.js';
 import { exitCodeOf, jsonOf, outOfOrder, reportOf, wordsOf } from './report.js';
@@ -40,7 +40,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
     }
   }
   const exitCode = codes.has(1) ? 1 : codes.has(2) ? 2 : 0;
-  if (json) console.log(framed(exitCode, { verdict: wordsOf(exitCode), histories: results }));
+  if (json) console.log(resultJson(exitCode, { verdict: wordsOf(exitCode), histories: results }));
   return exitCode;
 }
 

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 
 const help = `
 Writes a small example into your repository: a specification, a program, a test and a CI workflow. All of it is green at first, and red when you break the program as the printed text suggests.
@@ -7,8 +7,8 @@ Writes a small example into your repository: a specification, a program, a test 
 synod init
 synod init checks/tickets`;
 
-export function addInit(init: Command, run: Run): void {
-  explain(init, help).action((folder: string) =>
+export function addInit(init: Command, run: CommandRunner): void {
+  applyHelpText(init, help).action((folder: string) =>
     run(async () => (await import('./handler.js')).initCommand(folder)),
   );
   init.registeredArguments[0]?.default('synod');

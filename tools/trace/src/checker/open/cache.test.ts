@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ModelEntry, openProject, type Project } from '@synod/models/internal';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { forgetOldest, type KnownSide, keep, placeOf, readKept } from './cache.js';
+import { type CacheableSide, cachePath, forgetOldest, readCache, writeCache } from './cache.js';
 
 let folder = '';
 beforeEach(() => {
@@ -26,29 +26,29 @@ const data = { texts: ['TRUE', '{1}'], numbers: Int32Array.of(0, 1, -1), missing
 describe('what is kept', () => {
   it('is read again as it was, from a folder that is made', async () => {
     const file = join(folder, 'sides', 'one');
-    keep(file, data);
-    expect(readKept(file)).toEqual(data);
+    writeCache(file, data);
+    expect(readCache(file)).toEqual(data);
     expect(readdirSync(join(folder, 'sides'))).toEqual(['one']);
   });
 
   it('is not read if any byte of it has changed, or its end is missing', async () => {
     const file = join(folder, 'one');
-    keep(file, data);
+    writeCache(file, data);
     const whole = readFileSync(file);
     for (let at = 0; at < whole.length; at++) {
       const changed = Buffer.from(whole);
       changed[at] = (changed[at] as number) ^ 1;
       writeFileSync(file, changed);
-      expect(readKept(file), `byte ${at}`).toBeUndefined();
+      expect(readCache(file), `byte ${at}`).toBeUndefined();
       writeFileSync(file, whole.subarray(0, at));
-      expect(readKept(file), `${at} bytes`).toBeUndefined();
+      expect(readCache(file), `${at} bytes`).toBeUndefined();
     }
   });
 
   it('is nothing where there is no file, and where none can be written', async () => {
-    expect(readKept(join(folder, 'none'))).toBeUndefined();
+    expect(readCache(join(folder, 'none'))).toBeUndefined();
     writeFileSync(join(folder, 'file'), '');
-    keep(join(folder, 'file', 'one'), data);
+    writeCache(join(folder, 'file', 'one'), data);
     expect(readdirSync(folder)).toEqual(['file']);
   });
 
@@ -84,15 +84,15 @@ describe('where a side is kept', () => {
   afterEach(() => rmSync(root, { recursive: true, force: true }));
 
   const places = (): readonly (string | undefined)[] =>
-    (['expected', 'compiled'] as const).map((side: KnownSide) => placeOf(project, entry, side));
+    (['expected', 'compiled'] as const).map((side: CacheableSide) => cachePath(project, entry, side));
   const inExport = (file: string): string => join(root, 'traces', 'tlc', 'MCPaxosOne', file);
 
   it('is the same for the same bytes, wherever they lie, and another for each side', async () => {
     const [expected, compiled] = places();
     expect(expected).not.toBe(compiled);
     const own = await openProject(undefined);
-    expect(placeOf(own, entry, 'expected')).toBe(expected);
-    expect(placeOf(own, entry, 'compiled')).toBe(compiled);
+    expect(cachePath(own, entry, 'expected')).toBe(expected);
+    expect(cachePath(own, entry, 'compiled')).toBe(compiled);
   });
 
   it.each<[string, () => void, readonly boolean[]]>([
@@ -108,8 +108,8 @@ describe('where a side is kept', () => {
   });
 
   it('is another for other questions', () => {
-    expect(placeOf(project, entry, 'compiled', ['Inv'])).not.toBe(
-      placeOf(project, entry, 'compiled', ['TypeOK']),
+    expect(cachePath(project, entry, 'compiled', ['Inv'])).not.toBe(
+      cachePath(project, entry, 'compiled', ['TypeOK']),
     );
   });
 

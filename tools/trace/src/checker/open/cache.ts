@@ -19,7 +19,7 @@ import type { ModelEntry, Project } from '@synod/models/internal';
 import { cacheFolder } from '@synod/tlc';
 
 /** A side that is a function of files and of this program. The TypeScript is not: it is run whenever it is asked. */
-export type KnownSide = Exclude<Side, 'actual'>;
+export type CacheableSide = Exclude<Side, 'actual'>;
 
 /** How much is kept before what has not been used for longest goes, in bytes. */
 const mostKept = 200_000_000;
@@ -34,10 +34,10 @@ const digestLength = 32;
  *
  * @returns undefined if something cannot be read: whoever looks at the side says what
  */
-export function placeOf(
+export function cachePath(
   { traces, specs }: Project,
   entry: ModelEntry,
-  side: KnownSide,
+  side: CacheableSide,
   asked?: unknown,
 ): string | undefined {
   try {
@@ -57,10 +57,10 @@ export function keeper(model: string, fresh: boolean): Keep {
     for (const input of inputs) hash.update(`\n${input.length}\n`).update(input);
     const file = fileOf(model, hash);
     if (file === undefined) return make();
-    const kept = fresh ? undefined : readKept(file);
+    const kept = fresh ? undefined : readCache(file);
     if (kept !== undefined) return kept as T;
     const made = await make();
-    keep(file, made);
+    writeCache(file, made);
     return made;
   };
 }
@@ -106,7 +106,7 @@ function addFiles(hash: Hash, folder: string, ending: RegExp, recursive = true):
 }
 
 /** Reads the kept content of a file; undefined if it is missing or damaged. */
-export function readKept(file: string): unknown {
+export function readCache(file: string): unknown {
   try {
     const bytes = readFileSync(file);
     const kept = bytes.subarray(digestLength);
@@ -120,7 +120,7 @@ export function readKept(file: string): unknown {
 }
 
 /** Keeps plain data in a file, whole or not at all. Where nothing can be written, it is made again the next time. */
-export function keep(file: string, data: unknown): void {
+export function writeCache(file: string, data: unknown): void {
   const written = `${file}.${process.pid}.tmp`;
   try {
     const bytes = serialize(data);

@@ -9,11 +9,11 @@ import type { Comparison } from '@synod/specrefs';
  *
  * @throws InputError if a file cannot be read
  */
-export async function compareTexts({ specs }: Project): Promise<Comparison> {
+export async function compareTranscriptions({ specs }: Project): Promise<Comparison> {
   // Loaded when it is needed: most commands have no use for a parser of TypeScript.
   const { compareText } = await import('@synod/specrefs');
-  const folders = transcribedModules.map((module) => [module, shown(packageFolder(module))]);
-  return compareText(shown(specs), Object.fromEntries(folders));
+  const folders = transcribedModules.map((module) => [module, displayPath(packageFolder(module))]);
+  return compareText(displayPath(specs), Object.fromEntries(folders));
 }
 
 /** The folder of the package whose compiled entry point stands for a module. */
@@ -22,7 +22,7 @@ function packageFolder(module: string): string {
 }
 
 /** A path from the current folder if it lies in it, and else as it is. */
-export function shown(path: string): string {
+export function displayPath(path: string): string {
   const seen = relative(process.cwd(), path);
   return seen.startsWith('..') || isAbsolute(seen) ? path : seen;
 }

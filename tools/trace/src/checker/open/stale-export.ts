@@ -2,14 +2,19 @@ import { basename } from 'node:path';
 import { type Project, transcribedModules } from '@synod/models/internal';
 import type { Problem } from '@synod/specrefs';
 import { InputError } from '@synod/tla';
-import { compareTexts, shown } from './compare-texts.js';
+import { compareTranscriptions, displayPath } from './compare-texts.js';
 
 /** Says of an export that is stale what has changed, where that is known: the code's comments say what the module was. */
 export async function withChange(error: InputError, model: string, project: Project): Promise<InputError> {
   const what = await whatChanged(error, project);
   if (what === undefined) return error;
   const message = `has changed since ${model} was exported: ${what}: run "synod export ${model}", or undo the change`;
-  return new InputError('stale-export', message, { file: shown(error.place.file ?? '') }, { cause: error });
+  return new InputError(
+    'stale-export',
+    message,
+    { file: displayPath(error.place.file ?? '') },
+    { cause: error },
+  );
 }
 
 /**
@@ -20,7 +25,7 @@ async function whatChanged(error: InputError, project: Project): Promise<string 
   const module = basename(error.place.file ?? '', '.tla');
   if (!transcribedModules.includes(module)) return undefined;
   try {
-    const { problems } = await compareTexts(project);
+    const { problems } = await compareTranscriptions(project);
     const [first, second] = problems.filter((problem) => problem.module === module);
     if (first === undefined) return 'not in anything that the code transcribes';
     return second === undefined ? told(first) : `${told(first)}, and there is more`;

@@ -85,7 +85,10 @@ async function withLiveExport<T>(
 }
 
 /** Whether TLC's figures are those that the list of models says. Several workers make the depth inexact. */
-export function assertFigures(entry: ModelEntry, { distinct, generated }: TlcExportSource['counts']): void {
+export function assertStateCounts(
+  entry: ModelEntry,
+  { distinct, generated }: TlcExportSource['counts'],
+): void {
   if (distinct === entry.distinct && generated === entry.generated) return;
   const found = `${distinct} distinct and ${generated} generated states`;
   const message = `TLC finds ${found} for ${entry.name}, where specs/models.json has ${entry.distinct} and ${entry.generated}: correct the list, or the specification`;

@@ -1,6 +1,6 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-export const addTlc: Add = described(
+export const addTlc: CommandDefinition = defineCommand(
   `
 Runs TLC in the current folder, with its own arguments, output and exit code (needs Java).
 [arguments...]  as TLC takes them

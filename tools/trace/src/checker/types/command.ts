@@ -1,7 +1,7 @@
-import { type Add, addSpecification, described } from '../../terminal/define-command.js';
+import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { TypesOptions } from './handler.js';
 
-export const addTypes: Add = described(
+export const addTypes: CommandDefinition = defineCommand(
   `
 Writes a specification's actions, their parameters and its variables as a TypeScript interface.
 --out <file>  write there instead of to standard output

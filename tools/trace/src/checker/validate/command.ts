@@ -1,4 +1,4 @@
-import { type Add, addSpecification, described } from '../../terminal/define-command.js';
+import { addSpecification, type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
 /** The engines that can judge an execution. */
 export const engines = ['graph', 'model', 'spec', 'tlc', 'window'] as const;
@@ -42,7 +42,7 @@ export interface ValidateOptions {
   readonly color: boolean;
 }
 
-export const addValidate: Add = described(
+export const addValidate: CommandDefinition = defineCommand(
   `
 Checks what a program did: each step in its log (a trace) must be one that the specification allows. Exit code 0: all traces conform. 1: one diverges, and the report says where and why. 2: it could not find out, and says why.
 <trace...>           logs with a line of JSON for each step, and error traces in ITF or in the JSON of TLC; folders of these; - for standard input

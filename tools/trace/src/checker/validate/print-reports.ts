@@ -5,7 +5,7 @@ import { divergenceText, filesText, shorten, visible } from '@synod/conformance/
 import type { JudgedLog } from '@synod/page';
 import { InputError, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import type { ValidateOptions } from './command.js';
 import type { OtherFile } from './executions.js';
@@ -63,7 +63,7 @@ export function reportsJson(
   strict = false,
 ): string {
   const leftOut = others.length === 0 ? {} : { leftOut: others };
-  return framed(exitCode(reports, others, strict), { executions: reports, ...leftOut });
+  return resultJson(exitCode(reports, others, strict), { executions: reports, ...leftOut });
 }
 
 /** 1 if an execution diverges, else 2 if one could not be judged, else 0. With `strict`, files that were left out stand in the way too. */

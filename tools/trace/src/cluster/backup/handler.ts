@@ -1,6 +1,6 @@
 import { untilInterrupted } from '@synod/signals/internal';
 import { InputError, thousands } from '@synod/tla';
-import { tell } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 
 /**
@@ -21,7 +21,7 @@ export function backupCommand(file: string, options: StoreOptions): Promise<0> {
       const done = await backUp(addresses, file, { ...channel, signal });
       const { cluster, member, index, bytes } = done;
       const text = `${file} has ${cluster} as it was after command ${thousands(index)}: ${thousands(bytes)} bytes, from ${member}`;
-      return tell(options.json, 0, done, text);
+      return printResult(options.json, 0, done, text);
     }),
   );
 }

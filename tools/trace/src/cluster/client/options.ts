@@ -1,5 +1,5 @@
 import type { Command, Option } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 
 const storeHelp = `
 --endpoints <addresses>  the addresses of its members, separated by commas; one is enough (default: SYNOD_ENDPOINTS, or those of "synod serve --dev")
@@ -16,7 +16,7 @@ const storeHelp = `
  */
 export function addStoreOptions(command: Command, seconds = 10): Command {
   const timeout = { timeout: (option: Option) => option.default(seconds) };
-  return explain(command.optionsGroup('The store:'), storeHelp, timeout).optionsGroup('Options:');
+  return applyHelpText(command.optionsGroup('The store:'), storeHelp, timeout).optionsGroup('Options:');
 }
 
 /** The functions that do the work of commands, by their names. */
@@ -26,16 +26,16 @@ type Works = Readonly<Record<string, (options: never, ...words: never[]) => Prom
  * Adds commands for clients of a store below another one.
  *
  * @param load loads their work: a function for each, of its name
- * @param help a paragraph for each: its name, arguments and summary, and then what {@link explain} takes
+ * @param help a paragraph for each: its name, arguments and summary, and then what {@link applyHelpText} takes
  * @param more adds the options that all of them have
  */
 export function addStoreCommands(
   parent: Command,
-  run: Run,
+  run: CommandRunner,
   load: () => Promise<Works>,
   help: string,
   more: (command: Command) => Command = (command) => command,
-  special?: Parameters<typeof explain>[2],
+  special?: Parameters<typeof applyHelpText>[2],
 ): void {
   for (const paragraph of help.trim().split('\n\n')) {
     const [head = '', ...lines] = paragraph.split('\n');
@@ -46,7 +46,7 @@ export function addStoreCommands(
       .description(`${summary[0]?.toUpperCase()}${summary.slice(1)}.`);
     const name = command.name().replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
     const withJson = addStoreOptions(command).option('--json', 'print the result as JSON');
-    explain(more(withJson), lines.join('\n'), special).action((...given: unknown[]) =>
+    applyHelpText(more(withJson), lines.join('\n'), special).action((...given: unknown[]) =>
       run(async () => {
         const work = (await load())[name];
         if (work === undefined) throw new Error(`nothing does the work of ${call}`);

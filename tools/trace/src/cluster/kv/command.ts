@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import { addStoreCommands } from '../client/options.js';
 
 const help = `
@@ -53,12 +53,12 @@ synod kv quota 4000000000`;
 const withoutValues: ReadonlySet<string> = new Set(['delete', 'compact', 'quota']);
 
 const withValues = (command: Command): Command =>
-  explain(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet').addOption(
+  applyHelpText(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet').addOption(
     new Option('--base64', 'read and print values as base64').hideHelp(withoutValues.has(command.name())),
   );
 
-export function addKv(kv: Command, run: Run): void {
-  explain(kv.helpCommand(false), help);
+export function addKv(kv: Command, run: CommandRunner): void {
+  applyHelpText(kv.helpCommand(false), help);
   addStoreCommands(kv, run, () => import('./handler.js'), commands, withValues, {
     revision: (option) => option.argParser(revisionIn),
   });

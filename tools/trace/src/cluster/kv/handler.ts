@@ -3,7 +3,7 @@ import type { Changes, Keys, NestedAnswer, Stored } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { decodeText, InputError } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
-import { answered, framed, tell } from '../../terminal/json-frame.js';
+import { doneJson, printResult, resultJson } from '../../terminal/json-frame.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import { dataOf, numberOf, plainly, readTransaction, shown, textOf } from '../client/values.js';
 import { isServiceError } from '../user-errors.js';
@@ -33,7 +33,7 @@ export function put(options: KvOptions, key: string, value?: string): Promise<0>
       key,
       value === undefined ? await buffer(process.stdin) : dataOf(value, base64),
     );
-    return tell(options.json, 0, { revision });
+    return printResult(options.json, 0, { revision });
   });
 }
 
@@ -43,7 +43,7 @@ export function get(options: KvOptions, key: string): Promise<0 | 1> {
     const found = await store.get(key, { revision, stale });
     if (json === true) {
       console.log(
-        found === undefined ? framed(1, { verdict: 'no such key' }) : answered(plain(found) as object),
+        found === undefined ? resultJson(1, { verdict: 'no such key' }) : doneJson(plain(found) as object),
       );
     } else if (found === undefined) console.error(`synod: there is no key ${key}`);
     else if (base64 === true) console.log(found.value.toString('base64'));
@@ -65,7 +65,7 @@ export function range(options: KvOptions, prefix?: string): Promise<0> {
       if (json === true) found.push(one);
       else console.log(keysOnly === true ? shown(one.key) : lineOf(one, base64));
     }
-    if (json === true) console.log(answered({ kvs: plain(found) }));
+    if (json === true) console.log(doneJson({ kvs: plain(found) }));
     return 0;
   });
 }
@@ -82,7 +82,7 @@ function remove(options: KvOptions, key: string): Promise<0 | 1> {
     const { deleted, revision } = await store.delete(oneOrAll(options, key));
     if (options.json === true)
       console.log(
-        deleted > 0 ? answered({ revision, deleted }) : framed(1, { verdict: 'no such key', deleted }),
+        deleted > 0 ? doneJson({ revision, deleted }) : resultJson(1, { verdict: 'no such key', deleted }),
       );
     else console.log(deleted === 1 ? '1 key is deleted' : `${deleted} keys are deleted`);
     return deleted > 0 ? 0 : 1;
@@ -95,7 +95,7 @@ export function watch(options: KvOptions, key: string): Promise<0> {
     withStore<0>(options, async (store) => {
       const wanted = { revision, progress, prevKv, signal };
       for await (const changes of store.watch(oneOrAll(options, key), wanted)) {
-        console.log(json === true ? answered(plain(changes) as object, 0) : changesText(changes, base64));
+        console.log(json === true ? doneJson(plain(changes) as object, 0) : changesText(changes, base64));
         if (once === true && changes.events.length > 0) break;
       }
       return 0;
@@ -118,7 +118,7 @@ export async function txn(options: KvOptions, file = '-'): Promise<0 | 1> {
     const exitCode = succeeded ? 0 : 1;
     if (options.json === true) {
       const verdict = succeeded ? 'done' : 'condition false';
-      console.log(framed(exitCode, { verdict, revision, succeeded, responses: plain(responses) }));
+      console.log(resultJson(exitCode, { verdict, revision, succeeded, responses: plain(responses) }));
       return exitCode;
     }
     console.log(succeeded ? 'the conditions hold' : 'a condition is false');
@@ -138,7 +138,7 @@ export function compact(options: KvOptions, revision: string): Promise<0> {
   const oldest = numberOf(revision, 'revision');
   return withStore<0>(options, async (store) => {
     await store.compact(oldest);
-    return tell(options.json, 0, { oldest });
+    return printResult(options.json, 0, { oldest });
   });
 }
 
@@ -160,7 +160,7 @@ export function quota(options: KvOptions, bytes?: string): Promise<0> {
       `older revisions: ${size.history} of ${size.historyQuota} bytes`,
       ...Object.entries(size.settings ?? {}).map(([name, value]) => `${name}: ${value}`),
     ];
-    return tell(options.json, 0, size, lines.join('\n'));
+    return printResult(options.json, 0, size, lines.join('\n'));
   });
 }
 

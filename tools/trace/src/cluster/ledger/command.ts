@@ -1,6 +1,6 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-export const addLedger: Add = described(
+export const addLedger: CommandDefinition = defineCommand(
   `
 Prints what a node, or a member of a store, has on its disk: its promises and its votes. Exit code 2: the files are damaged. With --verify, and for a backup, it prints only whether the files are whole. Then exit code 0 means that they are, 1 that something is damaged, and 2 that they could not be read.
 [folder]       the folder that was given to the node with --data; or a backup's file

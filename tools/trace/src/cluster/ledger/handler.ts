@@ -2,7 +2,7 @@ import { readLogsIn } from '@synod/log';
 import { readLedgerIn } from '@synod/runtime';
 import { InputError } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { answered, framed } from '../../terminal/json-frame.js';
+import { doneJson, resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { withUserErrors } from '../user-errors.js';
 import type { LedgerOptions } from './command.js';
@@ -37,7 +37,7 @@ async function show(folder: string, { json = false }: LedgerOptions): Promise<nu
   if (log !== undefined) {
     const more = earlier.length === 0 ? {} : { earlier: earlier.map(logJson) };
     console.log(
-      json ? answered({ ...logJson(log), ...more }) : logs.map((each) => logText(folder, each)).join('\n\n'),
+      json ? doneJson({ ...logJson(log), ...more }) : logs.map((each) => logText(folder, each)).join('\n\n'),
     );
     return 0;
   }
@@ -47,7 +47,7 @@ async function show(folder: string, { json = false }: LedgerOptions): Promise<nu
   const isWhole = reading.rest !== 'damaged' && reading.head !== undefined;
   const own = { file, length, ...reading };
   console.log(
-    json ? (isWhole ? answered(own) : framed(2, { verdict: 'damaged', ...own })) : ledgerText(ledger),
+    json ? (isWhole ? doneJson(own) : resultJson(2, { verdict: 'damaged', ...own })) : ledgerText(ledger),
   );
   if (isWhole) return 0;
   const reason = reading.reason ?? 'it ends before the name of its node';
@@ -66,6 +66,6 @@ async function tryOut({ json = false, everyValue = false, color }: LedgerOptions
   const shades = colours(color);
   const text = (): string =>
     storageText(trials, (heads, rows) => plainTable(heads, rows, shades), shades.red);
-  console.log(json ? framed(exitCode, { trials }) : text());
+  console.log(json ? resultJson(exitCode, { trials }) : text());
   return exitCode;
 }

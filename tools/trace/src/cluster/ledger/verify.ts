@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Backup, type LogIn, openBackup, readLogsIn } from '@synod/log';
 import { readLedgerIn } from '@synod/runtime';
 import { counted, thousands } from '@synod/tla';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { isUserError } from '../user-errors.js';
 import { name, tornText } from './text.js';
 
@@ -31,7 +31,7 @@ export async function check(path: string, json: boolean): Promise<0 | 1> {
   const { lines, own, damage } = await judged(path);
   const exitCode = damage.length === 0 ? 0 : 1;
   const verdict = exitCode === 0 ? 'whole' : 'damaged';
-  if (json) console.log(framed(exitCode, { verdict, ...own, damage }));
+  if (json) console.log(resultJson(exitCode, { verdict, ...own, damage }));
   else for (const line of [...lines, ...damage.map((each) => `damaged: ${each}`)]) console.log(line);
   if (!json && exitCode === 0) console.log('whole: every checksum is right, and nothing is missing');
   return exitCode;

@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { ClusterCommandOptions } from './handler.js';
 
-export const addCluster: Add = described(
+export const addCluster: CommandDefinition = defineCommand(
   `
 Starts a cluster of Paxos nodes on this machine, and shows what they do until you press Ctrl-C. It also says how to propose a value from another terminal.
 --nodes <n>         how many nodes

@@ -1,8 +1,8 @@
-import { type Add, described, secondsOrNone } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand, parseSecondsOrZero } from '../../terminal/define-command.js';
 import { addStoreOptions } from '../client/options.js';
 import type { LockCommandOptions } from './handler.js';
 
-export const addLock: Add = described(
+export const addLock: CommandDefinition = defineCommand(
   `
 Waits for a lock, runs a command while it holds it, and ends with the exit code of the command. The variable SYNOD_LOCK_TOKEN has a number that grows with each holder. The lock is kept until everything has ended that the command has begun. If it is lost, all of that is told to end (SIGTERM). Exit code 2: the lock was lost, or was not obtained.
 <name>                      the name of the lock
@@ -17,7 +17,7 @@ synod lock shop --holder 10.0.0.1:8080 -- node server.js`,
     (await import('./handler.js')).lockCommand(name, command, options),
   {
     ttl: (option) => option.default(10),
-    wait: (option) => option.argParser(secondsOrNone),
+    wait: (option) => option.argParser(parseSecondsOrZero),
   },
   addStoreOptions,
 );

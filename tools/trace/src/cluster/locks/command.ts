@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import { addStoreCommands } from '../client/options.js';
 
 const help = `
@@ -19,7 +19,7 @@ synod locks leader shop
 break <name> [token]  take a lock away from its holder, or only from the one with this token
 synod locks break backup`;
 
-export function addLocks(locks: Command, run: Run): void {
-  explain(locks.helpCommand(false), help);
+export function addLocks(locks: Command, run: CommandRunner): void {
+  applyHelpText(locks.helpCommand(false), help);
   addStoreCommands(locks, run, () => import('./handler.js'), commands);
 }

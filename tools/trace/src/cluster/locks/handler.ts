@@ -1,7 +1,7 @@
 import type { LockPlace } from '@synod/services';
 import { untilInterrupted } from '@synod/signals/internal';
 import { colours } from '../../terminal/display.js';
-import { answered, tell } from '../../terminal/json-frame.js';
+import { doneJson, printResult } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 import { numberOf } from '../client/values.js';
@@ -21,7 +21,7 @@ export function list(options: StoreOptions, name?: string): Promise<0> {
     if (rows.length === 0 && options.json !== true)
       console.error(`synod: ${name === undefined ? 'nobody holds a lock' : nobody(name)}`);
     const table = plainTable(['lock', 'token', '', 'since', 'who'], rows, colours(true));
-    return tell(options.json, 0, { locks }, rows.length === 0 ? undefined : table);
+    return printResult(options.json, 0, { locks }, rows.length === 0 ? undefined : table);
   });
 }
 
@@ -34,14 +34,14 @@ export function leader(options: LocksOptions, name: string): Promise<0 | 1> {
   if (follow !== true)
     return withStore(options, async (store) => {
       const found = await store.election(name).leader();
-      if (found === undefined) return tell(json, 1, { verdict: 'no leader' }, nobody(name));
-      return tell(json, 0, found, found.holder);
+      if (found === undefined) return printResult(json, 1, { verdict: 'no leader' }, nobody(name));
+      return printResult(json, 0, found, found.holder);
     });
   return untilInterrupted((signal) =>
     withStore<0>(options, async (store) => {
       // An empty line says that nobody leads.
       for await (const found of store.election(name).leaders({ signal }))
-        console.log(json === true ? answered({ leader: found ?? null }, 0) : (found?.holder ?? ''));
+        console.log(json === true ? doneJson({ leader: found ?? null }, 0) : (found?.holder ?? ''));
       return 0;
     }),
   );
@@ -53,10 +53,10 @@ function breakLock(options: StoreOptions, name: string, token?: string): Promise
     const broken = await store.breakLock(name, only);
     if (broken === undefined) {
       const text = `${nobody(name)}${only === undefined ? '' : ` with token ${only}`}`;
-      return tell(options.json, 1, { verdict: 'not held' }, text);
+      return printResult(options.json, 1, { verdict: 'not held' }, text);
     }
     const text = `the lock ${name} is taken from ${broken.holder || 'its holder'}, which had token ${broken.token}`;
-    return tell(options.json, 0, broken, text);
+    return printResult(options.json, 0, broken, text);
   });
 }
 

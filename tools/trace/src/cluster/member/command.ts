@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import { addStoreCommands } from '../client/options.js';
 import type { ForceOptions } from './force.js';
 
@@ -30,13 +30,13 @@ Lets one member go on alone, as a new cluster, after a majority was lost for goo
 --json           print the result as JSON
 synod member force --config synod.json --id a1`;
 
-export function addMember(member: Command, run: Run): void {
-  explain(member.helpCommand(false), help);
+export function addMember(member: Command, run: CommandRunner): void {
+  applyHelpText(member.helpCommand(false), help);
   addStoreCommands(member, run, () => import('./handler.js'), commands);
   const force = member
     .command('force')
     .summary('after a majority is lost for good: go on with one member that is left');
-  explain(force, forceHelp).action((options: ForceOptions) =>
+  applyHelpText(force, forceHelp).action((options: ForceOptions) =>
     run(async () => (await import('./force.js')).force(options)),
   );
 }

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import type { Survivor } from '@synod/log';
 import { counted, thousands } from '@synod/tla';
-import { tell } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { ownMember, withUserErrors } from '../user-errors.js';
 
 export interface ForceOptions {
@@ -27,14 +27,19 @@ export function force({ config, id, yes, json }: ForceOptions): Promise<0 | 1> {
     if (json !== true) console.log(warning(node, found));
     if (yes !== true && !(json !== true && (await consents()))) {
       const reason = 'nothing is changed: --yes does it.';
-      return tell(json, 1, { verdict: 'not done', known, voted, reason }, reason);
+      return printResult(json, 1, { verdict: 'not done', known, voted, reason }, reason);
     }
     const { number, identity, members: left } = (await forceLog(survivor)).configuration;
     const next = [
       `${node} is the only member of a new cluster. Start it:`,
       ...howToStart(config, node, members),
     ];
-    return tell(json, 0, { known, voted, configuration: number, identity, members: left }, next.join('\n'));
+    return printResult(
+      json,
+      0,
+      { known, voted, configuration: number, identity, members: left },
+      next.join('\n'),
+    );
   });
 }
 

@@ -1,7 +1,7 @@
 import type { LogStatus, MemberChange } from '@synod/log';
 import { thousands } from '@synod/tla';
 import { colours, terminalProgress } from '../../terminal/display.js';
-import { tell } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { type StoreOptions, withMembers } from '../client/connect.js';
 import { stateText } from '../status/text.js';
@@ -20,7 +20,7 @@ export function list(options: StoreOptions): Promise<0> {
       return [id, address, stateText(status), status === undefined ? '–' : thousands(status.index)];
     });
     const table = plainTable(['member', 'address', 'state', 'commands'], rows, colours(true));
-    return tell(options.json, 0, { configuration: number, identity, members: shown }, table);
+    return printResult(options.json, 0, { configuration: number, identity, members: shown }, table);
   });
 }
 
@@ -41,7 +41,7 @@ function change(options: StoreOptions, wanted: MemberChange): Promise<0 | 1> {
   return withMembers(options, async (addresses, { timeout, ...where }) => {
     const result = await changeMembers({ ...where, addresses }, wanted, timeout);
     if ('refused' in result)
-      return tell(json, 1, { verdict: 'refused', reason: result.refused }, result.refused);
+      return printResult(json, 1, { verdict: 'refused', reason: result.refused }, result.refused);
     const { configuration } = result;
     const { number, members } = configuration;
     if (wanted.type !== 'remove') {
@@ -50,7 +50,7 @@ function change(options: StoreOptions, wanted: MemberChange): Promise<0 | 1> {
       await joined(where, wanted.id, configuration, timeout, show).finally(() => progress.done());
     }
     const text = `The members are ${Object.keys(members).toSorted().join(', ')} now.`;
-    return tell(json, 0, { configuration: number, members }, text);
+    return printResult(json, 0, { configuration: number, members }, text);
   });
 }
 

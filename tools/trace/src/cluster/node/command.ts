@@ -1,9 +1,9 @@
 import type { LogLevel, Moment } from '@synod/runtime';
 import { InvalidArgumentError } from 'commander';
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import { logLevels } from '../log-levels.js';
 
-export const addNode: Add = described(
+export const addNode: CommandDefinition = defineCommand(
   `
 Runs one node of a cluster until it is told to stop. Exit code 2: it cannot start, or cannot go on.
 --config <file>       which nodes the cluster has: a JSON file, the same on every node (required)

@@ -1,5 +1,5 @@
 import type { Option } from 'commander';
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
 /** The options for clients of a cluster. */
 const client = `
@@ -14,7 +14,7 @@ const usual = {
   timeout: (option: Option) => option.default(10),
 };
 
-export const addPropose: Add = described(
+export const addPropose: CommandDefinition = defineCommand(
   `
 Proposes a value to a running cluster, and prints the value that was chosen: this one, or one that somebody else proposed. Exit code 2: no node could say.
 <value>  the value
@@ -24,7 +24,7 @@ synod propose --config cluster.json blue${client}`,
   usual,
 );
 
-export const addQuery: Add = described(
+export const addQuery: CommandDefinition = defineCommand(
   `
 Asks a running cluster which value was chosen. Exit code 0: the value is printed. 1: no choice is known yet. 2: no node answers.
 synod query --config cluster.json${client}`,

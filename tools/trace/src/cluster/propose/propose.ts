@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { answered } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-frame.js';
 import { withUserErrors } from '../user-errors.js';
 import { askNodes } from './ask-nodes.js';
 import { askingFor, notMet, print } from './client.js';
@@ -30,7 +30,7 @@ export function proposeCommand(value: string, options: ClientCommandOptions): Pr
     const other = val === value ? '' : `, and not ${JSON.stringify(value)}`;
     print(
       json,
-      answered({ instance, chosen: val, node: asked.node }, 0),
+      doneJson({ instance, chosen: val, node: asked.node }, 0),
       `${instance}: ${JSON.stringify(val)} is chosen${other}`,
     );
     return 0;

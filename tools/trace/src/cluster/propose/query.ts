@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { answered, framed } from '../../terminal/json-frame.js';
+import { doneJson, resultJson } from '../../terminal/json-frame.js';
 import { withUserErrors } from '../user-errors.js';
 import { type Asked, askNodes } from './ask-nodes.js';
 import { askingFor, notMet, print } from './client.js';
@@ -24,14 +24,14 @@ export function queryCommand(options: ClientCommandOptions): Promise<0 | 1> {
       const why = asked.type === 'time-out' && asked.waits !== undefined ? `; ${notMet(asked.waits)}` : '';
       print(
         json,
-        framed(1, { verdict: 'not chosen', instance, chosen: null }, 0),
+        resultJson(1, { verdict: 'not chosen', instance, chosen: null }, 0),
         `${instance}: no value is known to be chosen yet${why}`,
       );
       return 1;
     }
     print(
       json,
-      answered({ instance, ...chosen }, 0),
+      doneJson({ instance, ...chosen }, 0),
       `${instance}: ${JSON.stringify(chosen.chosen)} is chosen`,
     );
     return 0;

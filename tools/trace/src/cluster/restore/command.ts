@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { RestoreCommandOptions } from './handler.js';
 
-export const addRestore: Add = described(
+export const addRestore: CommandDefinition = defineCommand(
   `
 Writes the data folder of the first member of a new cluster, which begins with the state of a backup. The others are added when it runs. No member and no client of the old cluster can take part: all its sessions have ended, locks are free, and keys with a lease are gone. Exit code 2: nothing was written.
 <file>           the backup

@@ -1,5 +1,5 @@
 import { InputError, thousands } from '@synod/tla';
-import { tell } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { howToStart } from '../member/force.js';
 import { ownMember, withUserErrors } from '../user-errors.js';
 
@@ -31,6 +31,6 @@ export function restoreCommand(file: string, { config, id, json }: RestoreComman
       'Start its first member:',
       ...howToStart(config, own, members),
     ].join('\n');
-    return tell(json, 0, { file, id: own, data, cluster, ...done }, text);
+    return printResult(json, 0, { file, id: own, data, cluster, ...done }, text);
   });
 }

@@ -1,7 +1,7 @@
 import type { LogLevel } from '@synod/runtime';
 import type { ElectionSettings, StoreSettings } from '@synod/services';
 import type { Command } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import { logLevels } from '../log-levels.js';
 import { parseBytes, parseMilliseconds, parseRetention, type SettingsFlags } from './settings.js';
 
@@ -25,8 +25,8 @@ synod serve --dev
 synod serve --dev --etcd 127.0.0.1:2379
 synod serve --config synod.json --id a1`;
 
-export function addServe(serve: Command, run: Run): void {
-  explain(serve, help, {
+export function addServe(serve: Command, run: CommandRunner): void {
+  applyHelpText(serve, help, {
     'log-level': (option) => option.choices(logLevels),
     'log-format': (option) => option.choices(logFormats),
     'heartbeat-interval': (option) => option.argParser(parseMilliseconds),

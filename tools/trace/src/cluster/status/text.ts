@@ -2,7 +2,7 @@ import type { LogStatus } from '@synod/log';
 import type { MemberReport } from '@synod/services';
 import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { type Judged, sizeText } from './problems.js';
 
@@ -66,7 +66,7 @@ function rowOf(
 /** The same for programs, with everything that the members say. */
 export function statusJson({ exitCode, problems, ...judged }: Judged, indent?: number): string {
   const verdict = { 0: 'well', 1: 'not well', 2: 'could not tell' }[exitCode];
-  return framed(exitCode, { verdict, problems: problems.map(({ text }) => text), ...judged }, indent);
+  return resultJson(exitCode, { verdict, problems: problems.map(({ text }) => text), ...judged }, indent);
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import { addStoreCommands } from '../client/options.js';
 
 const help = `
@@ -24,13 +24,14 @@ synod var propose captain ann
 query <name>  print the value that was decided
 synod var query captain`;
 
-export function addVar(variable: Command, run: Run): void {
-  explain(variable.helpCommand(false), help);
+export function addVar(variable: Command, run: CommandRunner): void {
+  applyHelpText(variable.helpCommand(false), help);
   addStoreCommands(
     variable,
     run,
     () => import('./handler.js'),
     commands,
-    (command) => explain(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet'),
+    (command) =>
+      applyHelpText(command, '--wait-for-store <seconds>  wait so long for a store that is not up yet'),
   );
 }

@@ -1,4 +1,4 @@
-import { tell } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { type StoreOptions, withStore } from '../client/connect.js';
 
 export interface VarOptions extends StoreOptions {
@@ -39,11 +39,11 @@ export function compareAndSet(
 }
 
 function done({ json }: VarOptions, isSet: boolean): 0 | 1 {
-  if (isSet) return tell(json, 0, {});
-  return tell(json, 1, { verdict: 'other value' }, 'it has another value or none, and stays as it is');
+  if (isSet) return printResult(json, 0, {});
+  return printResult(json, 1, { verdict: 'other value' }, 'it has another value or none, and stays as it is');
 }
 
 function show({ json }: StoreOptions, value: string | undefined): 0 | 1 {
-  if (value === undefined) return tell(json, 1, { verdict: 'no value' }, 'it has no value yet');
-  return tell(json, 0, { value }, value);
+  if (value === undefined) return printResult(json, 1, { verdict: 'no value' }, 'it has no value yet');
+  return printResult(json, 0, { value }, value);
 }

@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { CheckOptions } from './handler.js';
 
-export const addCheck: Add = described(
+export const addCheck: CommandDefinition = defineCommand(
   `
 Compares the specifications of Paxos with the TypeScript code written from them. Both must have the same states and the same steps, and so must the results of TLC. Exit code 0: they are the same. 1: they differ, and the first difference is shown. 2: it could not find out, and says why.
 [model...]      the models to check; "synod models" lists them (default: those of Paxos, except the largest)

@@ -5,8 +5,8 @@ import { InputError } from '@synod/tla';
 import { jobPool } from '@synod/tla/node';
 import { chooseModels } from '../../checker/open/specification.js';
 import { optimiseLate } from '../../checker/optimise-late.js';
-import { colours, fitted, terminalProgress } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { colours, terminalProgress, wrapToTerminal } from '../../terminal/display.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { junitXml } from '../../terminal/junit-xml.js';
 import { writeToFile } from '../../terminal/write-output.js';
 import {
@@ -115,7 +115,7 @@ function resultsJson(results: readonly Result[]): string {
     ...compared,
     divergences: divergences.map(({ json }) => json),
   }));
-  return framed(exitCode(results), { models });
+  return resultJson(exitCode(results), { models });
 }
 
 const count = (number: number, what: string): readonly string[] =>
@@ -140,7 +140,7 @@ function print(results: readonly Result[], options: CheckOptions): void {
   console.log(resultTable(results, colours(options.color)));
   // Where there is no TypeScript, a note says what was compared.
   const ofCode = results.filter(({ compared }) => compared?.sides.includes('actual')).length;
-  if (exitCode(results) === 0 && ofCode > 0) console.log(`\n${fitted(conformsText(ofCode))}`);
+  if (exitCode(results) === 0 && ofCode > 0) console.log(`\n${wrapToTerminal(conformsText(ofCode))}`);
 }
 
 /** The result in words, for those to whom the columns say nothing. */

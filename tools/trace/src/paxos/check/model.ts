@@ -28,8 +28,8 @@ import {
   transcriptionOf,
 } from '@synod/models/internal';
 import { describe, InputError, SynodError } from '@synod/tla';
-import { type KnownSide, keep, placeOf, readKept } from '../../checker/open/cache.js';
-import { assertFigures, committedSource, liveExport } from '../../checker/open/tlc-export.js';
+import { type CacheableSide, cachePath, readCache, writeCache } from '../../checker/open/cache.js';
+import { assertStateCounts, committedSource, liveExport } from '../../checker/open/tlc-export.js';
 import { colours } from '../../terminal/display.js';
 import { divergenceJson } from '../../terminal/divergence-json.js';
 
@@ -95,7 +95,7 @@ export async function checkModel(job: CheckJob, say: (word: CheckWord) => void):
       tlc,
       say,
     );
-    if (job.live && found.verdict === 'conforms') assertFigures(entry, tlc.counts);
+    if (job.live && found.verdict === 'conforms') assertStateCounts(entry, tlc.counts);
     const divergences = differences.map((explained) => {
       const text = (wanted: boolean): string =>
         `${entry.name}: ${differenceText(explained, colours(wanted), names)}`;
@@ -127,20 +127,20 @@ async function tlcOf(job: CheckJob, say: (word: CheckWord) => void): Promise<Tlc
 /** The findings of a look at a side: read from a file, if nothing that it depends on has changed since an earlier run. */
 async function known<F, P extends PackedFound>(
   { project, entry, live, fresh }: CheckJob,
-  side: KnownSide,
+  side: CacheableSide,
   asked: unknown,
   look: () => F | Promise<F>,
   [pack, unpack]: readonly [pack: (found: F) => P, unpack: (packed: P) => F],
   say: (word: CheckWord) => void,
 ): Promise<F> {
-  const place = live || entry.distinct < fewStates ? undefined : placeOf(project, entry, side, asked);
-  const kept = place === undefined || fresh ? undefined : readKept(place);
+  const place = live || entry.distinct < fewStates ? undefined : cachePath(project, entry, side, asked);
+  const kept = place === undefined || fresh ? undefined : readCache(place);
   if (kept !== undefined) {
     say({ known: side });
     return unpack(kept as P);
   }
   const found = await look();
-  if (place !== undefined) keep(place, pack(found));
+  if (place !== undefined) writeCache(place, pack(found));
   return found;
 }
 

@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { LiveOptions } from './handler.js';
 
-export const addLive: Add = described(
+export const addLive: CommandDefinition = defineCommand(
   `
 Checks that Paxos chooses a value in the end, if no possible step waits for ever and nobody begins a higher ballot (round of voting). Then it leaves out one of these conditions after the other, and shows for each a run that never decides. Exit code 1: a check fails.
 [model...]  the models to check (default: all that there are)

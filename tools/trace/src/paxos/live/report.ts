@@ -4,7 +4,7 @@ import type { StateGraph } from '@synod/spec';
 import { counted, key, thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { asClaimed, type LiveResult, type LiveRow, liveExitCode, type TlcVerdict } from './model.js';
 
@@ -102,7 +102,7 @@ export function liveJson(results: readonly LiveResult[]): string {
       asClaimed: asClaimed(row),
     })),
   }));
-  return framed(liveExitCode(results), { models });
+  return resultJson(liveExitCode(results), { models });
 }
 
 function lassoJson(graph: StateGraph, lasso: Lasso): unknown {

@@ -1,6 +1,6 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-export const addModels: Add = described(
+export const addModels: CommandDefinition = defineCommand(
   `
 Lists the models that come with synod: of which specification each is, with which constants, and how many states it has.
 --json  print the list as JSON

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { constantTexts, isTranscribed, type Project } from '@synod/models/internal';
 import { thousands } from '@synod/tla';
 import { colours } from '../../terminal/display.js';
-import { tell } from '../../terminal/json-frame.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 
 /** `synod models`: what models there are, and what TLC must find for each. */
@@ -30,5 +30,5 @@ export async function modelsCommand(
       .map(([name, value]) => `${name} = ${value}`)
       .join('; '),
   ]);
-  return tell(options.json, 0, { models: rows }, plainTable(heads, cells, colours(options.color)));
+  return printResult(options.json, 0, { models: rows }, plainTable(heads, cells, colours(options.color)));
 }

@@ -1,6 +1,6 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-export const addShow: Add = described(
+export const addShow: CommandDefinition = defineCommand(
   `
 Shows one state of a model: the values of its variables, the steps that lead to it and away from it, and the value of every definition there.
 <model>  the model

@@ -7,7 +7,7 @@ import { findState } from '../../checker/graph/find-state.js';
 import { chooseModels } from '../../checker/open/specification.js';
 import { committedExport } from '../../checker/open/tlc-export.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { answered } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-frame.js';
 
 /**
  * `synod show MODEL STATE`: a state that TLC found, its steps in and out, and its derived operators. A state is
@@ -27,7 +27,7 @@ export async function showCommand(
   const { order, numbers } = numberStates(found.graph);
   const state = order[findState(found.graph, order, wanted)] as number;
   const view: View = { found, numbers, state };
-  console.log(options.json === true ? answered(viewJson(view)) : viewText(view));
+  console.log(options.json === true ? doneJson(viewJson(view)) : viewText(view));
   return 0;
 }
 

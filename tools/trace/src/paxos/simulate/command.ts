@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { explain, type Run } from '../../terminal/define-command.js';
+import { applyHelpText, type CommandRunner } from '../../terminal/define-command.js';
 import type { SimulateOptions } from './options.js';
 
 const help = `
@@ -23,8 +23,8 @@ synod simulate --seeds 1..100 --nodes 5
 synod simulate --log --seeds 1..10000
 synod simulate --replay simulate-7.schedule.ndjson`;
 
-export function addSimulate(simulate: Command, run: Run): void {
-  explain(simulate, help, {
+export function addSimulate(simulate: Command, run: CommandRunner): void {
+  applyHelpText(simulate, help, {
     seeds: (option) => option.default('1..1000'),
     faults: (option) => option.default('all'),
     learning: (option) => option.choices(['all', 'distinguished', 'set']),

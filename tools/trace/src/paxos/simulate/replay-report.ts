@@ -1,7 +1,7 @@
 import type { LogMove, LogViolation, MessageName, Move, Violation } from '@synod/simulator';
 import { counted } from '@synod/tla';
 import { type Colours, colours } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import type { ShrunkRun } from './batch.js';
 import type { SimulateOptions } from './options.js';
 
@@ -45,7 +45,7 @@ export function printReplay(
   const made = schedule.moves.length;
   if (json === true) {
     const verdict = verdicts[exitCode];
-    console.log(framed(exitCode, { verdict, failure, moves: made, of: moves.length, ...judged.json }));
+    console.log(resultJson(exitCode, { verdict, failure, moves: made, of: moves.length, ...judged.json }));
     return exitCode;
   }
   const paint = colours(color);

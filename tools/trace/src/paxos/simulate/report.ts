@@ -4,8 +4,8 @@ import type { Cluster } from '@synod/roles';
 import { allFaults, type FaultName, type Run, scheduleText } from '@synod/simulator';
 import { thousands } from '@synod/tla';
 import { percentText } from '../../checker/coverage/summary.js';
-import { type Colours, fitted } from '../../terminal/display.js';
-import { framed } from '../../terminal/json-frame.js';
+import { type Colours, wrapToTerminal } from '../../terminal/display.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { type Failure, saveSchedule, type Tally } from './batch.js';
 import type { Plan, Seeds, SimulateOptions } from './options.js';
 import { shrunkText, verdicts, violationLines } from './replay-report.js';
@@ -66,7 +66,7 @@ export function timeText({
 function verdictText({ plan, outcome, seeds }: Result, colours: Colours): string {
   if (outcome.stopped) return stoppedText(outcome.tally, seeds, colours);
   const what = plan.observe === 'all' ? 'every run maps to a behaviour' : 'every run is a behaviour';
-  return fitted(
+  return wrapToTerminal(
     `${colours.green('conforms')}: ${what} of ${plan.model ?? 'Paxos'}; nobody learned two values, or one that nobody proposed.`,
   );
 }
@@ -84,7 +84,7 @@ function againText({ model, observe }: Plan, file: string): string {
 function jsonText(result: Result, file: string | undefined): string {
   const { seeds, plan, outcome, seconds, workers, failure, coverage } = result;
   const { cluster, faults, observe, model = null } = plan;
-  return framed(exitCodeOf(result), {
+  return resultJson(exitCodeOf(result), {
     verdict: verdicts[exitCodeOf(result)],
     seeds,
     cluster,
@@ -129,7 +129,7 @@ function tallyText(plan: Plan, tally: Tally): string {
 }
 
 export function tableText(lines: readonly (readonly [name: string, text: string])[]): string {
-  return fitted(lines.map(([name, text]) => `${name.padEnd(9)}${text}`).join('\n'));
+  return wrapToTerminal(lines.map(([name, text]) => `${name.padEnd(9)}${text}`).join('\n'));
 }
 
 export function faultNamesText({ faults }: Pick<Plan, 'faults'>): string {

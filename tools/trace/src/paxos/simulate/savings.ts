@@ -1,6 +1,6 @@
 import { savings } from '@synod/simulator';
-import { colours, fitted } from '../../terminal/display.js';
-import { tell } from '../../terminal/json-frame.js';
+import { colours, wrapToTerminal } from '../../terminal/display.js';
+import { printResult } from '../../terminal/json-frame.js';
 import { plainTable } from '../../terminal/table.js';
 import { refuse } from './options.js';
 
@@ -27,6 +27,6 @@ export function savingsCommand(flags: readonly string[], color: boolean): 0 {
     const figures = [without.messages, used.messages, without.delays, used.delays];
     return [optimisation, ...figures.map((figure) => figure.toFixed(1)), situation];
   });
-  const text = `${plainTable(heads, rows, colours(color))}\n\n${fitted(notes)}`;
-  return tell(flags.includes('--json'), 0, { savings: measured }, text);
+  const text = `${plainTable(heads, rows, colours(color))}\n\n${wrapToTerminal(notes)}`;
+  return printResult(flags.includes('--json'), 0, { savings: measured }, text);
 }

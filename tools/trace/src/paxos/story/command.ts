@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { StoryOptions } from './handler.js';
 
-export const addStory: Add = described(
+export const addStory: CommandDefinition = defineCommand(
   `
 Tells a short story of Paxos, message by message: how a value is chosen, or how nodes get in each other's way. Or it tells how a simpler algorithm fails. It can also tell what happened in a simulated run.
 [name]               the story (default: list them)

@@ -14,7 +14,7 @@ import {
   tellStory,
 } from '@synod/simulator';
 import { InputError } from '@synod/tla';
-import { type Colours, colours, fitted } from '../../terminal/display.js';
+import { type Colours, colours, wrapToTerminal } from '../../terminal/display.js';
 import { plainList } from '../../terminal/table.js';
 import { writeToStandardOutput } from '../../terminal/write-output.js';
 import { readScheduleFile } from '../schedule-file.js';
@@ -46,7 +46,7 @@ export async function storyCommand(
       ? await storyOf(project, name, options)
       : narrateSchedule(readScheduleFile(tell), { words });
   // A schedule is for programs.
-  await writeToStandardOutput([options.schedule === undefined ? fitted(text) : text]);
+  await writeToStandardOutput([options.schedule === undefined ? wrapToTerminal(text) : text]);
   return 0;
 }
 

@@ -7,7 +7,7 @@ import { findAction, toFalseConditions } from '@synod/explorer/internal';
 import type { Project } from '@synod/models/internal';
 import type { Label, StateGraph } from '@synod/spec';
 import { difference, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { type Colours, fitted } from '../../terminal/display.js';
+import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import type { Algorithm, StoryModel } from '../study/algorithms.js';
 import { type Failure, judgeAlgorithm, type Question, questions } from '../study/check-algorithm.js';
 
@@ -241,5 +241,5 @@ function changed(name: string, before: TlaValue, after: TlaValue): readonly stri
 
 /** Text in lines that leave room for their indentation. */
 export function wrapped(text: string): readonly string[] {
-  return text === '' ? [] : fitted(text.replaceAll(/ +/g, ' ').trim(), width - 4).split('\n');
+  return text === '' ? [] : wrapToTerminal(text.replaceAll(/ +/g, ' ').trim(), width - 4).split('\n');
 }

@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { StudyOptions } from './handler.js';
 
-export const addStudy: Add = described(
+export const addStudy: CommandDefinition = defineCommand(
   `
 Compares algorithms by which nodes try to agree on a value, the simplest first and Paxos last. For each, it searches for runs that go wrong. It prints a table. Exit code 1: a result differs from the expected one.
 [algorithm...]  the names of their models (default: all)

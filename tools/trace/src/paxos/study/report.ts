@@ -2,7 +2,7 @@ import { stateValues } from '@synod/conformance/internal';
 import { thousands } from '@synod/tla';
 import type { Colours } from '../../terminal/display.js';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { framed } from '../../terminal/json-frame.js';
+import { resultJson } from '../../terminal/json-frame.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import { type Failure, type JudgedAlgorithm, type Question, questions } from './check-algorithm.js';
 import { labelsOf, type StudyResult } from './compare.js';
@@ -62,7 +62,7 @@ function answers(failures: JudgedAlgorithm['failures'], paint: Colours): readonl
 
 /** The same for programs, with the runs. */
 export function studyJson({ rows, exitCode, seconds }: StudyResult): string {
-  return framed(exitCode, {
+  return resultJson(exitCode, {
     seconds,
     algorithms: rows.map(({ judged, differs }) => {
       const { algorithm, graph, depth, failures, calm } = judged;

@@ -1,6 +1,6 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-export const addValence: Add = described(
+export const addValence: CommandDefinition = defineCommand(
   `
 For an algorithm that should decide one value: finds the states in which several values can still be decided, and those in which the next step of one process determines the value. If that process has crashed, the others wait for ever.
 <model>                a specification of your own (NAME.tla), or a model that comes with synod

@@ -1,7 +1,7 @@
 import { stateValues } from '@synod/conformance/internal';
 import type { Path } from '@synod/explorer/internal';
 import { stateJson } from '../../terminal/divergence-json.js';
-import { answered } from '../../terminal/json-frame.js';
+import { doneJson } from '../../terminal/json-frame.js';
 import { type Report, stepLabels } from './report.js';
 
 /** The output of `--json`. */
@@ -16,7 +16,7 @@ export function reportJson({
 }: Report): string {
   const { model, graph, valence, decided, decisions } = annotated;
   const stateAt = (state: number): object => stateJson(stateValues(graph, state));
-  return answered({
+  return doneJson({
     model: model.engine.name,
     outcome,
     decided,

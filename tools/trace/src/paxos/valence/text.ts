@@ -8,7 +8,7 @@ import type {
 } from '@synod/explorer/internal';
 import type { Lasso } from '@synod/liveness';
 import { key, thousands } from '@synod/tla';
-import { type Colours, fitted } from '../../terminal/display.js';
+import { type Colours, wrapToTerminal } from '../../terminal/display.js';
 import { changes, wrapped } from '../story/narrate.js';
 import { type Report, stepLabels, type Variant } from './report.js';
 
@@ -45,7 +45,7 @@ export function reportText(report: Report, paint: Colours): string {
     bound && wrapped(boundText(bound, valence.critical.length)),
     variant && critical && variantLines(variant, critical, paint),
   ];
-  return fitted(sections.flatMap((lines) => lines?.join('\n') ?? []).join('\n\n'));
+  return wrapToTerminal(sections.flatMap((lines) => lines?.join('\n') ?? []).join('\n\n'));
 }
 
 function countLines({

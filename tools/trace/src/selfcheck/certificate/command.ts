@@ -1,7 +1,7 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 import type { CertificateOptions } from './handler.js';
 
-export const addCertificate: Add = described(
+export const addCertificate: CommandDefinition = defineCommand(
   `
 Some models have so many states that the results of TLC are not kept, but only checksums of them: a certificate. This command finds all states again and compares the checksums. Exit code 1: they differ.
 [model...]  the models (default: all that have a certificate)

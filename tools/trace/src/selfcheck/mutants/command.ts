@@ -1,6 +1,6 @@
-import { type Add, described } from '../../terminal/define-command.js';
+import { type CommandDefinition, defineCommand } from '../../terminal/define-command.js';
 
-export const addMutants: Add = described(
+export const addMutants: CommandDefinition = defineCommand(
   `
 Puts mistakes into copies of the code, one at a time, and shows which check notices each of them. Exit code 1: a mistake goes unnoticed.
 --only <text...>  only mistakes whose name contains this text, or one of several

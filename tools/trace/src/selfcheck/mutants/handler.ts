@@ -2,7 +2,7 @@ import type { Project } from '@synod/models/internal';
 import type { Catch, Mutant, Report, Result } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
 import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
-import { framed, tell } from '../../terminal/json-frame.js';
+import { printResult, resultJson } from '../../terminal/json-frame.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
 import { protocolMutantsCommand } from './protocol.js';
@@ -31,7 +31,7 @@ export async function mutantsCommand(project: Project, options: MutantsOptions):
   if (options.list === true) {
     const rows = chosen.map(({ id, damage, source }) => [id, damage, `${source.file}:${source.line}`]);
     const text = plainList(rows, colours(options.color));
-    return tell(options.json, 0, { mutants: chosen.map(plainly) }, text);
+    return printResult(options.json, 0, { mutants: chosen.map(plainly) }, text);
   }
   const progress = terminalProgress();
   const report = await runMutants({
@@ -42,7 +42,7 @@ export async function mutantsCommand(project: Project, options: MutantsOptions):
     project: project.root,
     onResult: ({ mutant }, done) => progress(`${done} of ${chosen.length} mutants: ${mutant.id}`),
   }).finally(() => progress.done());
-  if (options.json === true) console.log(framed(exitCode(report), reportJson(report)));
+  if (options.json === true) console.log(resultJson(exitCode(report), reportJson(report)));
   else {
     const coloured = colours(options.color);
     for (const result of report.results) console.log(mutantText(result, coloured));

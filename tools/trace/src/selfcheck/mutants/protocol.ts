@@ -2,7 +2,7 @@ import type { Project } from '@synod/models/internal';
 import type { Found, HiddenMistake, Mistake, ProtocolReport, ProtocolResult, Trial } from '@synod/mutants';
 import { counted, InputError, thousands } from '@synod/tla';
 import { type Colours, colours, terminalProgress } from '../../terminal/display.js';
-import { framed, tell } from '../../terminal/json-frame.js';
+import { printResult, resultJson } from '../../terminal/json-frame.js';
 import { plainList, plainTable } from '../../terminal/table.js';
 import type { MutantsOptions } from './command.js';
 
@@ -30,7 +30,12 @@ export async function protocolMutantsCommand(project: Project, options: MutantsO
     const rows = all.map(({ id, mistake }) => [id, mistake]);
     const text =
       options.markdown === true ? protocolMarkdown().trimEnd() : plainList(rows, colours(options.color));
-    return tell(options.json === true && options.markdown !== true, 0, { mutants: all.map(plainly) }, text);
+    return printResult(
+      options.json === true && options.markdown !== true,
+      0,
+      { mutants: all.map(plainly) },
+      text,
+    );
   }
   const progress = terminalProgress();
   const report = await runProtocolMutants({
@@ -41,7 +46,7 @@ export async function protocolMutantsCommand(project: Project, options: MutantsO
     onResult: ({ mistake }, done) => progress(`${done} of ${all.length} mistakes: ${mistake.id}`),
   }).finally(() => progress.done());
   const exitCode = protocolExitCode(report);
-  if (options.json === true) console.log(framed(exitCode, reportJson(report)));
+  if (options.json === true) console.log(resultJson(exitCode, reportJson(report)));
   else {
     const coloured = colours(options.color);
     for (const result of report.results) console.log(protocolMutantText(result, coloured));

@@ -2,8 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Project } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
-import { compareTexts, shown } from '../../checker/open/compare-texts.js';
-import { framed } from '../../terminal/json-frame.js';
+import { compareTranscriptions, displayPath } from '../../checker/open/compare-texts.js';
+import { resultJson } from '../../terminal/json-frame.js';
 
 export interface SpecrefsOptions {
   readonly table?: boolean;
@@ -16,7 +16,7 @@ export interface SpecrefsOptions {
  * same. Prints one line, or a line a problem.
  */
 export async function specrefsCommand(project: Project, options: SpecrefsOptions): Promise<number> {
-  const comparison = await compareTexts(project);
+  const comparison = await compareTranscriptions(project);
   const { counts, markdownPage, summary } = await import('@synod/specrefs');
   const { entries, references, problems } = comparison;
   const exitCode = problems.length === 0 ? 0 : 1;
@@ -25,7 +25,7 @@ export async function specrefsCommand(project: Project, options: SpecrefsOptions
       reason === undefined ? [] : [{ module, name, reason }],
     );
     const result = { counts: counts(entries), references, exceptions, problems };
-    console.log(framed(exitCode, result));
+    console.log(resultJson(exitCode, result));
     return exitCode;
   }
   for (const { file, line, message } of problems) console.log(`${file}:${line}: ${message}`);
@@ -43,6 +43,6 @@ async function write(file: string, text: string): Promise<void> {
     await writeFile(file, text);
   } catch (cause) {
     const message = `cannot be written: ${(cause as Error).message}`;
-    throw new InputError('not-written', message, { file: shown(file) }, { cause });
+    throw new InputError('not-written', message, { file: displayPath(file) }, { cause });
   }
 }

@@ -1,7 +1,7 @@
 import type { LogRun, LogSchedule } from '@synod/simulator';
 import { thousands } from '@synod/tla';
-import { type Colours, fitted } from '../../../terminal/display.js';
-import { framed } from '../../../terminal/json-frame.js';
+import { type Colours, wrapToTerminal } from '../../../terminal/display.js';
+import { resultJson } from '../../../terminal/json-frame.js';
 import type { ShrunkRun } from '../batch.js';
 import type { SimulateOptions } from '../options.js';
 import { printReplay, shrunkText, verdicts, violationLines } from '../replay-report.js';
@@ -62,7 +62,7 @@ function tallyText(plan: LogPlan, tally: LogTally): string {
 }
 
 function verdictText(paint: Colours): string {
-  return fitted(
+  return wrapToTerminal(
     `${paint.green('conforms')}: every run is a behaviour of ReplicatedLog; all nodes executed one log, and clients were told the truth.`,
   );
 }
@@ -108,7 +108,7 @@ function jsonText(
   exitCode: 0 | 1 | 2,
 ): string {
   const { cluster, faults } = plan;
-  return framed(exitCode, {
+  return resultJson(exitCode, {
     verdict: verdicts[exitCode],
     spec: 'ReplicatedLog',
     seeds,
