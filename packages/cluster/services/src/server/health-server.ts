@@ -115,7 +115,7 @@ const idleTimeoutMs = 10_000;
 const maxPipelinedRequests = 8;
 
 /** Creates the server for health and metrics, with limits on its connections and their requests. */
-export function createLimitedHttpServer(log: NodeLog, listener: RequestListener): Server {
+function createLimitedHttpServer(log: NodeLog, listener: RequestListener): Server {
   const pending = new WeakMap<Socket, number>();
   const count = (socket: Socket, change: number): number => {
     const total = (pending.get(socket) ?? 0) + change;

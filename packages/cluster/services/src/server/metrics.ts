@@ -180,7 +180,7 @@ function readCertificateExpiry({ cert }: TlsFiles): number {
   }
 }
 
-export function registerConnectionMetrics(registry: Registry): void {
+function registerConnectionMetrics(registry: Registry): void {
   registry.registerMetric(
     computedGauge('synod_connections', 'Open client connections.', () => connectionLimiter.open),
   );
@@ -205,7 +205,7 @@ export function registerConnectionMetrics(registry: Registry): void {
   );
 }
 
-export function registerWatchMetrics(registry: Registry, watches: WatchLimit): void {
+function registerWatchMetrics(registry: Registry, watches: WatchLimit): void {
   registry.registerMetric(
     computedGauge('synod_watches_limit', 'The maximum number of watches.', () => watches.limit),
   );
