@@ -1,4 +1,4 @@
-// Reads executions and judges them where there is no Node: nothing that this file leads to imports from there.
+// Trace parsing and validation for browsers. Nothing reachable from this file imports a Node module.
 
 export {
   type JudgedTrace,

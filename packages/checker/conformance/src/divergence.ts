@@ -4,68 +4,68 @@ import type { TlaValue } from '@synod/tla';
 /** A state, as the values of its variables by name. */
 export type StateValues = { readonly [variable: string]: TlaValue };
 
-/** One step of a path: what was done, and the state it led to. */
+/** One step of a path: its label and the resulting state. */
 export interface PathStep {
   readonly label: Label;
   readonly state: StateValues;
 }
 
-/** A shortest behaviour that leads to where the two sides differ. */
+/** A shortest behaviour that leads to a divergence. */
 export interface Path {
   readonly initial: StateValues;
   readonly steps: readonly PathStep[];
 }
 
 /**
- * Who says what a specification does: TLC's export (`expected`), its text compiled (`compiled`), and the TypeScript
- * (`actual`).
+ * The source of a state graph: TLC's export (`expected`), the compiled TLA+ specification (`compiled`), or the
+ * TypeScript specification (`actual`).
  */
 export type Side = 'expected' | 'compiled' | 'actual';
 
-/** Where three sides were compared: who has something, and who has not. One of them stands alone. */
+/** In a three-way comparison, the sides that have a state or transition and those that lack it. */
 export interface Sides {
   readonly has: readonly Side[];
   readonly lacks: readonly Side[];
 }
 
-/** A conjunct that decides: the one that is false for a step, and where it stands. */
+/** A conjunct that is false and so causes a divergence, with its source location. */
 export interface Conjunct {
   readonly text: string;
   readonly file: string;
   readonly line: number;
   /** The values of the bound variables for which it is false, as text. */
   readonly bindings?: { readonly [name: string]: string };
-  /** A remark in a few words. */
+  /** A short remark. */
   readonly note?: string;
-  /** Of a comparison, the sides and their values. */
+  /** For a comparison, its operands and their values. */
   readonly sides?: readonly { readonly text: string; readonly value: string }[];
 }
 
 /** An initial state that not every side has. */
 export interface InitialDivergence {
   readonly type: 'initial';
-  /** The side that has it and is asked first, in the order expected, actual, compiled. */
+  /** The first side that has it, in the order expected, actual, compiled. */
   readonly onlyIn: Side;
-  /** Unless only two were compared. */
+  /** Present only in a three-way comparison. */
   readonly sides?: Sides;
   readonly state: StateValues;
 }
 
-/** A step that not every side has, from a state that all have. */
+/** A transition that not every side has, from a state that all sides have. */
 export interface StepDivergence {
   readonly type: 'step';
-  /** The side that has it and is asked first, in the order expected, actual, compiled. */
+  /** The first side that has it, in the order expected, actual, compiled. */
   readonly onlyIn: Side;
-  /** Unless only two were compared. */
+  /** Present only in a three-way comparison. */
   readonly sides?: Sides;
   readonly path: Path;
   readonly label: Label;
   readonly target: StateValues;
-  /** The states to which each side goes under this label from this state. */
+  /** Each side's successors of this state under this label. */
   readonly expectedTargets: readonly StateValues[];
   readonly actualTargets: readonly StateValues[];
   readonly compiledTargets?: readonly StateValues[];
-  /** How many steps of this action the same sides have and lack, over all states that these have. */
+  /** The number of transitions of this action, over all shared states, that the same sides have and lack. */
   readonly count: number;
 }
 
@@ -74,42 +74,42 @@ export interface OperatorDivergence {
   readonly type: 'operator';
   readonly operator: string;
   readonly path: Path;
-  /** The values as canonical text: for an operator with formals, the arguments for which it is TRUE. */
+  /** The values as canonical text. For an operator with parameters, the set of arguments for which it is TRUE. */
   readonly expected: string;
   readonly actual: string;
   readonly compiled?: string;
-  /** In how many states they differ in this way. */
+  /** The number of states in which the sides differ in this way. */
   readonly count: number;
 }
 
-/** An invariant that does not hold. */
+/** An invariant violation. */
 export interface InvariantDivergence {
   readonly type: 'invariant';
   readonly invariant: string;
-  /** Where it was evaluated: in the TypeScript, unless it says otherwise. */
+  /** The side that evaluated it. Default: the TypeScript specification. */
   readonly side?: Side;
   readonly path: Path;
   readonly count: number;
 }
 
-/** A step, or an initial state (`label` absent), that is none of the specification above. */
+/** A transition, or an initial state (`label` absent), that the abstract specification does not allow. */
 export interface RefinementDivergence {
   readonly type: 'refinement';
-  /** `V`, or `V!C` for the one above that. */
+  /** The instance name: `V`, or `V!C` for a refinement of the abstract specification. */
   readonly refinement: string;
   readonly above: string;
-  /** The name that the specification above gives to Next, if it is another. */
+  /** The name of the abstract specification's next-state relation, if it is not Next. */
   readonly next?: string;
   readonly path: Path;
   readonly label?: Label;
   readonly target?: StateValues;
-  /** Both states, as the specification above sees them. */
+  /** The source and target states under the refinement mapping. */
   readonly mappedFrom: StateValues;
   readonly mappedTo?: StateValues;
   readonly count: number;
 }
 
-/** A PROPERTY of the cfg that does not hold in the compiled text: initially, or over a step. */
+/** A PROPERTY in the cfg file that the compiled specification violates, in a state or on a transition. */
 export interface PropertyDivergence {
   readonly type: 'property';
   readonly property: string;
@@ -127,17 +127,17 @@ export type Divergence =
   | RefinementDivergence
   | PropertyDivergence;
 
-/** A state of a graph by the names of its variables. */
+/** Returns a state of a graph as values by variable name. */
 export function stateValues(graph: StateGraph, state: number): StateValues {
   return named(graph.variables, graph.values(state));
 }
 
-/** These values by the names of their variables. */
+/** Pairs values with their variable names. */
 export function named(variables: readonly string[], values: readonly TlaValue[]): StateValues {
   return Object.fromEntries(variables.map((variable, index) => [variable, values[index] as TlaValue]));
 }
 
-/** A shortest behaviour to a state. */
+/** Returns a shortest behaviour that reaches a state. */
 export function pathTo(graph: StateGraph, paths: Paths, state: number): Path {
   const steps = paths.to(state);
   const labelled = steps.map((step) => ({

@@ -1,4 +1,4 @@
-// Everything that the packages and tools of this repository use of each other. It changes without notice.
+// Exports for the other packages and tools in this repository. They may change without notice.
 
 export { behaviourOf } from './behaviour/behaviour-of.js';
 export { behaviourTrace } from './behaviour/behaviour-trace.js';

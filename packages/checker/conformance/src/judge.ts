@@ -1,5 +1,5 @@
-// The exports that are needed to compare executions with a graph, and no more: who imports them loads little else. All of them are in
-// `@synod/conformance` too.
+// The minimal exports for validating traces against a graph, so that importing them loads little else. All of them are
+// also in `@synod/conformance`.
 
 export { type PackedGraph, packGraph, unpackGraph } from './check/sides/packed-sides.js';
 export { graphBytes, standardInput } from './model/input-bytes.js';

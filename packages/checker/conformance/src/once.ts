@@ -1,4 +1,4 @@
-/** Does something at the first call; what it came to, an error too, is kept. */
+/** Runs a function on the first call, and caches its result or error. */
 export function once<T>(work: () => T): () => T {
   let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
   return () => {
@@ -14,23 +14,23 @@ export function once<T>(work: () => T): () => T {
   };
 }
 
-/** The same for each argument: it is worked out once. */
-export function onceForEach<Argument, Result>(
+/** Memoizes a function of one argument. */
+export function memoize<Argument, Result>(
   work: (argument: Argument) => Result,
 ): (argument: Argument) => Result {
-  const known = new Map<Argument, Result>();
-  return (argument) => madeOnce(known, argument, () => work(argument));
+  const cache = new Map<Argument, Result>();
+  return (argument) => madeOnce(cache, argument, () => work(argument));
 }
 
-/** The value that a map has for a key: made, and kept, when it is first asked for. */
+/** Returns a map's value for a key, computing and storing it if it is missing. */
 export function madeOnce<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
   key: Key,
   make: () => Value,
 ): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
-  const made = make();
-  map.set(key, made);
-  return made;
+  const cached = map.get(key);
+  if (cached !== undefined) return cached;
+  const value = make();
+  map.set(key, value);
+  return value;
 }

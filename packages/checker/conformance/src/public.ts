@@ -1,4 +1,4 @@
-// The names that users have, and nobody is to leave.
+// The supported public API. Nothing here is deprecated.
 
 export type { Json } from '@synod/tla';
 export { randomBehaviour } from './behaviour/behaviour-of.js';

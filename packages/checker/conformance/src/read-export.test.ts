@@ -34,7 +34,7 @@ function source(change: { dot?: string; states?: string; distinct?: number } = {
 }
 
 describe('readTlcExport', () => {
-  it('puts the graph and the operators together', async () => {
+  it('combines the graph with the operator values', async () => {
     const { graph, operators } = await readTlcExport(source());
     expect(graph.size).toBe(2);
     expect(graph.generated).toBe(3);
@@ -51,7 +51,7 @@ describe('readTlcExport', () => {
     ['TRUE', 'TRUX'],
     ['{<<1>>}', '{<<2>>}'],
     ['FALSE', 'FALSF'],
-  ])('sees that a value is %s and not %s', async (text, other) => {
+  ])('distinguishes the value %s from %s', async (text, other) => {
     const read = async (lines: string): Promise<string> => {
       const { graph, operators } = await readTlcExport(source({ states: lines }));
       return [0, 1].flatMap((n) => [0, 1].map((i) => operators.value(graph.find([n]), i))).join(' ');
@@ -78,7 +78,7 @@ describe('readTlcExport', () => {
     ['a line of another kind', { states: states.replace('"S"', '"T"') }, /is not <<"S"/],
     ['a value that cannot be read', { states: states.replace('FALSE', 'FAL?E') }, /Expected/],
     ['a line with an operator too few', { states: states.replace(', {<<1>>}', '') }, /2 values/],
-  ])('refuses %s', async (_, change, says) => {
-    await expect(readTlcExport(source(change))).rejects.toThrow(says);
+  ])('rejects %s', async (_, change, message) => {
+    await expect(readTlcExport(source(change))).rejects.toThrow(message);
   });
 });

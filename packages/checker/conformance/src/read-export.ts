@@ -15,50 +15,50 @@ import { type OperatorTable, operatorTable, type Signature } from './check/opera
 import { readDotGraph } from './graph/dot-graph.js';
 import type { LabelMeaning } from './graph/exported-graph.js';
 
-/** The content of an export, with its two files unpacked. */
+/** The content of a TLC export, with its two files decompressed. */
 export interface TlcExportSource {
-  /** The module. */
+  /** The name of the module. */
   readonly module: string;
   readonly variables: readonly string[];
   /** The meaning of each label in the graph. */
   readonly labels: ReadonlyMap<string, LabelMeaning>;
-  /** The operators, in the order in which a line of `states` has their values. */
+  /** The operators, in the order of their values on each line of `states`. */
   readonly operators: readonly Signature[];
   readonly counts: { readonly distinct: number; readonly generated: number };
   /** The graph, as `-dump dot,actionlabels` writes it. */
   readonly steps: { readonly chunks: Chunks; readonly file: string };
-  /** One line a state: `<<"S", <<variables>>, operators…>>`. */
+  /** One line per state: `<<"S", <<variables>>, operators…>>`. */
   readonly states: { readonly chunks: Chunks; readonly file: string };
 }
 
-/** The findings of TLC: the graph, and the value of each operator in each state. */
+/** TLC's results: the state graph, and the value of each operator in each state. */
 export interface TlcExport {
   readonly graph: StateGraph;
   readonly operators: OperatorTable;
 }
 
 /**
- * Reads what TLC exported for a model.
+ * Reads TLC's export of a model.
  *
- * @throws InputError if a file is cut, is not of this model, or the two do not fit together
+ * @throws InputError if a file is truncated or belongs to another model, or the two files disagree
  */
 export async function readTlcExport(source: TlcExportSource): Promise<TlcExport> {
   const { graph, builder } = await readDotGraph({ ...source, ...source.steps });
   return { graph, operators: await readOperators(source.operators, source.states, builder) };
 }
 
-/** The files of an export, and what its manifest says of them. */
-export async function exportSource(folder: string): Promise<TlcExportSource> {
-  const manifest = await readManifest(folder);
+/** Opens the files of an export directory, with the metadata from its manifest. */
+export async function exportSource(dir: string): Promise<TlcExportSource> {
+  const manifest = await readManifest(dir);
   const { module, variables, operators, counts } = manifest;
-  const file = join(folder, 'manifest.json');
+  const file = join(dir, 'manifest.json');
   const labels = manifest.labels.map(({ label, action, parameters }) => {
     const values = parameters.map((text) => parseValue(text, { file }));
     return [label, { action, parameters: values }] as const;
   });
-  const unpacked = (name: 'steps.dot' | 'states.txt'): TlcExportSource['steps'] => ({
-    chunks: readExportFile(folder, manifest, name),
-    file: join(folder, `${name}.gz`),
+  const openFile = (name: 'steps.dot' | 'states.txt'): TlcExportSource['steps'] => ({
+    chunks: readExportFile(dir, manifest, name),
+    file: join(dir, `${name}.gz`),
   });
   return {
     module,
@@ -66,15 +66,15 @@ export async function exportSource(folder: string): Promise<TlcExportSource> {
     operators,
     counts: { distinct: counts.distinct, generated: counts.generated },
     labels: new Map(labels),
-    steps: unpacked('steps.dot'),
-    states: unpacked('states.txt'),
+    steps: openFile('steps.dot'),
+    states: openFile('states.txt'),
   };
 }
 
 /**
- * Reads the values of operators that TLC printed, a line a state: `<<"S", <<variables>>, operators…>>`.
+ * Reads the operator values that TLC printed, one line per state: `<<"S", <<variables>>, operators…>>`.
  *
- * @throws InputError if a line is another one, or the lines are not of these states
+ * @throws InputError if a line is malformed, or the lines do not match the graph's states
  */
 async function readOperators(
   operators: readonly Signature[],
@@ -82,12 +82,12 @@ async function readOperators(
   states: KnownStates,
 ): Promise<OperatorTable> {
   if (operators.length === 0) return operatorTable([], [], []);
-  const columns = operators.map(() => numberedByKey());
+  const columns = operators.map(() => createValueInterner());
   const numbers = operators.map(() => new Int32Array(states.size).fill(-1));
   const lines = new StateLines(
     states,
     states.variables.map((_, i) => (text, place) => {
-      // TLC mostly prints what is the key already.
+      // TLC usually prints values in canonical form, so parsing can be skipped.
       const known = states.componentOfKey(i, text);
       return known < 0 ? states.component(i, parseValue(text, place)) : known;
     }),
@@ -119,8 +119,8 @@ async function readOperators(
   );
 }
 
-/** Numbers values by their keys, in the order in which they are met. */
-function numberedByKey(): { readonly texts: string[]; readonly number: Understand } {
+/** Interns values by canonical text, in order of first occurrence. */
+function createValueInterner(): { readonly texts: string[]; readonly number: Understand } {
   const texts: string[] = [];
   const known = new Map<string, number>();
   return {
@@ -134,47 +134,44 @@ function numberedByKey(): { readonly texts: string[]; readonly number: Understan
   };
 }
 
-/** The states that there are. The values of each variable have numbers. */
+/** The states of the graph. Each variable's values have IDs. */
 export interface KnownStates {
   readonly variables: readonly string[];
   readonly size: number;
-  /** The number of a variable's value, or -1. */
+  /** Returns the ID of a variable's value, or -1. */
   component(variable: number, value: TlaValue): number;
-  /** The same for a value that is given as its key; -1 also if that is not told from keys alone. */
+  /** Like `component`, given canonical text. Also returns -1 if the text alone is not enough. */
   componentOfKey(variable: number, key: string): number;
-  /** The number of the state whose variables have the values with these numbers, or -1. */
+  /** Returns the state whose variables have these value IDs, or -1. */
   find(components: ArrayLike<number>): number;
 }
 
-const head = bytesOf('<<"S", <<');
+const linePrefix = bytesOf('<<"S", <<');
 
 /**
- * Reads lines `<<"S", <<variables>>, operators…>>` from their bytes. Most of a line is as in the line before: what is,
- * is only compared with it, and not read again.
+ * Parses lines `<<"S", <<variables>>, operators…>>` from bytes. Most of a line equals the previous one, so unchanged
+ * values are only compared and not parsed again.
  */
 export class StateLines {
-  /**
-   * The meanings of the values on the last line, as numbers: first those of the variables, then those of the
-   * operators.
-   */
-  readonly #meanings: Int32Array;
+  /** The value IDs of the last line: the variables, then the operators. */
+  readonly #valueIds: Int32Array;
   readonly #components: Int32Array;
-  /** The part of the operators. */
+  /** The operators' part of the value IDs. */
   readonly operators: Int32Array;
   readonly #columns: readonly PrintedColumn[];
-  /** The text that follows each value. */
-  readonly #behind: readonly Uint8Array[];
-  /** Where the values of the line read last begin, and where that line ends. */
+  /** The separator that follows each value. */
+  readonly #separators: readonly Uint8Array[];
+  /** The start offset of each value in the last line, followed by the end of that line. */
   readonly #starts: Int32Array;
-  /** The block that it stands in, and a view of it. */
+  /** The block that holds the last line, and a view of it. */
   #block: Uint8Array | undefined;
   #view: DataView = new DataView(new ArrayBuffer(0));
   readonly #states: KnownStates;
   readonly #file: string;
 
   /**
-   * @param variables what gives a text of each variable its number among the values of that variable
-   * @param operators what numbers the texts of each operator
+   * @param variables for each variable, maps a text to its value ID
+   * @param operators for each operator, maps a text to its value ID
    */
   constructor(
     states: KnownStates,
@@ -187,66 +184,68 @@ export class StateLines {
     this.#file = file;
     this.#columns = [...variables, ...operators].map((understand) => new PrintedColumn(understand, file));
     const last = this.#columns.length - 1;
-    this.#behind = this.#columns.map((_, i) =>
+    this.#separators = this.#columns.map((_, i) =>
       bytesOf(`${i === width - 1 ? '>>' : ''}${i === last ? '>>' : ', '}`),
     );
     this.#starts = new Int32Array(this.#columns.length + 1);
-    this.#meanings = new Int32Array(this.#columns.length);
-    this.#components = this.#meanings.subarray(0, width);
-    this.operators = this.#meanings.subarray(width);
+    this.#valueIds = new Int32Array(this.#columns.length);
+    this.#components = this.#valueIds.subarray(0, width);
+    this.operators = this.#valueIds.subarray(width);
   }
 
   /**
-   * The number of the state of the line that stands from `start` to `end`.
+   * Parses the line from `start` to `end`, and returns its state ID.
    *
-   * @param block the same object as long as what stood in it before still does
-   * @throws InputError if it is another line, or there is no such state
+   * @param block may be the same object as in the last call only if the earlier bytes are unchanged
+   * @throws InputError if the line is malformed or its state is unknown
    */
   read(block: Uint8Array, start: number, end: number, line: number): number {
     const starts = this.#starts;
     const count = this.#columns.length;
-    let at = this.#pass(head, block, start, line);
+    let offset = this.#expect(linePrefix, block, start, line);
     let i = 0;
     while (i < count) {
       if (block === this.#block) {
         const before = starts[i] as number;
-        const same = before + sameBytes(this.#view, before, at, (starts[count] as number) - before);
-        const moved = at - before;
+        const same =
+          before + commonPrefixLength(this.#view, before, offset, (starts[count] as number) - before);
+        const moved = offset - before;
         for (; i < count && (starts[i + 1] as number) <= same; i++) starts[i] = (starts[i] as number) + moved;
-        at = (starts[i] as number) + moved;
+        offset = (starts[i] as number) + moved;
         if (i === count) break;
       }
-      starts[i] = at;
-      at = this.#read(i, block, at, end, line);
+      starts[i] = offset;
+      offset = this.#read(i, block, offset, end, line);
       i++;
     }
-    if (at !== end) throw this.#strange(line);
-    starts[count] = at;
+    if (offset !== end) throw this.#malformed(line);
+    starts[count] = offset;
     if (block !== this.#block) {
       this.#block = block;
       this.#view = new DataView(block.buffer, block.byteOffset, block.length);
     }
     const state = this.#states.find(this.#components);
-    if (state < 0) throw strangeLine('has a state that the graph does not have', this.#file, line);
+    if (state < 0) throw lineError('has a state that the graph does not have', this.#file, line);
     return state;
   }
 
-  /** Reads a value and passes what must stand behind it. */
-  #read(index: number, block: Uint8Array, at: number, end: number, line: number): number {
+  /** Reads a value and its separator, and returns the next offset. */
+  #read(index: number, block: Uint8Array, offset: number, end: number, line: number): number {
     const column = this.#columns[index] as PrintedColumn;
-    this.#meanings[index] = column.read(block, at, end, line);
-    if (column.end < 0) throw this.#strange(line);
-    return this.#pass(this.#behind[index] as Uint8Array, block, column.end, line);
+    this.#valueIds[index] = column.read(block, offset, end, line);
+    if (column.end < 0) throw this.#malformed(line);
+    return this.#expect(this.#separators[index] as Uint8Array, block, column.end, line);
   }
 
-  /** Behind what must stand there. */
-  #pass(expected: Uint8Array, block: Uint8Array, at: number, line: number): number {
-    for (let i = 0; i < expected.length; i++) if (block[at + i] !== expected[i]) throw this.#strange(line);
-    return at + expected.length;
+  /** Checks that the expected bytes are at the offset, and returns the offset after them. */
+  #expect(expected: Uint8Array, block: Uint8Array, offset: number, line: number): number {
+    for (let i = 0; i < expected.length; i++)
+      if (block[offset + i] !== expected[i]) throw this.#malformed(line);
+    return offset + expected.length;
   }
 
-  #strange(line: number): InputError {
-    return strangeLine(`is not <<"S", state, ${this.operators.length} values>>`, this.#file, line);
+  #malformed(line: number): InputError {
+    return lineError(`is not <<"S", state, ${this.operators.length} values>>`, this.#file, line);
   }
 }
 
@@ -254,18 +253,13 @@ function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(text, (c) => c.charCodeAt(0));
 }
 
-function strangeLine(what: string, file: string, line: number): InputError {
-  return new InputError('strange-line', `this line ${what}; export the model again`, { file, line });
+function lineError(problem: string, file: string, line: number): InputError {
+  return new InputError('strange-line', `this line ${problem}; export the model again`, { file, line });
 }
 
-/**
- * How many bytes from `left` on are the same as those from `right` on, which stand in the same block. Four are compared
- * at a time.
- *
- * @param most how many are compared at most
- */
-function sameBytes(block: DataView, left: number, right: number, most: number): number {
-  const limit = Math.min(most, block.byteLength - Math.max(left, right));
+/** Returns the length of the common prefix at two offsets of one block, comparing four bytes at a time. */
+function commonPrefixLength(block: DataView, left: number, right: number, maxBytes: number): number {
+  const limit = Math.min(maxBytes, block.byteLength - Math.max(left, right));
   let count = 0;
   while (count + 4 <= limit && block.getInt32(left + count, true) === block.getInt32(right + count, true)) {
     count += 4;

@@ -18,7 +18,7 @@ function labels({ steps }: SpaceBehaviour): readonly string[] {
   return steps.map(({ label }) => label.key);
 }
 
-/** Whether each step is one of the space, and begins where the one before it ends. */
+/** Whether the behaviour starts in an initial state and follows transitions of the space. */
 function isBehaviour(of: StateSpace, { start, steps }: SpaceBehaviour): boolean {
   let state = start;
   for (const { label, to } of steps) {
@@ -28,7 +28,7 @@ function isBehaviour(of: StateSpace, { start, steps }: SpaceBehaviour): boolean 
   return of.initial.includes(start);
 }
 
-/** Goes on from the first candidate that still fails until there is none. */
+/** Shrinks greedily: continues from the first failing candidate until no candidate fails. */
 function shrunk(
   of: StateSpace,
   found: SpaceBehaviour,
@@ -40,8 +40,8 @@ function shrunk(
   return found;
 }
 
-describe('the candidates of a behaviour', () => {
-  it('are strictly shorter behaviours of the specification, each once', () => {
+describe('shrinkCandidates', () => {
+  it('yields distinct, strictly shorter behaviours of the specification', () => {
     for (let seed = 1; seed < 40; seed++) {
       const behaviour = randomBehaviour(space, seed, chance(seed));
       const candidates = [...shrinkCandidates(space, behaviour)];
@@ -55,12 +55,12 @@ describe('the candidates of a behaviour', () => {
     expect([...shrinkCandidates(space, { start: 0, steps: [] })]).toEqual([]);
   });
 
-  it('begin with none of its steps', () => {
+  it('yields the empty behaviour first', () => {
     const [first] = shrinkCandidates(space, randomBehaviour(space, 12, chance(1)));
     expect(first?.steps).toEqual([]);
   });
 
-  it('leave out what depends on what is left out, and take the same of several messages', () => {
+  it('drops steps that depend on a removed step, and keeps the choice of message where possible', () => {
     const behaviour = behaviourOf(space, [
       'Send(1)',
       'Send(2)',
@@ -73,7 +73,7 @@ describe('the candidates of a behaviour', () => {
     const candidates = [...shrinkCandidates(space, behaviour)].map((candidate) =>
       labels(candidate).join(' '),
     );
-    // Without Send(3) message 3 cannot be taken, and nothing is there to be cleared.
+    // Without Send(3), message 3 cannot be taken and there is nothing to clear.
     expect(candidates).toContain('Send(1) Send(2) Take("a") Take("a")');
     // Without Send(1), the first Take takes 2 instead.
     expect(candidates).toContain('Send(2) Take("a") Send(3) Take("a") Clear');
@@ -89,18 +89,18 @@ describe('the candidates of a behaviour', () => {
     const without1 = [...shrinkCandidates(space, third as SpaceBehaviour)].find(
       (candidate) => labels(candidate).join(' ') === 'Send(2) Send(3) Take("b") Take("b")',
     );
-    // It took 1, then 2: now 2, then there is only 3.
+    // The original took 1, then 2. The candidate takes 2, then the only message left, 3.
     const last = without1?.steps.map(({ to }) => key(space.values(to)[1] as TlaValue));
     expect(last?.slice(2)).toEqual(['[a |-> 0, b |-> 2]', '[a |-> 0, b |-> 3]']);
   });
 
-  it('keep what comes after a step that is no longer possible', () => {
+  it('keeps the steps after one that is no longer enabled', () => {
     const behaviour = behaviourOf(space, ['Send(3)', 'Take("a")', 'Send(1)', 'Clear', 'Send(2)']);
     const candidates = [...shrinkCandidates(space, behaviour as SpaceBehaviour)];
     expect(candidates.map((candidate) => labels(candidate).join(' '))).toContain('Send(1) Send(2)');
   });
 
-  it('take the step that changes the same, of several with the same label', () => {
+  it('prefers the step with the same effect among steps with the same label', () => {
     const sent = behaviourOf(space, ['Send(1)', 'Send(2)', 'Send(3)']) as SpaceBehaviour;
     const label = { action: 'Take', parameters: ['b'], key: 'Take("b")' };
     for (const step of stepsOf(space)(endOf(sent), label)) {
@@ -113,24 +113,24 @@ describe('the candidates of a behaviour', () => {
     }
   });
 
-  it('lead from 40 steps of which 3 make it fail to those 3 and what enables them', () => {
-    let tried = 0;
+  it('shrinks 40 steps to the 3 that cause the failure and those that enable them', () => {
+    let failingCount = 0;
     for (let seed = 1; seed <= 60; seed++) {
       const behaviour = randomBehaviour(space, 40, chance(seed));
-      // It fails if a takes 3, b takes something after that, and it is cleared then.
+      // The failure: a takes 3, then b takes any message, then Clear.
       const fails = ({ steps }: SpaceBehaviour): boolean => {
-        const wanted = ['Take("a")', 'Take("b")', 'Clear'];
-        let at = 0;
+        const expected = ['Take("a")', 'Take("b")', 'Clear'];
+        let matched = 0;
         for (const { label, to } of steps) {
-          const isIt =
-            label.key === wanted[at] &&
-            (at > 0 || key(space.values(to)[1] as TlaValue).startsWith('[a |-> 3'));
-          if (isIt) at += 1;
+          const isMatch =
+            label.key === expected[matched] &&
+            (matched > 0 || key(space.values(to)[1] as TlaValue).startsWith('[a |-> 3'));
+          if (isMatch) matched += 1;
         }
-        return at === 3;
+        return matched === 3;
       };
       if (!fails(behaviour)) continue;
-      tried += 1;
+      failingCount += 1;
       const found = shrunk(space, behaviour, fails);
       const sent = labels(found).filter((label) => label.startsWith('Send'));
       expect(labels(found).filter((label) => !label.startsWith('Send'))).toEqual([
@@ -139,30 +139,30 @@ describe('the candidates of a behaviour', () => {
         'Clear',
       ]);
       expect(sent.length).toBeLessThanOrEqual(2);
-      // No single step, with those that depend on it, can be left out.
+      // The result is minimal: removing any step and its dependants makes it pass.
       for (const candidate of shrinkCandidates(space, found)) expect(fails(candidate)).toBe(false);
     }
-    expect(tried).toBeGreaterThan(20);
+    expect(failingCount).toBeGreaterThan(20);
   });
 
-  it('are made when they are asked for', () => {
-    let asked = 0;
+  it('generates candidates lazily', () => {
+    let queryCount = 0;
     const counting: StateSpace = {
       ...space,
       steps: (state, question) => {
-        asked += 1;
+        queryCount += 1;
         return space.steps(state, question);
       },
     };
     const behaviour = randomBehaviour(space, 1000, chance(3));
     const [first, second] = shrinkCandidates(counting, behaviour);
     expect([first?.steps.length, second?.steps.length]).toEqual([0, 500]);
-    expect(asked).toBe(0);
+    expect(queryCount).toBe(0);
   });
 });
 
-describe('a behaviour by chance', () => {
-  it('is one of the specification, and the same for the same numbers', () => {
+describe('randomBehaviour', () => {
+  it('returns a behaviour of the specification, deterministically for a given seed', () => {
     for (const seed of [1, 2, 3]) {
       const behaviour = randomBehaviour(space, 30, chance(seed));
       expect(behaviour.steps).toHaveLength(30);
@@ -173,7 +173,7 @@ describe('a behaviour by chance', () => {
     expect(isBehaviour(inTypeScript, randomBehaviour(inTypeScript, 30, chance(1)))).toBe(true);
   });
 
-  it('takes an action with one step as often as one with many', () => {
+  it('picks actions uniformly, however many transitions each has', () => {
     const many = graphModel(mailbox(8, ['a'])).space;
     const clear = { action: 'Clear', parameters: [], key: 'Clear' };
     const behaviour = randomBehaviour(many, 3000, chance(7));
@@ -183,31 +183,31 @@ describe('a behaviour by chance', () => {
       if (label.action === 'Clear') taken += 1;
       state = to;
     }
-    // Of the steps in a state, 8 are of Send and 1 of Clear.
+    // A state has 8 Send transitions and 1 Clear transition.
     expect(possible).toBeGreaterThan(100);
     expect(taken / possible).toBeGreaterThan(0.4);
   });
 
-  it('ends where no step is possible', () => {
+  it('stops when no action is enabled', () => {
     const none: StateSpace = { ...space, steps: () => [] };
     expect(randomBehaviour(none, 5, chance(1)).steps).toEqual([]);
   });
 });
 
-describe('a behaviour by its labels', () => {
-  it('is found although a label leads to several states', () => {
-    const wanted = ['Send(1)', 'Send(3)', 'Take("a")', 'Take("a")', 'Clear'];
-    const found = behaviourOf(space, wanted);
-    expect(found && labels(found)).toEqual(wanted);
+describe('behaviourOf', () => {
+  it('finds a behaviour when a label leads to several states', () => {
+    const expected = ['Send(1)', 'Send(3)', 'Take("a")', 'Take("a")', 'Clear'];
+    const found = behaviourOf(space, expected);
+    expect(found && labels(found)).toEqual(expected);
     expect(found && isBehaviour(space, found)).toBe(true);
   });
 
-  it('is not found if there is none', () => {
+  it('returns undefined if no behaviour has the labels', () => {
     expect(behaviourOf(space, ['Send(1)', 'Clear'])).toBeUndefined();
     expect(behaviourOf(space, [])).toEqual({ start: space.initial[0], steps: [] });
   });
 
-  it('is a trace that conforms', async () => {
+  it('a behaviour written as a trace conforms', async () => {
     const behaviour = randomBehaviour(space, 20, chance(5));
     const lines = behaviourTrace(model, behaviour);
     expect(lines).toHaveLength(21);

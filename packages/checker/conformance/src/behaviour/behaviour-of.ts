@@ -3,76 +3,76 @@ import { type TlaValue, toJson } from '@synod/tla';
 import { anyStep } from '../trace/matcher.js';
 import { wholePattern } from '../trace/pattern.js';
 import type { SpaceStep, StateSpace, StepQuestion } from '../trace/space.js';
-import { advance, type Reached, type SpaceBehaviour, wayTo } from './reached.js';
+import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from './reached.js';
 
 /**
- * A behaviour whose steps have these labels.
+ * Finds a behaviour whose steps have the given labels.
  *
- * @param labels as they are written: `Phase2a(0, v1)`
- * @returns undefined if no behaviour has them
+ * @param labels in TLA+ syntax, such as `Phase2a(0, v1)`
+ * @returns undefined if there is no such behaviour
  */
 export function behaviourOf(space: StateSpace, labels: readonly string[]): SpaceBehaviour | undefined {
-  return through(space.initial, labels, (state, label) =>
+  return followLabels(space.initial, labels, (state, label) =>
     Array.from(space.steps(state, anyStep)).filter((step) => step.label.key === label),
   );
 }
 
-/** The same for labels of the space, from one initial state. */
+/** Finds a behaviour with the given labels that begins in `start`. */
 export function behaviourFrom(
   space: StateSpace,
   start: number,
   labels: readonly Label[],
 ): SpaceBehaviour | undefined {
-  return through([start], labels, stepsOf(space));
+  return followLabels([start], labels, stepsOf(space));
 }
 
-function through<L>(
+function followLabels<L>(
   starts: readonly number[],
   labels: readonly L[],
   stepsFrom: (state: number, label: L) => readonly SpaceStep[],
 ): SpaceBehaviour | undefined {
-  let reached: readonly Reached[] = starts.map((state) => ({ state }));
+  let reached: readonly Candidate[] = starts.map((state) => ({ state }));
   for (const label of labels) reached = advance(reached, (state) => stepsFrom(state, label));
   const [end] = reached;
-  return end && wayTo(end);
+  return end && behaviourReaching(end);
 }
 
-/** The steps with a label from each state of a space. */
+/** Returns the transitions from a state that have a given label. */
 export type StepsOf = (state: number, label: Label) => readonly SpaceStep[];
 
-const known = new WeakMap<StateSpace, StepsOf>();
+const lookupCache = new WeakMap<StateSpace, StepsOf>();
 
-/** Finds the steps with one label. Each label is made a question once, which spaces answer faster when it comes again. */
+/** Looks up transitions by label. The query for each label is cached, because spaces answer a repeated query faster. */
 export function stepsOf(space: StateSpace): StepsOf {
-  const found = known.get(space) ?? makeStepsOf(space);
-  known.set(space, found);
+  const found = lookupCache.get(space) ?? createStepsOf(space);
+  lookupCache.set(space, found);
   return found;
 }
 
-function makeStepsOf(space: StateSpace): StepsOf {
-  const questions = new Map<string, StepQuestion>();
+function createStepsOf(space: StateSpace): StepsOf {
+  const queries = new Map<string, StepQuestion>();
   return (state, label) => {
-    let question = questions.get(label.key);
-    if (question === undefined) {
+    let query = queries.get(label.key);
+    if (query === undefined) {
       const { action } = label;
-      question = { action, parameters: label.parameters.map(whole) };
-      questions.set(label.key, question);
+      query = { action, parameters: label.parameters.map(exactPattern) };
+      queries.set(label.key, query);
     }
-    // A pattern takes a string for the model value of that name; a label does not.
-    return Array.from(space.steps(state, question)).filter((step) => step.label.key === label.key);
+    // A pattern matches a string against the model value of the same name, but labels must match exactly.
+    return Array.from(space.steps(state, query)).filter((step) => step.label.key === label.key);
   };
 }
 
-function whole(value: TlaValue): ReturnType<typeof wholePattern> {
+function exactPattern(value: TlaValue): ReturnType<typeof wholePattern> {
   return wholePattern(value, toJson(value));
 }
 
 /**
- * A behaviour by chance. In each state the action is chosen first and then one of its steps, so that an action with few
- * parameters comes as often as one with many.
+ * Generates a random behaviour. In each state it picks an action first and then one of that action's transitions, so an
+ * action with few parameter values is picked as often as one with many.
  *
- * @param length how many steps it has; fewer if none is possible any more
- * @param next a whole number from 0 up to the bound, the bound excluded
+ * @param length the number of steps; the behaviour is shorter if it reaches a state with no enabled action
+ * @param next returns a random integer in `[0, bound)`
  */
 export function randomBehaviour(
   space: StateSpace,
@@ -85,13 +85,13 @@ export function randomBehaviour(
   while (steps.length < length) {
     const actions = new Map<string, SpaceStep[]>();
     for (const step of space.steps(state, anyStep)) {
-      const others = actions.get(step.label.action);
-      if (others === undefined) actions.set(step.label.action, [step]);
-      else others.push(step);
+      const group = actions.get(step.label.action);
+      if (group === undefined) actions.set(step.label.action, [step]);
+      else group.push(step);
     }
     if (actions.size === 0) break;
-    const possible = [...actions.values()][next(actions.size)] as readonly SpaceStep[];
-    const step = possible[next(possible.length)] as SpaceStep;
+    const enabled = [...actions.values()][next(actions.size)] as readonly SpaceStep[];
+    const step = enabled[next(enabled.length)] as SpaceStep;
     steps.push(step);
     state = step.to;
   }

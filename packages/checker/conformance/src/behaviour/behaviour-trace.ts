@@ -4,16 +4,16 @@ import type { Model } from '../model/model.js';
 import type { StateSpace } from '../trace/space.js';
 import type { SpaceBehaviour } from './reached.js';
 
-/** Values by name, as traces have them. */
+/** Values by name, in the trace format's JSON encoding. */
 export type JsonValues = { readonly [name: string]: Json };
 
-/** All variables of a state, as traces have them. */
+/** Encodes all variables of a state for a trace. */
 export function stateJson(space: StateSpace, state: number): JsonValues {
   const values = space.values(state);
   return Object.fromEntries(space.variables.map((variable, i) => [variable, toJson(values[i] as TlaValue)]));
 }
 
-/** The parameters of a label, as traces have them: by name; all by position where the names are not known. */
+/** Encodes a label's parameters for a trace: by name, or by position if the names are unknown. */
 export function paramsJson(space: StateSpace, { action, parameters }: Label): JsonValues | readonly Json[] {
   const formals = space.actions.get(action)?.formals;
   if (parameters.length === 0) return {};
@@ -21,14 +21,14 @@ export function paramsJson(space: StateSpace, { action, parameters }: Label): Js
   return Object.fromEntries(formals.map((formal, i) => [formal, toJson(parameters[i] as TlaValue)]));
 }
 
-/** The first line of a trace that begins in a state of which this is said. */
+/** The header line of a trace whose initial state matches `init`. */
 export function headerLine({ spec, space }: Pick<Model, 'spec' | 'space'>, init: JsonValues): string {
   const name = space.name === '' ? spec : space.name;
-  // A dump does not say of which module it is, and a trace must.
+  // A TLC dump does not name its module, but a trace header must.
   return JSON.stringify({ trace: 1, spec: name === '' ? 'Unknown' : name, init });
 }
 
-/** A line of a trace: a step, and what is said of the state after it. */
+/** An event line: a step and the observed values after it. */
 export function eventLine(space: StateSpace, label: Label, state: JsonValues | undefined): string {
   const params = paramsJson(space, label);
   const hasParams = Object.keys(params).length > 0;
@@ -39,7 +39,7 @@ export function eventLine(space: StateSpace, label: Label, state: JsonValues | u
   });
 }
 
-/** A behaviour as a trace that says all of every state: its lines (docs/trace-format.md). */
+/** Returns the lines of a trace that records every state of the behaviour in full (docs/trace-format.md). */
 export function behaviourTrace(
   model: Pick<Model, 'spec' | 'space'>,
   { start, steps }: SpaceBehaviour,

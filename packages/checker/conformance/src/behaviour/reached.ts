@@ -1,17 +1,17 @@
 import type { SpaceStep } from '../trace/space.js';
 
-/** A state that is possible, and one way in which it was come to. */
-export interface Reached {
+/** A candidate state, linked to one path that reaches it. */
+export interface Candidate {
   readonly state: number;
-  readonly before?: { readonly reached: Reached; readonly step: SpaceStep };
+  readonly before?: { readonly reached: Candidate; readonly step: SpaceStep };
 }
 
-/** All states that a step leads to from those reached so far, each once. */
+/** Returns the distinct successors of the candidate states. */
 export function advance(
-  reached: readonly Reached[],
+  reached: readonly Candidate[],
   stepsFrom: (state: number) => readonly SpaceStep[],
-): readonly Reached[] {
-  const next = new Map<number, Reached>();
+): readonly Candidate[] {
+  const next = new Map<number, Candidate>();
   for (const before of reached) {
     for (const step of stepsFrom(before.state)) {
       if (!next.has(step.to)) next.set(step.to, { state: step.to, before: { reached: before, step } });
@@ -20,8 +20,8 @@ export function advance(
   return [...next.values()];
 }
 
-/** The behaviour by which a state was come to. */
-export function wayTo(reached: Reached): SpaceBehaviour {
+/** Reconstructs the behaviour that reaches a candidate state. */
+export function behaviourReaching(reached: Candidate): SpaceBehaviour {
   const steps: SpaceStep[] = [];
   let end = reached;
   while (end.before !== undefined) {
@@ -31,13 +31,13 @@ export function wayTo(reached: Reached): SpaceBehaviour {
   return { start: end.state, steps: steps.toReversed() };
 }
 
-/** A finite behaviour of a specification: an initial state of a space, and the steps taken from there. */
+/** A finite behaviour of a specification: an initial state of a state space and the steps taken from it. */
 export interface SpaceBehaviour {
   readonly start: number;
   readonly steps: readonly SpaceStep[];
 }
 
-/** The state that a behaviour ends in. */
+/** Returns the last state of a behaviour. */
 export function endOf({ start, steps }: SpaceBehaviour): number {
   return steps.at(-1)?.to ?? start;
 }

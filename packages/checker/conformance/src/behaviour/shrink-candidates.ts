@@ -4,22 +4,23 @@ import { behaviourFrom, stepsOf } from './behaviour-of.js';
 import { endOf, type SpaceBehaviour } from './reached.js';
 
 /**
- * In a behaviour of no more steps than this, two steps that are not neighbours are left out together too, and other
- * states are tried that the same labels lead to.
+ * Behaviours up to this length also get the expensive candidates: removing two non-adjacent steps, and following the
+ * same labels through other states.
  */
-const shortEnough = 16;
+const maxExhaustiveLength = 16;
 
 /**
- * Strictly shorter behaviours of the specification that are like a behaviour, each once, the shortest attempts first: its
- * beginnings; then it without a piece, from a half down to single steps; at the end, if it is short, without any two
- * steps, and without any one if the others can be taken by other states. Steps that depend on what is left out are left out with it: a later step whose label is no longer possible
- * where it comes to stand. Where a label leads to several states, the one is taken that changes the same.
+ * Yields distinct, strictly shorter behaviours that resemble the given one, the most aggressive first: its prefixes,
+ * then the behaviour without a range of steps (from half its length down to one step). For a short behaviour it then
+ * removes each pair of steps, and each single step while letting the others pass through different states. A later step
+ * whose label is no longer enabled is removed too. If a label leads to several states, the step with the most similar
+ * effect is chosen.
  *
- * Whoever goes on from each candidate that still fails, until none does, is left with a behaviour of which no single
- * step, with those that depend on it, can be left out.
+ * Shrinking greedily until no candidate fails gives a behaviour from which no single step and its dependants can be
+ * removed.
  *
- * @param behaviour one of the space
- * @returns lazily: each candidate is made when it is asked for
+ * @param behaviour a behaviour of `space`
+ * @returns the candidates, generated lazily
  */
 export function* shrinkCandidates(space: StateSpace, behaviour: SpaceBehaviour): Iterable<SpaceBehaviour> {
   const steps = plannedSteps(behaviour);
@@ -28,29 +29,30 @@ export function* shrinkCandidates(space: StateSpace, behaviour: SpaceBehaviour):
     const text = candidate.steps.map(({ label, to }) => `${label.key} ${to}`).join('\n');
     return seen.size < seen.add(text).size;
   };
-  for (const without of leftOut(steps.length)) {
-    const candidate = leaveOut(space, behaviour.start, steps, without);
+  for (const removal of removalRanges(steps.length)) {
+    const candidate = removeSteps(space, behaviour.start, steps, removal);
     if (isNew(candidate)) yield candidate;
   }
-  if (steps.length > shortEnough) return;
-  for (let left = steps.length - 1; left >= 0; left--) {
-    const labels = behaviour.steps.filter((_, i) => i !== left).map(({ label }) => label);
+  if (steps.length > maxExhaustiveLength) return;
+  for (let removed = steps.length - 1; removed >= 0; removed--) {
+    const labels = behaviour.steps.filter((_, i) => i !== removed).map(({ label }) => label);
     const candidate = behaviourFrom(space, behaviour.start, labels);
     if (candidate !== undefined && isNew(candidate)) yield candidate;
   }
 }
 
-/** From a step up to another, which is not left out any more. */
-type Piece = readonly [from: number, to: number];
+/** A half-open range of step indices. */
+type Range = readonly [from: number, to: number];
 
-/** The pieces to leave out, one attempt after another. */
-function* leftOut(length: number): Iterable<readonly Piece[]> {
-  for (let kept = 0; kept < length; kept += Math.ceil((length - kept) / 2)) yield [[kept, length]];
+/** Yields the ranges to remove for each attempt. */
+function* removalRanges(length: number): Iterable<readonly Range[]> {
+  for (let prefixLength = 0; prefixLength < length; prefixLength += Math.ceil((length - prefixLength) / 2))
+    yield [[prefixLength, length]];
   for (let size = Math.ceil(length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    // From the end: nothing depends on what stands there.
+    // Start at the end, because no step depends on the last ones.
     for (let to = length; to > 0; to -= size) yield [[Math.max(0, to - size), to]];
   }
-  if (length > shortEnough) return;
+  if (length > maxExhaustiveLength) return;
   for (let last = length - 1; last > 1; last--) {
     for (let first = last - 2; first >= 0; first--) {
       yield [
@@ -61,28 +63,27 @@ function* leftOut(length: number): Iterable<readonly Piece[]> {
   }
 }
 
-function leaveOut(
+function removeSteps(
   space: StateSpace,
   start: number,
   steps: readonly PlannedStep[],
-  pieces: readonly Piece[],
+  ranges: readonly Range[],
 ): SpaceBehaviour {
-  const [first = [0, 0]] = pieces;
-  const kept = steps.slice(0, first[0]).map(({ step }) => step);
-  const rest = steps.filter((_, i) => i >= first[0] && !pieces.some(([from, to]) => i >= from && i < to));
-  return follow(space, { start, steps: kept }, rest);
+  const [first = [0, 0]] = ranges;
+  const prefix = steps.slice(0, first[0]).map(({ step }) => step);
+  const rest = steps.filter((_, i) => i >= first[0] && !ranges.some(([from, to]) => i >= from && i < to));
+  return follow(space, { start, steps: prefix }, rest);
 }
 
-/** A step of a behaviour that is being changed, and the state that it was taken from. */
+/** A step of the original behaviour, with its source state. */
 export interface PlannedStep {
   readonly from: number;
   readonly step: SpaceStep;
 }
 
-/** How many steps ahead it is tried which of several steps with the same label lets more of the rest follow. */
-const ahead = 40;
+/** The number of steps of lookahead used to choose among transitions with the same label. */
+const lookahead = 40;
 
-/** The steps of a behaviour with the states that they begin in. */
 function plannedSteps({ start, steps }: SpaceBehaviour): readonly PlannedStep[] {
   let from = start;
   return steps.map((step) => {
@@ -92,10 +93,7 @@ function plannedSteps({ start, steps }: SpaceBehaviour): readonly PlannedStep[] 
   });
 }
 
-/**
- * Goes on from a behaviour by the labels of further steps. Those that are not possible where they have come to stand are
- * left out.
- */
+/** Extends a behaviour with the labels of further steps, skipping those that are not enabled. */
 function follow(space: StateSpace, behaviour: SpaceBehaviour, rest: readonly PlannedStep[]): SpaceBehaviour {
   const steps = [...behaviour.steps];
   let state = endOf(behaviour);
@@ -103,7 +101,7 @@ function follow(space: StateSpace, behaviour: SpaceBehaviour, rest: readonly Pla
     const step =
       state === planned.from
         ? planned.step
-        : likeliest(space, state, planned, rest.slice(i + 1, i + 1 + ahead));
+        : mostSimilarStep(space, state, planned, rest.slice(i + 1, i + 1 + lookahead));
     if (step === undefined) continue;
     steps.push(step);
     state = step.to;
@@ -111,26 +109,29 @@ function follow(space: StateSpace, behaviour: SpaceBehaviour, rest: readonly Pla
   return { start: behaviour.start, steps };
 }
 
-/** Of the steps with the same label the one that changes the same; of several such, the one that most of the rest can follow. */
-function likeliest(
+/**
+ * Among the transitions with the planned label, picks the one with the most similar effect. Ties go to the one that
+ * more of the remaining steps can follow.
+ */
+function mostSimilarStep(
   space: StateSpace,
   state: number,
   planned: PlannedStep,
   rest: readonly PlannedStep[],
 ): SpaceStep | undefined {
-  const possible = stepsOf(space)(state, planned.step.label);
-  if (possible.length < 2) return possible[0];
-  const wanted = effectOf(space, planned.from, planned.step.to);
-  const distances = possible.map((step) => distance(wanted, effectOf(space, state, step.to)));
-  const least = Math.min(...distances);
-  const nearest = possible.filter((_, i) => distances[i] === least);
+  const enabled = stepsOf(space)(state, planned.step.label);
+  if (enabled.length < 2) return enabled[0];
+  const plannedEffect = effectOf(space, planned.from, planned.step.to);
+  const distances = enabled.map((step) => distance(plannedEffect, effectOf(space, state, step.to)));
+  const minDistance = Math.min(...distances);
+  const nearest = enabled.filter((_, i) => distances[i] === minDistance);
   if (nearest.length < 2) return nearest[0];
-  const lengths = nearest.map((step) => followers(space, step.to, rest));
+  const lengths = nearest.map((step) => countFollowable(space, step.to, rest));
   return nearest[lengths.indexOf(Math.max(...lengths))];
 }
 
-/** How many of the labels can follow a state, where each takes the first step there is. */
-function followers(space: StateSpace, from: number, rest: readonly PlannedStep[]): number {
+/** Counts the labels that can be followed from a state, always taking the first matching transition. */
+function countFollowable(space: StateSpace, from: number, rest: readonly PlannedStep[]): number {
   const steps = stepsOf(space);
   let state = from;
   let count = 0;
@@ -144,27 +145,26 @@ function followers(space: StateSpace, from: number, rest: readonly PlannedStep[]
 }
 
 /**
- * The changes of a step, as texts that can be compared between steps from different states: each element
- * added to or removed from a set, each new value of a function at an argument, and the new values of other
- * variables.
+ * Describes the changes that a step makes, as strings that are comparable across source states: set elements added or
+ * removed, function entries changed, and the new values of other variables.
  */
 function effectOf(space: StateSpace, from: number, to: number): ReadonlySet<string> {
   const effect = new Set<string>();
   const [before, after] = [space.values(from), space.values(to)];
   for (const [i, variable] of space.variables.entries()) {
-    changes(before[i] as TlaValue, after[i] as TlaValue, variable, effect);
+    collectChanges(before[i] as TlaValue, after[i] as TlaValue, variable, effect);
   }
   return effect;
 }
 
-/** How far two effects differ: how many changes are in one of them only. */
-function distance(one: ReadonlySet<string>, other: ReadonlySet<string>): number {
+/** The size of the symmetric difference of two effects. */
+function distance(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   let shared = 0;
-  for (const change of one) if (other.has(change)) shared += 1;
-  return one.size + other.size - 2 * shared;
+  for (const change of a) if (b.has(change)) shared += 1;
+  return a.size + b.size - 2 * shared;
 }
 
-function changes(before: TlaValue, after: TlaValue, path: string, effect: Set<string>): void {
+function collectChanges(before: TlaValue, after: TlaValue, path: string, effect: Set<string>): void {
   const text = key(after);
   if (before === after || key(before) === text) return;
   if (before instanceof TlaSet && after instanceof TlaSet) {
@@ -179,10 +179,10 @@ function changes(before: TlaValue, after: TlaValue, path: string, effect: Set<st
     return;
   }
   for (const [argument, value] of fresh) {
-    const place = `${path}[${argument}]`;
+    const entryPath = `${path}[${argument}]`;
     const was = old.get(argument);
-    if (was === undefined) effect.add(`${place} = ${key(value)}`);
-    else changes(was, value, place, effect);
+    if (was === undefined) effect.add(`${entryPath} = ${key(value)}`);
+    else collectChanges(was, value, entryPath, effect);
   }
   for (const argument of old.keys()) if (!fresh.has(argument)) effect.add(`${path}[${argument}] gone`);
 }
@@ -191,7 +191,7 @@ function keysOf(set: TlaSet): ReadonlySet<string> {
   return new Set(set.elements.map(key));
 }
 
-/** The values of a function, tuple or record by the text of their arguments; nothing for any other value. */
+/** The entries of a function, tuple or record, keyed by canonical argument text. Undefined for other values. */
 function entriesOf(value: TlaValue): ReadonlyMap<string, TlaValue> | undefined {
   if (typeof value !== 'object' || value instanceof TlaSet) return undefined;
   if (value instanceof TlaFunction) {

@@ -12,15 +12,15 @@ import type {
 } from '../divergence.js';
 import { located, shownConjuncts } from '../trace/explain/mismatch.js';
 import type { ExplainedDivergence } from '../trace/text/difference-text.js';
-import { applied } from './operators/applications.js';
+import { parseAppliedName } from './operators/applications.js';
 
-/** The data for explaining divergences. */
+/** The evaluators needed to explain divergences. */
 export interface ExplainContext {
-  /** The module's text, evaluated with the model's constants. */
+  /** Evaluates the TLA+ module with the model's constants. */
   readonly text: Evaluator;
-  /** The same for a specification above, by the name of its module. */
+  /** Returns the evaluator for an abstract specification, by module name. */
   readonly above: (module: string) => Evaluator;
-  /** The guard in the code that turns a step away at the end of a path, if it can be found. */
+  /** Finds the TypeScript guard that disables an action at the end of a path, if possible. */
   readonly guard: (
     path: Path,
     action: string,
@@ -28,25 +28,25 @@ export interface ExplainContext {
   ) => Promise<Conjunct | undefined>;
 }
 
-/** A specification in TypeScript with the constants of a model. */
+/** A TypeScript specification with the constants of a model. */
 export interface TranscribedModel {
   readonly specification: Specification<unknown, unknown, Vocabulary>;
   readonly constants: Constants;
-  /** The URL of the module that exports it under its name: without it, no guard in the code is found. */
+  /** The URL of the module that exports the specification under its name. Guards cannot be located without it. */
   readonly source?: string | undefined;
 }
 
 /**
- * The data for explaining how a specification in TypeScript diverges.
+ * Creates the context for explaining divergences of a TypeScript specification.
  *
- * @param modules its own module, and those that this needs
- * @param text its own module, evaluated with the constants
+ * @param modules the specification's TLA+ module and its dependencies
+ * @param text the evaluator of that module
  */
 export function explainContext(modules: Modules, text: Evaluator, model: TranscribedModel): ExplainContext {
   const { specification, constants, source } = model;
   return {
     text,
-    above: (module) => evaluator(modules, module, constantsAbove(module, model)),
+    above: (module) => evaluator(modules, module, abstractConstants(module, model)),
     async guard(path, action, parameters) {
       if (source === undefined) return undefined;
       const { decidingGuard } = await import('./guards/deciding-guard.js');
@@ -63,18 +63,23 @@ export function explainContext(modules: Modules, text: Evaluator, model: Transcr
   };
 }
 
-/** The constants of a specification that a model's refines: Voting has `Value` where a log has `Command`. */
-function constantsAbove(module: string, { specification, constants }: TranscribedModel): Constants {
+/**
+ * The constants of an abstract specification that the model refines. For example, Voting has `Value` where a log has
+ * `Command`.
+ */
+function abstractConstants(module: string, { specification, constants }: TranscribedModel): Constants {
   const find = (
     { name, constantNames, refinements }: TranscribedModel['specification'],
-    own: unknown,
+    instantiated: unknown,
   ): Constants | undefined => {
     if (name === module) {
-      const known = Object.entries(own as Constants).filter(([constant]) => constantNames.includes(constant));
-      return Object.fromEntries(known);
+      const declared = Object.entries(instantiated as Constants).filter(([constant]) =>
+        constantNames.includes(constant),
+      );
+      return Object.fromEntries(declared);
     }
     for (const refinement of refinements) {
-      const found = find(refinement.above, refinement.constants(own));
+      const found = find(refinement.above, refinement.constants(instantiated));
       if (found !== undefined) return found;
     }
     return undefined;
@@ -82,14 +87,14 @@ function constantsAbove(module: string, { specification, constants }: Transcribe
   return find(specification, specification.constants(constants)) ?? constants;
 }
 
-/** Each divergence with the conjuncts that decide, as far as they can be found. */
+/** Pairs each divergence with the conjuncts that cause it, where they can be found. */
 export async function explainDivergences(
   divergences: readonly Divergence[],
   context: ExplainContext,
 ): Promise<readonly ExplainedDivergence[]> {
   const explained: ExplainedDivergence[] = [];
   for (const divergence of divergences) {
-    // A difference is one without its reason, too.
+    // A divergence is still reported if it cannot be explained.
     const conjuncts = await explainDivergence(divergence, context).catch((error: unknown) => {
       if (error instanceof SynodError) return [];
       throw error;
@@ -100,8 +105,8 @@ export async function explainDivergences(
 }
 
 /**
- * The conjuncts that decide a divergence. Where the code does more than the specification, they are those of the
- * module's text that are false; where it does less, the guard in the code.
+ * Finds the conjuncts that cause a divergence. If the TypeScript allows more than the specification, they are the false
+ * conjuncts of the TLA+ module. If it allows less, the result is the TypeScript guard that failed.
  */
 export async function explainDivergence(
   divergence: Divergence,
@@ -123,7 +128,7 @@ export async function explainDivergence(
   }
 }
 
-/** The state that a path ends in. */
+/** Returns the last state of a path. */
 export function lastState({ initial, steps }: Path): StateValues {
   return steps.at(-1)?.state ?? initial;
 }
@@ -133,15 +138,16 @@ async function explainStep(
   { text, guard }: ExplainContext,
 ): Promise<readonly Conjunct[]> {
   const { label, path, onlyIn, sides, target, actualTargets } = divergence;
-  // Of what the compiled text alone lacks, nothing says why: the evaluator, which would, has it.
+  // If only the compiled specification lacks the transition, the evaluator allows it and has nothing to explain.
   if (sides?.lacks.join() === 'compiled') return [];
-  const taken = onlyIn === 'expected' ? actualTargets : [target];
-  if (taken.length === 0) {
+  const targets = onlyIn === 'expected' ? actualTargets : [target];
+  if (targets.length === 0) {
     const found = await guard(path, label.action, label.parameters);
     return found === undefined ? [] : [found];
   }
-  // The code takes the step, to another state: what is false for that one is what the code has otherwise.
-  const conjuncts = taken.flatMap((to) => {
+  // The TypeScript takes the step to a different state. The conjuncts that are false for that state show the
+  // difference.
+  const conjuncts = targets.flatMap((to) => {
     const result = text.explainStep(label.action, label.parameters, lastState(path), to);
     return result.holds ? [] : result.conjuncts;
   });
@@ -150,36 +156,36 @@ async function explainStep(
 
 function explainOperator(divergence: OperatorDivergence, text: Evaluator): readonly Conjunct[] {
   const state = lastState(divergence.path);
-  const { name, fixed } = applied(divergence.operator);
+  const { name, fixed } = parseAppliedName(divergence.operator);
   if (divergence.expected === 'TRUE' || divergence.expected === 'FALSE') {
     return shownConjuncts(text.explainValue(name, state, fixed).conjuncts);
   }
   const { expected, actual, compiled = actual } = divergence;
   const other = expected === actual ? compiled : actual;
   const parameters = differingArguments(parseValue(expected), parseValue(other));
-  // With arguments, a value that is neither TRUE nor FALSE has no conjuncts.
+  // For an operator with parameters, only Boolean values have conjuncts.
   if (parameters === undefined || fixed.length > 0) return [];
   try {
     const { conjuncts } = text.explainValue(name, state, parameters);
-    const which = { 'for the arguments': parameters.map(key).join(', ') };
+    const argumentBinding = { 'for the arguments': parameters.map(key).join(', ') };
     return shownConjuncts(conjuncts).map((conjunct) => ({
       ...conjunct,
-      bindings: { ...which, ...conjunct.bindings },
+      bindings: { ...argumentBinding, ...conjunct.bindings },
     }));
   } catch {
-    // An operator without formals may have a set of tuples for its value; then these are not arguments.
+    // A parameterless operator may evaluate to a set of tuples, which are then not arguments.
     return [];
   }
 }
 
-/** A tuple that only one of two sets has. */
+/** Finds a tuple that is in exactly one of two sets. */
 function differingArguments(expected: TlaValue, actual: TlaValue): readonly TlaValue[] | undefined {
   if (!(expected instanceof TlaSet) || !(actual instanceof TlaSet)) return undefined;
-  const only: readonly TlaValue[] = [
+  const difference: readonly TlaValue[] = [
     ...[...expected].filter((element) => !actual.has(element)),
     ...[...actual].filter((element) => !expected.has(element)),
   ];
-  return only.find(isTuple);
+  return difference.find(isTuple);
 }
 
 function explainRefinement(divergence: RefinementDivergence, context: ExplainContext): readonly Conjunct[] {

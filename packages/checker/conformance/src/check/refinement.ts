@@ -8,35 +8,38 @@ import {
 } from '@synod/spec';
 import type { RefinementDivergence } from '../divergence.js';
 import { named, pathTo, stateValues } from '../divergence.js';
-import { byReads, type ForAllStates } from './operators/by-reads.js';
-import { unwatched } from './operators/watch-states.js';
+import { type ForAllStates, memoizeByReads } from './operators/by-reads.js';
+import { untrack } from './operators/watch-states.js';
 
 /** The result of checking a refinement. */
 export interface RefinementCheck {
-  /** `V`, or `V!C` for the refinement of the specification above. */
+  /** The instance name: `V`, or `V!C` for a refinement of the abstract specification. */
   readonly name: string;
   readonly above: string;
-  /** How many steps were looked at, and how many of them are steps above: the rest change nothing there. */
+  /**
+   * The number of transitions checked. `changing` counts those that are not stuttering steps of the abstract
+   * specification.
+   */
   readonly steps: number;
   readonly changing: number;
-  /** How many states of the specification above they are seen as. */
+  /** The number of distinct abstract states. */
   readonly states: number;
   readonly divergence: RefinementDivergence | undefined;
 }
 
-/** How a refinement is looked at. */
 export interface RefinementOptions {
-  /** The name through which it is seen from further below: `V!` for what Voting refines. */
+  /** The instance path from the concrete specification, such as `V!` for the specification that Voting refines. */
   readonly prefix?: string;
-  /** The initial states need not be initial above. */
+  /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
 }
 
 /**
- * Checks that each initial state maps to an initial state of the specification above, and each step to a step
- * of it or to none; then the same for what that specification refines, seen through both mappings.
+ * Checks that each initial state maps to an initial state of the abstract specification, and each transition to an
+ * abstract transition or a stuttering step. It then checks the abstract specification's own refinements through the
+ * composed mappings.
  *
- * @param view the states of the graph, as the specification above sees them
+ * @param view the graph's states under the refinement mapping
  */
 export function checkRefinement(
   graph: StateGraph,
@@ -44,16 +47,16 @@ export function checkRefinement(
   view: View,
   { prefix = '', startsAnywhere = false }: RefinementOptions = {},
 ): readonly RefinementCheck[] {
-  const own = checkSteps(graph, paths, prefix, view, startsAnywhere);
-  const further = view.further.flatMap((second) =>
+  const direct = checkSteps(graph, paths, prefix, view, startsAnywhere);
+  const further = view.further.flatMap((nested) =>
     checkRefinement(
       graph,
       paths,
-      { ...second, numbers: view.numbers.map((state) => second.numbers[state] as number) },
+      { ...nested, numbers: view.numbers.map((state) => nested.numbers[state] as number) },
       { prefix: `${prefix}${view.refinement.name}!`, startsAnywhere },
     ),
   );
-  return [own, ...further];
+  return [direct, ...further];
 }
 
 function checkSteps(
@@ -67,12 +70,12 @@ function checkSteps(
   const initial = new Set([...above.init()].map(number));
   const successors = new Map<number, ReadonlySet<number>>();
   const stepsFrom = (state: number): ReadonlySet<number> => {
-    let known = successors.get(state);
-    if (known === undefined) {
-      known = new Set(Array.from(above.next(distinct[state]), (step) => number(step.state)));
-      successors.set(state, known);
+    let cached = successors.get(state);
+    if (cached === undefined) {
+      cached = new Set(Array.from(above.next(distinct[state]), (step) => number(step.state)));
+      successors.set(state, cached);
     }
-    return known;
+    return cached;
   };
 
   let [changing, count] = [0, 0];
@@ -102,21 +105,21 @@ function checkSteps(
     divergence: first && divergence(first, count),
   };
 
-  function divergence(at: { state: number; step?: number }, total: number): RefinementDivergence {
+  function divergence(violation: { state: number; step?: number }, total: number): RefinementDivergence {
     const mapped = (state: number) =>
       named(above.variables, above.decode(distinct[numbers[state] as number]));
-    const target = at.step === undefined ? undefined : (graph.targets[at.step] as number);
+    const target = violation.step === undefined ? undefined : (graph.targets[violation.step] as number);
     return {
       type: 'refinement',
       refinement: prefix + name,
       above: above.name,
       ...(above.nextName === undefined ? {} : { next: above.nextName }),
-      path: pathTo(graph, paths, at.state),
-      mappedFrom: mapped(at.state),
+      path: pathTo(graph, paths, violation.state),
+      mappedFrom: mapped(violation.state),
       count: total,
-      ...(at.step !== undefined && target !== undefined
+      ...(violation.step !== undefined && target !== undefined
         ? {
-            label: graph.labels[graph.stepLabels[at.step] as number] as Label,
+            label: graph.labels[graph.stepLabels[violation.step] as number] as Label,
             target: stateValues(graph, target),
             mappedTo: mapped(target),
           }
@@ -125,45 +128,45 @@ function checkSteps(
   }
 }
 
-/** The states of a system as a specification above sees them, and as what that one refines sees those. */
+/** A system's states under a refinement mapping, and recursively under the abstract specification's mappings. */
 export interface View<S = unknown> {
   readonly refinement: Refinement<S>;
-  /** For each state, the number of the state above. */
+  /** The ID of the abstract state for each concrete state. */
   readonly numbers: Int32Array;
-  /** The states above, each once. */
+  /** The distinct abstract states, by ID. */
   readonly distinct: readonly unknown[];
-  /** The number of a state above; one that no state is seen as gets the next number. */
+  /** Returns the ID of an abstract state. One that no concrete state maps to gets a fresh ID. */
   readonly number: (state: unknown) => number;
-  /** Applies functions to the states above. */
+  /** Evaluates functions in all abstract states. */
   readonly forAllStates: ForAllStates<unknown>;
   readonly further: readonly View[];
 }
 
 /**
- * How the specifications above see these states.
+ * Applies each of a system's refinement mappings to the given states.
  *
- * @param forAllStates applies functions to these states
+ * @param forAllStates evaluates functions in all of these states
  */
 export function viewsOf<S>(
   system: TransitionSystem<S>,
   states: readonly S[],
-  forAllStates: ForAllStates<S> = byReads(system, states),
+  forAllStates: ForAllStates<S> = memoizeByReads(system, states),
 ): readonly View<S>[] {
   return system.refinements.map((refinement) => {
     const { above } = refinement;
     const builder = new GraphBuilder(above.name, above.variables);
     const number = (state: unknown): number => builder.state(above.decode(state));
     const distinct: unknown[] = [];
-    const seen = forAllStates((state) => {
+    const mappedIds = forAllStates((state) => {
       const mapped = refinement.map(state);
-      const values = above.decode(mapped).map(unwatched);
+      const values = above.decode(mapped).map(untrack);
       const id = builder.state(values);
       if (id === distinct.length) distinct.push(above.encode?.(values) ?? mapped);
       return id;
     });
-    const numbers = seen.numbers.map((outcome) => seen.outcomes[outcome] as number);
-    const forAllAbove = byReads(above, distinct);
-    const further = viewsOf(above, distinct, forAllAbove);
-    return { refinement, numbers, distinct, number, forAllStates: forAllAbove, further };
+    const numbers = mappedIds.numbers.map((outcome) => mappedIds.outcomes[outcome] as number);
+    const forAllAbstract = memoizeByReads(above, distinct);
+    const further = viewsOf(above, distinct, forAllAbstract);
+    return { refinement, numbers, distinct, number, forAllStates: forAllAbstract, further };
   });
 }

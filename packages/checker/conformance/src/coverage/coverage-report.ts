@@ -1,37 +1,37 @@
-/** How many there are, how many were surely taken, and how many more may have been. */
+/** Coverage counts: the `total`, those certainly covered (`taken`), and those only possibly covered (`perhaps`). */
 export interface CoverageCount {
   readonly total: number;
   readonly taken: number;
   readonly perhaps: number;
 }
 
-/**
- * The parts of a state graph that a suite of executions exercised. It is plain data, as `synod coverage
- * --json` prints it.
- */
+/** The coverage of a state graph by a suite of traces. It is plain data, as printed by `synod coverage --json`. */
 export interface CoverageReport {
   /** The version of this format. */
   readonly coverage: 1;
   readonly spec: string;
-  /** The model or the graph. */
+  /** The name of the model or graph. */
   readonly against: string;
-  /** SHA-256 over the states, labels and steps, in the order of their numbers: reports of one graph can be merged. */
+  /** The SHA-256 of the numbered states, labels and transitions. Reports with the same digest can be merged. */
   readonly graph: string;
   readonly actions: CoverageCount;
   readonly steps: CoverageCount;
   readonly states: CoverageCount;
-  /** Each action: those never taken first, then by the share of their steps taken. */
+  /** Coverage per action: uncovered actions first, then by the fraction of transitions covered. */
   readonly byAction: readonly ActionCoverage[];
-  /** By distance from the initial states, in steps. Steps are counted where they begin. */
+  /** Coverage by distance from the initial states. A transition is counted at the depth of its source state. */
   readonly byDepth: readonly {
     readonly depth: number;
     readonly states: CoverageCount;
     readonly steps: CoverageCount;
   }[];
-  /** For each action with steps not surely taken, a shortest behaviour that ends with one; shortest first. */
+  /**
+   * For each action with a transition that is not certainly covered, a shortest behaviour that ends in one. Shortest
+   * first.
+   */
   readonly missing: readonly MissingStep[];
   readonly traces: readonly CoveredTrace[];
-  /** Which steps and states: bit i of byte i >> 3 from the lowest is number i, in base64. */
+  /** The covered transitions and states, as base64 bit sets: item i is bit `i & 7` of byte `i >> 3`. */
   readonly sets: CoverageSets;
   readonly warnings: readonly string[];
 }
@@ -39,30 +39,30 @@ export interface CoverageReport {
 export interface ActionCoverage {
   readonly action: string;
   readonly steps: CoverageCount;
-  /** Whether a step of it was surely taken, though it may not be known which. */
+  /** Whether some transition of the action was certainly taken, even if it is unknown which. */
   readonly taken: boolean;
 }
 
 export interface MissingStep {
   readonly action: string;
-  /** The labels from an initial state on; the last is the step itself. */
+  /** The labels from an initial state, ending with the missing step. */
   readonly behaviour: readonly string[];
-  /** The numbers of the step's states. */
+  /** The IDs of the step's source and target states. */
   readonly from: number;
   readonly to: number;
   readonly perhaps: boolean;
 }
 
-/** The result for one execution. Only an execution that conforms is counted. */
+/** The result for one trace. Only a conforming trace contributes coverage. */
 export interface CoveredTrace {
   readonly files: readonly string[];
   readonly events: number;
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
   readonly reason?: string;
-  /** How many steps it surely took, and how many of them no trace before it. */
+  /** The number of transitions that it certainly covered. `fresh` counts those that no earlier trace covered. */
   readonly steps: number;
   readonly fresh: number;
-  /** Whether all orders that it allows were looked at; otherwise it counts as less than it may be. */
+  /** Whether every behaviour that the trace allows was examined. If not, its coverage is underestimated. */
   readonly exact: boolean;
 }
 
@@ -71,7 +71,7 @@ export interface CoverageSets {
   readonly stepsPerhaps: string;
   readonly statesTaken: string;
   readonly statesPerhaps: string;
-  /** Actions of which a step was surely taken. */
+  /** Actions that were certainly taken. */
   readonly actionsTaken: readonly string[];
   readonly actionsPerhaps: readonly string[];
 }

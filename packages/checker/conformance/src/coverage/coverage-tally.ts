@@ -2,7 +2,7 @@ import type { StateGraph } from '@synod/spec';
 import type { CoverageCount } from './coverage-report.js';
 import type { TraceCoverage } from './trace-coverage.js';
 
-/** The parts of a graph that a suite has exercised. `perhaps` may include parts that were surely taken. */
+/** The parts of a graph that a suite has covered. The `…Perhaps` sets may overlap the `…Taken` sets. */
 export interface Tally {
   readonly stepsTaken: Bits;
   readonly stepsPerhaps: Bits;
@@ -12,18 +12,22 @@ export interface Tally {
   readonly actionsPerhaps: Set<string>;
 }
 
-export function noTally({ size, targets }: StateGraph): Tally {
+export function emptyTally({ size, targets }: StateGraph): Tally {
   return {
-    stepsTaken: noBits(targets.length),
-    stepsPerhaps: noBits(targets.length),
-    statesTaken: noBits(size),
-    statesPerhaps: noBits(size),
+    stepsTaken: emptyBits(targets.length),
+    stepsPerhaps: emptyBits(targets.length),
+    statesTaken: emptyBits(size),
+    statesPerhaps: emptyBits(size),
     actionsTaken: new Set(),
     actionsPerhaps: new Set(),
   };
 }
 
-/** Adds what one execution exercised. @returns how many of the steps it surely took are new */
+/**
+ * Adds one trace's coverage.
+ *
+ * @returns the number of newly covered transitions
+ */
 export function addTrace(tally: Tally, { steps, states, actions }: TraceCoverage): number {
   for (const step of steps.perhaps) addBit(tally.stepsPerhaps, step);
   for (const state of states.taken) addBit(tally.statesTaken, state);
@@ -33,7 +37,7 @@ export function addTrace(tally: Tally, { steps, states, actions }: TraceCoverage
   return steps.taken.filter((step) => addBit(tally.stepsTaken, step)).length;
 }
 
-/** Adds what another suite exercised of the same graph. */
+/** Merges another suite's coverage of the same graph. */
 export function addTally(tally: Tally, other: Tally): void {
   for (const set of ['stepsTaken', 'stepsPerhaps', 'statesTaken', 'statesPerhaps'] as const) {
     addBits(tally[set], other[set]);
@@ -43,8 +47,8 @@ export function addTally(tally: Tally, other: Tally): void {
   }
 }
 
-/** The same, `perhaps` without what was surely taken. */
-export function settled(tally: Tally): Tally {
+/** Returns a copy whose possibly covered sets exclude everything that is certainly covered. */
+export function normalizeTally(tally: Tally): Tally {
   return {
     ...tally,
     stepsPerhaps: bitsWithout(tally.stepsPerhaps, tally.stepsTaken),
@@ -53,7 +57,7 @@ export function settled(tally: Tally): Tally {
   };
 }
 
-/** How many there are of each kind, of a tally that is settled. */
+/** Counts the actions, transitions and states of a normalized tally. */
 export function countsOf(
   tally: Tally,
   graph: StateGraph,
@@ -70,17 +74,17 @@ function counted(total: number, taken: Bits, perhaps: Bits): CoverageCount {
   return { total, taken: countBits(taken), perhaps: countBits(perhaps) };
 }
 
-/** The actions that label steps of a graph, sorted. */
+/** The sorted names of the actions that label a graph's transitions. */
 export function actionsIn({ labels, stepLabels }: StateGraph): readonly string[] {
   const used = new Set(stepLabels);
   const actions = new Set(labels.flatMap(({ action }, i) => (used.has(i) && action !== '' ? [action] : [])));
   return [...actions].toSorted();
 }
 
-/** A set of the numbers from 0 up to some size: bit `i` of byte `i >> 3` from the lowest is number `i`. */
+/** A bit set: item `i` is bit `i & 7` of byte `i >> 3`. */
 export type Bits = Uint8Array;
 
-export function noBits(size: number): Bits {
+export function emptyBits(size: number): Bits {
   return new Uint8Array(Math.ceil(size / 8));
 }
 
@@ -88,45 +92,42 @@ export function hasBit(bits: Bits, number: number): boolean {
   return (((bits[number >> 3] as number) >> (number & 7)) & 1) === 1;
 }
 
-/** @returns whether the number is new */
+/** @returns whether the bit was previously clear */
 export function addBit(bits: Bits, number: number): boolean {
   if (hasBit(bits, number)) return false;
   bits[number >> 3] = (bits[number >> 3] as number) | (1 << (number & 7));
   return true;
 }
 
-/** Adds all that another set of the same size has. */
+/** Adds all items of another set of the same size. */
 export function addBits(bits: Bits, others: Bits): void {
   others.forEach((byte, i) => {
     bits[i] = (bits[i] as number) | byte;
   });
 }
 
-/** Those of a set that are not in another one of the same size. */
+/** The difference of two sets of the same size. */
 export function bitsWithout(bits: Bits, others: Bits): Bits {
   return bits.map((byte, i) => byte & ~(others[i] as number));
 }
 
-/** How many numbers there are in a set. */
 export function countBits(bits: Bits): number {
   let count = 0;
   for (const byte of bits) for (let rest = byte; rest !== 0; rest &= rest - 1) count++;
   return count;
 }
 
-/** A set as text. */
-export function textOfBits(bits: Bits): string {
+export function encodeBits(bits: Bits): string {
   return Buffer.from(bits).toString('base64');
 }
 
-/** The set of a text that {@link textOfBits} wrote for sets of this size; nothing if it cannot be one. */
-export function bitsOfText(text: string, size: number): Bits | undefined {
+/** Decodes the output of {@link encodeBits} for a set of the given size. Returns undefined if it is invalid. */
+export function decodeBits(text: string, size: number): Bits | undefined {
   const bytes = Math.ceil(size / 8);
   if (text.length !== Math.ceil(bytes / 3) * 4) return undefined;
   const bits = Uint8Array.from(Buffer.from(text, 'base64'));
-  // If this program would write the bits differently, the text has been changed. Bits beyond the last number
-  // are a change too.
-  if (bits.length !== bytes || textOfBits(bits) !== text) return undefined;
-  const beyond = size % 8;
-  return beyond > 0 && (bits[bytes - 1] as number) >> beyond > 0 ? undefined : bits;
+  // A non-canonical encoding, or a bit beyond the size, means that the text was modified.
+  if (bits.length !== bytes || encodeBits(bits) !== text) return undefined;
+  const trailingBits = size % 8;
+  return trailingBits > 0 && (bits[bytes - 1] as number) >> trailingBits > 0 ? undefined : bits;
 }

@@ -2,7 +2,7 @@
 // they sorted each state's steps by label and target, and their compiler could emit the successors of some actions before all
 // others. Those actions are not recorded in the report, so candidates are tried. The digest makes a wrong guess impossible.
 import type { Label, StateGraph } from '@synod/spec';
-import { actionsIn, addBit, type Bits, hasBit, noBits, type Tally } from './coverage-tally.js';
+import { actionsIn, addBit, type Bits, emptyBits, hasBit, type Tally } from './coverage-tally.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
 
@@ -39,7 +39,7 @@ export function translateTally(tally: Tally, { states, steps }: Numbering): Tall
 }
 
 function translate(bits: Bits, numbers: readonly number[]): Bits {
-  const translated = noBits(numbers.length);
+  const translated = emptyBits(numbers.length);
   for (const [stored, current] of numbers.entries()) if (hasBit(bits, stored)) addBit(translated, current);
   return translated;
 }

@@ -3,82 +3,85 @@ import { InputError, type Place } from '@synod/tla';
 import * as z from 'zod';
 import { fieldText, firstFault, shown } from '../trace/read/event-object.js';
 import type { CoverageReport, CoverageSets } from './coverage-report.js';
-import { actionsIn, type Bits, bitsOfText, countsOf, settled, type Tally } from './coverage-tally.js';
+import { actionsIn, type Bits, countsOf, decodeBits, normalizeTally, type Tally } from './coverage-tally.js';
 import { graphDigest } from './graph-digest.js';
 import { legacyNumbering, type Numbering, translateTally } from './legacy-numbering.js';
 
-/** A report, and what its sets say. */
-interface MergedReport {
-  readonly report: ReadReport;
+/** A parsed report and its decoded sets. */
+interface ParsedReport {
+  readonly report: StoredReport;
   readonly tally: Tally;
 }
 
 /**
- * Reads a coverage report of a graph.
+ * Parses a coverage report for a graph.
  *
- * @param against what the graph is called for people
- * @throws InputError if it is damaged, of another version of the format, or of another graph
+ * @param against the graph's name, for messages
+ * @throws InputError if the report is corrupt, has another format version, or belongs to another graph
  */
-export function readReport(json: unknown, graph: StateGraph, against: string, place: Place): MergedReport {
-  const report = checkReport(json, place);
+export function readReport(json: unknown, graph: StateGraph, against: string, location: Place): ParsedReport {
+  const report = checkReport(json, location);
   const numbering =
-    report.graph === graphDigest(graph) ? undefined : numberingOf(report, graph, against, place);
-  const tally = tallyOf(report.sets, graph, place);
+    report.graph === graphDigest(graph) ? undefined : findNumbering(report, graph, against, location);
+  const tally = decodeTally(report.sets, graph, location);
   const counts = countsOf(tally, graph);
   for (const kind of ['actions', 'steps', 'states'] as const) {
     for (const field of ['total', 'taken', 'perhaps'] as const) {
-      const [said, counted] = [report[kind][field], counts[kind][field]];
-      if (said === counted) continue;
+      const [stated, counted] = [report[kind][field], counts[kind][field]];
+      if (stated === counted) continue;
       const what = field === 'total' ? 'the graph has' : 'its sets have';
-      throw damaged(`${kind}.${field}`, `is ${said}, and ${what} ${counted}`, place);
+      throw corruptReport(`${kind}.${field}`, `is ${stated}, and ${what} ${counted}`, location);
     }
   }
   return { report, tally: numbering === undefined ? tally : translateTally(tally, numbering) };
 }
 
 /** @throws InputError unless the report is for the same graph, as an earlier version numbered it */
-function numberingOf(report: ReadReport, graph: StateGraph, against: string, place: Place): Numbering {
+function findNumbering(report: StoredReport, graph: StateGraph, against: string, location: Place): Numbering {
   const isSameSize = report.states.total === graph.size && report.steps.total === graph.targets.length;
   const numbering = isSameSize ? legacyNumbering(graph, report.graph) : undefined;
   if (numbering !== undefined) return numbering;
   const message = `graph: this coverage was counted in another graph than ${against}: count it again there, or name the graph that it was counted in.`;
-  throw new InputError('coverage-graph', message, place);
+  throw new InputError('coverage-graph', message, location);
 }
 
-function checkReport(json: unknown, place: Place): ReadReport {
+function checkReport(json: unknown, location: Place): StoredReport {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'coverage')) {
     const message =
       'this is not a coverage report: that is an object with "coverage": 1, as synod coverage --json prints it.';
-    throw new InputError('coverage-report', message, place);
+    throw new InputError('coverage-report', message, location);
   }
   const version = (json as { readonly coverage: unknown }).coverage;
   if (version !== 1) {
     const message = `coverage: this is format version ${shown(version)}; this program reads 1.`;
-    throw new InputError('coverage-version', message, place);
+    throw new InputError('coverage-version', message, location);
   }
   const fault = firstFault(json, reportSchema);
   if (fault === undefined) return reportSchema.parse(json);
   const { issue, found } = fault;
-  throw damaged(fieldText(issue.path), `${issue.message}; it is ${found}`, place);
+  throw corruptReport(fieldText(issue.path), `${issue.message}; it is ${found}`, location);
 }
 
-function tallyOf(sets: CoverageSets, graph: StateGraph, place: Place): Tally {
+function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Tally {
   const bits = (name: 'stepsTaken' | 'stepsPerhaps' | 'statesTaken' | 'statesPerhaps'): Bits => {
-    const [size, things] = name.startsWith('steps')
-      ? [graph.targets.length, 'steps']
-      : [graph.size, 'states'];
-    const found = bitsOfText(sets[name], size);
+    const [size, noun] = name.startsWith('steps') ? [graph.targets.length, 'steps'] : [graph.size, 'states'];
+    const found = decodeBits(sets[name], size);
     if (found === undefined)
-      throw damaged(`sets.${name}`, `is not a set of ${size} ${things} in base64`, place);
+      throw corruptReport(`sets.${name}`, `is not a set of ${size} ${noun} in base64`, location);
     return found;
   };
   const known = new Set(actionsIn(graph));
   const actions = (name: 'actionsTaken' | 'actionsPerhaps'): Set<string> => {
     const found = new Set(sets[name]);
-    if (found.size < sets[name].length) throw damaged(`sets.${name}`, 'names an action twice', place);
-    const other = sets[name].find((action) => !known.has(action));
-    if (other === undefined) return found;
-    throw damaged(`sets.${name}`, `names ${shown(other)}, which is not an action of the graph`, place);
+    if (found.size < sets[name].length)
+      throw corruptReport(`sets.${name}`, 'names an action twice', location);
+    const unknown = sets[name].find((action) => !known.has(action));
+    if (unknown === undefined) return found;
+    throw corruptReport(
+      `sets.${name}`,
+      `names ${shown(unknown)}, which is not an action of the graph`,
+      location,
+    );
   };
   const tally: Tally = {
     stepsTaken: bits('stepsTaken'),
@@ -89,23 +92,23 @@ function tallyOf(sets: CoverageSets, graph: StateGraph, place: Place): Tally {
     actionsPerhaps: actions('actionsPerhaps'),
   };
   const counts = countsOf(tally, graph);
-  const apart = countsOf(settled(tally), graph);
+  const disjoint = countsOf(normalizeTally(tally), graph);
   for (const kind of ['actions', 'steps', 'states'] as const) {
-    if (counts[kind].perhaps === apart[kind].perhaps) continue;
-    throw damaged(`sets.${kind}Perhaps`, `has some of what ${kind}Taken has`, place);
+    if (counts[kind].perhaps === disjoint[kind].perhaps) continue;
+    throw corruptReport(`sets.${kind}Perhaps`, `has some of what ${kind}Taken has`, location);
   }
   return tally;
 }
 
-function damaged(field: string, what: string, place: Place): InputError {
-  return new InputError('coverage-report', `${field} ${what}: count the coverage again.`, place);
+function corruptReport(field: string, what: string, location: Place): InputError {
+  return new InputError('coverage-report', `${field} ${what}: count the coverage again.`, location);
 }
 
 /**
- * The fields that are read of a report to be merged: the sets, the executions, and the graph. Its counts are
- * compared with the sets; everything else is computed anew.
+ * The fields of a report that merging reads. Its counts are checked against its sets, and everything else is
+ * recomputed.
  */
-type ReadReport = Pick<
+type StoredReport = Pick<
   CoverageReport,
   'graph' | 'actions' | 'steps' | 'states' | 'traces' | 'sets' | 'warnings'
 >;
@@ -144,8 +147,8 @@ const traceSchema = z.object(
   'must be an object',
 );
 
-/** Its fields, as far as they are read; others may be there. */
-const reportSchema: z.ZodType<ReadReport> = z.object({
+/** Unknown fields are allowed. */
+const reportSchema: z.ZodType<StoredReport> = z.object({
   graph: textSchema,
   actions: countsSchema,
   steps: countsSchema,

@@ -19,7 +19,7 @@ function suiteOf(of = graph): CoverageSuite {
   return coverageSuite({ graph: of, spec: 'Ticks', against: 'ticks.dot' });
 }
 
-async function counted(runs: Readonly<Record<string, Events>>): Promise<CoverageSuite> {
+async function suiteWith(runs: Readonly<Record<string, Events>>): Promise<CoverageSuite> {
   const suite = suiteOf();
   for (const [file, events] of Object.entries(runs)) {
     suite.add([file], { type: 'judged', validation: validateTrace(await ticksTrace(events), space) });
@@ -33,19 +33,19 @@ const strike: Events = [{ action: 'Strike', params: { p: 'a' } }, tick('b', 1)];
 const still: Events = [{ state: { hands: { b: 0 } } }];
 const bad: Events = [tick('a', 2)];
 
-/** Without what tells in which order executions were counted. */
+/** Removes everything that depends on the order in which traces were added. */
 function unordered({ traces, ...report }: CoverageReport) {
   return { ...report, traces: traces.map(({ fresh: _, ...trace }) => JSON.stringify(trace)).toSorted() };
 }
 
 describe('a coverage report', () => {
-  it('counts what was taken, and apart from it what may have been', async () => {
-    const report = (await counted({ there, perhaps, strike, bad })).report();
+  it('counts covered and possibly covered parts separately', async () => {
+    const report = (await suiteWith({ there, perhaps, strike, bad })).report();
     expect(report).toMatchObject({
       coverage: 1,
       spec: 'Ticks',
       against: 'ticks.dot',
-      // Meet is the only action that is in no execution, but an event without an action may have been it.
+      // No trace names Meet, but an event without an action may have been a Meet step.
       actions: { total: 3, taken: 2, perhaps: 1 },
       states: { total: 9, taken: 4, perhaps: 1 },
       warnings: [],
@@ -62,20 +62,20 @@ describe('a coverage report', () => {
     expect(report.sets).toMatchObject({ actionsTaken: ['Strike', 'Tick'], actionsPerhaps: ['Meet'] });
   });
 
-  it('does not count twice what was surely taken in one execution, and perhaps in another', async () => {
+  it('counts a part once if one trace covers it and another possibly covers it', async () => {
     for (const runs of [
       { there, still },
       { still, there },
     ]) {
-      const report = (await counted(runs)).report();
+      const report = (await suiteWith(runs)).report();
       expect(report.steps).toEqual({ total: 30, taken: 2, perhaps: 4 });
       expect(report.states).toEqual({ total: 9, taken: 3, perhaps: 0 });
       expect(report.actions).toEqual({ total: 3, taken: 1, perhaps: 2 });
     }
   });
 
-  it('tells of each execution what it came to', async () => {
-    const suite = await counted({ there, bad });
+  it('reports the verdict of each trace', async () => {
+    const suite = await suiteWith({ there, bad });
     suite.add(['b.ndjson', 'c.ndjson'], {
       type: 'judged',
       reason: 'line 2',
@@ -91,8 +91,8 @@ describe('a coverage report', () => {
     ]);
   });
 
-  it('says which steps are new', async () => {
-    const { traces } = (await counted({ there, again: there, strike })).report();
+  it('counts the newly covered transitions of each trace', async () => {
+    const { traces } = (await suiteWith({ there, again: there, strike })).report();
     expect(traces.map(({ steps, fresh }) => [steps, fresh])).toEqual([
       [2, 2],
       [2, 0],
@@ -100,8 +100,8 @@ describe('a coverage report', () => {
     ]);
   });
 
-  it('counts by depth where steps begin', async () => {
-    const { byDepth } = (await counted({ there })).report();
+  it('counts transitions at the depth of their source state', async () => {
+    const { byDepth } = (await suiteWith({ there })).report();
     expect(
       byDepth.map(({ depth, states, steps }) => [depth, states.total, states.taken, steps.taken]),
     ).toEqual([
@@ -115,27 +115,29 @@ describe('a coverage report', () => {
     expect(all).toBe(graph.targets.length);
   });
 
-  it('has a shortest behaviour to what is missing, rather to what nobody may have taken', async () => {
+  it('gives a shortest behaviour to each missing action, preferring a certainly uncovered transition', async () => {
     const begin = ['a', 'b'].flatMap((p) => [
       { action: 'Strike', params: { p } },
       { action: 'Meet', params: { p } },
     ]);
-    const once = await counted({ begin });
+    const once = await suiteWith({ begin });
     expect(once.report().missing.map(({ action, behaviour }) => [action, behaviour])).toEqual([
       ['Tick', ['Tick("a")']],
       ['Strike', ['Tick("a")', 'Strike("b")']],
       ['Meet', ['Tick("a")', 'Tick("b")', 'Meet("a")']],
     ]);
-    // Whoever sees b at 0 may have seen a tick, but not b.
-    const { missing } = (await counted({ still })).report();
-    expect(missing.map(({ behaviour, perhaps: may }) => [behaviour, may])).toEqual([
+    // An observation of b at 0 may follow a tick, but not a tick of b.
+    const { missing } = (await suiteWith({ still })).report();
+    expect(
+      missing.map(({ behaviour, perhaps: isPossiblyCovered }) => [behaviour, isPossiblyCovered]),
+    ).toEqual([
       [['Meet("a")'], true],
       [['Strike("a")'], true],
       [['Tick("b")'], false],
     ]);
   });
 
-  it('misses nothing if every step was taken', async () => {
+  it('reports nothing missing if every transition is covered', async () => {
     const { offsets, stepLabels } = graph;
     const suite = suiteOf();
     for (let state = 0; state < graph.size; state++) {
@@ -144,8 +146,8 @@ describe('a coverage report', () => {
           stepLabels[step] as number
         ] as (typeof graph.labels)[number];
         const { values } = graph.values(state)[0] as unknown as { values: readonly number[] };
-        const way = ['a', 'b'].flatMap((p, i) => Array.from({ length: values[i] as number }, () => tick(p)));
-        const trace = await ticksTrace([...way, { action, params: { p: parameters[0] } }]);
+        const path = ['a', 'b'].flatMap((p, i) => Array.from({ length: values[i] as number }, () => tick(p)));
+        const trace = await ticksTrace([...path, { action, params: { p: parameters[0] } }]);
         suite.add([], { type: 'judged', validation: validateTrace(trace, space) });
       }
     }
@@ -154,7 +156,7 @@ describe('a coverage report', () => {
     expect([steps.taken, states.taken, actions.taken]).toEqual([30, 9, 3]);
   });
 
-  it('warns of what could not be compared or looked at', async () => {
+  it('warns about uncompared parameters and exceeded limits', async () => {
     const suite = coverageSuite({ graph, spec: 'Ticks', against: 'x', limits: { pairs: 1 } });
     const unnamed = graphSpace(graph, { parameters: false });
     suite.add(['there'], { type: 'judged', validation: validateTrace(await ticksTrace(there), unnamed) });
@@ -165,35 +167,35 @@ describe('a coverage report', () => {
   });
 });
 
-describe('reports that are merged', () => {
-  it('say the same as one of all executions, in whatever order', async () => {
-    const whole = (await counted({ there, perhaps, strike, still, bad })).report();
-    const one = (await counted({ perhaps, still, bad })).report();
-    const other = (await counted({ there, strike })).report();
+describe('merged reports', () => {
+  it('equal a single report of all traces, in any order', async () => {
+    const combined = (await suiteWith({ there, perhaps, strike, still, bad })).report();
+    const first = (await suiteWith({ perhaps, still, bad })).report();
+    const other = (await suiteWith({ there, strike })).report();
     for (const parts of [
-      [one, other],
-      [other, one],
+      [first, other],
+      [other, first],
     ]) {
       const suite = suiteOf();
-      // As they come from a file.
+      // Round-trip through JSON, as if read from a file.
       for (const part of parts) suite.merge(JSON.parse(JSON.stringify(part)));
-      expect(unordered(suite.report())).toEqual(unordered(whole));
+      expect(unordered(suite.report())).toEqual(unordered(combined));
     }
-    const suite = await counted({ there, strike });
-    suite.merge(one);
-    expect(unordered(suite.report())).toEqual(unordered(whole));
+    const suite = await suiteWith({ there, strike });
+    suite.merge(first);
+    expect(unordered(suite.report())).toEqual(unordered(combined));
   });
 
-  it('say nothing new the second time, but for the executions', async () => {
-    const one = (await counted({ there, perhaps })).report();
+  it('add no coverage when merged twice, but list the traces twice', async () => {
+    const first = (await suiteWith({ there, perhaps })).report();
     const suite = suiteOf();
-    suite.merge(one);
-    suite.merge(one);
-    expect(suite.report()).toEqual({ ...one, traces: [...one.traces, ...one.traces] });
+    suite.merge(first);
+    suite.merge(first);
+    expect(suite.report()).toEqual({ ...first, traces: [...first.traces, ...first.traces] });
   });
 });
 
-describe('a report that is refused', () => {
+describe('merging rejects a report that', () => {
   const other = explore(ticks(['a', 'b'], 2)).graph;
   const cases: [string, (report: CoverageReport) => unknown, string][] = [
     [
@@ -259,7 +261,7 @@ describe('a report that is refused', () => {
   ];
 
   it.each(cases)('%s', async (_, change, message) => {
-    const report = (await counted({ there })).report();
+    const report = (await suiteWith({ there })).report();
     const suite = suiteOf();
     const before = suite.report();
     expect(await refusal(() => suite.merge(change(report), { file: 'part.json' }))).toBe(

@@ -14,62 +14,62 @@ import {
   addTally,
   addTrace,
   countsOf,
+  emptyTally,
+  encodeBits,
   hasBit,
-  noTally,
-  settled,
+  normalizeTally,
   type Tally,
-  textOfBits,
 } from './coverage-tally.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
 import { readReport } from './read-report.js';
 import { type CoverageLimits, traceCoverage } from './trace-coverage.js';
 
-/** The graph in which coverage is counted, and options. */
+/** Options for `coverageSuite`. */
 export interface CoverageSuiteOptions {
   readonly graph: StateGraph;
-  /** The module. */
+  /** The name of the module. */
   readonly spec: string;
-  /** The name of the model or the graph, for people. */
+  /** The name of the model or graph, for reports. */
   readonly against: string;
   readonly limits?: CoverageLimits;
 }
 
-/** The result of comparing one execution with the graph. */
+/** The result of validating one trace against the graph. */
 export type TraceOutcome =
-  /** It could be judged. `reason` says in what it diverges, if it does. */
+  /** Validation finished. If the trace diverges, `reason` says why. */
   | { readonly type: 'judged'; readonly validation: Validation; readonly reason?: string }
-  /** It could not: a file cannot be read, or a limit was reached. */
+  /** Validation was inconclusive: a file could not be read, or a limit was reached. */
   | { readonly type: 'could not tell'; readonly events: number; readonly reason: string };
 
-/** Counts what executions exercise. */
+/** Accumulates the coverage of traces. */
 export interface CoverageSuite {
   /**
-   * Counts one execution, from one file or from several. Only one that conforms counts for more than being there.
+   * Adds one trace, read from one or more files. A trace that does not conform is listed but contributes no coverage.
    *
-   * @param outcome held against a space in which states have the numbers of the graph
+   * @param outcome the result of validation against a state space with the same state IDs as the graph
    */
   add(files: readonly string[], outcome: TraceOutcome): CoveredTrace;
   /**
-   * Counts what another suite has counted in the same graph, as if all of its executions had been added here; but its
-   * `fresh` stays what it was there.
+   * Merges another suite's report for the same graph, as if its traces had been added here. Their `fresh` counts are
+   * not recomputed.
    *
-   * @param report as `report` gave it, or as it was read from a file
-   * @throws InputError if it is damaged, of another version of the format, or of another graph
+   * @param report the result of `report()`, possibly parsed from a file
+   * @throws InputError if the report is corrupt, has another format version, or belongs to another graph
    */
   merge(report: unknown, place?: Place): void;
   report(): CoverageReport;
 }
 
-/** Counts what executions exercise of a state graph. */
+/** Creates a suite that measures how much of a state graph a set of traces covers. */
 export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOptions): CoverageSuite {
-  const tally = noTally(graph);
+  const tally = emptyTally(graph);
   const traces: CoveredTrace[] = [];
   const warnings = new Set<string>();
   let paths: Paths | undefined;
   return {
     add(files, outcome) {
-      const trace = counted(files, outcome);
+      const trace = countTrace(files, outcome);
       traces.push(trace);
       return trace;
     },
@@ -81,24 +81,24 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
     },
     report() {
       paths ??= shortestPaths(graph);
-      const now = settled(tally);
+      const normalized = normalizeTally(tally);
       return {
         coverage: 1,
         spec,
         against,
         graph: graphDigest(graph),
-        ...countsOf(now, graph),
-        byAction: countByAction(now, graph),
-        byDepth: countByDepth(now, graph, paths),
-        missing: missingSteps(now, graph, paths),
+        ...countsOf(normalized, graph),
+        byAction: countByAction(normalized, graph),
+        byDepth: countByDepth(normalized, graph, paths),
+        missing: missingSteps(normalized, graph, paths),
         traces: [...traces],
-        sets: setsOf(now),
+        sets: encodeSets(normalized),
         warnings: [...warnings].toSorted(),
       };
     },
   };
 
-  function counted(files: readonly string[], outcome: TraceOutcome): CoveredTrace {
+  function countTrace(files: readonly string[], outcome: TraceOutcome): CoveredTrace {
     if (outcome.type === 'could not tell') {
       const { events, reason } = outcome;
       return { files, events, verdict: 'could not tell', reason, steps: 0, fresh: 0, exact: true };
@@ -107,11 +107,11 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
     const coverage = traceCoverage(outcome.validation, graph, limits);
     const { conforms, events, exact } = coverage;
     if (!exact) {
-      const why =
+      const reason =
         limits?.expired?.() === true
           ? 'time ran out before all behaviours that it allows were looked at'
           : 'it allows too many behaviours to look at all of them';
-      warnings.add(`${files.join(', ')}: ${why}: only the actions that it names are counted.`);
+      warnings.add(`${files.join(', ')}: ${reason}: only the actions that it names are counted.`);
     }
     return {
       files,
@@ -125,36 +125,36 @@ export function coverageSuite({ graph, spec, against, limits }: CoverageSuiteOpt
   }
 }
 
-function setsOf(tally: Tally): CoverageSets {
+function encodeSets(tally: Tally): CoverageSets {
   return {
-    stepsTaken: textOfBits(tally.stepsTaken),
-    stepsPerhaps: textOfBits(tally.stepsPerhaps),
-    statesTaken: textOfBits(tally.statesTaken),
-    statesPerhaps: textOfBits(tally.statesPerhaps),
+    stepsTaken: encodeBits(tally.stepsTaken),
+    stepsPerhaps: encodeBits(tally.stepsPerhaps),
+    statesTaken: encodeBits(tally.statesTaken),
+    statesPerhaps: encodeBits(tally.statesPerhaps),
     actionsTaken: [...tally.actionsTaken].toSorted(),
     actionsPerhaps: [...tally.actionsPerhaps].toSorted(),
   };
 }
 
-interface Found {
+interface UncoveredStep {
   readonly from: number;
   readonly step: number;
   readonly perhaps: boolean;
 }
 
 /**
- * For each action with steps that were not surely taken, a shortest behaviour that ends with one: of those that are as
- * short, with one that no execution may have taken. Shortest first.
+ * For each action with a transition that is not certainly covered, finds a shortest behaviour that ends in one. Ties go
+ * to a transition that is not even possibly covered. Shortest first.
  */
 function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly MissingStep[] {
-  const found = new Map<string, Found>();
+  const found = new Map<string, UncoveredStep>();
   for (const from of paths.order) {
     for (let step = graph.offsets[from] as number; step < (graph.offsets[from + 1] as number); step++) {
       if (hasBit(tally.stepsTaken, step)) continue;
       const action = actionOf(graph, step);
       const known = found.get(action);
       const perhaps = hasBit(tally.stepsPerhaps, step);
-      // States come by their distance: only as near a one can be better than one that is known.
+      // States are visited in order of distance, so only one at the same distance can improve on the current choice.
       const isBetter =
         known === undefined ||
         (known.perhaps && !perhaps && paths.distances[from] === paths.distances[known.from]);
@@ -169,27 +169,24 @@ function missingSteps(tally: Tally, graph: StateGraph, paths: Paths): readonly M
     from,
     to: graph.targets[step] as number,
     perhaps,
-  })).toSorted(
-    (one, other) => one.behaviour.length - other.behaviour.length || (one.action < other.action ? -1 : 1),
-  );
+  })).toSorted((a, b) => a.behaviour.length - b.behaviour.length || (a.action < b.action ? -1 : 1));
 }
 
-/** A count that grows. */
-type Counting = { -readonly [field in keyof CoverageCount]: CoverageCount[field] };
+type MutableCount = { -readonly [field in keyof CoverageCount]: CoverageCount[field] };
 
-function none(): Counting {
+function zeroCount(): MutableCount {
   return { total: 0, taken: 0, perhaps: 0 };
 }
 
-function countStep(count: Counting, { stepsTaken, stepsPerhaps }: Tally, step: number): void {
+function countStep(count: MutableCount, { stepsTaken, stepsPerhaps }: Tally, step: number): void {
   count.total++;
   if (hasBit(stepsTaken, step)) count.taken++;
   else if (hasBit(stepsPerhaps, step)) count.perhaps++;
 }
 
-/** Each action: those never taken first, then by the share of their steps taken, then by name. */
+/** Coverage per action: uncovered actions first, then by the fraction of transitions covered, then by name. */
 function countByAction(tally: Tally, graph: StateGraph): readonly ActionCoverage[] {
-  const counts = new Map(actionsIn(graph).map((action) => [action, none()]));
+  const counts = new Map(actionsIn(graph).map((action) => [action, zeroCount()]));
   for (let step = 0; step < graph.targets.length; step++) {
     const count = counts.get(actionOf(graph, step));
     if (count !== undefined) countStep(count, tally, step);
@@ -199,19 +196,19 @@ function countByAction(tally: Tally, graph: StateGraph): readonly ActionCoverage
     steps,
     taken: tally.actionsTaken.has(action),
   })).toSorted(
-    (one, other) =>
-      Number(one.taken) - Number(other.taken) ||
-      one.steps.taken * other.steps.total - other.steps.taken * one.steps.total ||
-      (one.action < other.action ? -1 : 1),
+    (a, b) =>
+      Number(a.taken) - Number(b.taken) ||
+      a.steps.taken * b.steps.total - b.steps.taken * a.steps.total ||
+      (a.action < b.action ? -1 : 1),
   );
 }
 
-/** By distance from the initial states. What no way leads to is nowhere. */
+/** Coverage by distance from the initial states. Unreachable states are not counted. */
 function countByDepth(tally: Tally, graph: StateGraph, paths: Paths): CoverageReport['byDepth'] {
-  const depths: { depth: number; states: Counting; steps: Counting }[] = [];
+  const depths: { depth: number; states: MutableCount; steps: MutableCount }[] = [];
   for (const state of paths.order) {
     const depth = paths.distances[state] as number;
-    const { states, steps } = (depths[depth] ??= { depth, states: none(), steps: none() });
+    const { states, steps } = (depths[depth] ??= { depth, states: zeroCount(), steps: zeroCount() });
     states.total++;
     if (hasBit(tally.statesTaken, state)) states.taken++;
     else if (hasBit(tally.statesPerhaps, state)) states.perhaps++;

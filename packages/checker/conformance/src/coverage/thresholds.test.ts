@@ -7,7 +7,7 @@ function report(taken: number, total: number, perhaps = 0) {
 }
 
 describe('thresholds', () => {
-  it('are missed with exact numbers, in the order of kinds', () => {
+  it('are reported with exact counts, in the order actions, steps, states', () => {
     expect(missedThresholds(report(14_071, 22_994), { states: 62, steps: 95, actions: 100 })).toEqual([
       'actions: 75 % of 4 were taken (3), and 100 % are asked for.',
       'steps: 61.1 % of 22,994 were taken (14,071), and 95 % are asked for.',
@@ -15,12 +15,12 @@ describe('thresholds', () => {
     ]);
   });
 
-  it('are for what is asked for only', () => {
+  it('apply only when given', () => {
     expect(missedThresholds(report(0, 10), {})).toEqual([]);
     expect(missedThresholds(report(0, 10), { steps: 0, actions: undefined })).toEqual([]);
   });
 
-  it('do not count what was perhaps taken', () => {
+  it('ignore possibly covered parts', () => {
     expect(missedThresholds(report(9, 10, 1), { steps: 100 })).toHaveLength(1);
   });
 
@@ -30,29 +30,29 @@ describe('thresholds', () => {
     [612, 1000, 61.2, true],
     [611, 1000, 61.2, false],
     [57, 100, 57, true],
-    // 0.57 * 100 is less than 57 as a floating-point number, and 1.1 * 3 more than 3.3.
+    // In floating point, 0.57 * 100 is less than 57, and 1.1 * 3 is more than 3.3.
     [33, 3000, 1.1, true],
     [1, 2 ** 31, 4.7e-8, false],
     [1, 2 ** 31, 4.6e-8, true],
     [99_999, 100_000, 99.9995, false],
     [10, 10, 100, true],
-  ])('%i of %i is compared with %d % as it is: %s', (taken, total, asked, isEnough) => {
-    expect(missedThresholds(report(taken, total), { steps: asked }).length === 0).toBe(isEnough);
+  ])('%i of %i is compared exactly with %d %: %s', (taken, total, threshold, isEnough) => {
+    expect(missedThresholds(report(taken, total), { steps: threshold }).length === 0).toBe(isEnough);
   });
 
-  it('are missed where there is nothing to take', () => {
+  it('are missed if the graph has nothing to cover', () => {
     expect(missedThresholds(report(0, 0), { steps: 1 })).toEqual([
       'steps: the graph has none, and 1 % are asked for.',
     ]);
   });
 
-  it.each([-1, 100.1, Number.NaN, Infinity])('are from 0 to 100: %d is refused', (asked) => {
-    expect(() => missedThresholds(report(1, 1), { steps: asked })).toThrow(
-      `steps: a percentage is from 0 to 100, and ${asked} is asked for.`,
+  it.each([-1, 100.1, Number.NaN, Infinity])('must be between 0 and 100: %d is rejected', (threshold) => {
+    expect(() => missedThresholds(report(1, 1), { steps: threshold })).toThrow(
+      `steps: a percentage is from 0 to 100, and ${threshold} is asked for.`,
     );
   });
 
-  it('are told with rates that are never more than they are', () => {
+  it('are reported with rates rounded down', () => {
     expect(rateText({ total: 1_000_000, taken: 949_999, perhaps: 0 })).toBe('94.9 %');
     expect(rateText({ total: 3, taken: 3, perhaps: 0 })).toBe('100 %');
     expect(rateText({ total: 2, taken: 1, perhaps: 0 })).toBe('50 %');

@@ -1,7 +1,7 @@
 import { InputError, thousands } from '@synod/tla';
 import type { CoverageCount, CoverageReport } from './coverage-report.js';
 
-/** How much is to be taken at least, in percent: 0 to 100. What was perhaps taken does not count. */
+/** Minimum coverage, in percent (0 to 100). Parts that are only possibly covered do not count. */
 export interface Thresholds {
   readonly actions?: number | undefined;
   readonly steps?: number | undefined;
@@ -9,41 +9,43 @@ export interface Thresholds {
 }
 
 /**
- * The thresholds that a report misses, a sentence each; none if all are reached. Rates are compared before
- * they are rounded.
+ * Returns a message for each threshold that a report misses. Rates are compared exactly, before rounding.
  *
- * @throws InputError if a threshold is not a percentage
+ * @throws InputError if a threshold is not between 0 and 100
  */
 export function missedThresholds(
   report: Pick<CoverageReport, 'actions' | 'steps' | 'states'>,
   thresholds: Thresholds,
 ): readonly string[] {
   return (['actions', 'steps', 'states'] as const).flatMap((kind) => {
-    const asked = thresholds[kind];
-    if (asked === undefined) return [];
-    if (!(asked >= 0 && asked <= 100)) {
-      throw new InputError('threshold', `${kind}: a percentage is from 0 to 100, and ${asked} is asked for.`);
+    const threshold = thresholds[kind];
+    if (threshold === undefined) return [];
+    if (!(threshold >= 0 && threshold <= 100)) {
+      throw new InputError(
+        'threshold',
+        `${kind}: a percentage is from 0 to 100, and ${threshold} is asked for.`,
+      );
     }
     const { total, taken } = report[kind];
-    if (total === 0 && asked > 0) return `${kind}: the graph has none, and ${asked} % are asked for.`;
-    if (isEnough(report[kind], asked)) return [];
-    return `${kind}: ${rateText(report[kind])} of ${thousands(total)} were taken (${thousands(taken)}), and ${asked} % are asked for.`;
+    if (total === 0 && threshold > 0) return `${kind}: the graph has none, and ${threshold} % are asked for.`;
+    if (meetsThreshold(report[kind], threshold)) return [];
+    return `${kind}: ${rateText(report[kind])} of ${thousands(total)} were taken (${thousands(taken)}), and ${threshold} % are asked for.`;
   });
 }
 
-function isEnough({ total, taken }: CoverageCount, asked: number): boolean {
-  const [percent, scale] = decimal(asked);
+function meetsThreshold({ total, taken }: CoverageCount, threshold: number): boolean {
+  const [percent, scale] = toFraction(threshold);
   return BigInt(taken) * 100n * scale >= percent * BigInt(total);
 }
 
-/** The number that its digits say, as a fraction: 61.2 is 612 / 10, though no floating-point number is. */
-function decimal(percent: number): readonly [bigint, bigint] {
+/** Converts a number's decimal representation to an exact fraction: 61.2 becomes 612 / 10, which no float equals. */
+function toFraction(percent: number): readonly [bigint, bigint] {
   const [digits = '0', exponent = '0'] = String(percent).split('e');
-  const [whole = '0', fraction = ''] = digits.split('.');
-  return [BigInt(whole + fraction), 10n ** BigInt(fraction.length - Number(exponent))];
+  const [integer = '0', fraction = ''] = digits.split('.');
+  return [BigInt(integer + fraction), 10n ** BigInt(fraction.length - Number(exponent))];
 }
 
-/** `61.2 %`, rounded down: never more than it is. */
+/** Formats a coverage rate, rounded down: `61.2 %`. */
 export function rateText({ total, taken }: CoverageCount): string {
   if (total === 0) return '0 %';
   const tenths = Math.floor((taken * 1000) / total);

@@ -11,7 +11,7 @@ const formals = new Map(system.actions.map(({ name }) => [name, ['p']]));
 const { graph } = explore(system);
 const space = graphSpace(graph, { parameters: true, formals });
 
-/** `00 Tick(a)`: the hours of the hands, and the label of the step. */
+/** Formats a transition as the positions of the hands and the label: `00 Tick(a)`. */
 function stepText({ offsets, stepLabels, labels }: StateGraph, step: number): string {
   const from = offsets.findLastIndex((offset) => offset <= step);
   return `${stateText(from)} ${labels[stepLabels[step] as number]?.key}`.replaceAll('"', '');
@@ -38,8 +38,8 @@ async function covered(events: readonly object[], header: object = {}, pairs?: n
   };
 }
 
-describe('what a trace exercises', () => {
-  it('is all that it names', async () => {
+describe('a trace', () => {
+  it('covers every step that it names', async () => {
     expect(await covered([tick('a', 1), tick('b', 1), { action: 'Meet', params: { p: 'a' } }])).toEqual({
       conforms: true,
       events: 3,
@@ -51,18 +51,18 @@ describe('what a trace exercises', () => {
     });
   });
 
-  it('is perhaps any of the steps that an event may be', async () => {
+  it('possibly covers each transition that an ambiguous event matches', async () => {
     const { steps, perhaps, states, actions } = await covered([{ action: 'Tick' }]);
     expect({ steps, perhaps, states }).toEqual({
       steps: [],
       perhaps: ['00 Tick(a)', '00 Tick(b)'],
       states: [['00'], ['01', '10']],
     });
-    // One of them was taken, whichever it was.
+    // The action is covered, whichever of its transitions was taken.
     expect(actions).toEqual({ taken: ['Tick'], perhaps: [] });
   });
 
-  it('is surely what every way has to take, though no event names it', async () => {
+  it('covers a transition that every matching behaviour takes, even if no event names it', async () => {
     const seen = { state: { hands: { a: 1, b: 1 } } };
     const { steps, perhaps, actions } = await covered([tick('a', 1), seen]);
     expect({ steps, perhaps, actions }).toEqual({
@@ -72,14 +72,14 @@ describe('what a trace exercises', () => {
     });
   });
 
-  it('is perhaps nothing where an event may be no step', async () => {
+  it('certainly covers no transition if an event may be a stuttering step', async () => {
     const { steps, perhaps, actions } = await covered([{ state: { hands: { a: 0 } } }]);
     expect(steps).toEqual([]);
     expect(perhaps).toHaveLength(5);
     expect(actions).toEqual({ taken: [], perhaps: ['Meet', 'Strike', 'Tick'] });
   });
 
-  it('has hidden steps where there is no other way, and never surely after the last event', async () => {
+  it('covers unavoidable hidden steps, but none after the last event', async () => {
     const hidden = ['Tick'];
     const meet = { action: 'Meet', params: { p: 'a' }, state: { hands: { a: 2, b: 2 } } };
     const { steps, perhaps, states } = await covered([meet], { hidden });
@@ -92,7 +92,7 @@ describe('what a trace exercises', () => {
     expect(after.steps).toEqual(['10 Strike(b)']);
   });
 
-  it('is what all orders of a partial order have in common', async () => {
+  it('with a partial order covers what all interleavings have in common', async () => {
     const events = [
       { ...tick('a'), process: 'a', seq: 0, clock: { a: 1 } },
       { ...tick('b'), process: 'b', seq: 0, clock: { b: 1 } },
@@ -120,7 +120,7 @@ describe('what a trace exercises', () => {
     expect((await covered(events, { order: 'clock' }, 5)).exact).toBe(true);
   });
 
-  it('is nothing if it diverges', async () => {
+  it('covers nothing if it diverges', async () => {
     expect(await covered([tick('a', 1), tick('a', 1)])).toEqual({
       conforms: false,
       events: 2,

@@ -5,25 +5,28 @@ import type { Lattice } from './lattice.js';
 import { actionOf, type Exercised, exercised, oneBehaviour } from './lattice.js';
 import { type EventSteps, eventSteps, unfold } from './unfold.js';
 
-/** How much is looked at. */
+/** Limits on the work spent on one trace. */
 export interface CoverageLimits {
-  /** The most pairs of a cut and a state of one trace: 200,000 in a partial order, 1,000,000 in a total one, unless given. */
+  /**
+   * The maximum number of (cut, state) pairs per trace. Default: 200,000 for a partial order, 1,000,000 for a total
+   * one.
+   */
   readonly pairs?: number;
-  /** Whether the time is over: then no more behaviours are looked at. Asked often. */
+  /** Polled frequently. Once it returns true, no more behaviours are examined. */
   readonly expired?: () => boolean;
 }
 
-/** The parts of a graph that one execution exercised; none if it diverges. */
+/** The parts of a graph that one trace covers. A diverging trace covers nothing. */
 export interface TraceCoverage {
   readonly conforms: boolean;
-  /** How many events it has. */
+  /** The number of events in the trace. */
   readonly events: number;
   /**
-   * Whether all behaviours were looked at that the trace allows. If not, only the actions that events name are taken,
-   * and only one behaviour is what may have been.
+   * Whether every behaviour that the trace allows was examined. If not, only the actions that events name count as
+   * covered, and a single behaviour counts as possibly covered.
    */
   readonly exact: boolean;
-  /** Steps by their index in the graph, rising. */
+  /** Transitions by their index in the graph, in ascending order. */
   readonly steps: TakenAndPerhaps<number>;
   readonly states: TakenAndPerhaps<number>;
   /** Actions by name, sorted. */
@@ -31,22 +34,20 @@ export interface TraceCoverage {
 }
 
 export interface TakenAndPerhaps<T> {
-  /** The parts that every behaviour takes that the trace allows. */
+  /** Covered: the parts that occur in every behaviour that the trace allows. */
   readonly taken: readonly T[];
-  /** The parts that only some of these behaviours take. */
+  /** Possibly covered: the parts that occur in only some of those behaviours. */
   readonly perhaps: readonly T[];
 }
 
 const nothing: Exercised = { steps: new Set(), states: new Set(), actions: new Set() };
 
 /**
- * The parts of a graph that an execution surely exercised, and those that it may have. A trace does not tell
- * which hidden steps were taken, which step a sparse event was, and in which order concurrent events came. So
- * only the common part of all behaviours that it allows was surely taken. Hidden steps after the last event
- * never count.
+ * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
+ * steps, which transition a sparse event was, or the order of concurrent events, so only what is common to all
+ * behaviours that it allows is certainly covered. Hidden steps after the last event never count.
  *
- * @param validation the result of validating the trace in a space of this graph, with the same numbers for
- * states
+ * @param validation the result of validating the trace against a state space with the same state IDs as the graph
  */
 export function traceCoverage(
   validation: Validation,
@@ -55,55 +56,59 @@ export function traceCoverage(
 ): TraceCoverage {
   const { trace, outcome, order, search } = validation;
   const events = trace.events.length;
-  if (!outcome.conforms) return covered({ conforms: false, events, exact: true }, nothing, nothing);
+  if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, nothing, nothing);
   const allowed = eventSteps(validation, graph);
-  const most = limits.pairs ?? (trace.header.order === 'total' ? 1_000_000 : 200_000);
+  const maxPairs = limits.pairs ?? (trace.header.order === 'total' ? 1_000_000 : 200_000);
   const named = new Set(
-    order.logs.flatMap((log: readonly TraceEvent[], process) =>
-      log.flatMap((_, index) => {
+    order.logs.flatMap((processEvents: readonly TraceEvent[], process) =>
+      processEvents.flatMap((_, index) => {
         const kind = search.kinds[process]?.[index] as number;
         return search.binder.kinds[kind]?.question?.action ?? [];
       }),
     ),
   );
   const expired = limits.expired ?? (() => false);
-  const lattice = unfold(validation, allowed, most, expired);
-  const surelyTaken = lattice && surely(lattice, graph, named, expired);
-  if (lattice === undefined || surelyTaken === undefined) {
+  const lattice = unfold(validation, allowed, maxPairs, expired);
+  const certain = lattice && certainlyCovered(lattice, graph, named, expired);
+  if (lattice === undefined || certain === undefined) {
     const taken = { ...nothing, actions: named };
-    return covered({ conforms: true, events, exact: false }, taken, singleWalk(validation, graph, allowed));
+    return toCoverage(
+      { conforms: true, events, exact: false },
+      taken,
+      singleWalk(validation, graph, allowed),
+    );
   }
-  const some = exercised(graph, new Set(lattice.edges.step), new Set(lattice.states));
-  return covered({ conforms: true, events, exact: true }, surelyTaken, some);
+  const possible = exercised(graph, new Set(lattice.edges.step), new Set(lattice.states));
+  return toCoverage({ conforms: true, events, exact: true }, certain, possible);
 }
 
-function covered(
+function toCoverage(
   of: Pick<TraceCoverage, 'conforms' | 'events' | 'exact'>,
   taken: Exercised,
-  some: Exercised,
+  possible: Exercised,
 ): TraceCoverage {
   return {
     ...of,
-    steps: split(taken.steps, some.steps, (one, other) => one - other),
-    states: split(taken.states, some.states, (one, other) => one - other),
-    actions: split(taken.actions, some.actions, (one, other) => (one < other ? -1 : 1)),
+    steps: split(taken.steps, possible.steps, (a, b) => a - b),
+    states: split(taken.states, possible.states, (a, b) => a - b),
+    actions: split(taken.actions, possible.actions, (a, b) => (a < b ? -1 : 1)),
   };
 }
 
 function split<T>(
   taken: ReadonlySet<T>,
-  some: ReadonlySet<T>,
-  order: (one: T, other: T) => number,
+  possible: ReadonlySet<T>,
+  order: (a: T, b: T) => number,
 ): TakenAndPerhaps<T> {
   return {
     taken: [...taken].toSorted(order),
-    perhaps: [...some].filter((element) => !taken.has(element)).toSorted(order),
+    perhaps: [...possible].filter((element) => !taken.has(element)).toSorted(order),
   };
 }
 
-/** The steps and states of the single behaviour found for a trace, with as few hidden steps as possible. */
+/** The transitions and states of the one behaviour that validation found, with as few hidden steps as possible. */
 function singleWalk({ search }: Validation, graph: StateGraph, allowed: EventSteps): Exercised {
-  const walk = search.walk(search.kinds.map((log) => log.length));
+  const walk = search.walk(search.kinds.map((processEvents) => processEvents.length));
   if (walk === undefined) return exercised(graph, [], new Set());
   const taken: number[] = [];
   const next = search.kinds.map(() => 0);
@@ -121,29 +126,29 @@ function singleWalk({ search }: Validation, graph: StateGraph, allowed: EventSte
   return exercised(graph, taken, states);
 }
 
-/** The steps from a state to the one after an event of a kind: hidden ones, then its own. */
+/** A shortest path between two states that consists of hidden steps followed by an event of the given kind. */
 function stepsTo(allowed: EventSteps, kind: number, from: number, after: number): readonly number[] {
-  const ways = new Map<number, readonly number[]>([[from, []]]);
-  for (const [state, way] of ways) {
-    let own: number | undefined;
+  const paths = new Map<number, readonly number[]>([[from, []]]);
+  for (const [state, path] of paths) {
+    let eventStep: number | undefined;
     allowed.event(kind, state, (step, to) => {
-      if (to === after) own ??= step;
+      if (to === after) eventStep ??= step;
     });
-    if (own !== undefined) return [...way, own];
+    if (eventStep !== undefined) return [...path, eventStep];
     allowed.hidden(state, (step, to) => {
-      if (!ways.has(to)) ways.set(to, [...way, step]);
+      if (!paths.has(to)) paths.set(to, [...path, step]);
     });
   }
   return [];
 }
 
 /**
- * The steps and states that every behaviour of a lattice takes.
+ * Finds the transitions, states and actions that occur in every behaviour of a lattice.
  *
- * @param named actions that events name, which therefore need no search
- * @returns undefined if there is no time left
+ * @param named the actions that events name, which need no search
+ * @returns undefined on timeout
  */
-function surely(
+function certainlyCovered(
   lattice: Lattice,
   graph: StateGraph,
   named: ReadonlySet<string>,
@@ -151,8 +156,8 @@ function surely(
 ): Exercised | undefined {
   const { states, cuts, edges } = lattice;
   const common = oneBehaviour(lattice, graph);
-  const avoids = avoidance(lattice);
-  const canAvoid: typeof avoids = (without) => expired() || avoids(without);
+  const avoids = createAvoidanceTest(lattice);
+  const canAvoid: typeof avoids = (exclusion) => expired() || avoids(exclusion);
   const steps = [
     ...cutsOf(edges.step, (edge) => cuts[edges.to[edge] as number] as number, common.steps),
   ].filter(([step, among]) => !canAvoid({ cuts: among, step: (other) => other === step, state: never }));
@@ -172,17 +177,15 @@ function surely(
   };
 }
 
-/** For each of some numbers, the cuts of the things that have it, rising, each once. */
+/** For each selected ID, the distinct cuts in which it occurs, in ascending order. */
 function cutsOf(
   numbers: Int32Array,
-  cutOf: (thing: number) => number,
-  wanted: ReadonlySet<number>,
+  cutOf: (item: number) => number,
+  selected: ReadonlySet<number>,
 ): ReadonlyMap<number, readonly number[]> {
-  const found = new Map(Array.from(wanted, (number) => [number, new Set<number>()]));
-  numbers.forEach((number, thing) => found.get(number)?.add(cutOf(thing)));
-  return new Map(
-    Array.from(found, ([number, cuts]) => [number, [...cuts].toSorted((one, other) => one - other)]),
-  );
+  const found = new Map(Array.from(selected, (number) => [number, new Set<number>()]));
+  numbers.forEach((number, item) => found.get(number)?.add(cutOf(item)));
+  return new Map(Array.from(found, ([number, cuts]) => [number, [...cuts].toSorted((a, b) => a - b)]));
 }
 
 function never(): boolean {
@@ -190,39 +193,43 @@ function never(): boolean {
 }
 
 /** The parts of a graph that behaviours must avoid. */
-interface Without {
-  /** The cuts that have such a state or that such a step leads to, rising, each once. */
+interface Exclusion {
+  /** The cuts that contain an avoided state or that an avoided transition enters, in ascending order. */
   readonly cuts: readonly number[];
   readonly step: (step: number) => boolean;
   readonly state: (state: number) => boolean;
 }
 
 /**
- * Answers whether some behaviour of a lattice does without a step or a state. Only what is lost with it is looked at:
- * from a cut that loses nothing all is as before, and a level that loses everything is the end.
+ * Returns a function that tests whether some behaviour of the lattice avoids a transition or state. It visits only the
+ * nodes that become unreachable: propagation stops at a cut that loses no node, and fails at a level that loses all.
  */
-function avoidance(lattice: Lattice): (without: Without) => boolean {
+function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolean {
   const { cuts, cutStarts, levels, levelSizes, leaving, edges } = lattice;
   const lost = new Int32Array(lattice.states.length);
   let round = 0;
-  return (without) => {
+  return (exclusion) => {
     round++;
-    let at = 0;
+    let cursor = 0;
     let open = new Set<number>();
     let level = 0;
     for (;;) {
       if (open.size === 0) {
-        const next = without.cuts[at];
+        const next = exclusion.cuts[cursor];
         if (next === undefined) return true;
         level = levels[next] as number;
       }
-      for (let cut = without.cuts[at]; cut !== undefined && levels[cut] === level; cut = without.cuts[++at]) {
+      for (
+        let cut = exclusion.cuts[cursor];
+        cut !== undefined && levels[cut] === level;
+        cut = exclusion.cuts[++cursor]
+      ) {
         open.add(cut);
       }
       const following = new Set<number>();
       let losses = 0;
       for (const cut of open) {
-        losses += loseIn(lattice, cut, without, lost, round);
+        losses += markUnreachable(lattice, cut, exclusion, lost, round);
         for (let node = cutStarts[cut] as number; node < (cutStarts[cut + 1] as number); node++) {
           if (lost[node] !== round) continue;
           for (let i = leaving.starts[node] as number; i < (leaving.starts[node + 1] as number); i++) {
@@ -238,39 +245,47 @@ function avoidance(lattice: Lattice): (without: Without) => boolean {
   };
 }
 
-/** Marks the nodes of a cut that no behaviour comes to any more: all of them, until one is found to be reached. @returns how many */
-function loseIn(
+/**
+ * Marks the nodes of a cut that become unreachable, by marking all and then clearing those that are still reached.
+ *
+ * @returns the number of marked nodes
+ */
+function markUnreachable(
   { states, cuts, cutStarts, entries, edges, leaving, entering }: Lattice,
   cut: number,
-  without: Without,
+  exclusion: Exclusion,
   lost: Int32Array,
   round: number,
 ): number {
   const [start, end] = [cutStarts[cut] as number, cutStarts[cut + 1] as number];
   lost.fill(round, start, end);
-  const left: number[] = [];
+  const reachable: number[] = [];
   const keep = (node: number): void => {
     lost[node] = 0;
-    left.push(node);
+    reachable.push(node);
   };
   for (let node = start; node < end; node++) {
-    if (without.state(states[node] as number)) continue;
-    let comes = entries[node] === 1;
-    for (let i = entering.starts[node] as number; !comes && i < (entering.starts[node + 1] as number); i++) {
+    if (exclusion.state(states[node] as number)) continue;
+    let isReached = entries[node] === 1;
+    for (
+      let i = entering.starts[node] as number;
+      !isReached && i < (entering.starts[node + 1] as number);
+      i++
+    ) {
       const edge = entering.order[i] as number;
       const from = edges.from[edge] as number;
-      comes = lost[from] !== round && !without.step(edges.step[edge] as number);
+      isReached = lost[from] !== round && !exclusion.step(edges.step[edge] as number);
     }
-    if (comes) keep(node);
+    if (isReached) keep(node);
   }
-  for (let i = 0; i < left.length; i++) {
-    const node = left[i] as number;
+  for (let i = 0; i < reachable.length; i++) {
+    const node = reachable[i] as number;
     for (let j = leaving.starts[node] as number; j < (leaving.starts[node + 1] as number); j++) {
       const edge = leaving.order[j] as number;
       const to = edges.to[edge] as number;
       if (cuts[to] !== cut || lost[to] !== round) continue;
-      if (!without.step(edges.step[edge] as number) && !without.state(states[to] as number)) keep(to);
+      if (!exclusion.step(edges.step[edge] as number) && !exclusion.state(states[to] as number)) keep(to);
     }
   }
-  return end - start - left.length;
+  return end - start - reachable.length;
 }

@@ -5,12 +5,12 @@ import { labelsAnswering } from '../trace/graph-space.js';
 import { anyStep } from '../trace/matcher.js';
 import type { Cut } from '../trace/search-options.js';
 import { nextEvents, type Validation } from '../trace/validate-trace.js';
-import { type Growth, type Lattice, prune } from './lattice.js';
+import { type Lattice, prune, type UnprunedLattice } from './lattice.js';
 
-/** So many edges there may be for each node, so that memory has a bound too. */
-const edgesPerPair = 8;
+/** The edge limit, as a multiple of the node limit, so that memory is bounded too. */
+const maxEdgesPerPair = 8;
 
-/** A cut that behaviours have come to. */
+/** A cut that some behaviour reaches. */
 interface OpenCut {
   readonly id: number;
   readonly cut: Cut;
@@ -19,25 +19,25 @@ interface OpenCut {
 }
 
 /**
- * All behaviours that a trace allows, over all cuts.
+ * Builds the lattice of all behaviours that a trace allows.
  *
- * @param most the most pairs of a cut and a state
- * @returns nothing if there are more, or the time is over
+ * @param maxPairs the maximum number of (cut, state) pairs
+ * @returns undefined if the limit is exceeded or time runs out
  */
 export function unfold(
   validation: Validation,
   steps: EventSteps,
-  most: number,
+  maxPairs: number,
   expired: () => boolean,
 ): Lattice | undefined {
   const { order, search } = validation;
-  const grown = new Growing();
-  const first = grown.cut(
+  const builder = new LatticeBuilder();
+  const first = builder.cut(
     search.kinds.map(() => 0),
     0,
   );
-  for (const start of search.starts) grown.node(first, start);
-  const last = search.kinds.reduce((sum, log) => sum + log.length, 0);
+  for (const start of search.starts) builder.node(first, start);
+  const last = search.kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
   let level: readonly OpenCut[] = [first];
   for (let size = 0; level.length > 0; size++) {
     const next = new Map<string, OpenCut>();
@@ -46,25 +46,24 @@ export function unfold(
       const following = nextEvents(order, open.cut).map(({ process, index }) => {
         const cut = open.cut.with(process, index + 1);
         const name = cut.join(' ');
-        const target = madeOnce(next, name, () => grown.cut(cut, size + 1));
+        const target = madeOnce(next, name, () => builder.cut(cut, size + 1));
         return { kind: search.kinds[process]?.[index] as number, target };
       });
-      // Grows while it is walked, by what hidden steps lead to.
+      // Hidden steps add entries to this map during the iteration.
       for (const [state, node] of open.nodes) {
-        steps.hidden(state, (step, to) => grown.edge(node, step, grown.node(open, to)));
+        steps.hidden(state, (step, to) => builder.edge(node, step, builder.node(open, to)));
         for (const { kind, target } of following) {
-          steps.event(kind, state, (step, to) => grown.edge(node, step, grown.node(target, to)));
+          steps.event(kind, state, (step, to) => builder.edge(node, step, builder.node(target, to)));
         }
-        if (grown.pairs > most || grown.edges > most * edgesPerPair) return undefined;
+        if (builder.pairs > maxPairs || builder.edges > maxPairs * maxEdgesPerPair) return undefined;
       }
     }
     level = [...next.values()].filter(({ nodes }) => nodes.size > 0);
   }
-  return prune(grown.result(new Set(search.starts).size, last));
+  return prune(builder.result(new Set(search.starts).size, last));
 }
 
-/** Numbers cuts, nodes and edges as they are found. */
-class Growing {
+class LatticeBuilder {
   readonly #levels = new IntList();
   readonly #states = new IntList();
   readonly #cuts = new IntList();
@@ -101,41 +100,41 @@ class Growing {
     this.#step.push(step);
   }
 
-  result(entries: number, last: number): Growth {
+  result(entries: number, last: number): UnprunedLattice {
     return {
-      states: numbersOf(this.#states),
-      cuts: numbersOf(this.#cuts),
-      levels: numbersOf(this.#levels),
+      states: toInt32Array(this.#states),
+      cuts: toInt32Array(this.#cuts),
+      levels: toInt32Array(this.#levels),
       entries,
-      edges: { from: numbersOf(this.#from), to: numbersOf(this.#to), step: numbersOf(this.#step) },
+      edges: { from: toInt32Array(this.#from), to: toInt32Array(this.#to), step: toInt32Array(this.#step) },
       last,
     };
   }
 }
 
-function numbersOf(list: IntList): Int32Array {
+function toInt32Array(list: IntList): Int32Array {
   const numbers = new Int32Array(list.length);
   for (let i = 0; i < numbers.length; i++) numbers[i] = list.at(i);
   return numbers;
 }
 
-/** Visits a step: its index in the graph, -1 for none, and the state after it. */
+/** Receives a transition's index in the graph (-1 for stuttering) and its target state. */
 export type VisitStep = (step: number, to: number) => void;
 
-/** Which steps of a graph a trace allows. */
+/** The transitions of a graph that a trace allows. */
 export interface EventSteps {
-  /** The hidden steps from a state. */
+  /** Visits the hidden steps from a state. */
   hidden(state: number, visit: VisitStep): void;
-  /** The steps from a state that may be an event of a kind. */
+  /** Visits the transitions from a state that match an event of the given kind. */
   event(kind: number, state: number, visit: VisitStep): void;
 }
 
-/** The steps that the events of a trace may be, and those that nobody logged. */
+/** Matches a graph's transitions against the events and hidden actions of a trace. */
 export function eventSteps({ trace, search }: Validation, graph: StateGraph): EventSteps {
   const { kinds } = search.binder;
   const hiddenNames = new Set(trace.header.hidden);
   const hiddenLabels = Uint8Array.from(graph.labels, ({ action }) => (hiddenNames.has(action) ? 1 : 0));
-  const answers: Uint8Array[] = [];
+  const matchingLabels: Uint8Array[] = [];
   const observed: Map<number, boolean>[] = [];
   const visitSteps = (labels: Uint8Array, state: number, visit: VisitStep): void => {
     const end = graph.offsets[state + 1] as number;
@@ -153,9 +152,13 @@ export function eventSteps({ trace, search }: Validation, graph: StateGraph): Ev
       const isObserved = (after: number): boolean =>
         madeOnce(known, after, () => isAsObserved(checks, after));
       if (question === undefined && isObserved(state)) visit(-1, state);
-      visitSteps((answers[kind] ??= labelsAnswering(graph, question ?? anyStep)), state, (step, to) => {
-        if (isObserved(to)) visit(step, to);
-      });
+      visitSteps(
+        (matchingLabels[kind] ??= labelsAnswering(graph, question ?? anyStep)),
+        state,
+        (step, to) => {
+          if (isObserved(to)) visit(step, to);
+        },
+      );
     },
   };
 }

@@ -1,31 +1,32 @@
 import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/model-vocabulary.js';
 
-/** A value now or later. */
+/** A value, or a promise of one. */
 export type Awaitable<T> = T | Promise<T>;
 
-/** The arguments of a call: an action with its parameters, and the state to which the behaviour goes on. */
+/** The arguments of `Adapter.step`: an action, its parameters, and the expected next state. */
 export type StepCall<V extends Vocabulary> = {
   [A in ActionName<V>]: [
     action: A,
-    /** By their formal names; an array of all of them where the names are not known. */
+    /** The parameters by name, or as an array if their names are unknown. */
     params: V['actions'][A],
-    /** All variables after the step. Where an action may lead to several states, it says which one is meant. */
+    /** All variables after the step. If the action may lead to several states, this identifies the intended one. */
     expected: Required<Observed<V>> | undefined,
   ];
 }[ActionName<V>];
 
 /**
- * Makes an implementation take the steps of a specification, and shows what came of them. It is all that is needed to
- * run generated behaviours.
+ * Connects an implementation to a specification for model-based testing: it performs steps and reports the resulting
+ * state. Nothing else is needed to run generated behaviours.
  *
  * @typeParam V the actions and variables of the specification
  */
 export interface Adapter<V extends Vocabulary = AnyVocabulary> {
-  /** Begins anew, in an initial state: all variables of it are given. */
+  /** Resets the implementation to an initial state, given all of its variables. */
   reset(initial: Required<Observed<V>>): Awaitable<void>;
   /**
-   * Makes the implementation take a step of an action. `false`: it refuses to, and nothing has changed. It is asked for
-   * steps that the specification does not allow, too (then `expected` is undefined): those it must refuse.
+   * Performs one step of an action. Returns `false` if the implementation rejects the step and leaves its state
+   * unchanged. It is also called for steps that the specification disables, with `expected` undefined, and must reject
+   * those.
    */
   step(...call: StepCall<V>): Awaitable<boolean | void>;
   /** Returns the current values of all or some variables, as in the `state` of a trace's event. */

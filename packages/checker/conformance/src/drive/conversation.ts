@@ -3,105 +3,107 @@ import { once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { InputError, type Json } from '@synod/tla';
 
-/** How a process is talked to. */
+/** Options for running an implementation as a child process. */
 export interface ConversationOptions {
-  /** How long it may take to answer, in seconds (default: 10). */
+  /** The maximum time to wait for a response, in seconds. Default: 10. */
   readonly timeout?: number;
-  /** The folder it runs in. */
+  /** The working directory of the process. */
   readonly cwd?: string;
 }
 
-/** A process that answers each line with a line. */
-export interface Conversation {
-  /** Whether the process has ended, or was ended because it did not answer. */
+/** A client for a child process that responds to each line of JSON with one line of JSON. */
+export interface LineProtocolClient {
+  /** Whether the process has exited or was killed after a timeout. */
   readonly ended: boolean;
   /**
-   * Asks, and waits for the answer. One question at a time.
+   * Sends a request and waits for its response. Only one request may be in flight.
    *
-   * @throws InputError if the process cannot be run or its answer is not a line of JSON; Error if it ends, or is silent,
-   *   after it has answered before
+   * @throws InputError if the process cannot be started or its response is not a line of JSON; Error if it exits or
+   * times out after an earlier successful response
    */
-  ask(question: Json): Promise<Json>;
-  /** Ends the process, and waits until it has. */
+  request(message: Json): Promise<Json>;
+  /** Stops the process and waits for it to exit. */
   close(): Promise<void>;
 }
 
-/** No answer is longer, in characters. */
-const longestAnswer = 16_000_000;
-/** How long a process may take to end by itself when nothing more is asked, in milliseconds. */
-const grace = 500;
+/** In characters. */
+const maxResponseLength = 16_000_000;
+/** How long the process may take to exit after its standard input is closed. */
+const exitGraceMs = 500;
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-interface Waiting {
-  resolve(answer: Json): void;
+interface PendingRequest {
+  resolve(response: Json): void;
   reject(error: Error): void;
 }
 
-/** Starts a process, which is killed when this one ends, however it does. Its standard error goes where ours goes. */
-export function conversation(
+/** Starts a child process that is killed when this process exits for any reason. It inherits standard error. */
+export function startLineProtocol(
   command: string,
   args: readonly string[],
   { timeout = 10, cwd }: ConversationOptions = {},
-): Conversation {
+): LineProtocolClient {
   const child = spawn(command, args, {
     stdio: ['pipe', 'pipe', 'inherit'],
     ...(cwd === undefined ? {} : { cwd }),
   });
-  const forget = killWithUs(child);
-  let waiting: Waiting | undefined;
-  let over: Error | undefined;
-  let answered = false;
+  const removeHandlers = killOnExit(child);
+  let pending: PendingRequest | undefined;
+  let closedWith: Error | undefined;
+  let hasResponded = false;
 
   const stop = (error: Error): void => {
-    over ??= error;
+    closedWith ??= error;
     child.kill('SIGKILL');
-    waiting?.reject(over);
+    pending?.reject(closedWith);
   };
-  // Before it has ever answered, it is likely to be no such implementation at all.
-  const failure = (what: string): Error => (answered ? new Error(what) : wrong(`${what} ${expected}`));
+  // A process that has never responded probably does not implement the protocol at all.
+  const failure = (what: string): Error =>
+    hasResponded ? new Error(what) : protocolError(`${what} ${protocolHint}`);
   const receive = (line: string): void => {
-    if (waiting === undefined)
-      return stop(wrong(`${command} wrote a line that nothing was asked for: ${brief(line)}`));
+    if (pending === undefined)
+      return stop(protocolError(`${command} wrote a line that nothing was asked for: ${truncate(line)}`));
     try {
-      // Programs of .NET put a mark before the first thing they write.
-      const answer = JSON.parse(line.replace(/^\ufeff/, '')) as Json;
-      answered = true;
-      const asked = waiting;
-      waiting = undefined;
-      asked.resolve(answer);
+      // .NET programs start their output with a byte order mark.
+      const response = JSON.parse(line.replace(/^\ufeff/, '')) as Json;
+      hasResponded = true;
+      const request = pending;
+      pending = undefined;
+      request.resolve(response);
     } catch {
-      stop(wrong(`${command} answered ${brief(line)}, which is not JSON. ${expected}`));
+      stop(protocolError(`${command} answered ${truncate(line)}, which is not JSON. ${protocolHint}`));
     }
   };
   listen(child, {
-    line: (line) => over === undefined && line.trim() !== '' && receive(line),
-    tooLong: () => stop(wrong(`${command} answers with more than ${longestAnswer} characters in a line.`)),
-    notRun: (why) => stop(wrong(`${command} cannot be run: ${why}`)),
-    end: (how) => {
-      forget();
-      stop(failure(`${command} ended with ${how} instead of answering.`));
+    line: (line) => closedWith === undefined && line.trim() !== '' && receive(line),
+    tooLong: () =>
+      stop(protocolError(`${command} answers with more than ${maxResponseLength} characters in a line.`)),
+    spawnFailed: (reason) => stop(protocolError(`${command} cannot be run: ${reason}`)),
+    end: (status) => {
+      removeHandlers();
+      stop(failure(`${command} ended with ${status} instead of answering.`));
     },
   });
 
   return {
     get ended() {
-      return over !== undefined;
+      return closedWith !== undefined;
     },
-    ask(question) {
-      if (over !== undefined) return Promise.reject(over);
-      const text = JSON.stringify(question);
-      const silent = `${command} did not answer ${brief(text)} within ${timeout} s.`;
-      const timer = setTimeout(() => stop(failure(silent)), timeout * 1000);
-      const answer = new Promise<Json>((resolve, reject) => {
-        waiting = { resolve, reject };
+    request(message) {
+      if (closedWith !== undefined) return Promise.reject(closedWith);
+      const text = JSON.stringify(message);
+      const timeoutMessage = `${command} did not answer ${truncate(text)} within ${timeout} s.`;
+      const timer = setTimeout(() => stop(failure(timeoutMessage)), timeout * 1000);
+      const response = new Promise<Json>((resolve, reject) => {
+        pending = { resolve, reject };
       });
       child.stdin.write(`${text}\n`);
-      return answer.finally(() => clearTimeout(timer));
+      return response.finally(() => clearTimeout(timer));
     },
     async close() {
-      over ??= new Error(`${command} was ended.`);
+      closedWith ??= new Error(`${command} was ended.`);
       await ended(child);
-      forget();
+      removeHandlers();
     },
   };
 }
@@ -109,8 +111,8 @@ export function conversation(
 interface Listener {
   line(line: string): void;
   tooLong(): void;
-  notRun(why: string): void;
-  end(how: string): void;
+  spawnFailed(reason: string): void;
+  end(status: string): void;
 }
 
 function listen(child: ChildProcessByStdio<Writable, Readable, null>, listener: Listener): void {
@@ -119,24 +121,24 @@ function listen(child: ChildProcessByStdio<Writable, Readable, null>, listener: 
     () => listener.tooLong(),
   );
   child.stdout.setEncoding('utf8').on('data', read);
-  // If nothing more can be written, the end of the process will be reported.
+  // A write error means that the process has exited, which is reported separately.
   child.stdin.on('error', () => {});
-  child.on('error', ({ message }) => listener.notRun(message));
-  // Not `exit`: what it wrote before is read first.
+  child.on('error', ({ message }) => listener.spawnFailed(message));
+  // Unlike `exit`, `close` fires after all output has been read.
   child.on('close', (code, signal) => listener.end(signal ?? `exit code ${code}`));
 }
 
-/** Lets a process end by itself, as nothing more is asked, and kills it if it does not. */
+/** Closes the process's standard input, and kills it if it does not exit within the grace period. */
 async function ended(child: ChildProcess): Promise<void> {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
   const closed = once(child, 'close');
   child.stdin?.end();
-  const timer = setTimeout(() => child.kill('SIGKILL'), grace);
+  const timer = setTimeout(() => child.kill('SIGKILL'), exitGraceMs);
   await closed;
   clearTimeout(timer);
 }
 
-/** Takes text as it comes, and gives whole lines. */
+/** Splits a stream of text chunks into lines. */
 function lineReader(onLine: (line: string) => void, onTooLong: () => void): (text: string) => void {
   let parts: string[] = [];
   let length = 0;
@@ -148,37 +150,42 @@ function lineReader(onLine: (line: string) => void, onTooLong: () => void): (tex
       onLine(parts.join(''));
       [parts, length] = [[next], next.length];
     }
-    if (length <= longestAnswer) return;
+    if (length <= maxResponseLength) return;
     [parts, length] = [[], 0];
     onTooLong();
   };
 }
 
-const expected =
+const protocolHint =
   'Expected is a program that answers each line of JSON on its standard input with one on its standard output, such as {"ok":true}, and writes nothing else there.';
 
-function wrong(message: string): InputError {
+function protocolError(message: string): InputError {
   return new InputError('process', message);
 }
 
-/** A line as it may stand in a message. */
-export function brief(line: string): string {
+/** Truncates a line for use in a message. */
+export function truncate(line: string): string {
   return line.length > 100 ? `${line.slice(0, 100)}…` : line;
 }
 
-/** A signal ends us without an `exit`, so it is caught, and sent again when the child is gone. @returns what undoes it */
-function killWithUs(child: ChildProcess): () => void {
+/**
+ * Kills the child when this process exits. A fatal signal emits no `exit` event, so it is caught and re-raised after
+ * the child is killed.
+ *
+ * @returns a function that removes the handlers
+ */
+function killOnExit(child: ChildProcess): () => void {
   const kill = (): void => void child.kill('SIGKILL');
   const onSignal = (signal: NodeJS.Signals): void => {
     kill();
-    forget();
+    removeHandlers();
     process.kill(process.pid, signal);
   };
-  const forget = (): void => {
+  const removeHandlers = (): void => {
     process.off('exit', kill);
     for (const signal of signals) process.off(signal, onSignal);
   };
   process.on('exit', kill);
   for (const signal of signals) process.on(signal, onSignal);
-  return forget;
+  return removeHandlers;
 }

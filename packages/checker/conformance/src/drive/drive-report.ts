@@ -7,42 +7,42 @@ export interface DriveReport {
   readonly spec: string;
   readonly against: string;
   readonly verdict: 'conforms' | 'diverges';
-  /** How many behaviours were run; those after the first that failed are not. */
+  /** The number of behaviours run. The run stops at the first failure. */
   readonly behaviours: number;
-  /** How many steps were taken, and how many that are not allowed were asked for and refused. */
+  /** The number of steps taken. `refusals` counts the disabled steps that were attempted and correctly rejected. */
   readonly steps: number;
   readonly refusals: number;
   /**
-   * Behaviours that were left before their end, because the implementation took another of several steps with the same
-   * action and parameters: that is its right.
+   * The number of behaviours abandoned early because the implementation chose a different transition with the same
+   * action and parameters, which is allowed.
    */
   readonly left: number;
   readonly failure?: DriveFailure;
-  /** The parts that were not compared, as sentences for a person. */
+  /** A message for each part that was not compared. */
   readonly warnings: readonly string[];
 }
 
-/** A behaviour that the implementation does not keep to. */
+/** A behaviour in which the implementation diverges from the specification. */
 export interface DriveFailure {
-  readonly kind: /** It refused a step that the specification allows. */
+  readonly kind: /** It rejected a step that the specification allows. */
     | 'refused'
     /** It took a step that the specification does not allow. */
     | 'not-allowed'
-    /** The values observed after a step, or after `reset`, fit no state that is possible then. */
+    /** The values observed after a step or a `reset` match no possible state. */
     | 'observation'
     /** The values observed after a refused step differ from those before it. */
     | 'changed'
-    /** A function of the adapter threw. */
+    /** An adapter method threw. */
     | 'threw';
-  /** One sentence: which step, and what was wrong with it. */
+  /** Names the failing step and what went wrong. */
   readonly message: string;
-  /** The labels of the shortest sequence found that fails in the same way, the last of them the step that fails. */
+  /** The labels of the shortest sequence found that fails in the same way. The last one is the failing step. */
   readonly labels: readonly string[];
-  /** How many steps the behaviour had in which it was found. */
+  /** The length of the behaviour in which the failure was first found. */
   readonly foundIn: number;
   /**
-   * The shortest sequence as a trace, as `synod validate` reads it. Its report, where that trace diverges: a step that
-   * was refused, or that threw, is one that the specification allows.
+   * The shortest sequence as trace lines for `synod validate`. `report` is present only if that trace diverges, which
+   * is not the case when the implementation rejected or threw on a step that the specification allows.
    */
   readonly trace: readonly string[];
   readonly report?: TraceReport;
@@ -50,24 +50,24 @@ export interface DriveFailure {
   readonly thrown?: string;
 }
 
-/** So many places are named, and so long their values may be. */
-const [mostPlaces, longest] = [3, 120];
+/** The maximum number of differences in a message, and the maximum length of each value. */
+const [maxDifferences, maxValueLength] = [3, 120];
 
-/** Where what was observed is not as in the state, of those possible, that comes nearest. */
+/** Describes how an observation differs from the closest of the candidate states. */
 export function differenceText(checks: readonly Check[], states: readonly number[]): string {
   const [nearest = []] = states
     .map((state) => checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name)))
-    .toSorted((one, other) => one.length - other.length);
+    .toSorted((a, b) => a.length - b.length);
   const texts = nearest
-    .slice(0, mostPlaces)
+    .slice(0, maxDifferences)
     .map(
       ({ path, trace, specification }) =>
-        `${path} is ${brief(JSON.stringify(trace))} instead of ${brief(specification ?? 'nothing')}`,
+        `${path} is ${truncate(JSON.stringify(trace))} instead of ${truncate(specification ?? 'nothing')}`,
     );
   const more = nearest.length - texts.length;
   return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
 }
 
-function brief(text: string): string {
-  return text.length > longest ? `${text.slice(0, longest)}…` : text;
+function truncate(text: string): string {
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
 }

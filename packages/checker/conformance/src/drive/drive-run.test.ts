@@ -6,8 +6,8 @@ import type { Adapter } from './adapter.js';
 import { driveBehaviours } from './drive.js';
 
 describe('a failing behaviour', () => {
-  it('of 40 steps of which 3 make it fail is run with those 3 and what enables them', async () => {
-    // When a has taken 3, a step of b and then Clear break it.
+  it('shrinks from 40 steps to the 3 that cause the failure and those that enable them', async () => {
+    // The bug: after a takes 3 and b takes any message, Clear is rejected.
     let armed = 0;
     const adapter = systemAdapter(system, {
       step: ({ last }, action, { r }, next) => {
@@ -15,7 +15,7 @@ describe('a failing behaviour', () => {
         return action === 'Clear' && next.length > 0 && armed === 1 ? false : undefined;
       },
     });
-    const forgetful: Adapter = {
+    const resetting: Adapter = {
       ...adapter,
       reset: (initial) => {
         armed = 0;
@@ -24,7 +24,7 @@ describe('a failing behaviour', () => {
     };
     let failed = 0;
     for (const behaviour of some.slice(0, 20)) {
-      const { failure } = await driveBehaviours(model, forgetful, [behaviour]);
+      const { failure } = await driveBehaviours(model, resetting, [behaviour]);
       if (failure === undefined) continue;
       failed += 1;
       expect(failure).toMatchObject({ kind: 'refused', foundIn: 40 });
@@ -36,13 +36,13 @@ describe('a failing behaviour', () => {
     expect(failed).toBeGreaterThan(5);
   });
 
-  it('stays as it is if it is not to be shortened', async () => {
+  it('is not shrunk with shrink: false', async () => {
     const refusesClear: Change<Mailbox> = { step: (_, action) => (action === 'Clear' ? false : undefined) };
     const failure = await failureOf(refusesClear, { shrink: false });
     expect(failure.labels.length).toBeGreaterThan((await failureOf(refusesClear)).labels.length);
   });
 
-  it('is told of when it does not fail again', async () => {
+  it('is reported as flaky if it does not reproduce', async () => {
     let clears = 0;
     const failure = await failureOf({
       step: (_, action, __, next) =>
@@ -53,7 +53,7 @@ describe('a failing behaviour', () => {
     );
   });
 
-  it('is told of when it fails only after steps that were refused', async () => {
+  it('is flagged if it reproduces only after rejected steps', async () => {
     let refused = 0;
     const adapter = systemAdapter(system, {
       step: (_, action, __, next) => {

@@ -1,50 +1,50 @@
 import type { Label } from '@synod/spec';
 import type { Json } from '@synod/tla';
 import { eventLine, headerLine, stateJson } from '../behaviour/behaviour-trace.js';
-import { advance, type Reached, type SpaceBehaviour, wayTo } from '../behaviour/reached.js';
+import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from '../behaviour/reached.js';
 import { shrinkCandidates } from '../behaviour/shrink-candidates.js';
 import { isAsObserved } from '../trace/bind.js';
 import type { SpaceStep } from '../trace/space.js';
 import { differenceText } from './drive-report.js';
-import type { Seen } from './observed.js';
+import type { Observation } from './observed.js';
 import {
-  askFor,
   attempt,
   type DriveContext,
-  type Failed,
-  isPossible,
+  describeThrow,
+  isEnabled,
   observe,
   type Plan,
-  type Running,
+  type RunFailure,
   type RunOutcome,
+  type RunState,
+  requestStep,
   type Stop,
-  threw,
 } from './running.js';
 
 /**
- * Runs an implementation through a behaviour.
+ * Drives an implementation through one behaviour.
  *
- * @param met the states in which it has been asked for every step that is not allowed; in others it is asked, and they
- *   are added. Nothing: it is asked for none
- * @throws InputError if the adapter does not do what an adapter must
+ * @param probed the states in which all disabled steps have been attempted; newly visited states are probed and added.
+ * If undefined, no state is probed
+ * @throws InputError if the adapter violates its contract
  */
 export async function runPlan(
   context: DriveContext,
   { behaviour, last }: Plan,
-  met: Set<number> | undefined,
+  probed: Set<number> | undefined,
 ): Promise<RunOutcome> {
   const { space } = context.model;
   const init = stateJson(space, behaviour.start);
-  const run: Running = {
+  const run: RunState = {
     context,
-    reached: [{ state: behaviour.start }],
-    seen: { json: {}, checks: [], text: () => '' },
+    candidates: [{ state: behaviour.start }],
+    observation: { json: {}, checks: [], text: () => '' },
     init,
     lines: [],
     steps: 0,
     refusals: 0,
   };
-  const stop = await goThrough(run, behaviour, last, met);
+  const stop = await runSteps(run, behaviour, last, probed);
   return {
     ...(stop === undefined || stop === 'left' ? {} : { failed: stop }),
     left: stop === 'left',
@@ -54,92 +54,94 @@ export async function runPlan(
   };
 }
 
-async function goThrough(
-  run: Running,
+async function runSteps(
+  run: RunState,
   behaviour: SpaceBehaviour,
   last: Label | undefined,
-  met: Set<number> | undefined,
+  probed: Set<number> | undefined,
 ): Promise<Stop> {
-  const begun = await begin(run, behaviour.start);
-  if (begun !== undefined) return begun;
+  const resetFailure = await reset(run, behaviour.start);
+  if (resetFailure !== undefined) return resetFailure;
   for (const step of [...behaviour.steps, undefined]) {
-    const stop = (met && (await askForAll(run, met))) ?? (step && (await take(run, step)));
+    const stop = (probed && (await probeState(run, probed))) ?? (step && (await takeStep(run, step)));
     if (stop !== undefined) return stop;
   }
-  const mayAsk = last !== undefined && run.reached.every(({ state }) => !isPossible(run, state, last));
-  return mayAsk ? ask(run, last) : undefined;
+  const isDisabled = last !== undefined && run.candidates.every(({ state }) => !isEnabled(run, state, last));
+  return isDisabled ? attemptDisabledStep(run, last) : undefined;
 }
 
-async function begin(run: Running, start: number): Promise<Stop> {
+async function reset(run: RunState, start: number): Promise<Stop> {
   const { adapter } = run.context;
   const plan: Plan = { behaviour: { start, steps: [] } };
   const thrown = await attempt(() => adapter.reset(run.init));
-  if ('error' in thrown) return { kind: 'threw', plan, ...threw('reset', thrown.error) };
-  const shown = await observe(run);
-  if ('error' in shown) return { kind: 'threw', plan, ...threw('observe after reset', shown.error) };
-  run.seen = shown.value;
-  if (isAsObserved(run.seen.checks, start)) {
-    run.context.observer.matched(run.seen, run.reached);
+  if ('error' in thrown) return { kind: 'threw', plan, ...describeThrow('reset', thrown.error) };
+  const observation = await observe(run);
+  if ('error' in observation)
+    return { kind: 'threw', plan, ...describeThrow('observe after reset', observation.error) };
+  run.observation = observation.value;
+  if (isAsObserved(run.observation.checks, start)) {
+    run.context.observer.matched(run.observation, run.candidates);
     return undefined;
   }
-  run.init = run.seen.json;
-  run.lines.push(JSON.stringify({ state: run.seen.json }));
-  const message = `after reset the implementation is not in the initial state: ${differenceText(run.seen.checks, [start])}`;
+  run.init = run.observation.json;
+  run.lines.push(JSON.stringify({ state: run.observation.json }));
+  const message = `after reset the implementation is not in the initial state: ${differenceText(run.observation.checks, [start])}`;
   return { kind: 'observation', plan, message };
 }
 
-/** So many runs are tried before what was found so far is taken for the shortest. */
-const mostRuns = 5000;
+/** The maximum number of runs spent on shrinking. */
+const maxShrinkRuns = 5000;
 
-/** A run that failed. */
 export interface FailedRun extends RunOutcome {
-  readonly failed: Failed;
+  readonly failed: RunFailure;
 }
 
 /** The shortest run found that fails in the same way. */
-export interface Shortest {
+export interface ShrunkFailure {
   readonly run: FailedRun;
-  /** A remark about repeating the failure; undefined if it simply happens again. */
+  /** A remark about reproducing the failure; undefined if it reproduces normally. */
   readonly remark?: string;
 }
 
-const afterRefusals =
+const needsProbesRemark =
   'It fails only if it was asked for other steps that are not allowed in every state on the way, and refused them.';
-const notAgain =
+const flakyRemark =
   'It did not fail again when the same steps were run once more: the implementation depends on more than the steps it takes, such as time, chance or what is left after reset.';
 
 /**
- * Runs a failure again, and then shorter behaviours as long as they fail in the same way: in the same manner, at a step of
- * the same action.
+ * Reproduces a failure, then shrinks it while it fails in the same way: with the same kind, at a step of the same
+ * action.
  *
- * @param shorten whether to look for a shorter one at all
+ * @param shrink whether to shrink at all
  */
-export async function shortestRun(
+export async function reproduceAndShrink(
   context: DriveContext,
   found: FailedRun,
-  shorten: boolean,
-): Promise<Shortest> {
+  shrink: boolean,
+): Promise<ShrunkFailure> {
   const { kind, label, plan } = found.failed;
-  const again = async (tried: Plan, asks: boolean): Promise<FailedRun | undefined> => {
-    const { behaviour } = tried;
-    const run = await runPlan(context, asks ? { behaviour } : tried, asks ? new Set() : undefined);
+  const rerun = async (candidatePlan: Plan, probe: boolean): Promise<FailedRun | undefined> => {
+    const { behaviour } = candidatePlan;
+    const run = await runPlan(context, probe ? { behaviour } : candidatePlan, probe ? new Set() : undefined);
     const { failed } = run;
     const isSame = failed?.kind === kind && failed.label?.action === label?.action;
     return isSame ? { ...run, failed } : undefined;
   };
-  const plain = await again(plan, false);
-  const asking = plain === undefined ? await again(plan, true) : undefined;
-  const first = plain ?? asking;
-  if (first === undefined) return { run: found, remark: notAgain };
-  const run = shorten ? await shortest(context, first, (tried) => again(tried, plain === undefined)) : first;
-  return { run, ...(plain === undefined ? { remark: afterRefusals } : {}) };
+  const plain = await rerun(plan, false);
+  const withProbes = plain === undefined ? await rerun(plan, true) : undefined;
+  const first = plain ?? withProbes;
+  if (first === undefined) return { run: found, remark: flakyRemark };
+  const run = shrink
+    ? await shrinkRun(context, first, (candidatePlan) => rerun(candidatePlan, plain === undefined))
+    : first;
+  return { run, ...(plain === undefined ? { remark: needsProbesRemark } : {}) };
 }
 
-/** Goes on from the first shorter run that fails until there is none. */
-async function shortest(
+/** Shrinks greedily: continues from the first failing candidate until no candidate fails. */
+async function shrinkRun(
   { model }: DriveContext,
   first: FailedRun,
-  again: (tried: Plan) => Promise<FailedRun | undefined>,
+  rerun: (candidatePlan: Plan) => Promise<FailedRun | undefined>,
 ): Promise<FailedRun> {
   let best = first;
   let runs = 0;
@@ -147,8 +149,8 @@ async function shortest(
     shorter = undefined;
     const { behaviour, last } = best.failed.plan;
     for (const candidate of shrinkCandidates(model.space, behaviour)) {
-      if (++runs > mostRuns) return best;
-      shorter = await again({ behaviour: candidate, ...(last === undefined ? {} : { last }) });
+      if (++runs > maxShrinkRuns) return best;
+      shorter = await rerun({ behaviour: candidate, ...(last === undefined ? {} : { last }) });
       if (shorter === undefined) continue;
       best = shorter;
       break;
@@ -157,46 +159,54 @@ async function shortest(
   return best;
 }
 
-/** Asks for every step that is not allowed here, if it is known where the implementation is and it was not there before. */
-async function askForAll(run: Running, met: Set<number>): Promise<Stop> {
-  const [here] = run.reached;
-  if (here === undefined || run.reached.length > 1 || met.has(here.state)) return undefined;
-  met.add(here.state);
+/** Attempts every disabled step, if the current state is known exactly and has not been probed before. */
+async function probeState(run: RunState, probed: Set<number>): Promise<Stop> {
+  const [current] = run.candidates;
+  if (current === undefined || run.candidates.length > 1 || probed.has(current.state)) return undefined;
+  probed.add(current.state);
   for (const label of run.context.labels) {
-    if (isPossible(run, here.state, label)) continue;
-    const stop = await ask(run, label);
+    if (isEnabled(run, current.state, label)) continue;
+    const stop = await attemptDisabledStep(run, label);
     if (stop !== undefined) return stop;
   }
   return undefined;
 }
 
-/** Asks for a step that is not allowed. */
-async function ask(run: Running, label: Label): Promise<Stop> {
+/** Attempts a disabled step, which the implementation must reject. */
+async function attemptDisabledStep(run: RunState, label: Label): Promise<Stop> {
   const { space } = run.context.model;
-  const failed = { label, plan: { behaviour: wayTo(run.reached[0] as Reached), last: label } };
-  const answer = await askFor(run, label, undefined);
-  if ('error' in answer) {
-    return { kind: 'threw', ...failed, ...threw(`${label.key}, which is not possible`, answer.error) };
+  const failed = {
+    label,
+    plan: { behaviour: behaviourReaching(run.candidates[0] as Candidate), last: label },
+  };
+  const response = await requestStep(run, label, undefined);
+  if ('error' in response) {
+    return {
+      kind: 'threw',
+      ...failed,
+      ...describeThrow(`${label.key}, which is not possible`, response.error),
+    };
   }
-  const shown = await observe(run);
-  if (answer.value !== false) {
-    run.lines.push(eventLine(space, label, 'error' in shown ? undefined : shown.value.json));
+  const observation = await observe(run);
+  if (response.value !== false) {
+    run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
     const message = `the implementation takes ${label.key}, which the specification does not allow here`;
     return { kind: 'not-allowed', ...failed, message };
   }
   const what = `${label.key}, which it refused`;
-  if ('error' in shown) return { kind: 'threw', ...failed, ...threw(`observe after ${what}`, shown.error) };
-  const { seen } = run;
-  if (shown.value !== seen && shown.value.text() !== seen.text()) {
-    run.lines.push(JSON.stringify({ state: shown.value.json }));
-    const message = `the implementation refuses ${label.key}, as it must, but its state has changed: ${changeText(seen, shown.value)}`;
+  if ('error' in observation)
+    return { kind: 'threw', ...failed, ...describeThrow(`observe after ${what}`, observation.error) };
+  const before = run.observation;
+  if (observation.value !== before && observation.value.text() !== before.text()) {
+    run.lines.push(JSON.stringify({ state: observation.value.json }));
+    const message = `the implementation refuses ${label.key}, as it must, but its state has changed: ${changeText(before, observation.value)}`;
     return { kind: 'changed', ...failed, message };
   }
   run.refusals += 1;
   return undefined;
 }
 
-function changeText(before: Seen, after: Seen): string {
+function changeText(before: Observation, after: Observation): string {
   const names = [...new Set([...Object.keys(before.json), ...Object.keys(after.json)])];
   const changed = names.filter((name) => text(before.json[name]) !== text(after.json[name]));
   return changed
@@ -208,23 +218,23 @@ function text(value: Json | undefined): string {
   return value === undefined ? 'nothing' : JSON.stringify(value);
 }
 
-/** Takes a step of the specification. */
-async function take(run: Running, planned: SpaceStep): Promise<Stop> {
-  const { context, reached } = run;
+/** Performs a step that the specification allows. */
+async function takeStep(run: RunState, planned: SpaceStep): Promise<Stop> {
+  const { context, candidates } = run;
   const { space } = context.model;
   const { label } = planned;
-  const possible = advance(reached, (state) => context.stepsOf(state, label));
-  const meant = possible.find(({ state }) => state === planned.to) ?? possible[0];
-  if (meant === undefined) return 'left';
-  const failed = { label, plan: { behaviour: wayTo(meant) } };
-  const answer = await askFor(run, label, stateJson(space, meant.state));
-  if ('error' in answer) {
+  const possible = advance(candidates, (state) => context.stepsOf(state, label));
+  const intended = possible.find(({ state }) => state === planned.to) ?? possible[0];
+  if (intended === undefined) return 'left';
+  const failed = { label, plan: { behaviour: behaviourReaching(intended) } };
+  const response = await requestStep(run, label, stateJson(space, intended.state));
+  if ('error' in response) {
     run.lines.push(eventLine(space, label, undefined));
-    return { kind: 'threw', ...failed, ...threw(label.key, answer.error) };
+    return { kind: 'threw', ...failed, ...describeThrow(label.key, response.error) };
   }
-  if (answer.value === false) {
-    // It may be in one of the states where it must refuse.
-    if (reached.some(({ state }) => !isPossible(run, state, label))) return 'left';
+  if (response.value === false) {
+    // The implementation may be in a candidate state in which the step is disabled.
+    if (candidates.some(({ state }) => !isEnabled(run, state, label))) return 'left';
     run.lines.push(eventLine(space, label, undefined));
     return {
       kind: 'refused',
@@ -232,21 +242,26 @@ async function take(run: Running, planned: SpaceStep): Promise<Stop> {
       message: `the implementation refuses ${label.key}, which the specification allows here`,
     };
   }
-  const shown = await observe(run);
-  run.lines.push(eventLine(space, label, 'error' in shown ? undefined : shown.value.json));
-  if ('error' in shown)
-    return { kind: 'threw', ...failed, ...threw(`observe after ${label.key}`, shown.error) };
-  run.seen = shown.value;
-  run.reached = possible.filter(({ state }) => isAsObserved(run.seen.checks, state));
-  if (run.reached.length === 0) {
+  const observation = await observe(run);
+  run.lines.push(eventLine(space, label, 'error' in observation ? undefined : observation.value.json));
+  if ('error' in observation)
+    return { kind: 'threw', ...failed, ...describeThrow(`observe after ${label.key}`, observation.error) };
+  run.observation = observation.value;
+  run.candidates = possible.filter(({ state }) => isAsObserved(run.observation.checks, state));
+  if (run.candidates.length === 0) {
     const states = possible.map(({ state }) => state);
-    const message = `after ${label.key}, the implementation shows a state that the specification does not have: ${differenceText(run.seen.checks, states)}`;
+    const message = `after ${label.key}, the implementation shows a state that the specification does not have: ${differenceText(run.observation.checks, states)}`;
     return { kind: 'observation', ...failed, message };
   }
-  context.observer.matched(run.seen, run.reached);
+  context.observer.matched(run.observation, run.candidates);
   run.steps += 1;
-  const [from, to] = [reached[0], run.reached[0]];
-  if (reached.length === 1 && run.reached.length === 1 && from !== undefined && to?.before !== undefined) {
+  const [from, to] = [candidates[0], run.candidates[0]];
+  if (
+    candidates.length === 1 &&
+    run.candidates.length === 1 &&
+    from !== undefined &&
+    to?.before !== undefined
+  ) {
     context.onStep?.(from.state, to.before.step);
   }
   return undefined;

@@ -9,8 +9,8 @@ import { generateBehaviours } from '../generate/generate.js';
 import { modelSpace } from '../trace/model-space.js';
 import { driveBehaviours } from './drive.js';
 
-describe('an implementation that does what the specification says', () => {
-  it('passes, and refuses what is not allowed in every state', async () => {
+describe('a conforming implementation', () => {
+  it('passes, and rejects every disabled step in every state', async () => {
     const reached = new Set<number>();
     const report = await drive({}, { onStep: (from, { to }) => void reached.add(from).add(to) });
     expect(report).toEqual({
@@ -31,7 +31,7 @@ describe('an implementation that does what the specification says', () => {
     expect((await drive({}, { refusals: false })).refusals).toBe(0);
   });
 
-  it('takes every step of the graph in behaviours that cover them', async () => {
+  it('takes every transition of the graph in a covering suite', async () => {
     const graph = model.graph();
     const { behaviours } = generateBehaviours(graph, { cover: 'steps' });
     const taken = new Set<string>();
@@ -42,7 +42,7 @@ describe('an implementation that does what the specification says', () => {
     expect(taken.size).toBe(graph.targets.length);
   });
 
-  it('passes against the specification in TypeScript too', async () => {
+  it('also passes against the TypeScript specification', async () => {
     const inTypeScript = {
       ...model,
       name: 'Mailbox in TypeScript',
@@ -54,7 +54,7 @@ describe('an implementation that does what the specification says', () => {
     expect(report.refusals).toBeGreaterThan(10);
   });
 
-  it('may take another of several steps with the same label; what then cannot go on is left', async () => {
+  it('may choose another transition with the same label, which can cut a behaviour short', async () => {
     const report = await drive({ obeys: false });
     expect(report.verdict).toBe('conforms');
     expect(report.left).toBeGreaterThan(5);
@@ -62,7 +62,7 @@ describe('an implementation that does what the specification says', () => {
     expect(report.steps).toBeGreaterThan(1000);
   });
 
-  it('need not show everything', async () => {
+  it('need not expose every variable', async () => {
     const report = await drive({ obeys: false, observe: (_, { sent }) => ({ sent: sent ?? 0 }) });
     expect(report).toMatchObject({
       verdict: 'conforms',
@@ -72,7 +72,7 @@ describe('an implementation that does what the specification says', () => {
     expect(nothing.warnings).toEqual(['no state was compared: observe() never gives a variable.']);
   });
 
-  it('may show a set in another order after it has refused', async () => {
+  it('may list a set in a different order after rejecting a step', async () => {
     let times = 0;
     const shuffled = await drive({
       observe: ({ sent }, all) => ({
@@ -84,28 +84,28 @@ describe('an implementation that does what the specification says', () => {
   });
 });
 
-describe('what cannot be driven is refused in one line', () => {
+describe('driveBehaviours throws a one-line error', () => {
   it('if there is nothing to run', async () => {
     expect(await refusal(() => driveBehaviours(model, systemAdapter(system), []))).toBe(
       'there are no behaviours to run: a check that ran nothing proves nothing.',
     );
   });
 
-  it('if what is observed is not an observation', async () => {
-    const showing = (shown: unknown): Promise<string> =>
+  it('if observe() returns an invalid value', async () => {
+    const errorFor = (observation: unknown): Promise<string> =>
       refusal(() =>
-        driveBehaviours(model, { ...systemAdapter(system), observe: () => shown as never }, some),
+        driveBehaviours(model, { ...systemAdapter(system), observe: () => observation as never }, some),
       );
-    const circle: unknown[] = [];
-    circle.push(circle);
-    expect(await showing(undefined)).toMatch(/^observe\(\) is undefined: the adapter must give JSON/);
-    expect(await showing({ sent: new Set([1]) })).toMatch(/^observe\(\)\.sent is a Set: /);
-    expect(await showing({ sent: 1n })).toMatch(/^observe\(\)\.sent is a bigint: /);
-    expect(await showing([1])).toMatch(/^observe\(\) must give an object/);
-    expect(await showing({ sent: circle })).toContain('is nested deeper than 500 levels');
-    expect(await showing({ sant: 1 })).toMatch(
+    const cyclic: unknown[] = [];
+    cyclic.push(cyclic);
+    expect(await errorFor(undefined)).toMatch(/^observe\(\) is undefined: the adapter must give JSON/);
+    expect(await errorFor({ sent: new Set([1]) })).toMatch(/^observe\(\)\.sent is a Set: /);
+    expect(await errorFor({ sent: 1n })).toMatch(/^observe\(\)\.sent is a bigint: /);
+    expect(await errorFor([1])).toMatch(/^observe\(\) must give an object/);
+    expect(await errorFor({ sent: cyclic })).toContain('is nested deeper than 500 levels');
+    expect(await errorFor({ sant: 1 })).toMatch(
       /^observe\(\)\.sant: Mailbox has no variable sant \(did you mean sent\?\)/,
     );
-    expect(await showing({ sent: { '#bag': [] } })).toContain('observe().sent');
+    expect(await errorFor({ sent: { '#bag': [] } })).toContain('observe().sent');
   });
 });

@@ -13,31 +13,31 @@ import type { Trace } from '../trace/trace.js';
 import type { TraceReport } from '../trace/trace-report.js';
 import type { Adapter } from './adapter.js';
 import type { DriveFailure, DriveReport } from './drive-report.js';
-import { type FailedRun, runPlan, type Shortest, shortestRun } from './drive-run.js';
-import { observer } from './observed.js';
+import { type FailedRun, reproduceAndShrink, runPlan, type ShrunkFailure } from './drive-run.js';
+import { createObserver } from './observed.js';
 import type { DriveContext, RunOutcome } from './running.js';
 
-/** How an implementation is driven. */
+/** Options for `driveBehaviours`. */
 export interface DriveOptions {
-  /** Whether it is asked for the steps that are not allowed too, once in each state (default: yes). */
+  /** Whether to attempt the disabled steps too, once in each state. Default: true. */
   readonly refusals?: boolean;
-  /** Whether a shortest failing behaviour is looked for (default: yes). */
+  /** Whether to shrink a failing behaviour. Default: true. */
   readonly shrink?: boolean;
-  /** Called after each behaviour with what was run so far. */
+  /** Called after each behaviour with the running totals. */
   readonly onProgress?: (soFar: Pick<DriveReport, 'behaviours' | 'steps' | 'refusals'>) => void;
-  /** Called before a failure, given in one sentence, is run again to find a shorter one. */
+  /** Called with the message of a failure, before it is reproduced and shrunk. */
   readonly onFailure?: (message: string) => void;
-  /** Called with each step that was surely taken, and the state that it was taken from. */
+  /** Called with each step that was certainly taken, and its source state. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
 
 /**
- * Runs an implementation through behaviours of a specification, and compares what it shows after each step with the states
- * that are possible then: all of them are kept, so that it need not show everything, and may take any of several steps with
- * the same label. In every state that it is in for the first time, it is asked for the steps that are not allowed there,
- * and must refuse them. Ends at the first failure, which is run again and made shorter.
+ * Drives an implementation through behaviours of a specification (model-based testing). After each step, the observed
+ * values are compared with the set of possible states, so the implementation need not expose every variable and may
+ * choose any transition with the requested label. On the first visit to a state, every disabled step is attempted and
+ * must be rejected. The run stops at the first failure, which is reproduced and shrunk.
  *
- * @throws InputError if there are no behaviours, or the adapter gives what is not an observation
+ * @throws InputError if there are no behaviours, or `observe` returns an invalid value
  */
 export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
   model: Model<V>,
@@ -52,27 +52,27 @@ export async function driveBehaviours<V extends Vocabulary = AnyVocabulary>(
     adapter: adapter as unknown as Adapter,
     labels: allLabels(space),
     stepsOf: stepsOf(space),
-    observer: observer(space),
+    observer: createObserver(space),
     ...(onStep === undefined ? {} : { onStep }),
   };
-  const met = refusals ? new Set<number>() : undefined;
+  const probed = refusals ? new Set<number>() : undefined;
   const total = { behaviours: 0, steps: 0, refusals: 0, left: 0 };
   let failure: DriveFailure | undefined;
   for (const behaviour of behaviours) {
-    const run = await runPlan(context, { behaviour }, met);
+    const run = await runPlan(context, { behaviour }, probed);
     total.behaviours += 1;
     add(total, run);
     const { failed } = run;
     onProgress?.(total);
     if (failed === undefined) continue;
-    refuseUncertain(space, failed.message);
+    assertAritiesKnown(space, failed.message);
     onFailure?.(failed.message);
     const found = { ...run, failed };
     const quiet = { ...context, onStep: () => {} };
     failure = await failureReport(
       context.model,
       found,
-      await shortestRun(quiet, found, shrink),
+      await reproduceAndShrink(quiet, found, shrink),
       behaviour.steps.length,
     );
     break;
@@ -101,7 +101,7 @@ function add(total: { steps: number; refusals: number; left: number }, run: RunO
   if (run.left) total.left += 1;
 }
 
-/** Variables that the adapter never showed were never compared. */
+/** Warns about variables that the adapter never exposed, because they were never compared. */
 function notObserved({ observer: { variables }, model }: DriveContext): readonly string[] {
   const missing = model.space.variables.filter((name) => !variables.has(name));
   if (missing.length === 0) return [];
@@ -109,21 +109,20 @@ function notObserved({ observer: { variables }, model }: DriveContext): readonly
   return [`observe() never gives ${missing.join(', ')}: it is not compared.`];
 }
 
-/** A failure for people and programs. */
 async function failureReport(
   model: Model,
   found: FailedRun,
-  { run, remark }: Shortest,
+  { run, remark }: ShrunkFailure,
   foundIn: number,
 ): Promise<DriveFailure> {
   const { kind, message, label, thrown, plan } = run.failed;
   const taken = plan.behaviour.steps.map((step) => step.label.key);
-  const isAsked = plan.last !== undefined && label !== undefined;
+  const endsInDisabledStep = plan.last !== undefined && label !== undefined;
   const report = await traceReport(model, run.trace);
   return {
     kind,
     message: remark === undefined ? message : `${message}. ${remark}`,
-    labels: isAsked ? [...taken, label.key] : taken,
+    labels: endsInDisabledStep ? [...taken, label.key] : taken,
     foundIn: Math.max(foundIn, found.failed.plan.behaviour.steps.length),
     trace: run.trace,
     ...(report === undefined ? {} : { report }),
@@ -131,16 +130,16 @@ async function failureReport(
   };
 }
 
-/** Why the run, as a trace, is none of the specification's; nothing if it is one, or has no events. */
+/** Validates the run as a trace. Returns undefined if it conforms or has no events. */
 async function traceReport(model: Model, lines: readonly string[]): Promise<TraceReport | undefined> {
   if (lines.length < 2) return undefined;
   const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'run' });
-  const { report } = judgeTrace(withoutPlaces(trace), model, [], { invariants: false });
+  const { report } = judgeTrace(withoutLocations(trace), model, [], { invariants: false });
   return report.verdict === 'diverges' ? report : undefined;
 }
 
-/** It is in no file that somebody could open. */
-function withoutPlaces({ header, events, warnings }: Trace): Trace {
+/** Removes source locations, because the trace is not in any file. */
+function withoutLocations({ header, events, warnings }: Trace): Trace {
   return {
     header: { ...header, place: {} },
     events: events.map((event) => ({ ...event, place: {} })),
@@ -149,13 +148,13 @@ function withoutPlaces({ header, events, warnings }: Trace): Trace {
 }
 
 /**
- * All labels that steps may have: those of a graph; of a specification in TypeScript, each action with each choice of its
- * parameters.
+ * Lists all possible labels: those of a graph or, for a TypeScript specification, each action with each parameter
+ * tuple.
  *
- * @throws InputError if the steps do not say which action they are of, or with which parameters
+ * @throws InputError if the transitions lack action names or parameters
  */
 function allLabels(space: StateSpace): readonly Label[] {
-  refuseVague(space);
+  assertFullyLabelled(space);
   const labels = new Map<string, Label>();
   for (const action of space.actions.keys()) {
     for (const parameters of space.parameters({ action, parameters: [] })) {
@@ -168,8 +167,8 @@ function allLabels(space: StateSpace): readonly Label[] {
   throw new InputError('no-actions', message);
 }
 
-/** An implementation can only take a step that it is told whole. */
-function refuseVague(space: StateSpace): void {
+/** An implementation can perform a step only if its action and parameters are known. */
+function assertFullyLabelled(space: StateSpace): void {
   const { coarse, actions } = space;
   if (coarse !== undefined) {
     const message = `an implementation cannot be asked for steps that have no name: ${withoutActions(calledIn(space), coarse)}. ${namedExport}.`;
@@ -183,15 +182,15 @@ function refuseVague(space: StateSpace): void {
 }
 
 /**
- * Refuses to blame an implementation for a step that may have been asked for without its parameters: steps carry none, and
- * nothing says whether their actions have any.
+ * Avoids blaming an implementation for a step that may have been requested without its parameters, which happens when
+ * the labels have none and the actions' arities are unknown.
  *
- * @param message what it would be blamed for
- * @throws InputError
+ * @param message the failure that would otherwise be reported
+ * @throws InputError in that case
  */
-function refuseUncertain(space: StateSpace, message: string): void {
+function assertAritiesKnown(space: StateSpace, message: string): void {
   if (![...space.actions.values()].some(({ arity, formals }) => arity === undefined && formals === undefined))
     return;
-  const why = `${message}; but it may have been asked without parameters, for the steps of ${calledIn(space)} carry none: name the module with --spec, so that it is known whether its actions have any.`;
-  throw new InputError('no-parameters', why);
+  const explanation = `${message}; but it may have been asked without parameters, for the steps of ${calledIn(space)} carry none: name the module with --spec, so that it is known whether its actions have any.`;
+  throw new InputError('no-parameters', explanation);
 }

@@ -5,8 +5,8 @@ import { systemAdapter } from '../../test/system-adapter.js';
 import type { Adapter } from './adapter.js';
 import { driveBehaviours } from './drive.js';
 
-describe('an implementation is caught that', () => {
-  it('refuses a step that is possible', async () => {
+describe('driving detects an implementation that', () => {
+  it('rejects an enabled step', async () => {
     const failure = await failureOf({
       step: ({ sent }, action) => (action === 'Clear' && sent.elements.length < 3 ? false : undefined),
     });
@@ -20,7 +20,7 @@ describe('an implementation is caught that', () => {
     expect(await conforms(failure)).toBe(true);
   });
 
-  it('takes a step that is not possible', async () => {
+  it('takes a disabled step', async () => {
     const failure = await failureOf({
       step: (state, action, _, next) =>
         action === 'Clear' && next.length === 0 && state.sent.elements.length === 2 ? state : undefined,
@@ -45,14 +45,14 @@ describe('an implementation is caught that', () => {
     expect(await conforms(failure)).toBe(false);
   });
 
-  it('fails against a graph that does not say of which module it is', async () => {
+  it('diverges from a graph that does not name its module', async () => {
     const nameless = { ...model, spec: '', space: { ...model.space, name: '' } };
     const adapter = systemAdapter(system, { observe: (_, all) => ({ ...all, sent: { '#set': [3] } }) });
     const { failure } = await driveBehaviours(nameless, adapter, some);
     expect(failure?.report).toMatchObject({ verdict: 'diverges', against: 'the graph' });
   });
 
-  it('comes to another state', async () => {
+  it('reaches the wrong state', async () => {
     const failure = await failureOf({
       step: (state, action, { r }, next) =>
         action === 'Take' && next.length > 0 && state.sent.elements.length === 2
@@ -70,7 +70,7 @@ describe('an implementation is caught that', () => {
     expect(failure.report?.divergence?.prefixes[0]?.next[0]?.kind).toBe('observation');
   });
 
-  it('begins elsewhere', async () => {
+  it('starts in the wrong state', async () => {
     const failure = await failureOf({ observe: (_, all) => ({ ...all, sent: { '#set': [3] } }) });
     expect(failure).toMatchObject({
       kind: 'observation',
@@ -81,7 +81,7 @@ describe('an implementation is caught that', () => {
     expect(failure.report?.divergence?.prefixes[0]?.next[0]?.kind).toBe('init');
   });
 
-  it('changes something when it refuses', async () => {
+  it('changes its state while rejecting a step', async () => {
     let refused = 0;
     const adapter = systemAdapter(system, {
       observe: (_, all) => (refused > 0 ? { ...all, sent: { '#set': [1, 2, 3] } } : all),
@@ -107,7 +107,7 @@ describe('an implementation is caught that', () => {
     });
   });
 
-  it('throws, wherever it does', async () => {
+  it('throws in any adapter method', async () => {
     const crash = (message: string): never => {
       throw new Error(message);
     };
@@ -135,8 +135,8 @@ describe('an implementation is caught that', () => {
     });
   });
 
-  it('fails where it could be in several states', async () => {
-    // It shows nothing but what a has taken, and forgets that 3 was sent.
+  it('fails while several states are possible', async () => {
+    // It exposes only what a has taken, and loses message 3.
     const behaviours = only([
       'Send(1)',
       'Send(2)',

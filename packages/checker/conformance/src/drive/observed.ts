@@ -6,33 +6,33 @@ import { matches, type Pattern } from '../trace/pattern.js';
 import { readPattern } from '../trace/read-pattern.js';
 import type { StateSpace } from '../trace/space.js';
 
-/** The values that an adapter showed at one time. */
-export interface Seen {
+/** The values that one call of `observe` returned. */
+export interface Observation {
   readonly json: JsonValues;
   readonly checks: readonly Check[];
-  /** The same for what says the same. */
+  /** A canonical form, which is equal for equivalent observations. */
   text(): string;
 }
 
-/** Reads what adapters show, in the words of a space. */
+/** Parses an adapter's observations against the variables of a state space. */
 export interface Observer {
-  /** @throws InputError for what is not JSON of a trace's `state`, and for a variable that the space does not have */
-  read(shown: unknown): Seen;
-  /** The variables that were shown so far. */
+  /** @throws InputError if the value is not valid as a trace's `state`, or names an unknown variable */
+  read(observed: unknown): Observation;
+  /** The variables observed so far. */
   readonly variables: ReadonlySet<string>;
   /** Records an observation that matched these states, for `uncompared`. */
-  matched(seen: Seen, states: readonly { readonly state: number }[]): void;
+  matched(observation: Observation, states: readonly { readonly state: number }[]): void;
   /** The variables in which `{}` matched a non-empty function. */
   readonly uncompared: ReadonlySet<string>;
 }
 
-/** The number of observations that are remembered, so that frequent ones are read only once. */
-const mostKept = 10_000;
+/** Parsed observations are cached, so that frequent ones are parsed only once. */
+const maxCacheSize = 10_000;
 
-export function observer(space: StateSpace): Observer {
+export function createObserver(space: StateSpace): Observer {
   const binder = new Binder(space, { format: 'synod' });
   const variables = new Set<string>();
-  const kept = new Map<string, Seen>();
+  const cache = new Map<string, Observation>();
   const uncompared = new Set<string>();
   return {
     variables,
@@ -43,75 +43,75 @@ export function observer(space: StateSpace): Observer {
           uncompared.add(check.name);
       }
     },
-    read(shown) {
-      const json = plainJson(shown, 'observe()');
+    read(observed) {
+      const json = copyJson(observed, 'observe()');
       if (typeof json !== 'object' || json === null || Array.isArray(json)) {
         const message = 'observe() must give an object with the values of variables, all or some of them.';
         throw new InputError('observe', message);
       }
       const name = JSON.stringify(json);
-      const known = kept.get(name);
-      if (known !== undefined) return known;
-      const seen = read(binder, json as JsonValues);
+      const cached = cache.get(name);
+      if (cached !== undefined) return cached;
+      const observation = read(binder, json as JsonValues);
       for (const variable of Object.keys(json)) variables.add(variable);
-      if (kept.size >= mostKept) kept.clear();
-      kept.set(name, seen);
-      return seen;
+      if (cache.size >= maxCacheSize) cache.clear();
+      cache.set(name, observation);
+      return observation;
     },
   };
 }
 
-function read(binder: Binder, json: JsonValues): Seen {
+function read(binder: Binder, json: JsonValues): Observation {
   const patterns = Object.entries(json).map(
     ([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const,
   );
   const checks = binder.observation(new Map(patterns), {}, 'observe()');
   const text = (): string =>
-    JSON.stringify(patterns.map(([name, pattern]) => [name, textOf(pattern)]).toSorted(byName));
+    JSON.stringify(patterns.map(([name, pattern]) => [name, canonicalize(pattern)]).toSorted(compareJson));
   return { json, checks, text };
 }
 
-/** The content of a pattern, independent of the order in which it was written. */
-function textOf(pattern: Pattern): Json {
+/** A canonical form of a pattern, independent of the order in which it was written. */
+function canonicalize(pattern: Pattern): Json {
   if (pattern.type === 'whole') return pattern.key;
   if (pattern.type === 'resembles') return pattern.json;
   if (pattern.type === 'contains')
-    return pattern.elements.map((one) => JSON.stringify(textOf(one))).toSorted();
-  return pattern.entries.map((entry) => [entry.key, textOf(entry.pattern)]).toSorted(byName);
+    return pattern.elements.map((element) => JSON.stringify(canonicalize(element))).toSorted();
+  return pattern.entries.map((entry) => [entry.key, canonicalize(entry.pattern)]).toSorted(compareJson);
 }
 
-function byName(one: Json, other: Json): number {
-  const [left, right] = [JSON.stringify(one), JSON.stringify(other)];
+function compareJson(a: Json, b: Json): number {
+  const [left, right] = [JSON.stringify(a), JSON.stringify(b)];
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** As deep as what is observed may be nested: deeper, and it is likely to contain itself. */
-const deepest = 500;
+/** A value nested more deeply than this is probably cyclic. */
+const maxDepth = 500;
 
 /**
- * A copy of what an adapter shows, so that nobody changes it later.
+ * Deep-copies an observation, so that later mutation cannot affect it.
  *
- * @param field where it stands, for messages: `observe().votes`
- * @throws InputError for what JSON does not have, such as a Map, which would else look empty
+ * @param field its path, for messages: `observe().votes`
+ * @throws InputError for a non-JSON value such as a Map, which would otherwise appear empty
  */
-function plainJson(value: unknown, field: string, depth = 0): Json {
+function copyJson(value: unknown, field: string, depth = 0): Json {
   if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
   if (typeof value === 'number') return value;
-  if (depth > deepest) throw bad(field, `is nested deeper than ${deepest} levels`);
-  if (Array.isArray(value)) return value.map((element, i) => plainJson(element, `${field}[${i}]`, depth + 1));
+  if (depth > maxDepth) throw invalidObservation(field, `is nested deeper than ${maxDepth} levels`);
+  if (Array.isArray(value)) return value.map((element, i) => copyJson(element, `${field}[${i}]`, depth + 1));
   if (typeof value !== 'object')
-    throw bad(field, `is ${typeof value === 'bigint' ? 'a' : ''} ${typeof value}`);
+    throw invalidObservation(field, `is ${typeof value === 'bigint' ? 'a' : ''} ${typeof value}`);
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
-    throw bad(field, `is a ${value.constructor.name}`);
+    throw invalidObservation(field, `is a ${value.constructor.name}`);
   }
   const fields = Object.entries(value).filter(([, inner]) => inner !== undefined);
   return Object.fromEntries(
-    fields.map(([name, inner]) => [name, plainJson(inner, `${field}.${name}`, depth + 1)]),
+    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, depth + 1)]),
   );
 }
 
-function bad(field: string, what: string): InputError {
+function invalidObservation(field: string, what: string): InputError {
   const message = `${field} ${what.replaceAll(/ +/g, ' ')}: the adapter must give JSON as traces have it (docs/trace-format.md), such as {"#set":[1,2]} for a set.`;
   return new InputError('observe', message);
 }

@@ -9,9 +9,9 @@ import { processAdapter } from './process-adapter.js';
 
 const program = join(import.meta.dirname, '../../test/mailbox-process.mjs');
 
-/** Drives the program, with a mistake, through some behaviours. */
-async function drive(mistake: string, options: ConversationOptions = {}): Promise<DriveReport> {
-  const adapter = processAdapter(process.execPath, [program, mistake], options);
+/** Drives the program, with a seeded bug, through ten behaviours. */
+async function drive(bug: string, options: ConversationOptions = {}): Promise<DriveReport> {
+  const adapter = processAdapter(process.execPath, [program, bug], options);
   try {
     return await driveBehaviours(model, adapter, some.slice(0, 10));
   } finally {
@@ -19,14 +19,14 @@ async function drive(mistake: string, options: ConversationOptions = {}): Promis
   }
 }
 
-describe('an implementation in a process of its own', () => {
-  it('passes if it does what the specification says', async () => {
+describe('an implementation in a child process', () => {
+  it('passes if it conforms', async () => {
     const report = await drive('none');
     expect(report).toMatchObject({ verdict: 'conforms', steps: 400, left: 0, warnings: [] });
     expect(report.refusals).toBeGreaterThan(20);
   });
 
-  it('is caught at its mistakes', async () => {
+  it('fails on each seeded bug', async () => {
     expect((await drive('loses')).failure).toMatchObject({ kind: 'observation', labels: ['Send(2)'] });
     expect((await drive('clears')).failure).toMatchObject({ kind: 'not-allowed', labels: ['Clear'] });
     const { failure } = await drive('errs');
@@ -37,14 +37,14 @@ describe('an implementation in a process of its own', () => {
     expect(failure?.labels).toHaveLength(3);
   });
 
-  it('that ends in a step has failed there, and is started again to find a shorter way', async () => {
+  it('fails if it exits during a step, and is restarted for shrinking', async () => {
     const { failure } = await drive('exits');
     expect(failure?.kind).toBe('threw');
     expect(failure?.message).toContain('ended with exit code 3 instead of answering');
     expect(failure?.labels).toEqual(['Send(3)', expect.stringMatching(/^Take/), 'Clear']);
   });
 
-  it('ends when it is closed, twice too, and what is asked then fails', async () => {
+  it('can be closed repeatedly, and rejects requests afterwards', async () => {
     const adapter = processAdapter(process.execPath, [program, 'none']);
     await adapter.close();
     await adapter.reset({ sent: { '#set': [] }, last: {} });
@@ -54,7 +54,7 @@ describe('an implementation in a process of its own', () => {
   });
 });
 
-describe('a program that is no such implementation is refused in one line', () => {
+describe('a program that violates the protocol causes a one-line error', () => {
   it.each([
     ['text', / answered ready, which is not JSON\. Expected is a program that answers/],
     ['array', / answered \[\] to \{"reset":.*: expected is an object\.$/],
@@ -62,17 +62,17 @@ describe('a program that is no such implementation is refused in one line', () =
     ['no-ok', / answered \{"okay":true\} to \{"observe":true\}: expected is \{"state":\{…\}\}\.$/],
     ['twice', / wrote a line that nothing was asked for: \{"ok":true\}$/],
     ['long', / answers with more than 16000000 characters in a line\.$/],
-  ])('%s', async (mistake, message) => {
-    expect(await refusal(() => drive(mistake))).toMatch(message);
+  ])('%s', async (bug, message) => {
+    expect(await refusal(() => drive(bug))).toMatch(message);
   });
 
-  it('if it does not answer', async () => {
+  it('if it does not respond', async () => {
     expect(await refusal(() => drive('silent', { timeout: 0.1 }))).toMatch(
       / did not answer \{"reset":.* within 0\.1 s\. Expected is a program/,
     );
   });
 
-  it('if it cannot be run, or ends at once', async () => {
+  it('if it cannot be started or exits immediately', async () => {
     const run = (command: string, ...args: readonly string[]): Promise<string> =>
       refusal(() => driveBehaviours(model, processAdapter(command, args), some));
     expect(await run('no-such-program')).toMatch(/^no-such-program cannot be run: .*ENOENT/);

@@ -1,79 +1,85 @@
 import { InputError, type Json } from '@synod/tla';
 import type { Adapter } from './adapter.js';
-import { brief, type Conversation, type ConversationOptions, conversation } from './conversation.js';
+import {
+  type ConversationOptions,
+  type LineProtocolClient,
+  startLineProtocol,
+  truncate,
+} from './conversation.js';
 
-/** An implementation in a process of its own. */
+/** An adapter for an implementation that runs in a child process. */
 export interface ProcessAdapter extends Adapter {
-  /** Ends the process. */
+  /** Stops the process. */
   close(): Promise<void>;
 }
 
 /**
- * An implementation in any language, behind standard input and output. One JSON object a line is asked, and one answered:
+ * Creates an adapter for an implementation in any language. It exchanges one JSON object per line over the process's
+ * standard input and output:
  *
  *     {"reset":{…}}                                          {"ok":true}
- *     {"step":"Phase1b","params":{"a":"a1"},"expected":{…}}  {"ok":true}, or {"ok":false} if it refuses
+ *     {"step":"Phase1b","params":{"a":"a1"},"expected":{…}}  {"ok":true}, or {"ok":false} to reject
  *     {"observe":true}                                       {"state":{…}}
  *
- * Values are as in traces (docs/trace-format.md). Without `expected` a step is one that must be refused. `{"error":"…"}` in
- * place of any answer says that something went wrong. A process that ends, or does not answer in time, has failed in that
- * step; the next `reset` starts another.
+ * Values are encoded as in traces (docs/trace-format.md). A step without `expected` must be rejected. Any response may
+ * be `{"error":"…"}`. If the process exits or times out, the current step fails and the next `reset` starts a new
+ * process.
  *
- * @throws InputError, from each function, if the command cannot be run or does not answer like this
+ * @throws InputError from any method, if the command cannot be started or violates this protocol
  */
 export function processAdapter(
   command: string,
   args: readonly string[] = [],
   options: ConversationOptions = {},
 ): ProcessAdapter {
-  let talk: Conversation | undefined;
-  let answered = false;
-  const ask = async (question: Json): Promise<{ readonly [field: string]: Json }> => {
-    talk ??= conversation(command, args, options);
-    const answer = await talk.ask(question);
-    answered = true;
-    if (typeof answer !== 'object' || answer === null || Array.isArray(answer)) {
-      throw unexpected(question, answer, 'an object');
+  let client: LineProtocolClient | undefined;
+  let hasResponded = false;
+  const send = async (request: Json): Promise<{ readonly [field: string]: Json }> => {
+    client ??= startLineProtocol(command, args, options);
+    const response = await client.request(request);
+    hasResponded = true;
+    if (typeof response !== 'object' || response === null || Array.isArray(response)) {
+      throw unexpected(request, response, 'an object');
     }
-    const fields = answer as { readonly [field: string]: Json };
+    const fields = response as { readonly [field: string]: Json };
     const { error } = fields;
     if (error !== undefined) throw new Error(typeof error === 'string' ? error : JSON.stringify(error));
     return fields;
   };
-  const unexpected = (question: Json, answer: Json, wanted: string): InputError => {
-    const message = `${command} answered ${brief(JSON.stringify(answer))} to ${brief(JSON.stringify(question))}: expected is ${wanted}.`;
+  const unexpected = (request: Json, response: Json, expectedForm: string): InputError => {
+    const message = `${command} answered ${truncate(JSON.stringify(response))} to ${truncate(JSON.stringify(request))}: expected is ${expectedForm}.`;
     return new InputError('process', message);
   };
   return {
     async reset(initial) {
-      if (talk?.ended === true && answered) talk = undefined;
-      const question = { reset: initial as Json };
-      const answer = await ask(question);
-      if (answer['ok'] !== true) throw unexpected(question, answer, '{"ok":true}');
+      if (client?.ended === true && hasResponded) client = undefined;
+      const request = { reset: initial as Json };
+      const response = await send(request);
+      if (response['ok'] !== true) throw unexpected(request, response, '{"ok":true}');
     },
     async step(action, params, expected) {
-      const question = {
+      const request = {
         step: action,
         params,
         ...(expected === undefined ? {} : { expected: expected as Json }),
       };
-      const answer = await ask(question);
-      const { ok } = answer;
+      const response = await send(request);
+      const { ok } = response;
       if (typeof ok !== 'boolean')
-        throw unexpected(question, answer, '{"ok":true}, or {"ok":false} to refuse');
+        throw unexpected(request, response, '{"ok":true}, or {"ok":false} to refuse');
       return ok;
     },
     async observe() {
-      const question = { observe: true };
-      const answer = await ask(question);
-      const { state } = answer;
+      const request = { observe: true };
+      const response = await send(request);
+      const { state } = response;
       if (typeof state !== 'object' || state === null || Array.isArray(state)) {
-        throw unexpected(question, answer, '{"state":{…}}');
+        throw unexpected(request, response, '{"state":{…}}');
       }
       return state as { readonly [variable: string]: Json };
     },
     async close() {
-      await talk?.close();
+      await client?.close();
     },
   };
 }

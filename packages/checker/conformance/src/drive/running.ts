@@ -2,46 +2,44 @@ import type { Label } from '@synod/spec';
 import { InputError } from '@synod/tla';
 import type { StepsOf } from '../behaviour/behaviour-of.js';
 import { type JsonValues, paramsJson } from '../behaviour/behaviour-trace.js';
-import type { Reached, SpaceBehaviour } from '../behaviour/reached.js';
+import type { Candidate, SpaceBehaviour } from '../behaviour/reached.js';
 import type { Model } from '../model/model.js';
 import type { SpaceStep } from '../trace/space.js';
 import type { Adapter } from './adapter.js';
 import type { DriveFailure } from './drive-report.js';
-import type { Observer, Seen } from './observed.js';
+import type { Observation, Observer } from './observed.js';
 
-/** The data for running behaviours. */
+/** Everything needed to drive behaviours. */
 export interface DriveContext {
   readonly model: Model;
   readonly adapter: Adapter;
   readonly labels: readonly Label[];
   readonly stepsOf: StepsOf;
   readonly observer: Observer;
-  /** Called with each step that was surely taken, and the state that it was taken from. */
+  /** Called with each step that was certainly taken, and its source state. */
   readonly onStep?: (from: number, step: SpaceStep) => void;
 }
 
 /** The steps of a run. */
 export interface Plan {
   readonly behaviour: SpaceBehaviour;
-  /** A step that is asked for at the end, if it is not allowed there. */
+  /** A final step that is attempted if it is disabled at the end of the behaviour. */
   readonly last?: Label;
 }
 
-/** The failure of a run. */
-export interface Failed {
+export interface RunFailure {
   readonly kind: DriveFailure['kind'];
   readonly message: string;
-  /** The step that was asked for; undefined if it was `reset`. */
+  /** The step that was attempted; undefined for `reset`. */
   readonly label?: Label;
   readonly thrown?: string;
-  /** The run up to there: how it may be had again. */
+  /** The run up to the failure, for reproducing it. */
   readonly plan: Plan;
 }
 
-/** The result of a run. */
 export interface RunOutcome {
-  readonly failed?: Failed;
-  /** Whether it did not come to its end, which is not a failure. */
+  readonly failed?: RunFailure;
+  /** Whether the behaviour was abandoned before its end, which is not a failure. */
   readonly left: boolean;
   readonly steps: number;
   readonly refusals: number;
@@ -49,32 +47,31 @@ export interface RunOutcome {
   readonly trace: readonly string[];
 }
 
-/** A run as it goes on. */
-export interface Running {
+/** The mutable state of a run in progress. */
+export interface RunState {
   readonly context: DriveContext;
-  /** The states that are possible by what was observed so far. */
-  reached: readonly Reached[];
-  seen: Seen;
+  /** The states that are consistent with all observations so far. */
+  candidates: readonly Candidate[];
+  observation: Observation;
   init: JsonValues;
   readonly lines: string[];
   steps: number;
   refusals: number;
 }
 
-/** Why a run does not go on. */
-export type Stop = Failed | 'left' | undefined;
+/** The reason why a run stops, or undefined if it continues. */
+export type Stop = RunFailure | 'left' | undefined;
 
-/** Whether a step with a label is possible in a state. */
-export function isPossible({ context }: Running, state: number, label: Label): boolean {
+export function isEnabled({ context }: RunState, state: number, label: Label): boolean {
   return context.stepsOf(state, label).length > 0;
 }
 
-/** The value that a function of the adapter returned, or the error that it threw. */
+/** The return value of an adapter method, or the error that it threw. */
 export type Attempt<T> = { readonly value: T } | { readonly error: unknown };
 
-/** Asks the implementation for a step; `expected` is undefined where it must refuse. */
-export function askFor(
-  { context }: Running,
+/** Requests a step from the implementation. `expected` is undefined if it must reject the step. */
+export function requestStep(
+  { context }: RunState,
   label: Label,
   expected: JsonValues | undefined,
 ): Promise<Attempt<boolean | void>> {
@@ -82,13 +79,15 @@ export function askFor(
   return attempt(() => context.adapter.step(label.action, params, expected));
 }
 
-/** Observes the implementation now. */
-export async function observe({ context }: Running): Promise<Attempt<Seen>> {
-  const shown = await attempt(() => context.adapter.observe());
-  return 'error' in shown ? shown : { value: context.observer.read(shown.value) };
+export async function observe({ context }: RunState): Promise<Attempt<Observation>> {
+  const result = await attempt(() => context.adapter.observe());
+  return 'error' in result ? result : { value: context.observer.read(result.value) };
 }
 
-/** Calls a function of the adapter. A wrong adapter is not a wrong implementation: that goes on. */
+/**
+ * Calls an adapter method and captures its error. An InputError means that the adapter is misused, not that the
+ * implementation diverges, so it propagates.
+ */
 export async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>> {
   try {
     return { value: await work() };
@@ -99,11 +98,14 @@ export async function attempt<T>(work: () => T | Promise<T>): Promise<Attempt<T>
 }
 
 /** The part of a failure that describes a thrown error. */
-export function threw(what: string, error: unknown): { readonly message: string; readonly thrown: string } {
+export function describeThrow(
+  operation: string,
+  error: unknown,
+): { readonly message: string; readonly thrown: string } {
   const isError = error instanceof Error;
   const [first = ''] = String(isError ? error.message : error).split('\n');
   return {
-    message: `the implementation threw at ${what}: ${first}`,
+    message: `the implementation threw at ${operation}: ${first}`,
     thrown: isError ? (error.stack ?? error.message) : String(error),
   };
 }

@@ -14,28 +14,28 @@ import {
 } from '../model/opened-module.js';
 import { once } from '../once.js';
 
-/** A specification to be compiled: paths, or URLs of files. */
+/** The files of a specification to compile, as paths or file URLs. */
 export interface EngineFiles {
-  /** The module. */
+  /** The TLA+ module. */
   readonly spec: FileReference;
-  /** Its cfg file; the one of the same name beside it, unless given. */
+  /** The cfg file. Default: the file with the module's name, in the same directory. */
   readonly config?: FileReference | undefined;
-  /** Another name of `config`. */
+  /** An alias of `config`. */
   readonly cfg?: FileReference | undefined;
-  /** Folders and archives (jar, zip) with modules that are not beside it. */
+  /** Directories and archives (jar, zip) to search for modules that are not in the module's directory. */
   readonly library?: readonly string[] | undefined;
-  /** @deprecated There is one way to hold states: this changes nothing. */
+  /** @deprecated Has no effect: there is only one state representation. */
   readonly tier?: 'best' | 'packed' | 'values' | undefined;
-  /** @deprecated Every operator can be asked for: this changes nothing. */
+  /** @deprecated Has no effect: every operator is available. */
   readonly operators?: readonly AskedOperator[] | undefined;
-  /** Whether the engine can be asked for single steps, as a log has them. */
+  /** Whether to compile goal-directed successor functions, which trace validation uses to find single steps. */
   readonly asked?: boolean | undefined;
-  /** Keeps the parsed and the compiled module for later runs. */
+  /** A cache for the parsed and compiled module. */
   readonly keep?: Keep | undefined;
 }
 
-/** Who has not named the cfg file may not know what it is for. */
-function withoutCfg(file: string, error: InputError): InputError {
+/** A user who did not name a cfg file may not know that one is needed. */
+function missingCfgError(file: string, error: InputError): InputError {
   const message = `there is no such file. ${basename(file)} needs it: it names Init and Next, and gives each constant a value. --cfg takes a file with another name`;
   return new InputError(error.code, message, error.place, { cause: error });
 }
@@ -43,7 +43,7 @@ function withoutCfg(file: string, error: InputError): InputError {
 /**
  * Compiles a module with its cfg file.
  *
- * @throws InputError if a file cannot be read, or has what the compiler does not support
+ * @throws InputError if a file cannot be read or uses a construct that the compiler does not support
  */
 export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   const { spec, cfg: alias, config = alias, asked = false, library, keep } = files;
@@ -51,11 +51,14 @@ export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
   const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
   const opened = await openModule(file, cfg, library, keep).catch((error: unknown) => {
     const isMissing = error instanceof InputError && error.code === 'missing-file';
-    throw config === undefined && isMissing && error.place.file === cfg ? withoutCfg(file, error) : error;
+    throw config === undefined && isMissing && error.place.file === cfg
+      ? missingCfgError(file, error)
+      : error;
   });
   const compiled = once(() => compiledEngine(opened, file, asked));
-  if (keep === undefined || opened.config === undefined || readsMore(opened.modules)) return compiled();
-  const programs = await keep([`program ${asked}`, inputOf(opened)], () => compiled().programs);
+  if (keep === undefined || opened.config === undefined || readsEnvironment(opened.modules))
+    return compiled();
+  const programs = await keep([`program ${asked}`, cacheKey(opened)], () => compiled().programs);
   return {
     spec: opened,
     config: opened.config,
@@ -69,10 +72,10 @@ export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
 }
 
 /**
- * Reads a module, those that it needs from beside it, and its cfg file.
+ * Reads a module, its dependencies and its cfg file.
  *
- * @param cfg the cfg file; nothing if none is known
- * @param library where modules lie that are not beside it
+ * @param cfg the cfg file, if one is known
+ * @param library where to search for modules that are not in the module's directory
  * @throws InputError if a module cannot be read
  */
 export async function openModule(
@@ -87,32 +90,38 @@ export async function openModule(
   const find = findModules(dirname(file), library);
   const modules = await loadModules(
     root,
-    async (name) => (await find(name)) ?? missing(file, name === root),
+    async (name) => (await find(name)) ?? onMissingModule(file, name === root),
     find,
     keep && ((text, path) => keep(['module', path, text], () => parseModule(text, path))),
   );
   const config = cfg === undefined ? undefined : await readConfig(cfg);
-  return keep === undefined || readsMore(modules)
+  return keep === undefined || readsEnvironment(modules)
     ? openedModule(root, modules, config)
-    : keptModule(root, modules, config, keep);
+    : cachedModule(root, modules, config, keep);
 }
 
-/** With these modules, a value may come from a file or from the environment: only their syntax is kept then. */
-function readsMore(modules: Modules): boolean {
+/**
+ * These modules can read files or the environment, so only syntax trees may be cached for a specification that uses
+ * them.
+ */
+function readsEnvironment(modules: Modules): boolean {
   return [...modules.values()].some(({ name }) => ['IOUtils', 'Json', 'CSV'].includes(name));
 }
 
-/** A module whose names and constants are kept. It is taken apart when more is asked of it, such as why a step is none. */
-async function keptModule(
+/**
+ * Opens a module with cached names and constants. It is analysed only if more is needed, such as to explain a disabled
+ * step.
+ */
+async function cachedModule(
   root: string,
   modules: Modules,
   config: Config | undefined,
   keep: Keep,
 ): Promise<OpenedModule> {
-  const whole = once(() => openedModule(root, modules, config));
-  const { values, ...names } = await keep(['names', inputOf({ root, modules, config })], () => {
-    const { variables, constants, nextName, actions, operators } = whole().formulas;
-    return { variables, constants, nextName, actions, operators, values: keysOf(whole()) };
+  const analysed = once(() => openedModule(root, modules, config));
+  const { values, ...names } = await keep(['names', cacheKey({ root, modules, config })], () => {
+    const { variables, constants, nextName, actions, operators } = analysed().formulas;
+    return { variables, constants, nextName, actions, operators, values: constantTexts(analysed()) };
   });
   return {
     root,
@@ -121,41 +130,45 @@ async function keptModule(
     formulas: {
       ...names,
       get init() {
-        return whole().formulas.init;
+        return analysed().formulas.init;
       },
       get next() {
-        return whole().formulas.next;
+        return analysed().formulas.next;
       },
-      occurrences: (action) => whole().formulas.occurrences(action),
+      occurrences: (action) => analysed().formulas.occurrences(action),
     },
     constants: values && Object.fromEntries(values.map(([name, text]) => [name, parseValue(text)])),
     get text() {
-      return whole().text;
+      return analysed().text;
     },
   };
 }
 
-function keysOf({ constants }: Pick<OpenedModule, 'constants'>): (readonly [string, string])[] | undefined {
+function constantTexts({
+  constants,
+}: Pick<OpenedModule, 'constants'>): (readonly [string, string])[] | undefined {
   return constants && Object.entries(constants).map(([name, value]) => [name, key(value)]);
 }
 
-/** All that was read of a specification, with the names of its files. */
-function inputOf({ root, modules, config }: Pick<OpenedModule, 'root' | 'modules' | 'config'>): string {
-  const cfg = config && { ...config, constants: keysOf(config), places: [...config.places] };
+/** The cache key of a specification: all of its sources, with their file names. */
+function cacheKey({ root, modules, config }: Pick<OpenedModule, 'root' | 'modules' | 'config'>): string {
+  const cfg = config && { ...config, constants: constantTexts(config), places: [...config.places] };
   const texts = [...modules].map(([name, { file, isBuiltIn, text }]) => [name, file, isBuiltIn, text]);
   return JSON.stringify([root, texts, cfg]);
 }
 
-function missing(file: string, isRoot: boolean): undefined {
+function onMissingModule(file: string, isRoot: boolean): undefined {
   if (!isRoot) return undefined;
   throw new InputError('no-module', 'the module cannot be read: there is no such file', { file });
 }
 
-/** The path of a file; of a URL, as it is seen from the working directory if it is there. */
+/** Converts a file reference to a path. A URL inside the working directory becomes a relative path. */
 export function pathOf(file: FileReference): string {
   const href = typeof file === 'string' ? file : file.href;
   if (!href.startsWith('file:')) return href;
   const path = fileURLToPath(href);
-  const here = relative(process.cwd(), path);
-  return here === '' || here.startsWith('..') || isAbsolute(here) ? path : here;
+  const relativePath = relative(process.cwd(), path);
+  return relativePath === '' || relativePath.startsWith('..') || isAbsolute(relativePath)
+    ? path
+    : relativePath;
 }

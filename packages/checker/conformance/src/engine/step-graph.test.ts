@@ -5,22 +5,22 @@ import { stepGraphOf } from './step-graph.js';
 
 const spec = resolve(import.meta.dirname, '../../../../../specs/MCPaxosOne.tla');
 
-it('finds a state by its values, and has each step once', async () => {
+it('finds a state by its values, and has no duplicate transitions', async () => {
   const { engine } = await openEngine({ spec });
   const { graph, expanded, isCut } = stepGraphOf(engine);
-  // TLC has these figures in specs/models.json.
+  // TLC's counts, from specs/models.json.
   expect([graph.size, graph.generated, expanded, isCut(0)]).toEqual([25, 82, 25, false]);
   expect(graph.find(graph.values(7))).toBe(7);
   const steps = Array.from({ length: graph.size }, (_, from) => {
-    const own = Array.from({ length: graph.offsets[from + 1] as number }, (__, step) => step).slice(
+    const outgoing = Array.from({ length: graph.offsets[from + 1] as number }, (__, step) => step).slice(
       graph.offsets[from],
     );
-    return own.map((step) => `${from} ${graph.stepLabels[step]} ${graph.targets[step]}`);
+    return outgoing.map((step) => `${from} ${graph.stepLabels[step]} ${graph.targets[step]}`);
   }).flat();
   expect(new Set(steps).size).toBe(graph.targets.length);
 });
 
-it('ends when there are more states than the limit', async () => {
+it('stops at the state limit', async () => {
   const { engine } = await openEngine({ spec });
   const { expanded, graph } = stepGraphOf(engine, { limit: 10 });
   expect(expanded).toBeLessThan(graph.size);

@@ -2,59 +2,59 @@ import type { Engine } from '@synod/compiler';
 import { IntList, type Label, type StateGraph, TupleTable } from '@synod/spec';
 import { InputError, type TlaValue } from '@synod/tla';
 
-/** How far a graph is explored, and who is told. */
+/** Options for exploring a compiled specification. */
 export interface StepGraphOptions {
-  /** Ends the exploration when more states than this have been found. */
+  /** Stops exploring once more than this many states have been found. */
   readonly limit?: number | undefined;
   readonly onProgress?: ((states: number) => void) | undefined;
 }
 
-/** The graph of a compiled specification, and its states by the same numbers. */
+/** The state graph of a compiled specification, and its engine states under the same IDs. */
 export interface StepGraph {
   readonly graph: StateGraph;
   readonly states: EngineStates;
-  /** How many states have been expanded, in their order: all of them, unless the limit was reached. */
+  /** The number of leading states that were expanded: all of them, unless the limit was reached. */
   readonly expanded: number;
-  /** Whether the cfg file's constraints left out a step from a state. */
+  /** Whether the cfg file's constraints excluded a transition from the state. */
   readonly isCut: (state: number) => boolean;
 }
 
-/** Told of what is found while a compiled specification is explored. */
+/** Callbacks for the exploration of a compiled specification. */
 export interface EngineVisitor {
-  /** A state that has not been met before. */
+  /** Called for each new state. */
   state?(state: number, isInitial: boolean): void;
-  /** A state that is met at the beginning, each time. */
+  /** Called each time an initial state is generated, including duplicates. */
   initial?(state: number): void;
-  /** From here on, steps are those of this state. */
+  /** Called before the transitions from a state. */
   from(state: number): void;
   step(from: number, label: number, to: number): void;
-  /** The constraints leave out a step of this state. */
+  /** Called for each transition that a constraint excludes. */
   cut?(from: number): void;
 }
 
 /**
- * Explores a compiled specification, breadth first, as TLC does: what constraints leave out is not visited.
+ * Explores a compiled specification breadth first. As in TLC, states that the constraints exclude are not visited.
  *
- * @returns its states, and how many of them have been expanded, in their order
- * @throws InputError `view` or `symmetry`: then states stand for others, and there is no exact graph
+ * @returns the states, and the number of leading states that were expanded
+ * @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph
  */
 export function visitEngine(
   engine: Engine,
   { limit = Number.POSITIVE_INFINITY, onProgress }: StepGraphOptions,
   visitor: EngineVisitor,
 ): { readonly states: EngineStates; readonly expanded: number } {
-  refuseInexact(engine);
+  assertExact(engine);
   const { successor, actionConstraints, width } = engine;
   const states = engineStates(engine);
-  const found = (isInitial: boolean): number => {
+  const addState = (isInitial: boolean): number => {
     const { size } = states;
     const state = states.add();
     if (state === size) visitor.state?.(state, isInitial);
     return state;
   };
   engine.init(() => {
-    if (!isWithin(engine, successor)) return;
-    const state = found(true);
+    if (!satisfiesConstraints(engine, successor)) return;
+    const state = addState(true);
     visitor.initial?.(state);
   });
   const current = new Int32Array(width);
@@ -65,7 +65,7 @@ export function visitEngine(
     visitor.from(state);
     engine.next(current, 0, (label) => {
       const isAllowed = actionConstraints.every(({ holds }) => holds(current, 0, successor, 0));
-      if (isAllowed && isWithin(engine, successor)) visitor.step(state, label, found(false));
+      if (isAllowed && satisfiesConstraints(engine, successor)) visitor.step(state, label, addState(false));
       else visitor.cut?.(state);
     });
   }
@@ -73,16 +73,16 @@ export function visitEngine(
 }
 
 /**
- * All reachable states and labelled steps of a compiled specification, breadth first, as TLC's dump has them: what constraints leave
- * out is not in it. The values of a state are decoded when they are asked for.
+ * Builds the graph of all reachable states and labelled transitions of a compiled specification. Like TLC's dump, it is
+ * in breadth-first order and omits what the constraints exclude. State values are decoded on demand.
  *
- * @throws InputError `view` or `symmetry`: then states stand for others, and there is no exact graph
+ * @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph
  */
 export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): StepGraph {
   const initial = new Set<number>();
-  const steps = stepList();
+  const steps = createTransitionList();
   const cut = new Set<number>();
-  const labels = labelNumbers(engine);
+  const labels = createLabelTable(engine);
   let generated = 0;
   const { states, expanded } = visitEngine(engine, options, {
     initial(state) {
@@ -110,32 +110,32 @@ export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): Ste
   return { graph, states, expanded, isCut: (number) => cut.has(number) };
 }
 
-/** The same by its first name. */
+/** The original form of {@link stepGraphOf}. */
 export function graphOfEngine(engine: Engine, limit?: number): StepGraph {
   return stepGraphOf(engine, { limit });
 }
 
-/** Steps in the order of the states that they come from, each once. */
-function stepList(): {
+/** Collects distinct transitions, ordered by source state. */
+function createTransitionList(): {
   from: () => void;
   add: (label: number, target: number) => void;
   arrays: (size: number) => Pick<StateGraph, 'offsets' | 'stepLabels' | 'targets'>;
 } {
   const [starts, labels, targets] = [new IntList(), new IntList(), new IntList()];
   let first = 0;
-  // The targets of the state at hand: most steps lead to one of their own, and need not be compared.
-  const reached = new Set<number>();
+  // The targets of the current state. Most transitions have a new target, and so need no duplicate check.
+  const seenTargets = new Set<number>();
   return {
     from() {
       first = targets.length;
       starts.push(first);
-      reached.clear();
+      seenTargets.clear();
     },
     add(label, target) {
-      for (let step = first; reached.has(target) && step < targets.length; step++) {
+      for (let step = first; seenTargets.has(target) && step < targets.length; step++) {
         if (targets.at(step) === target && labels.at(step) === label) return;
       }
-      reached.add(target);
+      seenTargets.add(target);
       labels.push(label);
       targets.push(target);
     },
@@ -147,8 +147,8 @@ function stepList(): {
   };
 }
 
-/** Labels by the numbers that an engine has for them: two may stand for the same one. */
-function labelNumbers(engine: Engine): { readonly all: readonly Label[]; of: (label: number) => number } {
+/** Maps an engine's label IDs to distinct labels. Two engine IDs may denote the same label. */
+function createLabelTable(engine: Engine): { readonly all: readonly Label[]; of: (label: number) => number } {
   const all: Label[] = [];
   const known = new Map<number, number>();
   const byKey = new Map<string, number>();
@@ -162,14 +162,14 @@ function labelNumbers(engine: Engine): { readonly all: readonly Label[]; of: (la
   return { all, of: (number) => known.get(number) ?? add(number) };
 }
 
-/** The states of a compiled specification that have been met, numbered in that order. */
+/** The states of a compiled specification that have been found so far, with IDs in order of discovery. */
 export interface EngineStates {
   readonly size: number;
-  /** The number of the state that the engine has just found. */
+  /** Interns the state in `engine.successor` and returns its ID. */
   add(): number;
-  /** The same for a state that may not have been met: then it is -1. */
+  /** Returns the ID of the state in `engine.successor`, or -1 if it is new. */
   find(): number;
-  /** The words of a state, as the engine takes them: at index 0, until the next call. */
+  /** Returns a state in the engine's packed form, at offset 0 of a buffer that the next call overwrites. */
   words(state: number): Int32Array;
   /** The values of the variables. */
   values(state: number): readonly TlaValue[];
@@ -179,7 +179,7 @@ export function engineStates(engine: Engine): EngineStates {
   const { width } = engine;
   const table = new TupleTable(width);
   const scratch = new Int32Array(width);
-  const found = engine.successor.subarray(0, width);
+  const successor = engine.successor.subarray(0, width);
   const words = (state: number): Int32Array => {
     for (let i = 0; i < width; i++) scratch[i] = table.at(state, i);
     return scratch;
@@ -188,20 +188,20 @@ export function engineStates(engine: Engine): EngineStates {
     get size() {
       return table.size;
     },
-    add: () => table.add(found),
-    find: () => table.find(found),
+    add: () => table.add(successor),
+    find: () => table.find(successor),
     words,
     values: (state) => engine.decode(words(state), 0),
   };
 }
 
-/** Whether the constraints of the model let a state be. */
-export function isWithin({ constraints }: Engine, words: Int32Array): boolean {
+/** Whether a state satisfies the model's state constraints. */
+export function satisfiesConstraints({ constraints }: Engine, words: Int32Array): boolean {
   return constraints.every(({ holds }) => holds(words, 0));
 }
 
-/** @throws InputError `view` or `symmetry`: then states stand for others, and there is no exact graph */
-function refuseInexact({ name, view, representative }: Engine): void {
+/** @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph */
+function assertExact({ name, view, representative }: Engine): void {
   const feature = view !== undefined ? 'VIEW' : representative !== undefined ? 'SYMMETRY' : undefined;
   if (feature === undefined) return;
   const message = `with ${feature} the states of ${name} stand for others, and there is no exact graph of them: use a cfg file without it.`;

@@ -7,44 +7,44 @@ import { type Adapter, assertDriven, driven, type ModelBehaviour } from './index
 const model = parcelsModel();
 type Shop = { readonly [list in Parcels['variables']]: Set<string> };
 
-/** A shop for parcels: an implementation, right or wrong. */
+/** A parcel shop implementation, with an optional seeded bug. */
 function shop(
-  wrong: (shop: Shop, action: string, params: { p: string; q?: string }) => boolean | undefined = () =>
+  bug: (shop: Shop, action: string, params: { p: string; q?: string }) => boolean | undefined = () =>
     undefined,
 ): Adapter<Parcels> {
-  let its: Shop = { packed: new Set(), stamped: new Set(), sent: new Set() };
+  let state: Shop = { packed: new Set(), stamped: new Set(), sent: new Set() };
   return {
     reset() {
-      its = { packed: new Set(), stamped: new Set(), sent: new Set() };
+      state = { packed: new Set(), stamped: new Set(), sent: new Set() };
     },
     step(...[action, params]) {
-      const done = wrong(its, action, params);
+      const done = bug(state, action, params);
       if (done !== undefined) return done;
       const { p } = params;
       switch (action) {
         case 'Pack':
-          return its.packed.size < its.packed.add(p).size;
+          return state.packed.size < state.packed.add(p).size;
         case 'Stamp':
-          return its.packed.has(p) && its.stamped.size < its.stamped.add(p).size;
+          return state.packed.has(p) && state.stamped.size < state.stamped.add(p).size;
         case 'Look':
-          return its.packed.has(p);
+          return state.packed.has(p);
         case 'Send': {
-          const ready = [p, params.q].every((one) => its.stamped.has(one) && !its.sent.has(one));
+          const ready = [p, params.q].every((parcel) => state.stamped.has(parcel) && !state.sent.has(parcel));
           if (!ready || p >= params.q) return false;
-          its.sent.add(p).add(params.q);
+          state.sent.add(p).add(params.q);
           return true;
         }
       }
     },
     observe: () => ({
-      packed: { '#set': [...its.packed] },
-      stamped: { '#set': [...its.stamped] },
-      sent: { '#set': [...its.sent] },
+      packed: { '#set': [...state.packed] },
+      stamped: { '#set': [...state.stamped] },
+      sent: { '#set': [...state.sent] },
     }),
   };
 }
 
-/** Sends one of the two only, if something else has been stamped before. */
+/** Sends only one of two parcels if a third has been stamped. */
 const losing = (): Adapter<Parcels> =>
   shop(({ stamped, sent }, action, { p, q }) => {
     if (action !== 'Send' || stamped.size < 3 || !stamped.has(p) || !stamped.has(q ?? '')) return undefined;
@@ -65,20 +65,20 @@ async function failure(running: Promise<void>): Promise<string> {
 const stepsIn = (message: string): readonly string[] =>
   /^behaviour \(.*\): (?<steps>.*)$/mu.exec(message)?.groups?.['steps']?.split(/, (?=[A-Z])/u) ?? [];
 
-/** Reads the parameters for a replay from a message, as a program would. */
+/** Extracts the replay parameters from a failure message. */
 function replay(message: string): { seed: number; path: string; endOnFailure: boolean } {
   const found = /\{ seed: (?<seed>-?\d+), path: "(?<path>[\d:]+)", endOnFailure: true \}/u.exec(message);
   const { seed = '', path = '' } = found?.groups ?? {};
   return { seed: Number(seed), path, endOnFailure: true };
 }
 
-it('an implementation that keeps to the specification passes, for fc.assert too', async () => {
+it('a conforming implementation passes, with fc.assert too', async () => {
   await assertDriven(model, shop(), { seed: 1, numRuns: 15 });
   await fc.assert(driven(model, shop(), { maxLength: 10 }), { seed: 1, numRuns: 5 });
 });
 
-describe('an implementation that does not', () => {
-  it('is shown by a minimal behaviour', async () => {
+describe('a diverging implementation', () => {
+  it('is reported with a minimal behaviour', async () => {
     const message = await failure(assertDriven(model, losing()));
     const steps = stepsIn(message);
     const packed = steps.filter((step) => step.startsWith('Pack'));
@@ -89,7 +89,7 @@ describe('an implementation that does not', () => {
     expect(message).toContain('logged state not possible');
   });
 
-  it('is run again, it alone, with the seed and the path of the message', async () => {
+  it('is replayed in isolation from the seed and path in the message', async () => {
     const message = await failure(assertDriven(model, losing(), { seed: 4 }));
     const adapter = losing();
     const [reset, step] = [vi.spyOn(adapter, 'reset'), vi.spyOn(adapter, 'step')];
@@ -98,12 +98,12 @@ describe('an implementation that does not', () => {
     );
     expect(stepsIn(again)).toEqual(stepsIn(message));
     expect(replay(again)).toEqual(replay(message));
-    // Once to see it fail, and once more to see whether it always does.
+    // Once to observe the failure, and once to check that it reproduces.
     expect(reset).toHaveBeenCalledTimes(2);
     expect(step).toHaveBeenCalledTimes(2 * stepsIn(message).length);
   });
 
-  it('is run again with that seed and path to the same end without endOnFailure too', async () => {
+  it('replays to the same result without endOnFailure', async () => {
     const message = await failure(assertDriven(model, losing(), { seed: 5 }));
     const { seed, path } = replay(message);
     const again = await failure(assertDriven(model, losing(), { seed, path, numRuns: 1 }));
@@ -113,7 +113,7 @@ describe('an implementation that does not', () => {
     expect(stepsIn(again)).toEqual(stepsIn(message));
   });
 
-  it('says what it does not refuse', async () => {
+  it('is reported with the disabled step that it takes', async () => {
     const eager = shop(({ packed }, action) => (action === 'Look' && packed.size === 2 ? true : undefined));
     const message = await failure(assertDriven(model, eager, { seed: 1 }));
     expect(message).toMatch(
@@ -123,14 +123,14 @@ describe('an implementation that does not', () => {
     await assertDriven(model, eager, { seed: 1, numRuns: 20, refusals: false });
   });
 
-  it('says what it refuses', async () => {
+  it('is reported with the enabled step that it rejects', async () => {
     const lazy = shop((_, action, { p }) => (action === 'Stamp' && p === 'e' ? false : undefined));
     const message = await failure(assertDriven(model, lazy, { seed: 1 }));
     expect(message).toContain('the implementation refuses Stamp("e"), which the specification allows here');
     expect(stepsIn(message)).toEqual(['Pack("e")', 'Stamp("e")']);
   });
 
-  it('shows what it throws', async () => {
+  it('is reported with the error that it throws', async () => {
     const broken = shop((_, action) => {
       if (action === 'Stamp') throw new TypeError('no stamps');
       return undefined;
@@ -141,7 +141,7 @@ describe('an implementation that does not', () => {
     expect(stepsIn(message)).toHaveLength(2);
   });
 
-  it('is shown by fc.assert too', async () => {
+  it('also fails fc.assert', async () => {
     const message = await failure(fc.assert(driven(model, losing()), { seed: 1 }));
     expect(message).toMatch(/Counterexample: \[Pack/);
   });
@@ -158,27 +158,27 @@ describe('examples', () => {
     'Stamp("c")',
   ];
 
-  it('may be lists of labels, and shrink', async () => {
+  it('may be lists of labels, which are shrunk', async () => {
     const examples = [[[...steps, 'Send("a", "b")', 'Look("c")']]] as const;
     const message = await failure(assertDriven(model, losing(), { examples, numRuns: 1, seed: 1 }));
     expect(stepsIn(message)).toEqual([...steps.filter((step) => !step.startsWith('Look')), 'Send("a", "b")']);
   });
 
-  it('that are not a behaviour are refused in one line', async () => {
+  it('that are not behaviours are rejected with a one-line error', async () => {
     const running = assertDriven(model, shop(), { examples: [[['Stamp("a")']]], numRuns: 1 });
     await expect(running).rejects.toThrow(InputError);
     await expect(running).rejects.toThrow('Parcels in TypeScript has no such behaviour: ["Stamp(\\"a\\")"]');
   });
 });
 
-it('a reporter gets the details instead', async () => {
+it('a custom reporter receives the run details instead of an error', async () => {
   const asyncReporter = vi.fn<(details: fc.RunDetails<[ModelBehaviour<Parcels>]>) => Promise<void>>();
-  // oxlint-disable-next-line typescript/no-deprecated -- what versions of fast-check without plugins have
+  // oxlint-disable-next-line typescript/no-deprecated -- needed for versions of fast-check without plugins
   await assertDriven(model, losing(), { seed: 1, asyncReporter });
   expect(asyncReporter.mock.calls[0]?.[0].failed).toBe(true);
 });
 
-it('an adapter that names what there is not does not compile', () => {
+it('an adapter with unknown variables, parameters or actions does not compile', () => {
   const adapter: Adapter<Parcels> = {
     ...shop(),
     // @ts-expect-error: there is no variable lost

@@ -16,7 +16,7 @@ const models: readonly [string, Model][] = [
 
 const labels = ({ behaviour }: Pick<ModelBehaviour, 'behaviour'>) =>
   behaviour.steps.map(({ label }) => label.key);
-const share = (part: number, whole: number): number => part / whole;
+const share = (part: number, total: number): number => part / total;
 
 describe.each(models)('behaviours of %s', (_, model) => {
   const graph = model.graph();
@@ -32,7 +32,7 @@ describe.each(models)('behaviours of %s', (_, model) => {
   }
   const sample = fc.sample(behaviours(model), { seed: 7, numRuns: 100 });
 
-  it('begin in an initial state and take its steps', () => {
+  it('start in an initial state and follow its transitions', () => {
     const initial = graph.initial.map((state) => texts[state]);
     for (const behaviour of sample) {
       let before = JSON.stringify(behaviour.initial);
@@ -49,7 +49,7 @@ describe.each(models)('behaviours of %s', (_, model) => {
     }
   });
 
-  it('take every action, none of them much more often than the others', () => {
+  it('take every action with roughly similar frequency', () => {
     const steps = sample.flatMap((behaviour) => behaviour.steps);
     const actions = [...model.space.actions.keys()];
     const shares = actions.map((name) =>
@@ -59,16 +59,16 @@ describe.each(models)('behaviours of %s', (_, model) => {
     expect(Math.max(...shares)).toBeLessThan(0.5);
   });
 
-  it('mostly change something', () => {
-    const still = sample.flatMap(({ behaviour: { start, steps } }) =>
+  it('have few stuttering steps', () => {
+    const stuttering = sample.flatMap(({ behaviour: { start, steps } }) =>
       steps.filter(({ to }, i) => to === (i === 0 ? start : steps[i - 1]?.to)),
     );
     const all = sample.flatMap(({ steps }) => steps).length;
-    expect(share(still.length, all)).toBeGreaterThan(0.01);
-    expect(share(still.length, all)).toBeLessThan(0.3);
+    expect(share(stuttering.length, all)).toBeGreaterThan(0.01);
+    expect(share(stuttering.length, all)).toBeLessThan(0.3);
   });
 
-  it('come from nothing but the random source', () => {
+  it('depend only on the random source', () => {
     const again = [...sample.keys()].map((i) =>
       fc.sample(behaviours(model), { seed: 7, path: `${i}`, numRuns: 1 }).map(labels),
     );
@@ -76,7 +76,7 @@ describe.each(models)('behaviours of %s', (_, model) => {
   });
 });
 
-it('a space that has been asked nothing gives the same behaviours as one that has', () => {
+it('generation does not depend on earlier queries to the state space', () => {
   const runs = Array.from({ length: 2 }, () =>
     fc.sample(behaviours(parcelsModel()), { seed: 3, numRuns: 20 }),
   );
@@ -95,7 +95,7 @@ describe('the length of a behaviour', () => {
     expect(found.filter((length) => length <= 3).length).toBeGreaterThan(30);
   });
 
-  it('is at least minLength, and exactly that if both are the same', () => {
+  it('is at least minLength, and exactly minLength if maxLength equals it', () => {
     expect(Math.min(...lengths({ minLength: 9 }))).toBe(9);
     expect(new Set(lengths({ minLength: 50 }))).toEqual(new Set([50]));
   });
@@ -104,12 +104,12 @@ describe('the length of a behaviour', () => {
     expect(Math.max(...lengths({ size: 'xsmall' }))).toBeLessThan(5);
   });
 
-  it('reaches minLength though most behaviours end before', () => {
+  it('reaches minLength even if most behaviours end earlier', () => {
     const found = fc.sample(behaviours(deadEnds(), { minLength: 6, maxLength: 6 }), { seed: 1, numRuns: 50 });
     expect(found.map(({ steps }) => steps.length)).toEqual(found.map(() => 6));
   });
 
-  it('is refused where it is none, or no behaviour has it', () => {
+  it('is rejected if it is invalid or no behaviour is that long', () => {
     expect(() => behaviours(paxos, { minLength: 5, maxLength: 4 })).toThrow('minLength 5 and maxLength 4');
     expect(() => behaviours(paxos, { maxLength: -1 })).toThrow('are not lengths of behaviours');
     expect(() => fc.sample(behaviours(deadEnds(), { minLength: 7 }), 1)).toThrow(
@@ -118,13 +118,13 @@ describe('the length of a behaviour', () => {
   });
 });
 
-it('is printed as its labels', () => {
+it('a behaviour is printed as its labels', () => {
   const [behaviour] = fc.sample(behaviours(paxos, { minLength: 3, maxLength: 3 }), { seed: 5, numRuns: 1 });
   expect(fc.stringify(behaviour)).toBe(behaviour === undefined ? '' : labels(behaviour).join(', '));
   expect(fc.stringify(behaviour)).toMatch(/^Phase1a\([01]\), Phase/);
 });
 
-it('knows the actions and their parameters', () => {
+it('actions and parameters are typed', () => {
   const check = ({ steps, initial }: ModelBehaviour<Paxos>): void => {
     // @ts-expect-error: there is no such variable
     void initial.minBal;
@@ -139,7 +139,7 @@ it('knows the actions and their parameters', () => {
   fc.assert(fc.property(behaviours(paxos), check), { seed: 1, numRuns: 5 });
 });
 
-/** From 0 on, one can go on by one until 6, or fall off: behaviours have at most six steps, and most have fewer. */
+/** A counter that either increments up to 6 or falls into a dead end, so most behaviours are shorter than six steps. */
 function deadEnds(): Model {
   const line: TransitionSystem<number> = {
     name: 'Line',
@@ -150,12 +150,12 @@ function deadEnds(): Model {
     refinements: [],
     typeCorrect: undefined,
     init: () => [0],
-    *next(at) {
-      if (at >= 6) return;
-      yield { action: 'GoOn', parameters: [], state: at + 1 };
+    *next(position) {
+      if (position >= 6) return;
+      yield { action: 'GoOn', parameters: [], state: position + 1 };
       yield { action: 'FallOff', parameters: [], state: 100 };
     },
-    decode: (at) => [at],
+    decode: (position) => [position],
     perform: () => [],
   };
   const graph = () => explore(line).graph;

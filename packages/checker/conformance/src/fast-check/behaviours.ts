@@ -6,29 +6,28 @@ import type { Model } from '../model/model.js';
 import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
 import { anyStep } from '../trace/matcher.js';
 import type { SpaceStep, StateSpace } from '../trace/space.js';
-import { smaller } from './majors.js';
-import { follow, type ModelBehaviour, modelBehaviour } from './model-behaviour.js';
+import { toShrinkStream } from './majors.js';
+import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
 
-/** How long generated behaviours are, in steps. */
+/** Bounds on the length of generated behaviours, in steps. */
 export interface BehaviourConstraints {
-  /** No behaviour has fewer: 0 unless told. */
+  /** Default: 0. */
   readonly minLength?: number;
-  /** No behaviour has more: 40 unless told, or `minLength` if that is more. */
+  /** Default: 40, or `minLength` if that is larger. */
   readonly maxLength?: number;
-  /** How long they are within these bounds, as for `fc.array`: `max` unless told, up to `maxLength`. */
+  /** The typical length within these bounds, as for `fc.array`. Default: `max`, which goes up to `maxLength`. */
   readonly size?: fc.SizeForArbitrary;
 }
 
 /**
- * Random behaviours of a specification: each begins in an initial state and takes steps that the specification allows,
- * every action as likely as the others that are possible. They are short now and then, as fast-check does it, and end
- * where no step, or none that changes anything, is possible.
+ * A fast-check arbitrary for behaviours of a specification. Each starts in an initial state and picks uniformly among
+ * the enabled actions. As usual in fast-check, generation is biased towards short values. A behaviour ends early when
+ * no step, or only a stuttering step, is enabled.
  *
- * A behaviour shrinks to one that leaves out steps of it, and with them those that are not possible without them. In
- * one that is shrunk to the end no single step can be left out. Behaviours among the `examples` shrink too, and so
- * does a list of labels: `['Phase1a(0)', 'Phase1b(a1)']`.
+ * Shrinking removes steps together with the steps that depend on them, until no single step can be removed. Behaviours
+ * given as `examples` are shrunk too, as are lists of labels such as `['Phase1a(0)', 'Phase1b(a1)']`.
  *
- * @throws InputError if the lengths are none, or, when the first value is generated, no behaviour has `minLength` steps
+ * @throws InputError if the lengths are invalid or, on first use, if no behaviour has `minLength` steps
  */
 export function behaviours<V extends Vocabulary = AnyVocabulary>(
   model: Model<V>,
@@ -39,7 +38,7 @@ export function behaviours<V extends Vocabulary = AnyVocabulary>(
     const message = `minLength ${minLength} and maxLength ${maxLength} are not lengths of behaviours: give whole numbers of steps from 0 on, the smaller one first`;
     throw new InputError('length', message);
   }
-  // Its values are thrown away: it knows how long a list is to be, by the size, the bias and what is set globally.
+  // Only the lengths of these arrays are used, so that size, bias and global settings work as for `fc.array`.
   const lengths = fc.array(fc.constant(0), { minLength, maxLength, size });
   return new BehaviourArbitrary<V>(model.space, minLength, lengths);
 }
@@ -48,94 +47,97 @@ function isLength(length: number): boolean {
   return Number.isSafeInteger(length) && length >= 0;
 }
 
-/** A class because fast-check takes its arbitraries as such. */
+/** fast-check requires arbitraries to subclass `Arbitrary`. */
 class BehaviourArbitrary<V extends Vocabulary> extends fc.Arbitrary<ModelBehaviour<V>> {
   readonly #space: StateSpace;
-  readonly #least: number;
+  readonly #minLength: number;
   readonly #lengths: fc.Arbitrary<readonly unknown[]>;
 
-  constructor(space: StateSpace, least: number, lengths: fc.Arbitrary<readonly unknown[]>) {
+  constructor(space: StateSpace, minLength: number, lengths: fc.Arbitrary<readonly unknown[]>) {
     super();
     this.#space = space;
-    this.#least = least;
+    this.#minLength = minLength;
     this.#lengths = lengths;
   }
 
   override generate(random: fc.Random, biasFactor: number | undefined): fc.Value<ModelBehaviour<V>> {
     const { length } = this.#lengths.generate(random, biasFactor).value;
-    const bounds = { least: this.#least, length };
+    const bounds = { minLength: this.#minLength, length };
     const walk = randomWalk(this.#space, (bound) => random.nextInt(0, bound - 1), bounds);
     if (walk === undefined) {
-      const message = `no behaviour of ${this.#space.name} has ${this.#least} steps: give a smaller minLength`;
+      const message = `no behaviour of ${this.#space.name} has ${this.#minLength} steps: give a smaller minLength`;
       throw new InputError('length', message);
     }
     return this.#value(walk);
   }
 
   override canShrinkWithoutContext(value: unknown): value is ModelBehaviour<V> {
-    return follow(this.#space, value) !== undefined;
+    return resolveBehaviour(this.#space, value) !== undefined;
   }
 
   override shrink(value: ModelBehaviour<V>, context: unknown): fc.Stream<fc.Value<ModelBehaviour<V>>> {
-    const from = (context as SpaceBehaviour | undefined) ?? follow(this.#space, value);
-    return smaller(from === undefined ? [].values() : this.#smaller(from));
+    const from = (context as SpaceBehaviour | undefined) ?? resolveBehaviour(this.#space, value);
+    return toShrinkStream(from === undefined ? [].values() : this.#shrinkValues(from));
   }
 
-  *#smaller(from: SpaceBehaviour): IterableIterator<fc.Value<ModelBehaviour<V>>> {
+  *#shrinkValues(from: SpaceBehaviour): IterableIterator<fc.Value<ModelBehaviour<V>>> {
     for (const candidate of shrinkCandidates(this.#space, from)) {
-      if (candidate.steps.length >= this.#least) yield this.#value(candidate);
+      if (candidate.steps.length >= this.#minLength) yield this.#value(candidate);
     }
   }
 
-  /** The context is the behaviour itself: what is shrunk need not be found again by its labels. */
+  /** The behaviour is stored as the shrink context, so it need not be reconstructed from its labels. */
   #value(behaviour: SpaceBehaviour): fc.Value<ModelBehaviour<V>> {
     return new fc.Value(modelBehaviour<V>(this.#space, behaviour), behaviour);
   }
 }
 
-/** A whole number from 0 on, below a bound. */
+/** Returns a random integer in `[0, bound)`. */
 type RandomBelow = (bound: number) => number;
 
-/** One in so many steps changes nothing, where others are possible. */
-const unchanging = 8;
+/** Where both kinds are enabled, one step in this many is a stuttering step. */
+const stutterOdds = 8;
 
 /**
- * A random behaviour of at most `length` steps. It may end earlier, but not before `least` of them, where no step is
- * possible or none that changes anything. Undefined: no behaviour has that many.
+ * Generates a random behaviour of at most `length` steps. After `minLength` steps, it may end early where no step or
+ * only a stuttering step is enabled. Returns undefined if no behaviour has `minLength` steps.
  *
- * The action is chosen first, then one of its steps: an action with many parameters is not taken more often than one
- * with few. The same numbers give the same behaviour, whatever the space has been asked before.
+ * It picks an action first and then one of its transitions, so an action with many parameter values is no more likely
+ * than one with few. The result depends only on `random`, not on earlier queries to the space.
  */
 function randomWalk(
   space: StateSpace,
   random: RandomBelow,
-  { least, length }: { readonly least: number; readonly length: number },
+  { minLength, length }: { readonly minLength: number; readonly length: number },
 ): SpaceBehaviour | undefined {
-  // Where a walk came to an end too early: how many more steps a state is known not to be able to take.
-  const missing = new Map<number, number>();
-  const able = (state: number, need: number): boolean => need < (missing.get(state) ?? Infinity) || need <= 0;
-  const begin = (): number | undefined =>
+  // For each known dead end, the smallest number of further steps that cannot be taken from it.
+  const deadEnds = new Map<number, number>();
+  const canContinue = (state: number, remaining: number): boolean =>
+    remaining < (deadEnds.get(state) ?? Infinity) || remaining <= 0;
+  const pickStart = (): number | undefined =>
     pick(
-      space.initial.filter((state) => able(state, least)),
+      space.initial.filter((state) => canContinue(state, minLength)),
       random,
     );
   const steps: SpaceStep[] = [];
-  let start = begin();
+  let start = pickStart();
   while (start !== undefined && steps.length < length) {
     const state = endOf({ start, steps });
-    const need = least - steps.length;
-    const possible = Array.from(space.steps(state, anyStep)).filter(({ to }) => able(to, need - 1));
-    if (possible.length === 0 && need > 0) {
-      missing.set(state, Math.min(need, missing.get(state) ?? need));
-      if (steps.pop() === undefined) start = begin();
+    const remaining = minLength - steps.length;
+    const enabled = Array.from(space.steps(state, anyStep)).filter(({ to }) =>
+      canContinue(to, remaining - 1),
+    );
+    if (enabled.length === 0 && remaining > 0) {
+      deadEnds.set(state, Math.min(remaining, deadEnds.get(state) ?? remaining));
+      if (steps.pop() === undefined) start = pickStart();
       continue;
     }
-    const changing = possible.filter(({ to }) => to !== state);
-    // Where nothing changes any more, it goes on as often as a coin shows heads.
-    if (changing.length === 0 && need <= 0 && random(2) === 0) break;
-    const still = possible.filter(({ to }) => to === state);
-    const both = changing.length > 0 && still.length > 0;
-    const chosen = both ? (random(unchanging) === 0 ? still : changing) : possible;
+    const changing = enabled.filter(({ to }) => to !== state);
+    // If only stuttering steps remain, stop with probability 1/2.
+    if (changing.length === 0 && remaining <= 0 && random(2) === 0) break;
+    const stuttering = enabled.filter(({ to }) => to === state);
+    const both = changing.length > 0 && stuttering.length > 0;
+    const chosen = both ? (random(stutterOdds) === 0 ? stuttering : changing) : enabled;
     const step = pickByAction(chosen, random);
     if (step === undefined) break;
     steps.push(step);

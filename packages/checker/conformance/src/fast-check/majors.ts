@@ -1,33 +1,35 @@
-// The differences between the versions 4 and 5 of fast-check. The types are those of version 4.
+// Bridges the differences between fast-check 4 and 5. The types are those of version 4.
 import * as fc from 'fast-check';
 
-/** An export of version 5 alone. */
-interface Later {
+/** Exports that only version 5 has. */
+interface Version5Exports {
   defaultReporter(): fc.Plugin<unknown>;
 }
 
-/** The smaller values that an arbitrary gives: a stream until version 4, then an iterator. */
-export function smaller<T>(values: IterableIterator<fc.Value<T>>): fc.Stream<fc.Value<T>> {
+/** Wraps shrink candidates: version 4 needs a Stream, and version 5 takes an iterator. */
+export function toShrinkStream<T>(values: IterableIterator<fc.Value<T>>): fc.Stream<fc.Value<T>> {
   return 'Stream' in fc ? new fc.Stream(values) : (values as fc.Stream<fc.Value<T>>);
 }
 
-/** Runs a property, and hands the result to a function that throws if it is to fail. Version 5 tells results to plugins only. */
-export async function checked<T>(
+/**
+ * Runs a property and passes the result to `onResult`, which throws to fail. Version 5 exposes results only to plugins.
+ */
+export async function runProperty<T>(
   property: fc.IAsyncProperty<T>,
   parameters: fc.Parameters<T>,
-  judge: (details: fc.RunDetails<T>) => Promise<void>,
+  onResult: (details: fc.RunDetails<T>) => Promise<void>,
 ): Promise<void> {
-  if ('check' in fc) return judge(await fc.check(property, parameters));
+  if ('check' in fc) return onResult(await fc.check(property, parameters));
   const { assert, readConfigureGlobal } = fc as typeof import('fast-check');
   const { plugins = [] } = { ...readConfigureGlobal(), ...parameters };
-  // Of all plugins that throw, the first is heard: one of the user, then this one, then fast-check's own.
-  return assert(property, { ...parameters, plugins: [...plugins, () => ({ onAllRunsComplete: judge })] });
+  // The first plugin that throws determines the error: the user's, then this one, then fast-check's own.
+  return assert(property, { ...parameters, plugins: [...plugins, () => ({ onAllRunsComplete: onResult })] });
 }
 
-/** The text in which fast-check itself reports a failure. */
-export async function ownReport<T>(details: fc.RunDetails<T>): Promise<string | undefined> {
+/** Returns fast-check's default report for a failure. */
+export async function defaultReport<T>(details: fc.RunDetails<T>): Promise<string | undefined> {
   if ('asyncDefaultReportMessage' in fc) return fc.asyncDefaultReportMessage(details);
-  const { onAllRunsComplete } = (fc as unknown as Later).defaultReporter()(0, new Map());
+  const { onAllRunsComplete } = (fc as unknown as Version5Exports).defaultReporter()(0, new Map());
   try {
     await onAllRunsComplete?.(details as fc.RunDetails<unknown>);
     return undefined;

@@ -12,13 +12,13 @@ const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 
 const labels = ({ behaviour }: ModelBehaviour): readonly string[] =>
   behaviour.steps.map(({ label }) => label.key);
-/** Whether the last of these steps is taken, and the others before it. */
-function endsIn(taken: readonly string[], wanted: readonly string[]): boolean {
-  const before = new Set(taken.slice(0, taken.lastIndexOf(wanted.at(-1) ?? '') + 1));
-  return wanted.every((label) => before.has(label));
+/** Whether the last required step is taken, with all the others before it. */
+function endsIn(taken: readonly string[], required: readonly string[]): boolean {
+  const before = new Set(taken.slice(0, taken.lastIndexOf(required.at(-1) ?? '') + 1));
+  return required.every((label) => before.has(label));
 }
 
-/** The labels that remain if one is left out, and with it those that are then possible in no way: no code of Synod's. */
+/** Removes one label and those that it enabled. This is an oracle that shares no code with the shrinker. */
 function without(space: StateSpace, taken: readonly string[], index: number): readonly string[] {
   const remaining: string[] = [];
   let states: readonly number[] = space.initial;
@@ -61,10 +61,10 @@ const cases: readonly [string, Model, readonly string[], readonly string[]][] = 
 ];
 
 describe.each(cases)(
-  'a behaviour of 40 steps of %s that fails because of three',
-  (_, model, wanted, expected) => {
-    it.each(seeds)('shrinks to those and what enables them: seed %i', (seed) => {
-      const fails = (taken: readonly string[]): boolean => endsIn(taken, wanted);
+  'a 40-step behaviour of %s whose failure needs three steps',
+  (_, model, required, expected) => {
+    it.each(seeds)('shrinks to those steps and the ones that enable them: seed %i', (seed) => {
+      const fails = (taken: readonly string[]): boolean => endsIn(taken, required);
       const property = (constraints: BehaviourConstraints) =>
         fc.property(behaviours(model, constraints), (behaviour) => !fails(labels(behaviour)));
       const long = { minLength: 40, maxLength: 40 };
@@ -85,10 +85,10 @@ describe.each(cases)(
   },
 );
 
-it('a behaviour written down as labels shrinks too', () => {
+it('a behaviour given as labels is shrunk', () => {
   const written = ['Phase1a(1)', 'Phase1a(0)', 'Phase1b(a3)', 'Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)'];
-  const property = fc.property(behaviours(paxos), (given) => {
-    const taken = Array.isArray(given) ? (given as readonly string[]) : labels(given);
+  const property = fc.property(behaviours(paxos), (input) => {
+    const taken = Array.isArray(input) ? (input as readonly string[]) : labels(input);
     return !endsIn(taken, ['Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(1, v2)']);
   });
   const examples: [ModelBehaviour][] = [[written as unknown as ModelBehaviour]];
@@ -98,13 +98,13 @@ it('a behaviour written down as labels shrinks too', () => {
   ]);
 });
 
-it('values that were printed as JSON shrink too, others do not', () => {
+it('values parsed from JSON can be shrunk, and invalid ones cannot', () => {
   const arbitrary = behaviours(paxos);
   const [behaviour] = fc.sample(arbitrary, { seed: 1, numRuns: 1 });
   expect(arbitrary.canShrinkWithoutContext(JSON.parse(JSON.stringify(behaviour)))).toBe(true);
   expect(arbitrary.canShrinkWithoutContext([])).toBe(true);
   expect(arbitrary.canShrinkWithoutContext({ ...behaviour, initial: {} })).toBe(false);
-  for (const none of [undefined, null, 1, 'Phase1a(0)', {}, ['Phase1b(a1)'], [null]]) {
-    expect(arbitrary.canShrinkWithoutContext(none)).toBe(false);
+  for (const invalid of [undefined, null, 1, 'Phase1a(0)', {}, ['Phase1b(a1)'], [null]]) {
+    expect(arbitrary.canShrinkWithoutContext(invalid)).toBe(false);
   }
 });

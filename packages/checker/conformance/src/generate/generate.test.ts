@@ -1,32 +1,32 @@
 import { type StateGraph, shortestPaths } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { graphOf } from '../../test/small-graph.js';
-import { cheapestFlow, type Flow } from './flow.js';
+import { type Flow, minCostFlow } from './flow.js';
 import { type Network, stateNetwork, stepNetwork } from './flow-network.js';
 import { type Generated, type GenerateOptions, generateBehaviours } from './generate.js';
 import { type Cover, covers } from './goal.js';
-import { groundOf } from './routes-of-flow.js';
+import { prepareGraph } from './routes-of-flow.js';
 
-/** Graphs by chance, always the same ones. */
-function* graphs(howMany: number, mostStates: number, mostEdges: number): Iterable<StateGraph> {
+/** Seeded random graphs. */
+function* graphs(count: number, maxStates: number, maxEdges: number): Iterable<StateGraph> {
   let seed = 7;
-  const below = (end: number): number => {
+  const randomBelow = (end: number): number => {
     seed = (Math.imul(seed, 1_103_515_245) + 12_345) & 0x7fff_ffff;
     return (seed >> 8) % end;
   };
-  for (let i = 0; i < howMany; i++) {
-    const states = 1 + below(mostStates);
-    const initial = below(3) === 0 && states > 1 ? [0, 1] : [0];
+  for (let i = 0; i < count; i++) {
+    const states = 1 + randomBelow(maxStates);
+    const initial = randomBelow(3) === 0 && states > 1 ? [0, 1] : [0];
     const edges = Array.from(
-      { length: 1 + below(mostEdges) },
-      () => [below(states), 'ABC'[below(3)] ?? '', below(states)] as const,
+      { length: 1 + randomBelow(maxEdges) },
+      () => [randomBelow(states), 'ABC'[randomBelow(3)] ?? '', randomBelow(states)] as const,
     );
-    yield graphOf(states, initial, [[0, 'A', below(states)], ...edges]);
+    yield graphOf(states, initial, [[0, 'A', randomBelow(states)], ...edges]);
   }
 }
 
-/** Everything a set of behaviours takes or visits, after it is made sure that they are behaviours of the graph. */
-function taken(graph: StateGraph, { behaviours }: Generated, cover: Cover): ReadonlySet<string> {
+/** Checks that the behaviours belong to the graph, and returns everything that they cover. */
+function coveredGoals(graph: StateGraph, { behaviours }: Generated, cover: Cover): ReadonlySet<string> {
   const found = new Set<string>();
   for (const { start, steps } of behaviours) {
     expect(graph.initial).toContain(start);
@@ -48,22 +48,22 @@ function indexOf(graph: StateGraph, from: number, key: string, to: number): numb
   throw new Error(`there is no step ${key} from ${from} to ${to}`);
 }
 
-/** Finds the reachable goals, with the fewest events and then the fewest behaviours, by trying everything. */
-function byTrying(
+/** Finds the reachable goals and the optimal cover (fewest events, then fewest behaviours) by exhaustive search. */
+function bruteForce(
   graph: StateGraph,
   cover: Cover,
-  longest = Infinity,
-): { readonly things: number; readonly events: number; readonly behaviours: number } {
-  const things: string[] = [];
+  maxLength = Infinity,
+): { readonly goals: number; readonly events: number; readonly behaviours: number } {
+  const goals: string[] = [];
   const bit = (name: string): number => {
-    if (!things.includes(name)) things.push(name);
-    return 1 << things.indexOf(name);
+    if (!goals.includes(name)) goals.push(name);
+    return 1 << goals.indexOf(name);
   };
-  // Positions are a state, what has been covered, and how long the behaviour is; costs events * 1000 + behaviours.
+  // A search node is (state, goals covered, behaviour length). Its cost is events * 1000 + behaviours.
   const best = new Map<string, number>();
   const lists: [state: number, covered: number, length: number][][] = [];
   const reach = (state: number, covered: number, length: number, cost: number): void => {
-    const name = `${state} ${covered} ${longest === Infinity ? '' : length}`;
+    const name = `${state} ${covered} ${maxLength === Infinity ? '' : length}`;
     if ((best.get(name) ?? Infinity) <= cost) return;
     best.set(name, cost);
     (lists[cost] ??= []).push([state, covered, length]);
@@ -73,71 +73,74 @@ function byTrying(
       reach(state, covered | (cover === 'states' ? bit(`${state}`) : 0), 0, cost + 1);
   };
   begin(0, 0);
-  let [most, at] = [0, 0];
+  let [bestCovered, bestCost] = [0, 0];
   for (let cost = 0; cost < lists.length; cost++) {
     for (const [state, covered, length] of lists[cost] ?? []) {
-      if (countBits(covered) > countBits(most)) [most, at] = [covered, cost];
+      if (countBits(covered) > countBits(bestCovered)) [bestCovered, bestCost] = [covered, cost];
       begin(covered, cost);
-      if (length === longest) continue;
+      if (length === maxLength) continue;
       for (let step = graph.offsets[state] ?? 0; step < (graph.offsets[state + 1] ?? 0); step++) {
         const to = graph.targets[step] ?? -1;
         const action = graph.labels[graph.stepLabels[step] ?? -1]?.action ?? '';
-        const thing = bit({ actions: action, states: `${to}`, steps: `${step}` }[cover]);
-        reach(to, covered | thing, length + 1, cost + 1000);
+        const goalBit = bit({ actions: action, states: `${to}`, steps: `${step}` }[cover]);
+        reach(to, covered | goalBit, length + 1, cost + 1000);
       }
     }
   }
-  return { things: countBits(most), events: Math.floor(at / 1000), behaviours: at % 1000 };
+  return { goals: countBits(bestCovered), events: Math.floor(bestCost / 1000), behaviours: bestCost % 1000 };
 }
 
 function countBits(bits: number): number {
   return bits.toString(2).replaceAll('0', '').length;
 }
 
-/** The lower bound that a flow's prices prove, after it is made sure that they do. */
-function proved({ offsets, heads, costs, supply, demand, entries }: Network, { prices }: Flow): number {
-  const price = (node: number): number => prices[node] ?? Number.NaN;
-  expect(prices.every((value) => value >= 0)).toBe(true);
-  for (const node of entries) expect(price(node)).toBeLessThanOrEqual(1);
+/** Checks that a flow's potentials are dual feasible, and returns the lower bound that they prove. */
+function dualBound(
+  { offsets, heads, costs, supply, demand, entries }: Network,
+  { potentials }: Flow,
+): number {
+  const potential = (node: number): number => potentials[node] ?? Number.NaN;
+  expect(potentials.every((value) => value >= 0)).toBe(true);
+  for (const node of entries) expect(potential(node)).toBeLessThanOrEqual(1);
   supply.forEach((_, tail) => {
     for (let arc = offsets[tail] ?? 0; arc < (offsets[tail + 1] ?? 0); arc++) {
-      expect(price(heads[arc] ?? -1)).toBeLessThanOrEqual(price(tail) + (costs[arc] ?? 0));
+      expect(potential(heads[arc] ?? -1)).toBeLessThanOrEqual(potential(tail) + (costs[arc] ?? 0));
     }
   });
-  return supply.reduce((sum, has, node) => sum + ((demand[node] ?? 0) - has) * price(node), 0);
+  return supply.reduce((sum, has, node) => sum + ((demand[node] ?? 0) - has) * potential(node), 0);
 }
 
 describe('generated behaviours', () => {
-  it.each(covers)('cover %s with as few events as there can be, as trying everything shows', (cover) => {
+  it.each(covers)('cover %s with the minimum number of events found by exhaustive search', (cover) => {
     let exact = 0;
     for (const graph of graphs(250, 5, 7)) {
       const generated = generateBehaviours(graph, { cover });
-      const least = byTrying(graph, cover);
-      expect(taken(graph, generated, cover).size).toBe(least.things);
-      expect(generated.covered).toBe(least.things);
-      expect(generated.bound.events).toBeLessThanOrEqual(least.events);
-      expect(generated.events).toBeGreaterThanOrEqual(least.events);
+      const optimum = bruteForce(graph, cover);
+      expect(coveredGoals(graph, generated, cover).size).toBe(optimum.goals);
+      expect(generated.covered).toBe(optimum.goals);
+      expect(generated.bound.events).toBeLessThanOrEqual(optimum.events);
+      expect(generated.events).toBeGreaterThanOrEqual(optimum.events);
       expect(generated.bound.exact).toBe(generated.bound.events === generated.events);
       if (!generated.bound.exact) continue;
       exact++;
-      expect(generated.events).toBe(least.events);
+      expect(generated.events).toBe(optimum.events);
       if (generated.bound.behaviours === undefined) continue;
-      expect(generated.bound.behaviours).toBe(least.behaviours);
-      expect(generated.behaviours.length).toBe(least.behaviours);
+      expect(generated.bound.behaviours).toBe(optimum.behaviours);
+      expect(generated.behaviours.length).toBe(optimum.behaviours);
     }
     expect(exact).toBeGreaterThanOrEqual(cover === 'states' ? 200 : 250);
   });
 
-  it.each(covers)('cover %s as far as behaviours of a length can', (cover) => {
+  it.each(covers)('cover all %s that are reachable within maxLength', (cover) => {
     for (const graph of graphs(100, 4, 5)) {
       for (const maxLength of [1, 2, 3]) {
         const generated = generateBehaviours(graph, { cover, maxLength });
-        const least = byTrying(graph, cover, maxLength);
-        expect(taken(graph, generated, cover).size).toBe(least.things);
-        expect(generated.total - generated.uncovered.length).toBe(least.things);
+        const optimum = bruteForce(graph, cover, maxLength);
+        expect(coveredGoals(graph, generated, cover).size).toBe(optimum.goals);
+        expect(generated.total - generated.uncovered.length).toBe(optimum.goals);
         expect(generated.behaviours.every(({ steps }) => steps.length <= maxLength)).toBe(true);
-        expect(generated.bound.events).toBeLessThanOrEqual(least.events);
-        expect(generated.events).toBeGreaterThanOrEqual(least.events);
+        expect(generated.bound.events).toBeLessThanOrEqual(optimum.events);
+        expect(generated.events).toBeGreaterThanOrEqual(optimum.events);
       }
     }
   });
@@ -145,36 +148,37 @@ describe('generated behaviours', () => {
   it.each([
     ['steps', stepNetwork],
     ['states', stateNetwork],
-  ] as const)('have a bound for %s that prices prove', (_, networkOf) => {
+  ] as const)("have a lower bound for %s that the flow's potentials prove", (_, networkOf) => {
     for (const graph of graphs(60, 40, 150)) {
       const paths = shortestPaths(graph);
       if (paths.distances.includes(-1)) continue;
-      const network = networkOf(groundOf(graph, paths, Infinity));
-      const flow = cheapestFlow(network);
+      const network = networkOf(prepareGraph(graph, paths, Infinity));
+      const flow = minCostFlow(network);
       const carried = flow.amounts.reduce((sum, amount, arc) => sum + amount * (network.costs[arc] ?? 0), 0);
       const bought = flow.bought.reduce((sum, amount) => sum + amount, 0);
-      expect(proved(network, flow)).toBe(carried + bought);
-      // Without a price of beginning, the same prices prove the number of events.
-      const whole = { ...network, entries: [], costs: network.costs.map((cost) => cost / 2) };
-      const halves = { ...flow, prices: flow.prices.map((price) => Math.floor(price / 2)) };
-      expect(proved(whole, halves)).toBe(carried / 2);
+      expect(dualBound(network, flow)).toBe(carried + bought);
+      // Without the cost of starting a behaviour, the same potentials prove the bound on events.
+      const eventsOnly = { ...network, entries: [], costs: network.costs.map((cost) => cost / 2) };
+      const halves = { ...flow, potentials: flow.potentials.map((potential) => Math.floor(potential / 2)) };
+      expect(dualBound(eventsOnly, halves)).toBe(carried / 2);
     }
   });
 
-  it('come in an order in which each takes most that is new', () => {
+  it('are ordered by decreasing new coverage', () => {
     for (const graph of graphs(50, 12, 40)) {
       const generated = generateBehaviours(graph, { cover: 'steps' });
       const seen = new Set<string>();
       const gains = generated.behaviours.map((behaviour) => {
         const before = seen.size;
-        for (const step of taken(graph, { ...generated, behaviours: [behaviour] }, 'steps')) seen.add(step);
+        for (const step of coveredGoals(graph, { ...generated, behaviours: [behaviour] }, 'steps'))
+          seen.add(step);
         return seen.size - before;
       });
-      expect(gains).toEqual(gains.toSorted((one, other) => other - one));
+      expect(gains).toEqual(gains.toSorted((a, b) => b - a));
     }
   });
 
-  it('are the same each time', () => {
+  it('are deterministic', () => {
     for (const graph of graphs(20, 12, 40)) {
       const options: GenerateOptions = { cover: 'steps', maxLength: 6 };
       expect(generateBehaviours(graph, options)).toEqual(generateBehaviours(graph, options));

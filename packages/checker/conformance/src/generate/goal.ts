@@ -1,14 +1,14 @@
 import type { Label } from '@synod/spec';
-import type { Ground, Route } from './routes-of-flow.js';
+import type { GenerationGraph, TestPath } from './routes-of-flow.js';
 
-/**
- * The parts of a graph that behaviours must reach together: each action, each state, or each labelled step.
- */
+/** The coverage criteria: every action, every state, or every labelled transition. */
 export const covers = ['actions', 'states', 'steps'] as const;
 
 export type Cover = (typeof covers)[number];
 
-/** An action, a state or a step that is not reached, and how many steps a behaviour needs to; nothing if none does. */
+/**
+ * A goal that is not covered. `needs` is the number of steps required to reach it, or undefined if it is unreachable.
+ */
 export type Uncovered =
   | { readonly type: 'action'; readonly action: string; readonly needs: number | undefined }
   | { readonly type: 'state'; readonly state: number; readonly needs: number | undefined }
@@ -20,29 +20,29 @@ export type Uncovered =
       readonly needs: number | undefined;
     };
 
-/** The goals to cover, with numbers: actions, states or steps. */
-export interface Goal {
+/** The numbered goals to cover: actions, states or transitions. */
+export interface Goals {
   readonly size: number;
-  /** The thing that each step covers, and the one that beginning in a state does; -1 for none. */
+  /** The goal covered by each transition, and by starting in a state; -1 for none. */
   readonly ofStep: Int32Array;
   readonly ofStart: (state: number) => number;
   /** Describes a goal that is not covered. */
-  readonly missing: (thing: number) => Uncovered;
+  readonly missing: (goalId: number) => Uncovered;
 }
 
-/** Tells which goal each step of the graph covers. */
-export function goalOf(cover: Cover, ground: Ground): Goal {
+/** Numbers the goals of a coverage criterion. */
+export function createGoals(cover: Cover, problem: GenerationGraph): Goals {
   switch (cover) {
     case 'actions':
-      return actionGoal(ground);
+      return actionGoal(problem);
     case 'states':
-      return stateGoal(ground);
+      return stateGoal(problem);
     case 'steps':
-      return stepGoal(ground);
+      return stepGoal(problem);
   }
 }
 
-function actionGoal({ graph, paths, sources }: Ground): Goal {
+function actionGoal({ graph, paths, sources }: GenerationGraph): Goals {
   const { labels, stepLabels } = graph;
   const taken = new Set(stepLabels);
   const actions = [...new Set(labels.filter((_, label) => taken.has(label)).map(({ action }) => action))];
@@ -57,20 +57,20 @@ function actionGoal({ graph, paths, sources }: Ground): Goal {
     size: actions.length,
     ofStep,
     ofStart: () => -1,
-    missing: (thing) => ({ type: 'action', action: actions[thing] as string, needs: needs[thing] }),
+    missing: (goalId) => ({ type: 'action', action: actions[goalId] as string, needs: needs[goalId] }),
   };
 }
 
-function stateGoal({ graph, paths }: Ground): Goal {
+function stateGoal({ graph, paths }: GenerationGraph): Goals {
   return {
     size: graph.size,
     ofStep: graph.targets,
     ofStart: (state) => state,
-    missing: (state) => ({ type: 'state', state, needs: reached(paths.distances[state] as number, 0) }),
+    missing: (state) => ({ type: 'state', state, needs: stepsNeeded(paths.distances[state] as number, 0) }),
   };
 }
 
-function stepGoal({ graph, paths, sources }: Ground): Goal {
+function stepGoal({ graph, paths, sources }: GenerationGraph): Goals {
   return {
     size: graph.targets.length,
     ofStep: Int32Array.from(graph.targets, (_, step) => step),
@@ -79,33 +79,33 @@ function stepGoal({ graph, paths, sources }: Ground): Goal {
       const from = sources[step] as number;
       const [label, to] = [graph.labels[graph.stepLabels[step] as number], graph.targets[step]];
       if (label === undefined || to === undefined) throw new Error(`the graph has no step ${step}`);
-      return { type: 'step', from, label, to, needs: reached(paths.distances[from] as number, 1) };
+      return { type: 'step', from, label, to, needs: stepsNeeded(paths.distances[from] as number, 1) };
     },
   };
 }
 
-function reached(distance: number, more: number): number | undefined {
-  return distance < 0 ? undefined : distance + more;
+function stepsNeeded(distance: number, extra: number): number | undefined {
+  return distance < 0 ? undefined : distance + extra;
 }
 
-/** How often each thing is covered by routes. */
-export function timesCovered(goal: Goal, routes: readonly Route[]): Int32Array {
+/** Counts how often the paths cover each goal. */
+export function timesCovered(goal: Goals, testPaths: readonly TestPath[]): Int32Array {
   const times = new Int32Array(goal.size);
-  for (const route of routes) count(goal, route, times, 1);
+  for (const testPath of testPaths) countPath(goal, testPath, times, 1);
   return times;
 }
 
-/** Counts what a route covers, so many times. */
-export function count(goal: Goal, { start, steps }: Route, times: Int32Array, by: number): void {
-  const begun = goal.ofStart(start);
-  if (begun >= 0) times[begun] = (times[begun] as number) + by;
+/** Adds `by` to the count of each goal that a path covers. */
+export function countPath(goal: Goals, { start, steps }: TestPath, times: Int32Array, by: number): void {
+  const startGoal = goal.ofStart(start);
+  if (startGoal >= 0) times[startGoal] = (times[startGoal] as number) + by;
   countSteps(goal, steps, times, by);
 }
 
-/** Counts what steps cover, so many times. */
-export function countSteps({ ofStep }: Goal, steps: readonly number[], times: Int32Array, by: number): void {
+/** Adds `by` to the count of each goal that these transitions cover. */
+export function countSteps({ ofStep }: Goals, steps: readonly number[], times: Int32Array, by: number): void {
   for (const step of steps) {
-    const thing = ofStep[step] as number;
-    times[thing] = (times[thing] as number) + by;
+    const goalId = ofStep[step] as number;
+    times[goalId] = (times[goalId] as number) + by;
   }
 }

@@ -1,28 +1,28 @@
 import type { Paths, StateGraph } from '@synod/spec';
 
 /**
- * Takes a flow apart into as many routes as begin in it: each goes on until there is no step left, and then all cycles that
- * it comes by are taken in. Hierholzer, Über die Möglichkeit, einen Linienzug ohne Wiederholung … zu umfahren, 1873.
- * Cycles that no route comes by get routes of their own, with a shortest way to them.
+ * Decomposes a flow into one path per start. Each path is extended until no transition is left, and then the cycles
+ * that it touches are spliced in (Hierholzer's algorithm, 1873). A cycle that no path touches gets its own path, with a
+ * shortest prefix.
  *
- * @param times how often each step is to be taken
- * @param starts how many routes begin in each state
+ * @param times how often each transition must be taken
+ * @param starts how many paths start in each state
  */
-export function routesOfFlow(
-  { graph, paths }: Ground,
+export function decomposeFlow(
+  { graph, paths }: GenerationGraph,
   times: Int32Array,
   starts: Int32Array,
-): readonly Route[] {
+): readonly TestPath[] {
   const { offsets, targets, initial } = graph;
-  const left = times.slice();
+  const remaining = times.slice();
   const cursors = offsets.slice(0, -1);
   const nextStep = (state: number): number => {
     const end = offsets[state + 1] as number;
     let step = cursors[state] as number;
-    while (step < end && left[step] === 0) step++;
+    while (step < end && remaining[step] === 0) step++;
     cursors[state] = step;
     if (step === end) return -1;
-    left[step] = (left[step] as number) - 1;
+    remaining[step] = (remaining[step] as number) - 1;
     return step;
   };
   const walk = (from: number, steps: number[]): void => {
@@ -32,18 +32,18 @@ export function routesOfFlow(
       state = targets[step] as number;
     }
   };
-  const withCycles = ({ start, steps }: Route): Route => {
-    const way = [...steps];
+  const withCycles = ({ start, steps }: TestPath): TestPath => {
+    const stack = [...steps];
     const reversed: number[] = [];
     for (;;) {
-      walk(targets[way.at(-1) ?? -1] ?? start, way);
-      const step = way.pop();
+      walk(targets[stack.at(-1) ?? -1] ?? start, stack);
+      const step = stack.pop();
       if (step === undefined) break;
       reversed.push(step);
     }
     return { start, steps: reversed.toReversed() };
   };
-  const plain: Route[] = [];
+  const plain: TestPath[] = [];
   for (const start of initial) {
     for (let i = 0; i < (starts[start] as number); i++) {
       const steps: number[] = [];
@@ -51,39 +51,40 @@ export function routesOfFlow(
       plain.push({ start, steps });
     }
   }
-  const routes = plain.map(withCycles);
+  const testPaths = plain.map(withCycles);
   for (const state of paths.order) {
     const { steps } = withCycles({ start: state, steps: [] });
-    if (steps.length > 0) routes.push({ start: paths.start(state), steps: [...paths.to(state), ...steps] });
+    if (steps.length > 0)
+      testPaths.push({ start: paths.start(state), steps: [...paths.to(state), ...steps] });
   }
-  return routes;
+  return testPaths;
 }
 
-/** A behaviour as a graph has it: an initial state, and indices of steps. */
-export interface Route {
+/** A path in a graph: an initial state and transition indices. */
+export interface TestPath {
   readonly start: number;
   readonly steps: readonly number[];
 }
 
-/** How many steps routes have, all together. */
-export function eventsOf(routes: readonly Route[]): number {
-  return routes.reduce((sum, { steps }) => sum + steps.length, 0);
+/** The total number of steps in the paths. */
+export function countEvents(testPaths: readonly TestPath[]): number {
+  return testPaths.reduce((sum, { steps }) => sum + steps.length, 0);
 }
 
-/** A graph as behaviours are generated from it. */
-export interface Ground {
+/** A graph prepared for test generation. */
+export interface GenerationGraph {
   readonly graph: StateGraph;
   readonly paths: Paths;
-  /** The state that each step begins in. */
+  /** The source state of each transition. */
   readonly sources: Int32Array;
-  /** 1 for the steps that a behaviour can take, if it must not be longer than is allowed. */
+  /** 1 for each transition that is reachable within `maxLength`. */
   readonly usable: Uint8Array;
-  /** No behaviour has more steps; Infinity if they may have any number. */
-  readonly longest: number;
+  /** The maximum length of a behaviour; Infinity if there is no limit. */
+  readonly maxLength: number;
 }
 
-/** The graph with the steps that behaviours of a length can take: those that begin in states nearer than that. */
-export function groundOf(graph: StateGraph, paths: Paths, longest: number): Ground {
+/** Marks the transitions that are usable within `maxLength`: those whose source state is closer than that. */
+export function prepareGraph(graph: StateGraph, paths: Paths, maxLength: number): GenerationGraph {
   const { offsets, targets, size } = graph;
   const sources = new Int32Array(targets.length);
   const usable = new Uint8Array(targets.length);
@@ -91,40 +92,40 @@ export function groundOf(graph: StateGraph, paths: Paths, longest: number): Grou
     const distance = paths.distances[state] as number;
     const [begin, end] = [offsets[state] as number, offsets[state + 1] as number];
     sources.fill(state, begin, end);
-    if (distance >= 0 && distance < longest) usable.fill(1, begin, end);
+    if (distance >= 0 && distance < maxLength) usable.fill(1, begin, end);
   }
-  return { graph, paths, sources, usable, longest };
+  return { graph, paths, sources, usable, maxLength };
 }
 
-/** How many states are looked at for something near that is not covered. */
-const mostLookedAt = 2000;
+/** The maximum number of states expanded in a search for a nearby uncovered goal. */
+const maxExpanded = 2000;
 
 /**
- * Finds a shortest way from a state to a step that is wanted, that step included; nothing if it is longer than is said, or
- * too far to look for.
+ * Returns a breadth-first search for a shortest path from a state through a target transition. It gives undefined if
+ * the path would exceed the given length or the search budget.
  */
-export function searcher(
-  { graph, usable }: Ground,
-  isWanted: (step: number) => boolean,
-): (from: number, longest: number) => readonly number[] | undefined {
+export function createNearestSearch(
+  { graph, usable }: GenerationGraph,
+  isTarget: (step: number) => boolean,
+): (from: number, maxLength: number) => readonly number[] | undefined {
   const { offsets, targets, size } = graph;
   const seen = new Int32Array(size);
   const arrivals = new Int32Array(size);
   const parents = new Int32Array(size);
   let round = 0;
-  return (from, longest) => {
+  return (from, maxLength) => {
     round++;
     seen[from] = round;
     arrivals[from] = -1;
     let level = [from];
-    let lookedAt = 0;
-    for (let length = 1; length <= longest && level.length > 0 && lookedAt < mostLookedAt; length++) {
+    let expanded = 0;
+    for (let length = 1; length <= maxLength && level.length > 0 && expanded < maxExpanded; length++) {
       const next: number[] = [];
       for (const state of level) {
-        lookedAt++;
+        expanded++;
         for (let step = offsets[state] as number; step < (offsets[state + 1] as number); step++) {
           if (usable[step] === 0) continue;
-          if (isWanted(step)) return [...wayTo(state), step];
+          if (isTarget(step)) return [...stepsTo(state), step];
           const to = targets[step] as number;
           if (seen[to] === round) continue;
           seen[to] = round;
@@ -138,10 +139,10 @@ export function searcher(
     return undefined;
   };
 
-  function wayTo(state: number): readonly number[] {
+  function stepsTo(state: number): readonly number[] {
     const steps: number[] = [];
-    for (let at = state; (arrivals[at] as number) >= 0; at = parents[at] as number) {
-      steps.push(arrivals[at] as number);
+    for (let current = state; (arrivals[current] as number) >= 0; current = parents[current] as number) {
+      steps.push(arrivals[current] as number);
     }
     return steps.toReversed();
   }

@@ -5,11 +5,11 @@ import { type Edge, graphOf } from '../../test/small-graph.js';
 import type { Generated } from './generate.js';
 import { generateBehaviours } from './generate.js';
 
-describe('what is special in a graph', () => {
+describe('generation on edge-case graphs', () => {
   const texts = ({ behaviours }: Generated): readonly string[] =>
     behaviours.map(({ start, steps }) => [start, ...steps.map(({ label, to }) => label.key + to)].join(' '));
 
-  it('may be a cycle that needs no beginning', () => {
+  it('covers a cycle through the initial state with one behaviour', () => {
     const ring = graphOf(
       2,
       [0],
@@ -21,14 +21,14 @@ describe('what is special in a graph', () => {
     expect(texts(generateBehaviours(ring, { cover: 'steps' }))).toEqual(['0 A1 B0']);
   });
 
-  it('may be a state that is initial, visited by beginning there', () => {
+  it('covers an initial state by starting there', () => {
     const two = graphOf(3, [0, 1], [[0, 'A', 2]]);
     const generated = generateBehaviours(two, { cover: 'states' });
     expect(texts(generated)).toEqual(['0 A2', '1']);
     expect(generated.bound).toEqual({ events: 1, behaviours: 2, exact: true });
   });
 
-  it('may be a cycle that the cheapest flow goes round, and no behaviour comes by', () => {
+  it('covers a cycle of the minimum-cost flow that no path touches', () => {
     const edges: Edge[] = [
       [0, 'A', 1],
       [0, 'A', 2],
@@ -42,7 +42,7 @@ describe('what is special in a graph', () => {
     expect(generated.bound.events).toBeLessThanOrEqual(generated.events);
   });
 
-  it('may be states that nothing leads to', () => {
+  it('reports unreachable goals', () => {
     const graph = graphOf(
       4,
       [0],
@@ -68,7 +68,7 @@ describe('what is special in a graph', () => {
     ]);
   });
 
-  it('may be further away than behaviours may go', () => {
+  it('reports goals beyond maxLength', () => {
     const line = graphOf(
       4,
       [0],
@@ -88,7 +88,7 @@ describe('what is special in a graph', () => {
     ]);
   });
 
-  it('may be more actions than can be searched through', () => {
+  it('falls back to the greedy cover when there are too many actions', () => {
     const names = Array.from({ length: 20 }, (_, i) => `A${i}`);
     const line = graphOf(
       21,
@@ -110,8 +110,8 @@ describe('what is special in a graph', () => {
     });
   });
 
-  it('may be that there is nothing to do', () => {
-    const refusal = (graph: StateGraph, maxLength?: number): string => {
+  it('rejects a graph with nothing to cover, and an invalid maxLength', () => {
+    const errorMessage = (graph: StateGraph, maxLength?: number): string => {
       try {
         generateBehaviours(graph, { cover: 'steps', maxLength });
       } catch (error) {
@@ -119,15 +119,15 @@ describe('what is special in a graph', () => {
       }
       return 'nothing';
     };
-    expect(refusal(graphOf(2, [0, 1], []))).toBe('nothing can be generated: the graph has no steps');
-    expect(refusal(graphOf(2, [], [[0, 'A', 1]]))).toBe(
+    expect(errorMessage(graphOf(2, [0, 1], []))).toBe('nothing can be generated: the graph has no steps');
+    expect(errorMessage(graphOf(2, [], [[0, 'A', 1]]))).toBe(
       'nothing can be generated: the graph has no initial states',
     );
-    expect(refusal(graphOf(2, [0], [[1, 'A', 0]]))).toBe(
+    expect(errorMessage(graphOf(2, [0], [[1, 'A', 0]]))).toBe(
       'nothing can be generated: no step begins in an initial state of the graph',
     );
     for (const length of [0, -1, 1.5, Number.NaN]) {
-      expect(refusal(graphOf(1, [0], [[0, 'A', 0]]), length)).toBe(
+      expect(errorMessage(graphOf(1, [0], [[0, 'A', 0]]), length)).toBe(
         `the greatest length is a whole number from 1 up, and not ${length}`,
       );
     }

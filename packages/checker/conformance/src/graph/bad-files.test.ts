@@ -11,8 +11,8 @@ import {
   specimen,
 } from '../../test/graph-files.js';
 
-/** The error for a file: its place and a sentence. */
-async function refusal(text: string): Promise<string> {
+/** Returns the line and message of the error that reading the text throws. */
+async function errorFor(text: string): Promise<string> {
   const error: unknown = await read(text).then(
     () => undefined,
     (reason: unknown) => reason,
@@ -23,7 +23,7 @@ async function refusal(text: string): Promise<string> {
   return `${error.place.line ?? '-'}: ${error.message}`;
 }
 
-describe('a file that is not a graph, or not a whole one, is refused', () => {
+describe('a file that is not a complete graph is rejected', () => {
   const state = dotState(1, 'x = 0', true);
   it.each([
     ['nothing', '', /^-: The file is empty/],
@@ -57,17 +57,17 @@ describe('a file that is not a graph, or not a whole one, is refused', () => {
       specimen('BadA.json').replaceAll('"odd":true', '"odd":null'),
       /null is not a value/,
     ],
-  ])('%s', async (_, text, says) => {
-    expect(await refusal(text)).toMatch(says);
+  ])('%s', async (_, text, message) => {
+    expect(await errorFor(text)).toMatch(message);
   });
 });
 
-describe('a state graph that is wrong is refused at the line and field', async () => {
-  const whole = ndjson(await readSpecimen('ConL-tlchead.dot'));
-  const [header = '', first = '', second = ''] = whole.split('\n');
+describe('an invalid state graph is rejected with its line and field', async () => {
+  const valid = ndjson(await readSpecimen('ConL-tlchead.dot'));
+  const [header = '', first = '', second = ''] = valid.split('\n');
   const change = (from: string | RegExp, to: string): string => {
-    const text = whole.replace(from, to);
-    if (text === whole) throw new Error(`nothing is ${String(from)}`);
+    const text = valid.replace(from, to);
+    if (text === valid) throw new Error(`nothing is ${String(from)}`);
     return text;
   };
 
@@ -142,10 +142,10 @@ describe('a state graph that is wrong is refused at the line and field', async (
     ['a step without an end', change(/,"to":\d/, ''), /^8: "to" is nothing/],
     ['an action that is none', change('"action":"Add"', '"action":1'), /^8: "action" must be a string/],
     ['parameters that are none', change('"params":["p1"]', '"params":"p1"'), /^8: "params" must be an array/],
-    ['a line that is cut', whole.slice(0, -5), /^20: This line is not JSON, or it was cut/],
+    ['a line that is cut', valid.slice(0, -5), /^20: This line is not JSON, or it was cut/],
     [
       'lines that are cut off',
-      whole.split('\n').slice(0, -3).join('\n'),
+      valid.split('\n').slice(0, -3).join('\n'),
       /^-: There are 11 steps, and 13 in the header/,
     ],
     ['an array', `${header}\n[]\n`, /^2: A step must be an object/],
@@ -154,8 +154,8 @@ describe('a state graph that is wrong is refused at the line and field', async (
       change('"initial":1,', '"initial":2,'),
       /^-: There are 1 initial states, and 2/,
     ],
-  ])('%s', async (_, text, says) => {
-    expect(await refusal(text)).toMatch(says);
+  ])('%s', async (_, text, message) => {
+    expect(await errorFor(text)).toMatch(message);
   });
 
   it.each([
@@ -163,9 +163,9 @@ describe('a state graph that is wrong is refused at the line and field', async (
     ['no list of steps', '"steps":[', '"steps":1,"x":[', /A state graph has a field "x"/],
     ['a header that is none', '{"header":{', '{"header":1,"x":{', /A state graph has a field "x"/],
     ['another version', '"graph":1', '"graph":"1"', /"graph": "1", and only version 1/],
-  ])('in one piece: %s', async (_, from, to, says) => {
+  ])('as one JSON document: %s', async (_, from, to, message) => {
     const document = json(await readSpecimen('ConL-tlchead.dot'));
     expect(document).toContain(from);
-    expect(await refusal(document.replace(from, to))).toMatch(says);
+    expect(await errorFor(document.replace(from, to))).toMatch(message);
   });
 });

@@ -1,31 +1,31 @@
 import { GraphBuilder, IntList } from '@synod/spec';
 import { type DotSummary, InputError, type Place, readDotValues, type TlaValue } from '@synod/tla';
 import type { ExportedGraph, GraphSource } from './exported-graph.js';
-import { type LabelReader, labelReader } from './graph-labels.js';
+import { createLabelReader, type LabelReader } from './graph-labels.js';
 
 /**
- * Reads what TLC wrote with `-dump dot,… FILE`. What a constraint excludes is left out.
+ * Reads the output of TLC's `-dump dot,… FILE`, omitting what a constraint excludes.
  *
- * @returns with it, what knows its states by the numbers of their values
+ * @returns the graph and its builder, which can look up states by value IDs
  */
 export async function readDotGraph(
   source: GraphSource,
 ): Promise<ExportedGraph & { readonly builder: GraphBuilder }> {
   const { file, counts, variables } = source;
-  let made: GraphBuilder | undefined;
-  const labels = labelReader(source.labels, file);
-  const steps = nodeSteps();
+  let lazyBuilder: GraphBuilder | undefined;
+  const labels = createLabelReader(source.labels, file);
+  const steps = createEdgeBuffer();
   const summary = await readDotValues(
     source.chunks,
     {
       variables(names) {
-        made = new GraphBuilder(source.module ?? '', names);
+        lazyBuilder = new GraphBuilder(source.module ?? '', names);
       },
       node(node, values, initial, { place, outside }) {
-        if (outside || made === undefined) return;
-        const state = newState(made, values, place);
+        if (outside || lazyBuilder === undefined) return;
+        const state = addNewState(lazyBuilder, values, place);
         steps.node(node, state);
-        if (initial) made.initial(state);
+        if (initial) lazyBuilder.initial(state);
       },
       edge(from, to, text, kind) {
         if (kind === 'step') steps.step(from, labels.number(text), to);
@@ -33,7 +33,7 @@ export async function readDotGraph(
     },
     { file, variables, counts: counts && { distinct: counts.distinct, generated: counts.generated } },
   );
-  const builder = made;
+  const builder = lazyBuilder;
   if (summary.nodes === summary.outside || builder === undefined) {
     throw new InputError('dot-empty', 'A constraint excludes every state of the graph.', { file });
   }
@@ -56,8 +56,8 @@ export async function readDotGraph(
   };
 }
 
-/** Steps between nodes, which states these are being known only in the end. */
-function nodeSteps(): {
+/** Buffers transitions between DOT nodes until the state of every node is known. */
+function createEdgeBuffer(): {
   node(node: number, state: number): void;
   step(from: number, label: number, to: number): void;
   into(builder: GraphBuilder, labels: readonly number[]): void;
@@ -76,7 +76,7 @@ function nodeSteps(): {
     into(builder, numbers) {
       for (let i = 0; i < froms.length; i++) {
         const [from, to] = [states[froms.at(i)], states[tos.at(i)]];
-        // One of them may be a state that a constraint excludes.
+        // Either end may be a state that a constraint excludes.
         if (from === undefined || to === undefined) continue;
         builder.step(from, numbers[labels.at(i)] as number, to);
       }
@@ -91,19 +91,19 @@ function warnings({ outside, excluded }: DotSummary, labels: LabelReader): strin
       `left out: ${outside} states that a constraint excludes, and ${excluded} steps that lead to one or are excluded themselves`,
     );
   }
-  const strange = labels.strange();
-  if (strange !== undefined) {
-    result.push(`the label ${strange} does not read as an action and its parameters: it is taken as a name`);
+  const unparsed = labels.unparsed();
+  if (unparsed !== undefined) {
+    result.push(`the label ${unparsed} does not read as an action and its parameters: it is taken as a name`);
   }
   return result;
 }
 
 /**
- * Adds a state to a graph that is read from a file which has each state once.
+ * Adds a state from a file that must list each state once.
  *
- * @throws InputError if it was there before
+ * @throws InputError if the state is a duplicate
  */
-export function newState(builder: GraphBuilder, values: readonly TlaValue[], place: Place): number {
+export function addNewState(builder: GraphBuilder, values: readonly TlaValue[], place: Place): number {
   const before = builder.size;
   const number = builder.state(values);
   if (number === before) return number;

@@ -14,18 +14,18 @@ import {
   toJson,
 } from '@synod/tla';
 
-/** How the values of one graph are written, so that they can be read back as what they were. */
+/** The JSON encoding of one graph's values, chosen so that they round-trip. */
 export interface Encoding {
-  /** Strings that stand for the model values of these names, sorted. */
+  /** The sorted names of the model values that are encoded as plain strings. */
   readonly modelValues: readonly string[];
   encode(value: TlaValue): Json;
 }
 
 /**
- * The encoding for a graph with these names: the JSON of the Informal Trace Format, in which a model value is a
- * string. A model value whose name is also a string of the graph is written `{"#model": "a1"}`.
+ * Chooses the encoding for a graph. It is the JSON of the Informal Trace Format, in which a model value is a string,
+ * except that a model value whose name also occurs as a string is written `{"#model": "a1"}`.
  */
-export function encodingOf({ modelValues, strings }: GraphNames): Encoding {
+export function chooseEncoding({ modelValues, strings }: GraphNames): Encoding {
   const ambiguous = new Set([...modelValues].filter((name) => strings.has(name)));
   const plain = [...modelValues].filter((name) => !ambiguous.has(name)).toSorted();
   if (ambiguous.size === 0) return { modelValues: plain, encode: plainJson };
@@ -46,20 +46,20 @@ export function encodingOf({ modelValues, strings }: GraphNames): Encoding {
     }
     return { '#map': pairs.map(([argument, result]) => [encode(argument), encode(result)]) };
   };
-  return { modelValues: plain, encode: (value) => sorted(encode(value)) };
+  return { modelValues: plain, encode: (value) => sortKeys(encode(value)) };
 }
 
-/** A value as JSON of the Informal Trace Format; the same text for the same value. */
+/** Encodes a value in the Informal Trace Format, deterministically. */
 export function plainJson(value: TlaValue): Json {
-  return sorted(toJson(value));
+  return sortKeys(toJson(value));
 }
 
-/** The same JSON with the fields of objects by their names: TLC prints records in any order. */
-function sorted(json: Json): Json {
+/** Sorts object keys recursively, because TLC prints record fields in any order. */
+function sortKeys(json: Json): Json {
   if (typeof json !== 'object' || json === null) return json;
-  if (isList(json)) return json.map(sorted);
+  if (isList(json)) return json.map(sortKeys);
   const names = Object.keys(json).toSorted();
-  return Object.fromEntries(names.map((name) => [name, sorted(json[name] ?? null)]));
+  return Object.fromEntries(names.map((name) => [name, sortKeys(json[name] ?? null)]));
 }
 
 function isList(json: Json): json is readonly Json[] {
@@ -67,9 +67,9 @@ function isList(json: Json): json is readonly Json[] {
 }
 
 /**
- * The value that JSON of this encoding stands for.
+ * Decodes a value.
  *
- * @throws InputError for what is not in it
+ * @throws InputError if the JSON is not a valid encoding
  */
 export function decode(json: unknown, modelValues: ReadonlySet<string>, place: Place): TlaValue {
   const options = { modelValues, place };
@@ -88,7 +88,7 @@ export function decode(json: unknown, modelValues: ReadonlySet<string>, place: P
       );
     }
   }
-  // Tags in wrong places are refused as elsewhere.
+  // Let `fromJson` reject misplaced tags.
   if (Object.keys(object).some((field) => field.startsWith('#'))) return fromJson(json, options);
   const fields = Object.entries(object).map(([field, value]) => [field, read(value)] as const);
   return mapping(
@@ -104,17 +104,16 @@ function hasModelTag(json: unknown): boolean {
 
 /** The names that occur in a graph. */
 export interface GraphNames {
-  /** Of model values. */
   readonly modelValues: ReadonlySet<string>;
-  /** Strings, and the fields of records. */
+  /** Strings and record field names. */
   readonly strings: ReadonlySet<string>;
 }
 
-/** The names in all states and labels of a graph. */
-export function namesIn(graph: StateGraph): GraphNames {
+/** Collects the names in all states and labels of a graph. */
+export function collectNames(graph: StateGraph): GraphNames {
   const modelValues = new Set<string>();
   const strings = new Set<string>();
-  // Values that states share are one object, and looked at once.
+  // States share value objects, so each is visited only once.
   const seen = new Set<TlaValue>();
   const visit = (value: TlaValue): void => {
     if (typeof value === 'symbol') modelValues.add(nameOf(value));
@@ -138,31 +137,30 @@ export function namesIn(graph: StateGraph): GraphNames {
   return { modelValues, strings };
 }
 
-/** How many characters of texts are kept. */
-const mostKept = 32_000_000;
+const maxCachedChars = 32_000_000;
 
 /**
- * A function that remembers its results. When the texts that it keeps have grown too long, it forgets them all: what
- * recurs is soon there again.
+ * Memoizes a function in bounded memory. When the cached text exceeds the limit, the cache is cleared; frequent entries
+ * soon return.
  *
- * @param length how long the texts are that are kept with an argument
+ * @param length the number of characters that an entry retains
  */
 export function boundedMemo<Argument, Result>(
-  make: (argument: Argument) => Result,
+  compute: (argument: Argument) => Result,
   length: (argument: Argument, result: Result) => number,
 ): (argument: Argument) => Result {
-  const known = new Map<Argument, Result>();
-  let kept = 0;
+  const cache = new Map<Argument, Result>();
+  let cachedChars = 0;
   return (argument) => {
-    const before = known.get(argument);
-    if (before !== undefined) return before;
-    const result = make(argument);
-    kept += length(argument, result);
-    if (kept > mostKept) {
-      known.clear();
-      kept = 0;
+    const cached = cache.get(argument);
+    if (cached !== undefined) return cached;
+    const result = compute(argument);
+    cachedChars += length(argument, result);
+    if (cachedChars > maxCachedChars) {
+      cache.clear();
+      cachedChars = 0;
     }
-    known.set(argument, result);
+    cache.set(argument, result);
     return result;
   };
 }

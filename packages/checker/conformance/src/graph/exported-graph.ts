@@ -1,89 +1,89 @@
 import type { StateGraph } from '@synod/spec';
 import type { Chunks, TlaValue } from '@synod/tla';
 
-/** The kinds of file that hold a graph, by what they begin with. */
+/** The file formats that hold a graph. They are detected from the start of the file. */
 export type GraphKind =
-  /** `-dump dot,… FILE` of TLC. */
+  /** TLC's `-dump dot,… FILE`. */
   | 'dot'
-  /** `-dump FILE` of TLC: states without steps. */
+  /** TLC's `-dump FILE`: states without transitions. */
   | 'dump'
   /** Lines `<<"S", …>>` and `<<"T", …>>` that a specification printed. */
   | 'transitions'
-  /** The output of TLC itself, with an error trace in it. */
+  /** TLC's console output, containing an error trace. */
   | 'output'
-  /** This project's own format, a line a state and a line a step. */
+  /** Synod's state graph format, with one line per state and per transition. */
   | 'ndjson'
-  /** The same in one piece. */
+  /** Synod's state graph format as one JSON document. */
   | 'json'
-  /** `-dumpTrace json FILE` of later versions of TLC. Which of the two JSON is shows only when it is read. */
+  /** `-dumpTrace json FILE` of newer TLC versions. It can be told from `json` only after parsing. */
   | 'error-trace';
 
-/** A file with a graph, and what is known of it beside its content. */
+/** A graph file, and any additional information about it. */
 export interface GraphSource {
-  /** The content, not compressed. */
+  /** The uncompressed content. */
   readonly chunks: Chunks;
   /** The file's name, for messages. */
   readonly file?: string | undefined;
-  /** The module that the graph is of. */
+  /** The name of the graph's module. */
   readonly module?: string | undefined;
-  /** The variables in the order wanted. Nothing: by their names, as TLC's own order differs between its versions. */
+  /** The order of the variables. Default: sorted by name, because TLC's order differs between versions. */
   readonly variables?: readonly string[] | undefined;
-  /** The meaning of each label, if the labels were made for the export. */
+  /** The meaning of each label, if the labels were generated for the export. */
   readonly labels?: ReadonlyMap<string, LabelMeaning> | undefined;
-  /** The names of model values, where the file cannot tell them from strings. */
+  /** The names of model values, for formats that cannot distinguish them from strings. */
   readonly modelValues?: ReadonlySet<string> | undefined;
-  /** The numbers that TLC counted in the run that wrote the file. A graph with other numbers is refused. */
+  /** TLC's counts for the run that wrote the file. A graph with different counts is rejected. */
   readonly counts?: RunCounts | undefined;
 }
 
-/** An action, and the parameters it was taken with. */
+/** An action and its arguments. */
 export interface LabelMeaning {
   readonly action: string;
   readonly parameters: readonly TlaValue[];
 }
 
-/** The figures of a complete run. */
+/** The statistics of a complete TLC run. */
 export interface RunCounts {
   /** Distinct states. */
   readonly distinct: number;
-  /** Distinct initial states, and one for each step generated; nothing if constraints leave some out. */
+  /** Distinct initial states plus generated transitions. Undefined if constraints exclude some. */
   readonly generated?: number | undefined;
   /** Distinct initial states. */
   readonly initial?: number | undefined;
 }
 
-/** A graph that was read, and how much the file said. */
+/** A parsed graph, and which information its file provided. */
 export interface ExportedGraph {
   readonly kind: GraphKind;
-  /** A label without a name, `''`, is of a step that the file does not name. */
+  /** A transition that the file does not name has the action `''`. */
   readonly graph: StateGraph;
   readonly known: GraphKnowledge;
-  /** Names of actions' parameters, where the file has them. */
+  /** The parameter names of each action, if the file has them. */
   readonly formals: ReadonlyMap<string, readonly string[]>;
-  /** For an error trace: its behaviour. TLC prints several if it was told to go on after an error. */
+  /** The behaviours of an error trace. TLC prints several if it continues after an error. */
   readonly behaviours: readonly Behaviour[];
-  /** The parts that were left out or could not be read, as sentences for a person. */
+  /** A message for each part that was omitted or could not be read. */
   readonly warnings: readonly string[];
 }
 
-/** The facts that can be relied on in a graph. */
+/** Which properties of a graph are known from its file. */
 export interface GraphKnowledge {
-  /** Which states are initial. */
+  /** Whether the initial states are known. */
   readonly initial: boolean;
-  /** The steps. */
+  /** Whether the transitions are known. */
   readonly steps: boolean;
-  /** The parameters of the steps: one without has none. */
+  /** Whether parameters are known, so that a label without any has none. */
   readonly parameters: boolean;
-  /** The values are those of the specification: not so in a JSON error trace, whose sets are tuples. */
+  /** Whether the values are exact. They are not in a JSON error trace, where sets become tuples. */
   readonly values: boolean;
-  /** The numbers of states and steps are those that TLC counted in a complete run. */
+  /** Whether the numbers of states and transitions match TLC's counts for a complete run. */
   readonly complete: boolean;
 }
 
-/** An order of states that a specification allows. */
+/** A sequence of states that a specification allows. */
 export interface Behaviour {
-  /** States of the graph. */
+  /** State IDs in the graph. */
   readonly states: readonly number[];
-  /** For a lasso, the index in `states` that the behaviour goes back to for ever; the last one if it stutters. */
+  /** For a lasso, the index in `states` at which the cycle starts; the last index if it ends in stuttering. */
   readonly loop: number | undefined;
 }

@@ -2,16 +2,16 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../tla/fuzz/random.js';
 import { fuzzFiles, fuzzTraces } from '../../test/graph-fuzz.js';
 
-/** Enough to reach every reader; `npm run fuzz` goes on. */
+/** Enough to reach every reader. `npm run fuzz` runs more. */
 const count = runs(200);
 
-it('files that are almost right are read, or refused with an InputError', async () => {
+it('mutated graph files are either read or rejected with an InputError', async () => {
   const { read, refused } = await fuzzFiles(count, 11);
-  // Both ends are reached, or the inputs are of no use.
+  // The inputs are useful only if both outcomes occur.
   expect(Math.min(read, refused)).toBeGreaterThan(count / 20);
 });
 
-it('so are error traces as TLC prints them', () => {
+it('mutated TLC error traces are either read or rejected with an InputError', () => {
   const { read, refused } = fuzzTraces(count, 12);
   expect(Math.min(read, refused)).toBeGreaterThan(count / 20);
 });

@@ -2,41 +2,39 @@ import type { GraphBuilder } from '@synod/spec';
 import { InputError, parseActionLabel } from '@synod/tla';
 import type { LabelMeaning } from './exported-graph.js';
 
-/** Reads the labels of one file; there are few different ones. */
+/** Parses and interns the labels of one file, which has few distinct ones. */
 export interface LabelReader {
-  /** A number for a label; nothing is a label too. */
+  /** Returns the ID of a label. A missing label has an ID too. */
   number(text: string | undefined): number;
-  /** The meaning of a label. Without a text, the label has no name. */
+  /** Returns a label's action and arguments. A missing label has an empty action name. */
   meaning(text: string | undefined): LabelMeaning;
-  /** Gives all labels to a builder. Returns its number of each. */
+  /** Registers all labels with a builder, and returns the builder's ID for each. */
   into(builder: GraphBuilder): readonly number[];
-  /** Whether a label named an action, and whether one had parameters. */
+  /** Whether any label named an action, and whether any had parameters. */
   seen(): { readonly named: boolean; readonly parameters: boolean };
-  /** A text that does not read as an action and its parameters, and stands for the action as it is. */
-  strange(): string | undefined;
+  /** The first label that could not be parsed and was used verbatim as an action name. */
+  unparsed(): string | undefined;
 }
 
 /**
- * A reader of labels.
- *
- * @param meanings what each label stands for, if they are names that were made for the export
- * @param file for messages
+ * @param meanings the meaning of each label, if the labels were generated for the export
+ * @param file the file name, for messages
  */
-export function labelReader(
+export function createLabelReader(
   meanings: ReadonlyMap<string, LabelMeaning> | undefined,
   file: string | undefined,
 ): LabelReader {
   const numbers = new Map<string, number>();
   const labels: LabelMeaning[] = [];
   let [named, parameters] = [false, false];
-  let strange: string | undefined;
+  let unparsed: string | undefined;
   const meaning = (text: string): LabelMeaning => {
     if (meanings !== undefined) return lookUp(text, meanings, file);
     if (text === '') return { action: '', parameters: [] };
     named = true;
     const label = parse(text);
     if (label === undefined) {
-      strange ??= text;
+      unparsed ??= text;
       return { action: text, parameters: [] };
     }
     if (label.parameters !== undefined) parameters = true;
@@ -53,7 +51,7 @@ export function labelReader(
     meaning: (text) => labels[number(text)] as LabelMeaning,
     into: (builder) => labels.map((label) => builder.label(label.action, label.parameters)),
     seen: () => ({ named, parameters }),
-    strange: () => strange,
+    unparsed: () => unparsed,
   };
 }
 
@@ -64,9 +62,9 @@ function lookUp(
 ): LabelMeaning {
   const meaning = meanings.get(text);
   if (meaning !== undefined) return meaning;
-  const what =
+  const problem =
     text === '' ? 'has no label' : `is labelled ${text}, which is not among the labels in the manifest`;
-  throw new InputError('unknown-label', `A step ${what}: export the model again.`, { file });
+  throw new InputError('unknown-label', `A step ${problem}: export the model again.`, { file });
 }
 
 function parse(text: string): ReturnType<typeof parseActionLabel> | undefined {

@@ -25,7 +25,7 @@ const file: readonly string[] = [
   '{"from":1,"to":1}',
 ];
 
-/** The graph read from these lines, or the error with its place. */
+/** Returns the graph that these lines describe, or the error with its location. */
 async function outcome(lines: readonly string[]): Promise<unknown> {
   try {
     const exported = await readNdjsonGraph({ chunks: [lines.join('\n')], file: 'graph.ndjson' });
@@ -36,10 +36,10 @@ async function outcome(lines: readonly string[]): Promise<unknown> {
   }
 }
 
-/** The same lines as no line of ours begins: each is parsed whole. */
+/** Indents the lines, which disables the fast path and forces a full parse. */
 const parsed = (lines: readonly string[]): readonly string[] => lines.map((line) => ` ${line}`);
 
-const pieces = [
+const fragments = [
   '"',
   '\\',
   ',',
@@ -57,14 +57,14 @@ const pieces = [
   '"from":1,',
   '"to":2',
 ];
-const damage = fc.record({
+const mutation = fc.record({
   line: fc.integer({ min: 1, max: file.length - 1 }),
   at: fc.nat({ max: 110 }),
   cut: fc.nat({ max: 2 }),
   insert: fc.constantFrom(
     '',
     '',
-    ...pieces,
+    ...fragments,
     '"#set":',
     '"state":1,',
     '"initial":true,',
@@ -73,18 +73,18 @@ const damage = fc.record({
   ),
 });
 
-describe('lines that are read without being parsed', () => {
-  it('say what they say when they are parsed', async () => {
+describe('the fast path for graph lines', () => {
+  it('agrees with the full parser', async () => {
     const found = await outcome(file);
     expect(found).toHaveLength(file.length);
     expect(await outcome(parsed(file))).toEqual(found);
   });
 
-  it('say the same, or are refused in the same words, when they are damaged', async () => {
+  it('gives the same result or error as the full parser on corrupted lines', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(damage, { minLength: 1, maxLength: 2 }), async (damages) => {
+      fc.asyncProperty(fc.array(mutation, { minLength: 1, maxLength: 2 }), async (mutations) => {
         const lines = [...file];
-        for (const { line, at, cut, insert } of damages) {
+        for (const { line, at, cut, insert } of mutations) {
           const text = lines[line] as string;
           lines[line] = text.slice(0, at) + insert + text.slice(at + cut);
         }
@@ -106,7 +106,7 @@ describe('lines that are read without being parsed', () => {
       'sets that are nested deeply',
       `{"state":3,"values":{"n":1,"msgs":${'{"#set":['.repeat(30)}${']}'.repeat(30)}}}`,
     ],
-  ])('are parsed where they might mislead: %s', async (_, line) => {
+  ])('defers to the full parser for %s', async (_, line) => {
     const lines = [...file, line];
     expect(await outcome(lines)).toEqual(await outcome(parsed(lines)));
   });

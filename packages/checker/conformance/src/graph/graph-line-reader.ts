@@ -1,31 +1,31 @@
 import { hashOfKey, key, type RankedEntry, rankedSetOf, type TlaSet, type TlaValue } from '@synod/tla';
 
-/** Reads lines of a state graph that look as `graphLines` writes them, without parsing them whole. */
+/** A fast path for state graph lines in exactly the form that `graphLines` writes. It avoids a full JSON parse. */
 export interface GraphLineReader {
-  /** A state that has the number expected; undefined if the line is to be parsed. */
+  /** Reads the state with the expected ID. Returns undefined if the line needs a full parse. */
   state(
     text: string,
     expected: number,
   ): { readonly values: readonly TlaValue[]; readonly initial: boolean } | undefined;
-  /** A step with a label that has been learned; undefined if the line is to be parsed. */
+  /** Reads a transition whose label has been learned. Returns undefined if the line needs a full parse. */
   step(text: string): { readonly from: number; readonly label: number; readonly to: number } | undefined;
-  /** Says which label the step had that was looked at last, and has been parsed. */
+  /** Supplies the label of the transition that `step` last declined, once it has been parsed. */
   learn(label: number): void;
 }
 
 const stepLine = /^\{"from":(0|[1-9]\d{0,8}),(.*)"to":(0|[1-9]\d{0,8})\}$/;
-/** With these, what stands between two numbers may say them anew. */
+/** A line with any of these between its two IDs may redefine them. */
 const ambiguous = /\\|"from"|"to"/;
 
 const initialMark = '"initial":true,';
 const valuesOpen = '"values":{';
 
-/** @param parse the value that a text is; undefined if its line is to be parsed */
-export function graphLineReader(
+/** @param parse parses one value; returns undefined if its line needs a full parse */
+export function createGraphLineReader(
   variables: readonly string[],
   parse: (text: string) => TlaValue | undefined,
 ): GraphLineReader {
-  const slices = valueSlices(parse);
+  const slices = createValueSlices(parse);
   const names = variables.map((name, i) => `${i === 0 ? '' : ','}${JSON.stringify(name)}:`);
   let last: readonly Slice[] = [];
   const labels = new Map<string, number>();
@@ -35,18 +35,18 @@ export function graphLineReader(
       const start = `{"state":${expected},`;
       if (!text.startsWith(start)) return undefined;
       const initial = text.startsWith(initialMark, start.length);
-      let at = start.length + (initial ? initialMark.length : 0);
-      if (!text.startsWith(valuesOpen, at)) return undefined;
-      at += valuesOpen.length;
+      let offset = start.length + (initial ? initialMark.length : 0);
+      if (!text.startsWith(valuesOpen, offset)) return undefined;
+      offset += valuesOpen.length;
       const found: Slice[] = [];
       for (const [i, name] of names.entries()) {
-        if (!text.startsWith(name, at)) return undefined;
-        const slice = slices.read(text, at + name.length, last[i]);
+        if (!text.startsWith(name, offset)) return undefined;
+        const slice = slices.read(text, offset + name.length, last[i]);
         if (slice === undefined) return undefined;
         found.push(slice);
-        at = slice.end;
+        offset = slice.end;
       }
-      if (!text.startsWith('}}', at) || at + 2 !== text.length) return undefined;
+      if (!text.startsWith('}}', offset) || offset + 2 !== text.length) return undefined;
       last = found;
       return { values: found.map(({ value }) => value), initial };
     },
@@ -61,114 +61,114 @@ export function graphLineReader(
       return undefined;
     },
     learn(label) {
-      if (unknown !== undefined) labels.set(ownText(unknown), label);
+      if (unknown !== undefined) labels.set(detach(unknown), label);
       unknown = undefined;
     },
   };
 }
 
-/** Reads values from where they stand in lines of JSON. What stands there again and again is parsed once. */
+/** Reads values in place from lines of JSON, parsing each distinct text only once. */
 interface ValueSlices {
   /**
-   * The value that begins at `at`; undefined if it is to be read otherwise.
+   * Reads the value that starts at `offset`. Returns undefined if it needs a full parse.
    *
-   * @param last the value that stood there in the line before
+   * @param last the corresponding value of the previous line
    */
-  read(text: string, at: number, last?: Slice): Slice | undefined;
+  read(text: string, offset: number, last?: Slice): Slice | undefined;
 }
 
-/** A value, its text where that is known, and where it ends. */
+/** A value, its text, and its end offset. */
 interface Slice {
   readonly value: TlaValue;
   readonly text: string;
   readonly end: number;
 }
 
-const setOpens = '{"#set":[';
+const setPrefix = '{"#set":[';
 
-/** How deep sets may stand in each other that are read element by element. */
-const deepest = 20;
+/** The maximum nesting of sets that are read element by element. */
+const maxSetDepth = 20;
 
-/** How many characters of texts are kept; then they are all forgotten. */
-const mostKept = 32_000_000;
+/** The cache is cleared when it holds more than this. */
+const maxCachedChars = 32_000_000;
 
 const [quote, backslash, comma, open, close, openBrace, closeBrace] = [34, 92, 44, 91, 93, 123, 125];
 
-/** @param parse the value that such a text is; undefined if it is none, or is to be read otherwise */
-function valueSlices(parse: (text: string) => TlaValue | undefined): ValueSlices {
-  const known = new Map<string, RankedEntry>();
-  let kept = 0;
-  const remembered = (slice: string): RankedEntry | undefined => {
-    const before = known.get(slice);
-    if (before !== undefined) return before;
+/** @param parse parses one value; returns undefined if it is invalid or needs a full parse */
+function createValueSlices(parse: (text: string) => TlaValue | undefined): ValueSlices {
+  const cache = new Map<string, RankedEntry>();
+  let cachedChars = 0;
+  const parseCached = (slice: string): RankedEntry | undefined => {
+    const cached = cache.get(slice);
+    if (cached !== undefined) return cached;
     const value = parse(slice);
     if (value === undefined) return undefined;
     const entry = entryOf(value);
-    kept += slice.length;
-    if (kept > mostKept) {
-      known.clear();
-      kept = slice.length;
+    cachedChars += slice.length;
+    if (cachedChars > maxCachedChars) {
+      cache.clear();
+      cachedChars = slice.length;
     }
-    known.set(ownText(slice), entry);
+    cache.set(detach(slice), entry);
     return entry;
   };
   let end = -1;
-  const one = (text: string, at: number): RankedEntry | undefined => {
-    end = valueEnd(text, at);
-    return end < 0 ? undefined : remembered(text.slice(at, end));
+  const readValue = (text: string, offset: number): RankedEntry | undefined => {
+    end = valueEnd(text, offset);
+    return end < 0 ? undefined : parseCached(text.slice(offset, end));
   };
-  const element = (text: string, at: number, depth: number): RankedEntry | undefined => {
-    if (!text.startsWith(setOpens, at)) return one(text, at);
-    const inner = elements(text, at + setOpens.length, depth);
+  const element = (text: string, offset: number, depth: number): RankedEntry | undefined => {
+    if (!text.startsWith(setPrefix, offset)) return readValue(text, offset);
+    const inner = elements(text, offset + setPrefix.length, depth);
     return inner && entryOf(inner);
   };
   const elements = (text: string, start: number, depth: number): TlaSet | undefined => {
     if (depth === 0) return undefined;
     const entries: RankedEntry[] = [];
-    let at = start;
-    let isLast = text.charCodeAt(at) === close;
+    let offset = start;
+    let isLast = text.charCodeAt(offset) === close;
     while (!isLast) {
-      const entry = element(text, at, depth - 1);
+      const entry = element(text, offset, depth - 1);
       if (entry === undefined) return undefined;
       entries.push(entry);
       isLast = text.charCodeAt(end) === close;
       if (!isLast && text.charCodeAt(end) !== comma) return undefined;
-      at = isLast ? end : end + 1;
+      offset = isLast ? end : end + 1;
     }
-    if (text.charCodeAt(at + 1) !== closeBrace) return undefined;
-    end = at + 2;
+    if (text.charCodeAt(offset + 1) !== closeBrace) return undefined;
+    end = offset + 2;
     return rankedSetOf(entries);
   };
   return {
-    read(text, at, last) {
-      if (last !== undefined && text.startsWith(last.text, at)) {
-        const next = text.charCodeAt(at + last.text.length);
-        if (next === comma || next === closeBrace) return { ...last, end: at + last.text.length };
+    read(text, offset, last) {
+      if (last !== undefined && text.startsWith(last.text, offset)) {
+        const next = text.charCodeAt(offset + last.text.length);
+        if (next === comma || next === closeBrace) return { ...last, end: offset + last.text.length };
       }
-      const value = text.startsWith(setOpens, at)
-        ? elements(text, at + setOpens.length, deepest)
-        : one(text, at)?.value;
-      return value === undefined ? undefined : { value, text: text.slice(at, end), end };
+      const value = text.startsWith(setPrefix, offset)
+        ? elements(text, offset + setPrefix.length, maxSetDepth)
+        : readValue(text, offset)?.value;
+      return value === undefined ? undefined : { value, text: text.slice(offset, end), end };
     },
   };
 }
 
-/** A value with what a set of it is made of. */
+/** A value with the key and hash needed to build a set of it. */
 function entryOf(value: TlaValue): RankedEntry {
   const text = key(value);
-  // Elements are written in the order of their keys: no rank is needed.
+  // Elements are written in key order, so no rank is needed.
   return { value, key: text, hash: hashOfKey(text), rank: Number.NaN };
 }
 
-/** A text that does not hold on to the block of the file that it stands in. */
-function ownText(text: string): string {
+/** Copies a substring, so that it does not retain the large string that it was sliced from. */
+function detach(text: string): string {
   return JSON.parse(JSON.stringify(text)) as string;
 }
 
-/** Where the value that begins at `at` ends, if it is well formed; -1 if the line ends before. */
-function valueEnd(text: string, at: number): number {
+/** Returns the end of the well-formed value at `offset`, or -1 if the line ends first. */
+function valueEnd(text: string, offset: number): number {
   let depth = 0;
-  for (let i = at; i < text.length; i++) {
+  for (let i = offset; i < text.length; i++) {
     const c = text.charCodeAt(i);
     if (c === quote) {
       i++;

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { read, readSpecimen, specimen } from '../../test/graph-files.js';
 import { graphStatistics } from './graph-statistics.js';
 
-describe('figures of a graph', () => {
-  it('count everything', async () => {
+describe('graphStatistics', () => {
+  it('computes every statistic', async () => {
     expect(graphStatistics(await readSpecimen('ConL-tlchead.dot'))).toEqual({
       states: 6,
       initial: 1,
@@ -30,7 +30,7 @@ describe('figures of a graph', () => {
     });
   });
 
-  it('are null where a file does not say', async () => {
+  it('gives null for statistics that the file cannot provide', async () => {
     expect(graphStatistics(await readSpecimen('Val-tlc174.dump'))).toMatchObject({
       states: 77,
       initial: null,
@@ -62,7 +62,7 @@ function graphOf(steps: readonly (readonly [number, number])[]): StateGraph {
 }
 
 describe('strongly connected components', () => {
-  it('are as many as there are classes of states that reach each other', () => {
+  it('are the classes of mutually reachable states', () => {
     fc.assert(
       fc.property(edges, (steps) => {
         const reaches = Array.from({ length: 8 }, (_, i) => Array.from({ length: 8 }, (__, j) => i === j));
@@ -81,7 +81,7 @@ describe('strongly connected components', () => {
     );
   });
 
-  it('of a path far too long for recursion', () => {
+  it('are found without recursion on a very long cycle', () => {
     const builder = new GraphBuilder('', ['x']);
     const label = builder.label('A', []);
     const length = 200_000;

@@ -3,38 +3,38 @@ import { key, type TlaValue } from '@synod/tla';
 import type { ExportedGraph } from './exported-graph.js';
 import { type Numbering, numberStates } from './state-numbering.js';
 
-/** Figures of a graph; null where the file does not say what they depend on. */
+/** Statistics of a state graph. A field is null if the file lacks the information that it needs. */
 export interface GraphStatistics {
   readonly states: number;
   readonly initial: number | null;
-  /** Distinct labelled steps; the figures of steps below are of these. */
+  /** The number of distinct labelled transitions. The other transition statistics count these too. */
   readonly steps: number | null;
   readonly selfLoops: number | null;
-  /** States without a step out. */
+  /** The number of states without outgoing transitions. */
   readonly terminal: number | null;
-  /** Levels of a breadth-first search, the initial states being the first: what TLC calls depth. */
+  /** The number of breadth-first levels, counting the initial states as the first. TLC calls this depth. */
   readonly depth: number | null;
   readonly outDegree: Degree | null;
   readonly inDegree: Degree | null;
-  /** Strongly connected components. */
+  /** The number of strongly connected components. */
   readonly components: number | null;
-  /** States on each level. */
+  /** The number of states on each level. */
   readonly levels: readonly number[] | null;
-  /** States that are on no level, because no step leads there. */
+  /** The number of unreachable states. */
   readonly unreached: number | null;
-  /** Steps of each action, most first; the empty name is of steps that the file does not name. */
+  /** The transitions per action, in descending order. Unnamed transitions have the action `''`. */
   readonly actions: readonly { readonly action: string; readonly steps: number }[] | null;
-  /** Distinct values of each variable. */
+  /** The number of distinct values of each variable. */
   readonly variables: readonly { readonly variable: string; readonly values: number }[];
 }
 
-/** Steps of a state, at most and on average. */
+/** The maximum and mean number of transitions per state. */
 export interface Degree {
   readonly max: number;
   readonly mean: number;
 }
 
-/** Counts what there is to count in a graph. */
+/** Computes the statistics of a state graph. */
 export function graphStatistics(
   { graph, known }: ExportedGraph,
   numbering: Numbering = numberStates(graph),
@@ -43,7 +43,7 @@ export function graphStatistics(
   return {
     states: graph.size,
     initial: known.initial ? graph.initial.length : null,
-    ...(known.steps ? stepFigures(graph) : noFigures),
+    ...(known.steps ? stepStatistics(graph) : noStepStatistics),
     depth: levels && levels.length,
     levels,
     unreached: levels && graph.size - levels.reduce((sum, level) => sum + level, 0),
@@ -51,7 +51,7 @@ export function graphStatistics(
   };
 }
 
-const noFigures = {
+const noStepStatistics = {
   steps: null,
   selfLoops: null,
   terminal: null,
@@ -61,7 +61,9 @@ const noFigures = {
   actions: null,
 };
 
-function stepFigures(graph: StateGraph): { [Field in keyof typeof noFigures]: GraphStatistics[Field] } {
+function stepStatistics(graph: StateGraph): {
+  [Field in keyof typeof noStepStatistics]: GraphStatistics[Field];
+} {
   const { size, offsets, targets } = graph;
   const [outgoing, incoming] = [new Int32Array(size), new Int32Array(size)];
   let selfLoops = 0;
@@ -78,14 +80,14 @@ function stepFigures(graph: StateGraph): { [Field in keyof typeof noFigures]: Gr
     steps: targets.length,
     selfLoops,
     terminal: outgoing.reduce((count, degree) => (degree === 0 ? count + 1 : count), 0),
-    outDegree: { max: most(outgoing), mean },
-    inDegree: { max: most(incoming), mean },
+    outDegree: { max: maximum(outgoing), mean },
+    inDegree: { max: maximum(incoming), mean },
     components: countComponents(graph),
     actions: actionsOf(graph),
   };
 }
 
-function most(numbers: Int32Array): number {
+function maximum(numbers: Int32Array): number {
   return numbers.reduce((greatest, number) => Math.max(greatest, number), 0);
 }
 
@@ -113,7 +115,7 @@ function levelsOf({ order, distances }: Numbering): readonly number[] {
 function distinctValues(
   graph: StateGraph,
 ): readonly { readonly variable: string; readonly values: number }[] {
-  // Values that states share are one object, whose text is looked at once.
+  // States share value objects, so deduplicating by identity first saves key computations.
   const objects = graph.variables.map(() => new Set<TlaValue>());
   for (let state = 0; state < graph.size; state++) {
     graph.values(state).forEach((value, index) => objects[index]?.add(value));

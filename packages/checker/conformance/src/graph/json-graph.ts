@@ -11,21 +11,21 @@ import {
   type TraceStep,
 } from '@synod/tla';
 import type { ExportedGraph, GraphSource, LabelMeaning } from './exported-graph.js';
-import { traceDraft } from './read-printed-traces.js';
+import { createBehaviourGraphBuilder } from './read-printed-traces.js';
 import {
+  createStateGraphReader,
   fieldsOf,
+  invalidGraph,
   isStateLine,
   type StateGraphReader,
-  stateGraphReader,
-  wrong,
 } from './state-graph-reader.js';
 
-/** Reads JSON in one piece: an error trace of TLC, or a state graph in this project's own format. */
+/** Reads a single JSON document: a TLC error trace, or a graph in Synod's state graph format. */
 export async function readJsonGraph(source: GraphSource): Promise<ExportedGraph> {
-  const place: Place = { file: source.file };
-  const text = await wholeText(source.chunks, place);
-  const json = parse(text, place);
-  if ('header' in json) return readDocument(json, place);
+  const location: Place = { file: source.file };
+  const text = await readAllText(source.chunks, location);
+  const json = parse(text, location);
+  if ('header' in json) return readDocument(json, location);
   if ('counterexample' in json || ('state' in json && 'action' in json)) {
     return readErrorTraceGraph(text, source);
   }
@@ -33,50 +33,50 @@ export async function readJsonGraph(source: GraphSource): Promise<ExportedGraph>
     'vars' in json && 'states' in json
       ? 'This is a trace in the Informal Trace Format, and no graph: "synod validate" judges it.'
       : 'This JSON is neither an error trace that TLC wrote with -dumpTrace json nor a state graph.';
-  throw new InputError('unknown-format', message, place);
+  throw new InputError('unknown-format', message, location);
 }
 
-function readDocument(json: object, place: Place): ExportedGraph {
-  const { header, states, steps } = fieldsOf(json, 'A state graph', ['header', 'states', 'steps'], place);
-  const reader = stateGraphReader(header, 'json', place);
-  if (!Array.isArray(states)) throw wrong('"states" must be an array', place);
-  if (!Array.isArray(steps)) throw wrong('"steps" must be an array', place);
-  for (const state of states) reader.state(state, place);
-  for (const step of steps) reader.step(step, place);
-  return reader.finish(place);
+function readDocument(json: object, location: Place): ExportedGraph {
+  const { header, states, steps } = fieldsOf(json, 'A state graph', ['header', 'states', 'steps'], location);
+  const reader = createStateGraphReader(header, 'json', location);
+  if (!Array.isArray(states)) throw invalidGraph('"states" must be an array', location);
+  if (!Array.isArray(steps)) throw invalidGraph('"steps" must be an array', location);
+  for (const state of states) reader.state(state, location);
+  for (const step of steps) reader.step(step, location);
+  return reader.finish(location);
 }
 
-function parse(text: string, place: Place): object {
+function parse(text: string, location: Place): object {
   let json: unknown;
   try {
     json = JSON.parse(text);
   } catch (cause) {
-    throw new InputError('json', 'This is not JSON, or it was cut.', place, { cause });
+    throw new InputError('json', 'This is not JSON, or it was cut.', location, { cause });
   }
   if (typeof json === 'object' && json !== null) return json;
-  throw new InputError('json', 'Expected an object.', place);
+  throw new InputError('json', 'Expected an object.', location);
 }
 
-/** The longest text that is read in one piece, in bytes. A string of JavaScript cannot be much longer. */
-const longest = 500_000_000;
+/** A JavaScript string cannot be much longer than this. */
+const maxDocumentBytes = 500_000_000;
 
-async function wholeText(chunks: Chunks, place: Place): Promise<string> {
+async function readAllText(chunks: Chunks, location: Place): Promise<string> {
   const parts: Uint8Array[] = [];
   let length = 0;
   for await (const chunk of chunks) {
     const part = typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
     length += part.length;
-    if (length > longest) {
-      throw new InputError('too-long', 'The file is too long to be read in one piece: use NDJSON.', place);
+    if (length > maxDocumentBytes) {
+      throw new InputError('too-long', 'The file is too long to be read in one piece: use NDJSON.', location);
     }
     parts.push(part);
   }
-  return decodeText(Buffer.concat(parts), place);
+  return decodeText(Buffer.concat(parts), location);
 }
 
 /**
- * Reads an error trace that TLC wrote with `-dumpTrace json FILE`. Its values are not quite those of the
- * specification: sets, tuples and empty functions are all tuples here, and model values are strings, but for those given.
+ * Reads an error trace from TLC's `-dumpTrace json FILE`. Its values are lossy: sets, tuples and empty functions all
+ * become tuples, and model values become strings unless they are listed in `source.modelValues`.
  */
 function readErrorTraceGraph(text: string, source: GraphSource): ExportedGraph {
   const { file, modelValues } = source;
@@ -88,7 +88,7 @@ function readErrorTraceGraph(text: string, source: GraphSource): ExportedGraph {
     action: step.action,
     parameters: hasArguments(step) ? step.parameters.map((name) => value(step.arguments[name])) : [],
   });
-  const draft = traceDraft(source.module, variables);
+  const draft = createBehaviourGraphBuilder(source.module, variables);
   draft.begin(states[0] as readonly TlaValue[]);
   trace.steps.forEach((step) => {
     if (step.to > step.from) draft.step(label(step), states[step.to - 1] as readonly TlaValue[]);
@@ -121,18 +121,18 @@ function formalsOf({ steps }: ErrorTrace): ReadonlyMap<string, readonly string[]
   return new Map(named.map(({ action, parameters }) => [action, parameters]));
 }
 
-/** Reads a state graph in this project's own format, a line a state and a line a step. */
+/** Reads Synod's state graph format as NDJSON, with one line per state and per transition. */
 export async function readNdjsonGraph({ chunks, file }: GraphSource): Promise<ExportedGraph> {
   let reader: StateGraphReader | undefined;
   await readPrinted(
     chunks,
     {
-      text(text, place) {
-        if (reader?.line(text, place) === true) return;
-        const json = parseLine(text, place);
-        if (reader === undefined) reader = stateGraphReader(json, 'ndjson', place);
-        else if (isStateLine(json)) reader.state(json, place);
-        else reader.step(json, place);
+      text(text, location) {
+        if (reader?.line(text, location) === true) return;
+        const json = parseLine(text, location);
+        if (reader === undefined) reader = createStateGraphReader(json, 'ndjson', location);
+        else if (isStateLine(json)) reader.state(json, location);
+        else reader.step(json, location);
       },
     },
     { file },
@@ -141,10 +141,10 @@ export async function readNdjsonGraph({ chunks, file }: GraphSource): Promise<Ex
   return reader.finish({ file });
 }
 
-function parseLine(text: string, place: Place): unknown {
+function parseLine(text: string, location: Place): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new InputError('json', 'This line is not JSON, or it was cut.', place, { cause });
+    throw new InputError('json', 'This line is not JSON, or it was cut.', location, { cause });
   }
 }

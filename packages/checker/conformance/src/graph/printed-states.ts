@@ -8,52 +8,52 @@ import {
   stateReader,
   type ValueEntry,
 } from '@synod/tla';
-import { newState } from './dot-graph.js';
+import { addNewState } from './dot-graph.js';
 import type { ExportedGraph, GraphSource } from './exported-graph.js';
 import { variablesIn } from './read-printed-traces.js';
 
 /**
- * Reads what a specification printed with `PrintT`, a line `<<"S", <<variables>>, …>>` for each state, a line
- * `<<"T", <<variables>>, actions, <<variables'>>>>` for each step, or lines of one kind. The lines have no names of variables:
- * unless they are given, they are `v1`, `v2`, ….
+ * Reads the lines that a specification printed with `PrintT`: `<<"S", <<variables>>, …>>` for each state,
+ * `<<"T", <<variables>>, actions, <<variables'>>>>` for each transition, or both. The lines do not name the variables,
+ * so they default to `v1`, `v2`, ….
  */
 export async function readTransitionsGraph(source: GraphSource): Promise<ExportedGraph> {
   const { file, counts, variables } = source;
-  let made: GraphBuilder | undefined;
+  let lazyBuilder: GraphBuilder | undefined;
   const numberOf = (state: readonly ValueEntry[], place: Place): number => {
     const names = variables ?? state.map((_, index) => `v${index + 1}`);
     if (names.length !== state.length) {
       const message = `The states have ${state.length} variables, and ${names.length} are named: ${names.join(', ')}.`;
       throw new InputError('variables', message, { ...place, file });
     }
-    made ??= new GraphBuilder(source.module ?? '', names);
-    return made.state(state.map(({ value }) => value));
+    lazyBuilder ??= new GraphBuilder(source.module ?? '', names);
+    return lazyBuilder.state(state.map(({ value }) => value));
   };
-  /** How many states there were before the first step: the initial ones are among them. */
+  /** The number of states before the first transition, which include the initial ones. */
   let first: number | undefined;
   const found = await readTransitions(
     source.chunks,
     {
       state: (state, _, place) => void numberOf(state, place),
       step(from, actions, to, place) {
-        first ??= made?.size ?? 0;
-        const [source_, target] = [numberOf(from, place), numberOf(to, place)];
-        const builder = made as GraphBuilder;
-        if (actions.length === 0) builder.step(source_, builder.label('', []), target);
+        first ??= lazyBuilder?.size ?? 0;
+        const [sourceState, target] = [numberOf(from, place), numberOf(to, place)];
+        const builder = lazyBuilder as GraphBuilder;
+        if (actions.length === 0) builder.step(sourceState, builder.label('', []), target);
         for (const { name, parameters } of actions) {
-          builder.step(source_, builder.label(name, parameters), target);
+          builder.step(sourceState, builder.label(name, parameters), target);
         }
       },
     },
     { file },
   );
-  const builder = made;
+  const builder = lazyBuilder;
   if (builder === undefined) throw new InputError('empty', 'The file has no state and no step.', { file });
-  compareCount('states', builder.size, counts?.distinct, file);
+  checkCount('states', builder.size, counts?.distinct, file);
   const { initial, generated } = counts ?? {};
   const steps = found.steps > 0;
   if (steps && initial !== undefined && generated !== undefined) {
-    compareCount('steps', found.steps, generated - initial, file);
+    checkCount('steps', found.steps, generated - initial, file);
   }
   const initialKnown = initial !== undefined && initial <= (first ?? builder.size);
   if (initialKnown) for (let state = 0; state < initial; state++) builder.initial(state);
@@ -78,45 +78,45 @@ export async function readTransitionsGraph(source: GraphSource): Promise<Exporte
 }
 
 /**
- * Holds a number of states or steps in a file to the number that TLC counted.
+ * Checks a count of states or transitions against TLC's.
  *
  * @throws InputError if they differ
  */
-function compareCount(
-  what: string,
+function checkCount(
+  noun: string,
   found: number,
   counted: number | undefined,
   file: string | undefined,
 ): void {
   if (counted === undefined || found === counted) return;
-  const message = `The file has ${found} ${what}, TLC counted ${counted}: it is incomplete, or of another run.`;
+  const message = `The file has ${found} ${noun}, TLC counted ${counted}: it is incomplete, or of another run.`;
   throw new InputError('counts', message, { file });
 }
 
 /**
- * Reads what TLC wrote with `-dump FILE`: states, and no steps. The initial ones come first, but how many they
- * are is only known from the counts of the run.
+ * Reads the output of TLC's `-dump FILE`, which has states but no transitions. The initial states come first, but their
+ * number is known only from the run's counts.
  */
 export async function readDumpGraph(source: GraphSource): Promise<ExportedGraph> {
   const { file, counts } = source;
   let read: StateReader | undefined = source.variables && stateReader(source.variables);
-  let made: GraphBuilder | undefined;
+  let lazyBuilder: GraphBuilder | undefined;
   const found = await readDump(
     source.chunks,
     {
       state(text, _, place) {
         read ??= stateReader(variablesIn(text, place));
         const values = read(text, place);
-        made ??= new GraphBuilder(source.module ?? '', read.variables());
-        newState(made, values, place);
+        lazyBuilder ??= new GraphBuilder(source.module ?? '', read.variables());
+        addNewState(lazyBuilder, values, place);
       },
     },
     { file },
   );
-  const builder = made;
+  const builder = lazyBuilder;
   if (builder === undefined)
     throw new InputError('dump', 'The dump has no state: TLC found no initial one.', { file });
-  compareCount('states', found, counts?.distinct, file);
+  checkCount('states', found, counts?.distinct, file);
   const initial = counts?.initial;
   for (let state = 0; state < Math.min(initial ?? 0, found); state++) builder.initial(state);
   return {

@@ -12,7 +12,7 @@ import {
 import type { ExportedGraph } from './exported-graph.js';
 import { readGraphAs, recogniseGraph } from './read-any-graph.js';
 
-/** `x=0 A(1) x=1` for each step. */
+/** Formats each transition as `x=0 A(1) x=1`. */
 function steps({ graph }: ExportedGraph): string[] {
   const text = (state: number): string =>
     graph
@@ -22,7 +22,7 @@ function steps({ graph }: ExportedGraph): string[] {
   return stepTexts(graph, text).map(({ from, label, to }) => `${from} ${label} ${to}`);
 }
 
-describe('what a file is shows in its content', () => {
+describe('the format is detected from the content', () => {
   it.each([
     ['ConL-tlc174.dot', 'dot'],
     ['ConL-colorize.dot', 'dot'],
@@ -47,21 +47,21 @@ describe('what a file is shows in its content', () => {
     expect((await recogniseGraph([text])).kind).toBe(kind);
   });
 
-  it('whatever the pieces it comes in, of which none is lost', async () => {
+  it('across any chunk boundaries, without losing input', async () => {
     const bytes = new TextEncoder().encode(`Käse\nTLC2 Version 2.18\n${'x'.repeat(200_000)}`);
-    const pieces = Array.from({ length: Math.ceil(bytes.length / 70) }, (_, i) =>
+    const input = Array.from({ length: Math.ceil(bytes.length / 70) }, (_, i) =>
       bytes.slice(i * 70, i * 70 + 70),
     );
-    const { kind, chunks } = await recogniseGraph(pieces);
+    const { kind, chunks } = await recogniseGraph(input);
     const seen: number[] = [];
-    for await (const piece of chunks) seen.push(...(piece as Uint8Array));
+    for await (const chunk of chunks) seen.push(...(chunk as Uint8Array));
     expect(kind).toBe('output');
     expect(Buffer.compare(Uint8Array.from(seen), bytes)).toBe(0);
   });
 });
 
-describe('a graph as DOT', () => {
-  it('has actions, without parameters where TLC prints none', async () => {
+describe('a DOT graph', () => {
+  it('has actions without parameters if TLC prints none', async () => {
     const exported = await readSpecimen('ConL-tlc174.dot');
     expect(exported.known).toEqual({
       initial: true,
@@ -72,12 +72,12 @@ describe('a graph as DOT', () => {
     });
     expect(exported.graph.variables).toEqual(['o', 'x']);
     expect(steps(exported)).toContain('o={} x=0 Add o={p2} x=0');
-    // Those that TLC draws for liveness are not steps.
+    // Edges that TLC draws for liveness checking are not transitions.
     expect(steps(exported)).toHaveLength(13);
     expect(exported.graph.initial).toHaveLength(1);
   });
 
-  it('has parameters where TLC prints them', async () => {
+  it('has parameters if TLC prints them', async () => {
     const exported = await readSpecimen('ConL-tlchead.dot');
     expect(exported.known.parameters).toBe(true);
     expect(steps(exported)).toContain('o={} x=0 Add(p2) o={p2} x=0');
@@ -86,7 +86,7 @@ describe('a graph as DOT', () => {
     expect(lab.warnings).toEqual([]);
   });
 
-  it('leaves out what a constraint excludes, and says so', async () => {
+  it('omits what a constraint excludes, with a warning', async () => {
     const exported = await readSpecimen('ConL-constrained.dot');
     const without = await readSpecimen('ConL-tlchead.dot');
     expect(steps(exported).toSorted()).toEqual(steps(without).toSorted());
@@ -94,14 +94,14 @@ describe('a graph as DOT', () => {
     expect(exported.warnings).toEqual([expect.stringMatching(/^left out: 3 states .* 3 steps/)]);
   });
 
-  it('may have no labels, and steps before their states', async () => {
+  it('may have unlabelled transitions that precede their states', async () => {
     const lines = [dotState(1, 'x = 0', true), '1 -> 2;', '1 -> 2;', dotState(2, 'x = 1')];
     const exported = await read(dotFile(lines));
     expect(steps(exported)).toEqual(['x=0  x=1']);
     expect(exported.known.parameters).toBe(false);
   });
 
-  it('may have labels that mean something else', async () => {
+  it('may have generated labels with separate meanings', async () => {
     const labels = new Map([['A_1', { action: 'A', parameters: [parseValue('1')] }]]);
     const lines = [dotState(1, 'x = 0', true), dotStep(1, 'A_1', 1)];
     const exported = await read(dotFile(lines), {
@@ -117,7 +117,7 @@ describe('a graph as DOT', () => {
     );
   });
 
-  it('may have a label that is not an action, which is kept as it is', async () => {
+  it('keeps a label that cannot be parsed as an action name', async () => {
     const exported = await read(dotFile([dotState(1, 'x = 0', true), dotStep(1, 'A[1', 1)]));
     expect(steps(exported)).toEqual(['x=0 A[1 x=0']);
     expect(exported.warnings).toEqual([
@@ -125,7 +125,7 @@ describe('a graph as DOT', () => {
     ]);
   });
 
-  it('has the variables in the order wanted', async () => {
+  it('has its variables in the requested order', async () => {
     const exported = await read(specimen('ConL-tlc174.dot'), { variables: ['x', 'o'] });
     expect(exported.graph.variables).toEqual(['x', 'o']);
     expect(steps(exported)).toContain('x=0 o={} Add x=0 o={p2}');
@@ -135,8 +135,8 @@ describe('a graph as DOT', () => {
   });
 });
 
-describe('states alone', () => {
-  it('are a dump, with initial ones if it is known how many', async () => {
+describe('a plain dump', () => {
+  it('has initial states only if their number is known', async () => {
     const plain = await readSpecimen('Val-tlc174.dump');
     expect(plain.known).toMatchObject({ initial: false, steps: false, complete: false });
     expect(plain.graph.size).toBe(77);
@@ -146,17 +146,17 @@ describe('states alone', () => {
     expect(counted.known).toMatchObject({ initial: true, steps: false, complete: true });
   });
 
-  it('are of another run if TLC counted others', async () => {
+  it("is rejected if TLC's counts differ", async () => {
     await expect(read(specimen('Val-tlc174.dump'), { counts: { distinct: 78 } })).rejects.toThrow(
       /77 states, TLC counted 78/,
     );
   });
 });
 
-describe('printed states and steps', () => {
+describe('printed states and transitions', () => {
   const text = specimen('ConST-tlc173.out');
 
-  it('have all the actions that explain a step', async () => {
+  it('list every action that explains a transition', async () => {
     const exported = await read(text, {
       variables: ['x', 'o'],
       counts: { distinct: 6, generated: 14, initial: 1 },
@@ -169,7 +169,7 @@ describe('printed states and steps', () => {
     expect(steps(await read(two))).toEqual(['v1=0 A(1) v1=1', 'v1=0 B v1=1', 'v1=1  v1=1']);
   });
 
-  it('do not tell which states are initial, or the names of variables', async () => {
+  it('do not identify initial states or variable names', async () => {
     const exported = await read(text);
     expect(exported.graph.variables).toEqual(['v1', 'v2']);
     expect(exported.known.initial).toBe(false);
@@ -179,33 +179,33 @@ describe('printed states and steps', () => {
   it.each([
     ['another number of states', { distinct: 7 }, /6 states, TLC counted 7/],
     ['another number of steps', { distinct: 6, generated: 15, initial: 1 }, /13 steps, TLC counted 14/],
-  ])('are of another run if TLC counted %s', async (_, counts, says) => {
-    await expect(read(text, { counts })).rejects.toThrow(says);
+  ])('are rejected if TLC counted %s', async (_, counts, message) => {
+    await expect(read(text, { counts })).rejects.toThrow(message);
   });
 
-  it('have as many variables as are named', async () => {
+  it('must have as many variables as are named', async () => {
     await expect(read(text, { variables: ['x'] })).rejects.toThrow(/2 variables, and 1 are named/);
   });
 });
 
-describe('an error trace as JSON', () => {
-  it('is a behaviour, with names of parameters and model values where they are known', async () => {
+describe('a JSON error trace', () => {
+  it('is a behaviour, with parameter names and model values where known', async () => {
     const exported = await read(specimen('BadL.json'), { modelValues: new Set(['p2']) });
     expect(steps(exported)).toContain('o=<<>> x=0 Add(p2) o=<<p2>> x=0');
     expect(exported.known).toMatchObject({ initial: true, steps: true, parameters: true, values: false });
     expect([...exported.formals]).toEqual([['Add', ['p']]]);
-    // A step leads back to the third state, of which the second and fourth are the same.
+    // The lasso returns to the third state, and the second and fourth states are equal.
     expect(exported.behaviours).toEqual([{ states: [0, 1, 2, 1], loop: 2 }]);
     expect(exported.kind).toBe('error-trace');
   });
 
-  it('may be of the older shape', async () => {
+  it('may use the older format', async () => {
     const { counterexample } = JSON.parse(specimen('BadA.json')) as { counterexample: object };
     const older = await read(JSON.stringify(counterexample));
     expect(steps(older)).toEqual(steps(await readSpecimen('BadA.json')));
   });
 });
 
-it("TLC's own output is to be taken apart first", async () => {
+it("readGraphAs rejects TLC's console output", async () => {
   await expect(readGraphAs('output', { chunks: ['TLC2 Version 2.18'] })).rejects.toThrow(/readPrintedTraces/);
 });

@@ -4,18 +4,18 @@ import { readDotGraph } from './dot-graph.js';
 import type { ExportedGraph, GraphKind, GraphSource } from './exported-graph.js';
 
 /**
- * Reads the graph of any specification from any file that TLC writes one to, or from a state graph in this
- * project's own format. What kind of file it is shows in its content.
+ * Reads a state graph from any file that TLC writes, or from Synod's state graph format. The format is detected from
+ * the content.
  *
- * @throws InputError if the file is none of these, is cut or damaged, or is known not to be whole. TLC's own
- *   output (`output`) is to be taken apart first: see `readPrintedTraces`.
+ * @throws InputError if the format is unknown, or the file is truncated, corrupt or known to be incomplete. TLC's
+ * console output (`output`) must be split into states first: see `readPrintedTraces`
  */
 export async function readGraph(source: GraphSource): Promise<ExportedGraph> {
   const { kind, chunks } = await recogniseGraph(source.chunks, source.file);
   return readGraphAs(kind, { ...source, chunks });
 }
 
-/** The same for a file whose kind is known. What reads kinds other than the usual one is loaded when it is needed. */
+/** Reads a file whose format is known. Readers for formats other than DOT are loaded on demand. */
 export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise<ExportedGraph> {
   switch (kind) {
     case 'dot': {
@@ -38,39 +38,39 @@ export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise
   }
 }
 
-/** A file, and what it seems to be; nothing of the content is lost. */
+/** A file's detected format, and its complete content. */
 export interface Recognised {
   readonly kind: GraphKind;
   readonly chunks: Chunks;
 }
 
 /**
- * Tells by its first lines what kind of graph a file holds.
+ * Detects the format of a graph file from its first lines.
  *
- * @throws InputError `empty`, or `unknown-format` if it is none
+ * @throws InputError `empty` or `unknown-format`
  */
 export async function recogniseGraph(chunks: Chunks, file?: string): Promise<Recognised> {
   const { head, whole } = await lookAhead(chunks);
-  return { kind: kindOf(head, { file }), chunks: whole };
+  return { kind: detectKind(head, { file }), chunks: whole };
 }
 
-/** Words of TLC's own output. Something else may stand before them: Java and wrappers talk too. */
-const talk = /^(?:TLC2 Version |@!@!@STARTMSG |State 1: <|Error: )/m;
+/** Markers of TLC's console output. Output from Java or wrapper scripts may precede them. */
+const tlcOutputMarker = /^(?:TLC2 Version |@!@!@STARTMSG |State 1: <|Error: )/m;
 
-function kindOf(head: string, place: Place): GraphKind {
+function detectKind(head: string, location: Place): GraphKind {
   const start = head.trimStart();
-  if (start === '') throw new InputError('empty', 'The file is empty.', place);
+  if (start === '') throw new InputError('empty', 'The file is empty.', location);
   if (/^(?:strict )?digraph DiskGraph\b/.test(start)) return 'dot';
   if (/^State \d+:\s/.test(start) && !start.startsWith('State 1: <')) return 'dump';
   if (start.startsWith('<<')) return 'transitions';
   if (start.startsWith('{')) return hasHeader(start) ? 'ndjson' : 'json';
-  if (talk.test(head)) return 'output';
-  const found = /^(?:di)?graph\b/.test(start)
+  if (tlcOutputMarker.test(head)) return 'output';
+  const problem = /^(?:di)?graph\b/.test(start)
     ? 'This is a graph, but not as TLC writes it.'
     : 'This is not a graph or an error trace in a known format.';
-  const known =
+  const supported =
     'TLC\'s -dump, with dot or without, lines <<"S", …>> and <<"T", …>>, error traces, and state graphs as NDJSON or JSON are.';
-  throw new InputError('unknown-format', `${found} ${known}`, place);
+  throw new InputError('unknown-format', `${problem} ${supported}`, location);
 }
 
 /** Whether the first line is the header of a state graph. */
@@ -81,7 +81,7 @@ function hasHeader(start: string): boolean {
     const json: unknown = JSON.parse(line);
     return typeof json === 'object' && json !== null && 'graph' in json;
   } catch {
-    // A header cut off, or longer than the glance.
+    // The header is truncated or longer than the lookahead.
     return /^\{\s*"graph"\s*:/.test(line);
   }
 }

@@ -18,7 +18,7 @@ import {
 } from '../../test/graph-files.js';
 import type { ExportedGraph } from './exported-graph.js';
 
-/** Everything that a graph says, without the numbers that states have in it. */
+/** The content of a graph, independent of its state IDs. */
 function contents(graph: StateGraph): unknown {
   const texts = Array.from({ length: graph.size }, (_, state) => graph.values(state).map(key).join('\n'));
   const steps = stepTexts(graph, (state) => texts.at(state) ?? '');
@@ -31,8 +31,8 @@ function contents(graph: StateGraph): unknown {
   };
 }
 
-/** The rest of a file beside the graph, without its kind and the parts that were left out. */
-function rest({ known, formals, behaviours }: ExportedGraph): unknown {
+/** A file's metadata, without its kind and warnings. */
+function metadata({ known, formals, behaviours }: ExportedGraph): unknown {
   return {
     known,
     formals: [...formals],
@@ -45,13 +45,13 @@ async function expectRoundTrip(exported: ExportedGraph): Promise<void> {
   for (const text of [lines, json(exported)]) {
     const again = await read(text);
     expect(contents(again.graph)).toEqual(contents(exported.graph));
-    expect(rest(again)).toEqual(rest(exported));
+    expect(metadata(again)).toEqual(metadata(exported));
     expect(ndjson(again)).toBe(lines);
   }
 }
 
-describe('a state graph reads back as it was', () => {
-  // Lz-tlchead.dump has the states of Lz-tlc174.dump, and many.
+describe('a state graph round-trips', () => {
+  // Lz-tlchead.dump is large and has the same states as Lz-tlc174.dump.
   it.each(specimens.filter((name) => !['ConL-strict.dot', 'Lz-tlchead.dump'].includes(name)))(
     '%s',
     async (name) => {
@@ -59,7 +59,7 @@ describe('a state graph reads back as it was', () => {
     },
   );
 
-  it('has as many specimens as there are', () => {
+  it('finds the specimen files', () => {
     expect(specimens.length).toBeGreaterThan(20);
   });
 
@@ -73,7 +73,7 @@ describe('a state graph reads back as it was', () => {
     { maxLength: 12 },
   );
 
-  it('with any values, those that have the names of others included', async () => {
+  it('with arbitrary values, including strings and model values with the same name', async () => {
     await fc.assert(
       fc.asyncProperty(states, steps, fc.array(index), async (values, edges, initial) => {
         const builder = new GraphBuilder('M', ['b', 'a']);
@@ -81,8 +81,8 @@ describe('a state graph reads back as it was', () => {
         const at = (i: number): number => numbers.at(i % numbers.length) ?? 0;
         for (const state of new Set(initial.map(at))) builder.initial(state);
         for (const [from, action, parameters, to] of edges) {
-          const own = action === '' ? [] : parameters.map((value) => parseValue(keyOfSource(value)));
-          builder.step(at(from), builder.label(action, own), at(to));
+          const args = action === '' ? [] : parameters.map((value) => parseValue(keyOfSource(value)));
+          builder.step(at(from), builder.label(action, args), at(to));
         }
         await expectRoundTrip({
           kind: 'dot',
@@ -98,8 +98,8 @@ describe('a state graph reads back as it was', () => {
   });
 });
 
-describe('the same graph gives the same file', () => {
-  /** Small values of the kinds that print alike in several ways. */
+describe('equal graphs are written identically', () => {
+  /** Small values that TLC can print in more than one way. */
   const small: readonly (readonly [text: string, again: string])[] = [
     ['0', '0'],
     ['{1, 2}', '1..2'],
@@ -118,16 +118,16 @@ describe('the same graph gives the same file', () => {
     ),
   });
 
-  it('in whatever order, with whatever ids and in whatever words it was written', async () => {
+  it('regardless of line order, node IDs and value syntax', async () => {
     await fc.assert(
       fc.asyncProperty(
         graph,
         fc.infiniteStream(fc.nat()),
         fc.boolean(),
-        async ({ initial, steps }, chance, swap) => {
+        async ({ initial, steps }, random, swap) => {
           const write = (id: (state: number) => number, second: boolean): string[] => [
-            ...small.map(([one, other], state) => {
-              const [v, w] = [`v = ${second ? other : one}`, `w = ${state}`];
+            ...small.map(([firstForm, secondForm], state) => {
+              const [v, w] = [`v = ${second ? secondForm : firstForm}`, `w = ${state}`];
               return dotState(
                 id(state),
                 second ? `/\\ ${w}\n/\\ ${v}` : `/\\ ${v}\n/\\ ${w}`,
@@ -138,7 +138,7 @@ describe('the same graph gives the same file', () => {
           ];
           const first = await read(dotFile(write((state) => state, false)));
           const shuffled = write((state) => 100 - state, swap)
-            .map((line) => ({ line, place: Number(chance.next().value) }))
+            .map((line) => ({ line, place: Number(random.next().value) }))
             .toSorted((left, right) => left.place - right.place);
           const second = await read(dotFile(shuffled.map(({ line }) => line)));
           expect(ndjson(second)).toBe(ndjson(first));
@@ -152,13 +152,13 @@ describe('the same graph gives the same file', () => {
     ['Valdot-tlc174.dot', 'Valdot-tlchead.dot'],
     ['ConL-tlchead.dot', 'ConL-colorize.dot'],
     ['ConL-tlchead.dot', 'ConL-stuttering.dot'],
-  ])('%s and %s', async (one, other) => {
-    const [left, right] = [await readSpecimen(one), await readSpecimen(other)];
+  ])('%s and %s', async (firstForm, secondForm) => {
+    const [left, right] = [await readSpecimen(firstForm), await readSpecimen(secondForm)];
     const lines = (exported: ExportedGraph): string[] => ndjson(exported).split('\n').slice(1);
     expect(lines(right)).toEqual(lines(left));
   });
 
-  it('tells a string from a model value of its name', async () => {
+  it('a string is distinguished from a model value with the same name', async () => {
     const exported = await read(
       dotFile([
         dotState(1, 'x = m', true),

@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
 
-// Synod's state graph format, version 1: as NDJSON, a header, a line a state, a line a step.
-// docs/state-graph.md describes it.
+// Synod's state graph format, version 1. As NDJSON it has a header, one line per state and one line per transition. See
+// docs/state-graph.md.
 
 /** The first line. */
 export interface GraphHeader {
@@ -9,44 +9,44 @@ export interface GraphHeader {
   readonly module?: string;
   readonly variables: readonly string[];
   readonly states: number;
-  /** How many states are initial; null if that is not known. */
+  /** The number of initial states, or null if unknown. */
   readonly initial: number | null;
-  /** How many steps there are; null if they are not known. */
+  /** The number of transitions, or null if unknown. */
   readonly steps: number | null;
-  /** Whether the parameters of steps are known: if so, a step without has none. */
+  /** Whether parameters are known, so that a transition without `params` has none. */
   readonly parameters: boolean;
-  /** Whether the values are those of the specification; in a JSON error trace of TLC, sets are tuples. */
+  /** Whether the values are exact. They are not in a TLC JSON error trace, where sets become tuples. */
   readonly exact: boolean;
-  /** Whether the numbers of states and steps are those that TLC counted in a complete run. */
+  /** Whether the numbers of states and transitions match TLC's counts for a complete run. */
   readonly complete: boolean;
-  /** Strings that stand for model values. */
+  /** The strings that denote model values. */
   readonly modelValues: readonly string[];
-  /** Names of actions' parameters, as far as they are known. */
+  /** The parameter names of each action, where known. */
   readonly formals?: { readonly [action: string]: readonly string[] };
-  /** For an error trace: numbers of states, in their order, and for a lasso the index that it goes back to. */
+  /** For an error trace, its state IDs in order and, for a lasso, the index at which the cycle starts. */
   readonly behaviours?: readonly { readonly states: readonly number[]; readonly loop?: number }[];
 }
 
 /** The line of a state. */
 export interface GraphStateLine {
-  /** Its number, from 0, in the order of the lines. */
+  /** The state's ID. IDs count from 0 in line order. */
   readonly state: number;
   readonly initial?: true;
   /** The value of each variable. */
   readonly values: { readonly [variable: string]: Json };
 }
 
-/** The line of a step. */
+/** The line of a transition. */
 export interface GraphStepLine {
   readonly from: number;
-  /** Absent if it is not known. */
+  /** Absent if unknown. */
   readonly action?: string;
-  /** Absent if there are none, or they are not known. */
+  /** Absent if there are none or they are unknown. */
   readonly params?: readonly Json[];
   readonly to: number;
 }
 
-/** The same in one piece. */
+/** A state graph as one JSON document. */
 export interface GraphDocument {
   readonly header: GraphHeader;
   readonly states: readonly GraphStateLine[];

@@ -2,42 +2,46 @@ import { GraphBuilder } from '@synod/spec';
 import { InputError, type Place, set, type TlaValue } from '@synod/tla';
 import { boundedMemo, decode } from './encoding.js';
 import type { ExportedGraph, GraphKind } from './exported-graph.js';
-import { graphLineReader } from './graph-line-reader.js';
+import { createGraphLineReader } from './graph-line-reader.js';
 import type { GraphHeader } from './state-graph-format.js';
 
-/** Puts a graph together from the parts of a state graph file. */
+/** Builds a graph from the entries of a state graph file. */
 export interface StateGraphReader {
   /**
-   * Reads a line that looks as this project writes it. False if it has not been read: then it is to be parsed, and
-   * given to `state` or `step`.
+   * The fast path for a line in exactly the form that Synod writes. If it returns false, parse the line and pass it to
+   * `state` or `step`.
    */
-  line(text: string, place: Place): boolean;
-  state(json: unknown, place: Place): void;
-  step(json: unknown, place: Place): void;
-  /** At the end of the file. */
-  finish(place: Place): ExportedGraph;
+  line(text: string, location: Place): boolean;
+  state(json: unknown, location: Place): void;
+  step(json: unknown, location: Place): void;
+  /** Checks the totals against the header, and returns the graph. */
+  finish(location: Place): ExportedGraph;
 }
 
 /**
- * A reader for what follows a header.
+ * Creates a reader for the entries after a header.
  *
- * @throws InputError, here and from the reader, for a part that is wrong, missing or too much
+ * @throws InputError, here and from the reader, if a part is invalid, missing or unexpected
  */
-export function stateGraphReader(json: unknown, kind: GraphKind, at: Place): StateGraphReader {
-  const header = readHeader(json, at);
+export function createStateGraphReader(
+  json: unknown,
+  kind: GraphKind,
+  headerLocation: Place,
+): StateGraphReader {
+  const header = readHeader(json, headerLocation);
   const builder = new GraphBuilder(header.module ?? '', header.variables);
-  const values = header.variables.map(() => valueMemo(header));
-  const parameter = valueMemo(header);
+  const values = header.variables.map(() => createValueDecoder(header));
+  const parameter = createValueDecoder(header);
   const initial = new Set<number>();
-  const lines = graphLineReader(header.variables, quickValues(header));
+  const lines = createGraphLineReader(header.variables, createFastPathParser(header));
   let steps = 0;
-  const add = (state: number, found: readonly TlaValue[], isInitial: boolean, place: Place): void => {
+  const add = (state: number, found: readonly TlaValue[], isInitial: boolean, location: Place): void => {
     const number = builder.state(found);
-    if (number !== state) throw wrong(`State ${state} is the same as state ${number}`, place);
+    if (number !== state) throw invalidGraph(`State ${state} is the same as state ${number}`, location);
     if (isInitial) initial.add(number);
   };
   return {
-    line(text, place) {
+    line(text, location) {
       const { size } = builder;
       const step = lines.step(text);
       if (step !== undefined) {
@@ -48,37 +52,42 @@ export function stateGraphReader(json: unknown, kind: GraphKind, at: Place): Sta
       }
       const state = lines.state(text, size);
       if (state === undefined) return false;
-      add(size, state.values, state.initial, place);
+      add(size, state.values, state.initial, location);
       return true;
     },
-    state(part, place) {
+    state(part, location) {
       const {
         state,
         initial: mark,
         values: byName,
-      } = fieldsOf(part, 'A state', ['state', 'initial', 'values'], place);
-      if (state !== builder.size) throw wrong(`Expected state ${builder.size}, found ${shown(state)}`, place);
-      if (mark !== undefined && mark !== true) throw wrong('"initial" must be true, or absent', place);
-      const fields = fieldsOf(byName, '"values"', header.variables, place);
+      } = fieldsOf(part, 'A state', ['state', 'initial', 'values'], location);
+      if (state !== builder.size)
+        throw invalidGraph(`Expected state ${builder.size}, found ${formatJson(state)}`, location);
+      if (mark !== undefined && mark !== true)
+        throw invalidGraph('"initial" must be true, or absent', location);
+      const fields = fieldsOf(byName, '"values"', header.variables, location);
       const missing = header.variables.find((name) => !Object.hasOwn(fields, name));
-      if (missing !== undefined) throw wrong(`State ${state} lacks the variable ${shown(missing)}`, place);
-      const found = header.variables.map((name, index) => (values[index] as ValueMemo)(fields[name], place));
-      add(builder.size, found, mark === true, place);
+      if (missing !== undefined)
+        throw invalidGraph(`State ${state} lacks the variable ${formatJson(missing)}`, location);
+      const found = header.variables.map((name, index) =>
+        (values[index] as ValueDecoder)(fields[name], location),
+      );
+      add(builder.size, found, mark === true, location);
     },
-    step(part, place) {
-      const { from, action, params, to } = stepFields(part, builder.size, place);
-      const parameters = params.map((json_) => parameter(json_, place));
+    step(part, location) {
+      const { from, action, params, to } = stepFields(part, builder.size, location);
+      const parameters = params.map((argument) => parameter(argument, location));
       const label = builder.label(action, parameters);
       lines.learn(label);
       builder.step(from, label, to);
       steps++;
     },
-    finish(place) {
-      compare('states', builder.size, header.states, place);
-      compare('steps', steps, header.steps ?? 0, place);
-      compare('initial states', initial.size, header.initial ?? 0, place);
+    finish(location) {
+      checkCount('states', builder.size, header.states, location);
+      checkCount('steps', steps, header.steps ?? 0, location);
+      checkCount('initial states', initial.size, header.initial ?? 0, location);
       for (const state of initial) builder.initial(state);
-      return exportedOf(header, builder, kind);
+      return toExportedGraph(header, builder, kind);
     },
   };
 }
@@ -90,28 +99,31 @@ interface StepFields {
   readonly to: number;
 }
 
-function stepFields(part: unknown, size: number, place: Place): StepFields {
+function stepFields(part: unknown, size: number, location: Place): StepFields {
   const {
     from,
     action = '',
     params = [],
     to,
-  } = fieldsOf(part, 'A step', ['from', 'action', 'params', 'to'], place);
-  if (typeof action !== 'string') throw wrong('"action" must be a string', place);
-  if (!Array.isArray(params)) throw wrong('"params" must be an array', place);
+  } = fieldsOf(part, 'A step', ['from', 'action', 'params', 'to'], location);
+  if (typeof action !== 'string') throw invalidGraph('"action" must be a string', location);
+  if (!Array.isArray(params)) throw invalidGraph('"params" must be an array', location);
   for (const [field, state] of Object.entries({ from, to })) {
     if (!isIndex(state, size))
-      throw wrong(`"${field}" is ${shown(state)}, and there is no such state`, place);
+      throw invalidGraph(`"${field}" is ${formatJson(state)}, and there is no such state`, location);
   }
   return { from: from as number, action, params, to: to as number };
 }
 
-function compare(what: string, found: number, said: number, place: Place): void {
-  if (found !== said)
-    throw wrong(`There are ${found} ${what}, and ${said} in the header: the file is not whole`, place);
+function checkCount(description: string, found: number, declared: number, location: Place): void {
+  if (found !== declared)
+    throw invalidGraph(
+      `There are ${found} ${description}, and ${declared} in the header: the file is not whole`,
+      location,
+    );
 }
 
-function exportedOf(header: GraphHeader, builder: GraphBuilder, kind: GraphKind): ExportedGraph {
+function toExportedGraph(header: GraphHeader, builder: GraphBuilder, kind: GraphKind): ExportedGraph {
   const { initial, steps, parameters, exact, complete, formals = {}, behaviours = [] } = header;
   return {
     kind,
@@ -123,42 +135,43 @@ function exportedOf(header: GraphHeader, builder: GraphBuilder, kind: GraphKind)
   };
 }
 
-type ValueMemo = (json: unknown, place: Place) => TlaValue;
+type ValueDecoder = (json: unknown, location: Place) => TlaValue;
 
-/** No value is nested deeper than this; each level of one may be two of JSON. */
-const deepest = 1000;
+/** The maximum nesting of a value. One level of a value may take two levels of JSON. */
+const maxDepth = 1000;
 
-/** Reads values; what was read before, elements of sets included, is the same object again. */
-function valueMemo({ modelValues }: GraphHeader): ValueMemo {
+/** Returns a decoder that interns values, including set elements. */
+function createValueDecoder({ modelValues }: GraphHeader): ValueDecoder {
   const names = new Set(modelValues);
-  // The value that is being read. It is kept so that it need not be parsed again from its text.
-  let current: { readonly json: unknown; readonly place: Place } = { json: 0, place: {} };
-  const remembered = boundedMemo(
-    (_: string) => decode(current.json, names, current.place),
+  // The value being decoded, held here so that it need not be parsed again from its text.
+  let current: { readonly json: unknown; readonly location: Place } = { json: 0, location: {} };
+  const decodeCached = boundedMemo(
+    (_: string) => decode(current.json, names, current.location),
     (text) => text.length,
   );
-  const read = (json: unknown, place: Place): TlaValue => {
+  const read = (json: unknown, location: Place): TlaValue => {
     const elements = elementsOf(json);
-    if (elements !== undefined) return set(elements.map((element) => read(element, place)));
-    current = { json, place };
-    return remembered(JSON.stringify(json));
+    if (elements !== undefined) return set(elements.map((element) => read(element, location)));
+    current = { json, location };
+    return decodeCached(JSON.stringify(json));
   };
-  return (json, place) => {
-    if (isDeeper(json, deepest)) throw wrong(`A value is nested deeper than ${deepest} levels`, place);
-    return read(json, place);
+  return (json, location) => {
+    if (isDeeper(json, maxDepth))
+      throw invalidGraph(`A value is nested deeper than ${maxDepth} levels`, location);
+    return read(json, location);
   };
 }
 
-/** How deep a part of a value may be that is read from its text: sets around it are counted elsewhere. */
-const quickDepth = 500;
+/** The maximum nesting on the fast path. Enclosing sets are limited separately. */
+const maxFastPathDepth = 500;
 
-/** The value of a text; undefined if it is to be read, or refused, with its line. */
-function quickValues({ modelValues }: GraphHeader): (text: string) => TlaValue | undefined {
+/** Returns the fast path's value parser, which gives undefined if the full parser must read or reject the line. */
+function createFastPathParser({ modelValues }: GraphHeader): (text: string) => TlaValue | undefined {
   const names = new Set(modelValues);
   return (text) => {
     try {
       const json: unknown = JSON.parse(text);
-      return isDeeper(json, quickDepth) ? undefined : decode(json, names, {});
+      return isDeeper(json, maxFastPathDepth) ? undefined : decode(json, names, {});
     } catch {
       return undefined;
     }
@@ -176,7 +189,6 @@ function isDeeper(json: unknown, levels: number): boolean {
   return levels === 0 || Object.values(json).some((part) => isDeeper(part, levels - 1));
 }
 
-/** Tells a line of a state from one of a step. */
 export function isStateLine(json: unknown): json is Fields {
   return typeof json === 'object' && json !== null && 'state' in json;
 }
@@ -185,36 +197,44 @@ export function isStateLine(json: unknown): json is Fields {
 export type Fields = { readonly [name: string]: unknown };
 
 /**
- * The fields of a line, if it is an object with no others than these.
+ * Checks that a value is an object with only the allowed fields, and returns it.
  *
- * @throws InputError
+ * @throws InputError otherwise
  */
-export function fieldsOf(json: unknown, what: string, allowed: readonly string[], place: Place): Fields {
+export function fieldsOf(
+  json: unknown,
+  description: string,
+  allowed: readonly string[],
+  location: Place,
+): Fields {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
-    throw wrong(`${what} must be an object`, place);
+    throw invalidGraph(`${description} must be an object`, location);
   }
-  const other = Object.keys(json).find((name) => !allowed.includes(name));
-  if (other !== undefined) throw wrong(`${what} has a field ${shown(other)}, which is not known here`, place);
+  const unknown = Object.keys(json).find((name) => !allowed.includes(name));
+  if (unknown !== undefined)
+    throw invalidGraph(
+      `${description} has a field ${formatJson(unknown)}, which is not known here`,
+      location,
+    );
   return json as Fields;
 }
 
-/** JSON in a message: in one line, and not more of it than helps. */
-function shown(json: unknown): string {
+/** Formats JSON for a message, on one line and truncated. */
+function formatJson(json: unknown): string {
   const text = json === undefined ? 'nothing' : JSON.stringify(json);
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 }
 
-/** An error in a state graph. */
-export function wrong(what: string, place: Place): InputError {
-  return new InputError('state-graph', `${what}.`, place);
+export function invalidGraph(description: string, location: Place): InputError {
+  return new InputError('state-graph', `${description}.`, location);
 }
 
-/** Whether something is a whole number from 0, and below `end`. */
+/** Whether a value is an integer in `[0, end)`. */
 function isIndex(value: unknown, end: number = Number.POSITIVE_INFINITY): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) < end;
 }
 
-const known: readonly (keyof GraphHeader)[] = [
+const headerFields: readonly (keyof GraphHeader)[] = [
   'graph',
   'module',
   'variables',
@@ -230,20 +250,23 @@ const known: readonly (keyof GraphHeader)[] = [
 ];
 
 /**
- * The header of a state graph.
+ * Validates the header of a state graph.
  *
- * @throws InputError that names the field which is wrong
+ * @throws InputError that names the invalid field
  */
-function readHeader(json: unknown, place: Place): GraphHeader {
+function readHeader(json: unknown, location: Place): GraphHeader {
   if (typeof json !== 'object' || json === null || !('graph' in json)) {
-    throw wrong('The header must be an object with "graph": 1', place);
+    throw invalidGraph('The header must be an object with "graph": 1', location);
   }
   if (json.graph !== 1) {
-    throw wrong(`The header has "graph": ${shown(json.graph)}, and only version 1 is known here`, place);
+    throw invalidGraph(
+      `The header has "graph": ${formatJson(json.graph)}, and only version 1 is known here`,
+      location,
+    );
   }
-  const fields = fieldsOf(json, 'The header', known, place);
-  const check = (field: keyof GraphHeader, fits: boolean, what: string): void => {
-    if (!fits) throw wrong(`The header's "${field}" must be ${what}`, place);
+  const fields = fieldsOf(json, 'The header', headerFields, location);
+  const check = (field: keyof GraphHeader, fits: boolean, description: string): void => {
+    if (!fits) throw invalidGraph(`The header's "${field}" must be ${description}`, location);
   };
   const { module, variables, states, initial, steps, modelValues, formals, behaviours } = fields;
   check('module', module === undefined || typeof module === 'string', 'a string');

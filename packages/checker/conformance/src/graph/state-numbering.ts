@@ -1,23 +1,22 @@
 import type { Label, StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
 
-/** The states of a graph in the order in which they are written. */
+/** A canonical numbering of a graph's states, used when writing it. */
 export interface Numbering {
   /** The state with each number. */
   readonly order: Int32Array;
-  /** The number of each state. */
+  /** The number assigned to each state. */
   readonly numbers: Int32Array;
-  /** The distance of each state from the initial ones; -1 if it is not reached. */
+  /** Each state's distance from the initial states, or -1 if it is unreachable. */
   readonly distances: Int32Array;
-  /** The indices of the steps from a state, in the order in which they are written. */
+  /** The indices of the transitions from a state, in canonical order. */
   steps(state: number): readonly number[];
 }
 
 /**
- * Numbers the states breadth-first, from 0, in a way that only depends on the graph and not on how it was
- * written down: initial states by their text, steps by their label, states that one label leads to by their
- * text. States that are not reached come last, by their text; where no state is known to be initial, all are in the order
- * in which the graph has them, which is that of the file.
+ * Numbers the states breadth first from 0, independently of the order in the input. Initial states are sorted by their
+ * text, transitions by label, and the targets of one label by their text. Unreachable states come last, sorted by their
+ * text. If no initial state is known, the file's order is kept.
  */
 export function numberStates(graph: StateGraph): Numbering {
   const ranks = labelRanks(graph.labels);
@@ -37,27 +36,27 @@ export function numberStates(graph: StateGraph): Numbering {
     const count = (graph.offsets[state + 1] as number) - first;
     return Array.from({ length: count }, (_, index) => first + index);
   };
-  const fresh = (target: number): boolean => numbers[target] === -1;
+  const isUnnumbered = (target: number): boolean => numbers[target] === -1;
 
-  for (const state of byText(graph, graph.initial)) add(state, 0);
+  for (const state of sortByText(graph, graph.initial)) add(state, 0);
   for (let i = 0; i < end; i++) {
     const from = order[i] as number;
     const distance = (distances[from] as number) + 1;
     const leading = steps(from)
-      .filter((step) => fresh(graph.targets[step] as number))
+      .filter((step) => isUnnumbered(graph.targets[step] as number))
       .toSorted((left, right) => rank(left) - rank(right));
     for (let start = 0; start < leading.length; ) {
       const label = rank(leading[start] as number);
       let stop = start + 1;
       while (stop < leading.length && rank(leading[stop] as number) === label) stop++;
       const targets = leading.slice(start, stop).map((step) => graph.targets[step] as number);
-      for (const target of byText(graph, targets.filter(fresh))) add(target, distance);
+      for (const target of sortByText(graph, targets.filter(isUnnumbered))) add(target, distance);
       start = stop;
     }
   }
   const rest: number[] = [];
-  for (let state = 0; state < graph.size; state++) if (fresh(state)) rest.push(state);
-  for (const state of graph.initial.length > 0 ? byText(graph, rest) : rest) add(state, -1);
+  for (let state = 0; state < graph.size; state++) if (isUnnumbered(state)) rest.push(state);
+  for (const state of graph.initial.length > 0 ? sortByText(graph, rest) : rest) add(state, -1);
   const number = (step: number): number => numbers[graph.targets[step] as number] as number;
   return {
     order,
@@ -68,15 +67,15 @@ export function numberStates(graph: StateGraph): Numbering {
   };
 }
 
-/** These states by the text of their values. */
-function byText(graph: StateGraph, states: readonly number[]): readonly number[] {
+/** Sorts states by their canonical text. */
+function sortByText(graph: StateGraph, states: readonly number[]): readonly number[] {
   if (states.length < 2) return states;
   const texts = states.map((state) => ({ state, text: graph.values(state).map(key).join('\n') }));
   texts.sort((left, right) => (left.text < right.text ? -1 : left.text > right.text ? 1 : 0));
   return texts.map(({ state }) => state);
 }
 
-/** The place of each label among all, by their texts. */
+/** The rank of each label when sorted by text. */
 function labelRanks(labels: readonly Label[]): Int32Array {
   const ranks = new Int32Array(labels.length);
   const sorted = labels

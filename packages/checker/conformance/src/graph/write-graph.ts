@@ -1,11 +1,11 @@
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
 import { key, TlaSet, type TlaValue } from '@synod/tla';
-import { boundedMemo, encodingOf, namesIn, plainJson } from './encoding.js';
+import { boundedMemo, chooseEncoding, collectNames, plainJson } from './encoding.js';
 import type { Behaviour, ExportedGraph } from './exported-graph.js';
 import type { GraphHeader } from './state-graph-format.js';
 import { type Numbering, numberStates } from './state-numbering.js';
 
-/** A graph as NDJSON, in pieces: a header, a line a state, a line a step. */
+/** Serializes a graph as NDJSON chunks: a header, one line per state and one line per transition. */
 export function* ndjsonText(exported: ExportedGraph, numbering?: Numbering): Iterable<string> {
   const lines = graphLines(exported, numbering);
   yield `${lines.header}\n`;
@@ -13,7 +13,7 @@ export function* ndjsonText(exported: ExportedGraph, numbering?: Numbering): Ite
   for (const line of lines.steps()) yield `${line}\n`;
 }
 
-/** The same as one JSON object, `{"header": …, "states": […], "steps": […]}`, in pieces. */
+/** Serializes a graph as chunks of one JSON object: `{"header": …, "states": […], "steps": […]}`. */
 export function* jsonText(exported: ExportedGraph, numbering?: Numbering): Iterable<string> {
   const lines = graphLines(exported, numbering);
   yield `{"header":${lines.header},\n"states":[`;
@@ -31,22 +31,21 @@ function* list(items: Iterable<string>): Iterable<string> {
   }
 }
 
-/** A graph as lines of JSON, made when they are asked for. */
+/** A graph as lazily generated lines of JSON. */
 export interface GraphLines {
   readonly header: string;
   states(): Iterable<string>;
   steps(): Iterable<string>;
 }
 
-/** The lines of a graph in the state graph format, version 1. The same graph gives the same lines. */
+/** Returns the lines of a graph in the state graph format, version 1. Equal graphs give equal lines. */
 export function graphLines(
   exported: ExportedGraph,
   numbering: Numbering = numberStates(exported.graph),
 ): GraphLines {
   const { graph, known } = exported;
-  const encoding = encodingOf(namesIn(graph));
-  // Equal parts of states are one object, and so are the elements of their sets. Each is written out only
-  // once.
+  const encoding = chooseEncoding(collectNames(graph));
+  // States share value objects and set elements, so each is serialized only once.
   const text: (value: TlaValue) => string = boundedMemo(
     (value) =>
       value instanceof TlaSet
@@ -112,7 +111,7 @@ function headerOf(
   };
 }
 
-/** A shortest behaviour of a graph that ends in a state. Nothing if there is none. */
+/** Returns a shortest behaviour that ends in a state, or undefined if the state is unreachable. */
 export function behaviourTo(graph: StateGraph, state: number): Behaviour | undefined {
   const paths: Paths = shortestPaths(graph);
   if (paths.distances[state] === -1) return undefined;
@@ -121,8 +120,8 @@ export function behaviourTo(graph: StateGraph, state: number): Behaviour | undef
 }
 
 /**
- * A behaviour in the Informal Trace Format of Apalache, as JSON. Each state says in its `#meta` by which action it was
- * reached, as far as that is known.
+ * Serializes a behaviour in Apalache's Informal Trace Format (ITF). Each state's `#meta` names the action that reached
+ * it, if known.
  */
 export function itfText(graph: StateGraph, { states, loop }: Behaviour): string {
   const variables = graph.variables.map((variable, index) => ({ variable, index }));
@@ -149,13 +148,13 @@ function labelBetween(graph: StateGraph, from: number, to: number): string | und
 }
 
 /**
- * A graph in Graphviz's DOT, in pieces: states by their numbers with their values as labels, initial ones filled; an edge
- * for each labelled step.
+ * Serializes a graph as chunks of Graphviz DOT. Nodes are numbered and labelled with their values, initial states are
+ * filled, and each labelled transition is an edge.
  */
 export function* dotText(exported: ExportedGraph, numbering?: Numbering): Iterable<string> {
   const { graph } = exported;
-  const places = numbering ?? numberStates(graph);
-  const { order, numbers } = places;
+  const canonical = numbering ?? numberStates(graph);
+  const { order, numbers } = canonical;
   const initial = new Set(graph.initial);
   const labels = graph.labels.map((label) => (label.key === '' ? '' : ` [label=${quoted(label.key)}]`));
   yield `digraph ${quoted(graph.name === '' ? 'states' : graph.name)} {\n`;
@@ -166,7 +165,7 @@ export function* dotText(exported: ExportedGraph, numbering?: Numbering): Iterab
     yield `  ${number} [label=${quoted(stateText(graph.variables, graph.values(state).map(key)))}${style}];\n`;
   }
   for (let from = 0; from < graph.size; from++) {
-    for (const step of places.steps(order[from] as number)) {
+    for (const step of canonical.steps(order[from] as number)) {
       const label = labels[graph.stepLabels[step] as number];
       yield `  ${from} -> ${numbers[graph.targets[step] as number]}${label};\n`;
     }
@@ -179,7 +178,7 @@ function stateText(variables: readonly string[], values: readonly string[]): str
   return variables.map((variable, index) => `/\\ ${variable} = ${values[index]}`).join('\n');
 }
 
-/** A string of DOT. A backslash is doubled, as labels have escapes of their own; lines are set flush left. */
+/** Quotes a DOT string. Backslashes are doubled because labels have their own escapes, and lines are left-aligned. */
 function quoted(text: string): string {
   const escaped = text.replaceAll('\\', '\\\\').replaceAll('"', '\\"');
   return `"${escaped.includes('\n') ? `${escaped.replaceAll('\n', '\\l')}\\l` : escaped}"`;

@@ -4,7 +4,7 @@ import { readPrintedTraces } from './read-printed-traces.js';
 import { behaviourTo, dotText, itfText } from './write-graph.js';
 
 describe('DOT', () => {
-  it('has states by their numbers, and each labelled step once', async () => {
+  it('has numbered states and no duplicate transitions', async () => {
     const exported = await read(
       dotFile([
         dotState(-7, '/\\ x = 0\n/\\ s = "a\\"\\\\n"', true),
@@ -30,7 +30,7 @@ describe('DOT', () => {
 });
 
 describe('ITF', () => {
-  it('has the behaviour of an error trace, and where it goes back to', async () => {
+  it('has the behaviour of an error trace, and the start of its cycle', async () => {
     const { graph, behaviours } = await read(specimen('BadL.json'));
     const behaviour = behaviours.at(0);
     if (behaviour === undefined) throw new Error('no behaviour');
@@ -47,7 +47,7 @@ describe('ITF', () => {
     });
   });
 
-  it('has no action where none is known', () => {
+  it('omits the action if it is unknown', () => {
     const { graph, behaviours } = readPrintedTraces(['1: <Init>\nx = 0', '2: <>\nx = {1}'], { module: 'M' });
     const text = itfText(graph, behaviours.at(0) ?? { states: [], loop: undefined });
     expect(JSON.parse(text)).toEqual({
@@ -60,7 +60,7 @@ describe('ITF', () => {
     });
   });
 
-  it('of a graph is a shortest behaviour to a state', async () => {
+  it('behaviourTo finds a shortest behaviour to a state', async () => {
     const { graph } = await readSpecimen('ConL-tlchead.dot');
     const values = (state: number): unknown => graph.values(state)[1];
     const last = Array.from({ length: graph.size }, (_, state) => state).filter(

@@ -7,11 +7,11 @@ import { readTrace } from '../trace/read/bytes/trace-bytes.js';
 import { judgeTrace } from './judge-trace.js';
 import { specModel } from './open-specification.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-bounds-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-bounds-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
-/** Begins rounds whose numbers rise, held against a model with the numbers 0, 1 and 2. */
-async function judged(name: string, range: string, cfg: string, rounds: readonly number[]) {
+/** Validates a trace of increasing round numbers against a model bounded to 0..2. */
+async function verdictFor(name: string, range: string, cfg: string, rounds: readonly number[]) {
   const module = `---- MODULE ${name} ----
 EXTENDS Integers
 CONSTANTS Most, Other
@@ -22,7 +22,7 @@ Begin(n) == n > round /\\ round' = n
 Next == \\E n \\in ${range} : Begin(n)
 ====
 `;
-  const [spec, config] = [join(folder, `${name}.tla`), join(folder, `${name}.cfg`)];
+  const [spec, config] = [join(dir, `${name}.tla`), join(dir, `${name}.cfg`)];
   writeFileSync(spec, module);
   writeFileSync(config, `CONSTANTS Other = 7\n${cfg}\nINIT Init\nNEXT Next\n`);
   const events = rounds.map((n) => ({ action: 'Begin', params: [n] }));
@@ -36,16 +36,16 @@ it.each([
   ['Count', '0..(Most - 1)', 'Most = 3', 'Most is 3'],
   ['Naturals2', 'Nat', 'Most = 1 Nat <- Small', 'Nat is {0, 1, 2}'],
 ])(
-  'a number beyond the range of the model, %s, is not a fault of the run',
+  'a number outside the bounds of the model %s is inconclusive, not a divergence',
   async (name, range, cfg, bound) => {
-    expect(await refusal(() => judged(name, range, cfg, [1, 5]))).toContain(
+    expect(await refusal(() => verdictFor(name, range, cfg, [1, 5]))).toContain(
       `Begin has n = 5, and ${bound} there`,
     );
-    expect(await judged(name, range, cfg, [1, 0, 5])).toBe('diverges');
-    expect(await judged(name, range, cfg, [1, 2])).toBe('conforms');
+    expect(await verdictFor(name, range, cfg, [1, 0, 5])).toBe('diverges');
+    expect(await verdictFor(name, range, cfg, [1, 2])).toBe('conforms');
   },
 );
 
-it('a number beyond a range that no constant bounds is one', async () => {
-  expect(await judged('Fixed', '0..2', 'Most = 5', [1, 5])).toBe('diverges');
+it('a number outside a range that does not depend on a constant is a divergence', async () => {
+  expect(await verdictFor('Fixed', '0..2', 'Most = 5', [1, 5])).toBe('diverges');
 });

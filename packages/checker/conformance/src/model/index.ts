@@ -1,4 +1,4 @@
-// The ways into a specification, for the entry points that tests import.
+// The functions that open a specification, re-exported by the vitest and fast-check entry points.
 export type { Keep, Model } from './model.js';
 export type { FileReference } from './model-config.js';
 export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model-vocabulary.js';

@@ -3,15 +3,15 @@ import { createGunzip } from 'node:zlib';
 import { type Config, decodeText, InputError, parseConfig } from '@synod/tla';
 import { readBytes, readBytesSync, utf8Bytes } from '@synod/tla/node';
 
-/** How messages name standard input. */
+/** The name of standard input in messages. */
 export const standardInput = 'standard input';
 
-/** The bytes of a file, or of standard input if it is called `-`: unpacked if it is gzip, in UTF-8 if it is UTF-16. */
+/** Streams a file, or standard input for `-`. Gzip is decompressed, and UTF-16 is converted to UTF-8. */
 export function graphBytes(path: string): AsyncIterable<Uint8Array> {
-  return path === '-' ? utf8Bytes(unpacked(process.stdin), standardInput) : readBytes(path);
+  return path === '-' ? utf8Bytes(gunzipIfNeeded(process.stdin), standardInput) : readBytes(path);
 }
 
-async function* unpacked(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* gunzipIfNeeded(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const iterator = input[Symbol.asyncIterator]();
   let head: Uint8Array = new Uint8Array();
   while (head.length < 2) {
@@ -19,15 +19,15 @@ async function* unpacked(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8
     if (next.done === true) break;
     head = Buffer.concat([head, next.value]);
   }
-  async function* whole(): AsyncGenerator<Uint8Array> {
+  async function* allChunks(): AsyncGenerator<Uint8Array> {
     yield head;
     for (let next = await iterator.next(); next.done !== true; next = await iterator.next()) yield next.value;
   }
   if (head[0] !== 0x1f || head[1] !== 0x8b) {
-    yield* whole();
+    yield* allChunks();
     return;
   }
-  const source = Readable.from(whole());
+  const source = Readable.from(allChunks());
   const content = createGunzip();
   source.on('error', (error) => content.destroy(error));
   try {
@@ -35,12 +35,12 @@ async function* unpacked(input: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code?.startsWith('Z_') !== true) throw cause;
-    const what = code === 'Z_BUF_ERROR' ? 'ends too early: it was cut' : 'is corrupted';
-    throw new InputError('gzip', `The gzip file ${what}.`, { file: standardInput }, { cause });
+    const problem = code === 'Z_BUF_ERROR' ? 'ends too early: it was cut' : 'is corrupted';
+    throw new InputError('gzip', `The gzip file ${problem}.`, { file: standardInput }, { cause });
   }
 }
 
-/** Reads the cfg file that TLC was given. */
+/** Reads and parses a TLC cfg file. */
 export async function readConfig(file: string): Promise<Config> {
   return parseConfig(decodeText(readBytesSync(file), { file }), file);
 }

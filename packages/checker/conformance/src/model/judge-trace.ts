@@ -16,31 +16,31 @@ import { type Validation, validateTrace } from '../trace/validate-trace.js';
 import type { Model } from './model.js';
 import type { Vocabulary } from './model-vocabulary.js';
 
-/** The result of comparing an execution with a model. */
+/** The result of validating a trace against a model. */
 export interface JudgedTrace {
   readonly validation: Validation;
-  /** It conforms or diverges; then with the divergence explained. */
+  /** The verdict is `conforms` or `diverges`. A divergence comes with its explanation. */
   readonly report: TraceReport;
 }
 
-/** How far an execution matches a model, and what says why it does not go on. */
+/** How far a trace matches a model, with the data needed to explain a divergence. */
 export interface Judgement {
   readonly validation: Validation;
-  /** Evaluates guards in the text of the module, where there is one. */
+  /** Evaluates guards in the TLA+ module, if there is one. */
   readonly guards: ExplainGuards | undefined;
-  /** The constants of the model, where they are known. */
+  /** The constants of the model, if known. */
   readonly constants?: Constants | undefined;
-  /** The largest ballot there is, where each execution has ballots of its own. */
+  /** The largest ballot, if the ballots are chosen per trace. */
   readonly ballots?: number;
-  /** Why neither verdict can be given. */
+  /** Why the result is inconclusive. */
   readonly reason?: string;
 }
 
 /**
- * Holds an execution against a model.
+ * Validates a trace against a model, and detects inconclusive results.
  *
- * @param advice what to do if the execution has a value that a constant of the model lacks
- * @throws InputError if the execution is one of another specification, has other constants, or names what the specification does not have
+ * @param advice formats the advice for a trace with a value that a constant of the model lacks
+ * @throws InputError if the trace belongs to another specification, has other constants, or uses unknown names
  */
 export function judgementOf(
   trace: Trace,
@@ -49,22 +49,22 @@ export function judgementOf(
   advice?: (constant: string, value: TlaValue) => string,
 ): Judgement {
   const warnings = admit?.(trace) ?? [];
-  const found = validateTrace(trace, space, options);
+  const result = validateTrace(trace, space, options);
   const reason =
-    beyondModel(found, constants, advice) ??
-    textKeys(found) ??
-    damagedBefore(found, trace) ??
-    (found.outcome.conforms ? undefined : gapReason(trace));
-  const validation = { ...found, warnings: [...found.warnings, ...warnings] };
+    beyondModel(result, constants, advice) ??
+    textKeys(result) ??
+    damagedBefore(result, trace) ??
+    (result.outcome.conforms ? undefined : gapReason(trace));
+  const validation = { ...result, warnings: [...result.warnings, ...warnings] };
   return { validation, guards, constants, ...(reason === undefined ? {} : { reason }) };
 }
 
 /**
  * Validates a trace against a model, and evaluates the model's invariants along it.
  *
- * @param files the name of the execution in messages
+ * @param files the name of the trace in messages
  * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
- *   damaged line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
+ * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
  */
 export function judgeTrace(
   trace: Trace,
@@ -76,9 +76,9 @@ export function judgeTrace(
   const { validation, reason, guards } = judgementOf(trace, model, options);
   const { conforms, matched, first } = validation.outcome;
   if (reason !== undefined) {
-    const isBeyond = beyondModel(validation, model.constants) !== undefined;
+    const isOutOfBounds = beyondModel(validation, model.constants) !== undefined;
     const code = textKeys(validation) === undefined ? 'left-out' : 'trace-value';
-    throw new InputError(isBeyond ? 'beyond-model' : code, reason, first?.place);
+    throw new InputError(isOutOfBounds ? 'beyond-model' : code, reason, first?.place);
   }
   const divergence = conforms ? undefined : explainTrace(validation, guards, options);
   const steps: TraceReport = {
@@ -98,29 +98,30 @@ export function judgeTrace(
   return { validation, report };
 }
 
-/** Judges executions in a way of its own, such as with the constants that each of them gives. */
+/** A custom validator, such as one that instantiates the specification with each trace's own constants. */
 export interface Judging extends Pick<Model, 'name' | 'warnings'> {
   judge(trace: Trace, options: SearchOptions): Judgement;
 }
 
-/** How an execution is judged, and what is said of it. */
+/** Options for `reportTrace`. */
 export interface ReportOptions extends InvariantOptions {
-  /** Whether an execution does not conform if something of it was left out or could not be compared. */
+  /** Makes an otherwise conforming trace inconclusive if any of it was skipped or not compared. */
   readonly strict?: boolean | undefined;
-  /** Whether it is looked for a step that the log lacks, and with which a divergence would be none. */
+  /** On a divergence, searches for an unrecorded action that would make the trace conform. */
   readonly suggestHidden?: boolean | undefined;
-  /** Whether it is looked for a shortest part that diverges for the same reason. */
+  /** On a divergence, searches for a minimal subtrace that diverges for the same reason. */
   readonly shrink?: boolean | undefined;
-  /** The name of what judges, for the report: `spec` for a compiled module, else `graph`, unless given. */
+  /** The engine named in the report. Default: `spec` for a compiled module, otherwise `graph`. */
   readonly engine?: TraceReport['engine'] | undefined;
-  /** Is given what the report is made of, if it can be judged: for those who show its states too. */
+  /** Receives the underlying validation result, if there is one, for callers that also display its states. */
   readonly onJudged?: ((judgement: Judgement) => void) | undefined;
 }
 
 /**
- * Holds an execution against a model, and reports what `synod validate` says of it. What cannot be judged becomes a report that says why.
+ * Validates a trace against a model, and returns the same report as `synod validate`. An inconclusive result is a
+ * report with the verdict `could not tell` and a reason.
  *
- * @param files what the execution is called in messages
+ * @param files the name of the trace in messages
  */
 export function reportTrace(
   trace: Trace,
@@ -141,13 +142,13 @@ export function reportTrace(
     const { conforms } = validation.outcome;
     matched = validation.outcome.matched;
     warnings.push(...model.warnings, ...validation.warnings);
-    const told = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
+    const base = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
     // The engine `model` has no cfg file, and its invariants are theorems that are slow to evaluate with many ballots.
     const skipsInvariants =
       judgement.reason !== undefined || ('judge' in model && options.invariants !== true);
     const finish = (result: Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>): TraceReport => {
       const invariants = skipsInvariants ? [] : checkInvariants(validation, options);
-      return withInvariants({ ...told, ...result, seconds: seconds() }, invariants, options.invariants);
+      return withInvariants({ ...base, ...result, seconds: seconds() }, invariants, options.invariants);
     };
     const reason = judgement.reason ?? strictReason(trace, { ...validation, conforms }, options);
     if (reason !== undefined) return finish({ verdict: 'could not tell', reason });
@@ -160,7 +161,11 @@ export function reportTrace(
   }
 }
 
-/** Judges an execution where its states are found the soonest. @throws InputError if it cannot be judged */
+/**
+ * Validates a trace, preferring the model's on-demand state space.
+ *
+ * @throws InputError if the trace cannot be validated against the model
+ */
 export function judgedBy(
   model: Model<Vocabulary> | Judging,
   trace: Trace,
@@ -170,17 +175,20 @@ export function judgedBy(
   return judgementOf(trace, { ...model, ...model.searched }, options);
 }
 
-/** The beginning of an execution's report. */
+/** The fields of a report that describe the trace itself. */
 export function headOf(
   files: readonly string[],
   trace: Trace,
 ): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'leftOut'> {
   const { header, leftOut = [] } = trace;
-  const told = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
-  return leftOut.length === 0 ? told : { ...told, leftOut };
+  const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
+  return leftOut.length === 0 ? base : { ...base, leftOut };
 }
 
-/** With `strict`, what was not compared stands in the way of conforming; a divergence is one nevertheless. */
+/**
+ * With `strict`, the reason why a conforming trace is inconclusive: something was not compared. A divergence is
+ * unaffected.
+ */
 export function strictReason(
   trace: Pick<Trace, 'leftOut'>,
   { warnings, conforms }: { readonly warnings: readonly string[]; readonly conforms: boolean },
@@ -189,23 +197,27 @@ export function strictReason(
   return strict === true && conforms ? [...strictReasons(trace), ...warnings][0] : undefined;
 }
 
-/** Why an execution of which lines were left out is not a pass with `strict`: a sentence for each kind of lines. */
+/** A message for each kind of skipped line, any of which prevents a pass with `strict`. */
 export function strictReasons({ leftOut = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
   return leftOut.map(({ file, count, lines, reason }) => {
-    const what =
+    const subject =
       count === 1 ? `line ${lines[0]} was` : `${count} lines, the first of them line ${lines[0]}, were`;
-    return `${file}: ${what} left out (${reason}), and --strict allows nothing to be left out`;
+    return `${file}: ${subject} left out (${reason}), and --strict allows nothing to be left out`;
   });
 }
 
-/** @param warn is told of what was asked for and could not be found */
+/**
+ * Explains a divergence, with suggestions and a shrunk trace if requested.
+ *
+ * @param warn called if a requested search reaches its limit
+ */
 export function divergenceOf(
   { validation, guards, constants }: Judgement,
   { suggestHidden: suggest, shrink, ...search }: ReportOptions,
   warn: (warning: string) => void,
 ): NonNullable<TraceReport['divergence']> {
-  // That it diverges is known: what comes to a limit now is left out.
-  const within = <T>(option: string, find: () => T): T | undefined => {
+  // The divergence is already established, so a search that reaches its limit is only omitted.
+  const unlessLimited = <T>(option: string, find: () => T): T | undefined => {
     try {
       return find();
     } catch (error) {
@@ -215,9 +227,9 @@ export function divergenceOf(
     }
   };
   const suggestions =
-    suggest === true ? within('--suggest-hidden', () => suggestHidden(validation, search)) : undefined;
+    suggest === true ? unlessLimited('--suggest-hidden', () => suggestHidden(validation, search)) : undefined;
   const shrunk =
-    shrink === true ? within('--shrink', () => shrinkTrace(validation, guards, search)) : undefined;
+    shrink === true ? unlessLimited('--shrink', () => shrinkTrace(validation, guards, search)) : undefined;
   const explained = explainTrace(validation, guards, search);
   const bound = nearBound(explained, constants);
   return {
@@ -228,7 +240,7 @@ export function divergenceOf(
   };
 }
 
-/** Says why an execution could not be judged. */
+/** The verdict and reason for a trace that could not be validated. */
 export function refusal(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
   return { verdict: 'could not tell', reason: describe(error) };
 }

@@ -14,7 +14,7 @@ import { didYouMean } from '../nearest.js';
 import { untypedKey } from '../trace/pattern.js';
 import type { Trace } from '../trace/trace.js';
 
-/** The names of the model values that a cfg declares. */
+/** The names of the model values that a cfg file declares. */
 export function modelValuesOf({ constants }: Config): ReadonlySet<string> {
   const names = new Set<string>();
   const visit = (value: TlaValue): void => {
@@ -26,28 +26,28 @@ export function modelValuesOf({ constants }: Config): ReadonlySet<string> {
 }
 
 /**
- * Refuses an error trace of a model with ALIAS: what is printed then are not the variables.
+ * Rejects an error trace of a model with ALIAS, because TLC then prints other values than the variables.
  *
- * @throws InputError
+ * @throws InputError if the cfg file has an ALIAS
  */
-export function plainTrace({ alias, places }: Config): void {
+export function assertNoAlias({ alias, places }: Config): void {
   if (alias === undefined) return;
   const message = `With ALIAS ${alias}, an error trace has other values than the variables': run TLC without it.`;
   throw new InputError('alias', message, places.get(alias));
 }
 
-/** Whether a model has constraints, with which TLC counts steps that it leaves out of its graph. */
+/** Whether a model has constraints, in which case TLC counts transitions that it omits from its graph. */
 export function isConstrained({ constraints, actionConstraints }: Config, printed: boolean): boolean {
-  // Where steps are printed, it is an action constraint that prints them.
+  // Printed transitions come from one action constraint, which does not count.
   return constraints.length > 0 || actionConstraints.length > (printed ? 1 : 0);
 }
 
-/** A path, absolute or from the working directory; a `file:` URL; or a `URL` of one. */
+/** A path (absolute or relative to the working directory), a `file:` URL string, or a `URL` object. */
 export type FileReference = string | { readonly href: string };
 
 /**
- * The constants of an execution: those that its header gives, as values. Strings are model values, as in the cfg files
- * of the bundled models; an array may stand for a set, since no constant of theirs is a sequence.
+ * Decodes the constants in a trace's header. Strings are model values, as in the cfg files of the bundled models.
+ * Arrays are sets, because none of those models has a sequence as a constant.
  *
  * @throws InputError for a constant that the specification does not have
  */
@@ -58,30 +58,31 @@ export function headerConstants({ header }: Pick<Trace, 'header'>, names: readon
       const message = `constants.${name}: ${header.spec ?? 'the specification'} has no constant ${name}${didYouMean(name, names)}; it has ${names.join(', ')}.`;
       throw new InputError('unknown-constant', message, header.place);
     }
-    constants[name] = constantOf(json, `constants.${name}`, header.place);
+    constants[name] = decodeConstant(json, `constants.${name}`, header.place);
   }
   return constants;
 }
 
-function constantOf(json: Json, field: string, place: Trace['header']['place']): TlaValue {
+function decodeConstant(json: Json, field: string, location: Trace['header']['place']): TlaValue {
   if (typeof json === 'string') return modelValue(json);
-  if (isArray(json)) return set(json.map((element, i) => constantOf(element, `${field}[${i}]`, place)));
+  if (isArray(json))
+    return set(json.map((element, i) => decodeConstant(element, `${field}[${i}]`, location)));
   if (typeof json === 'object' && json !== null && Object.keys(json).join() === '#set') {
-    return constantOf(json['#set'] as Json, field, place);
+    return decodeConstant(json['#set'] as Json, field, location);
   }
   try {
-    return fromJson(json, { place });
+    return fromJson(json, { place: location });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, `${field}: ${error.message}`, place, { cause: error });
+    throw new InputError(error.code, `${field}: ${error.message}`, location, { cause: error });
   }
 }
 
 /**
- * Refuses a trace whose constants are not those of what it is held against.
+ * Rejects a trace whose constants differ from the model's.
  *
- * @param against the model, for the message
- * @param advice what to do about it
+ * @param against the model's name, for the message
+ * @param advice what the message tells the user to do
  */
 export function refuseOtherConstants(
   trace: Pick<Trace, 'header'>,
@@ -90,10 +91,10 @@ export function refuseOtherConstants(
   advice: string = 'choose the model it was recorded for, or --engine model, which takes the constants of the trace',
 ): void {
   for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
-    const there = constants[name] as TlaValue;
-    if (key(value) === key(there)) continue;
-    if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(there)) continue;
-    const message = `constants.${name}: the trace has ${key(value)}, and ${against} has ${key(there)}: ${advice}.`;
+    const expected = constants[name] as TlaValue;
+    if (key(value) === key(expected)) continue;
+    if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
+    const message = `constants.${name}: the trace has ${key(value)}, and ${against} has ${key(expected)}: ${advice}.`;
     throw new InputError('other-constants', message, trace.header.place);
   }
 }

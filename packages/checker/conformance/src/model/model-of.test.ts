@@ -5,15 +5,15 @@ import { constants, counter } from '../../test/counter.js';
 import { anyStep } from '../trace/matcher.js';
 import { modelOf } from './spec-model.js';
 
-describe('a model of a specification in TypeScript', () => {
-  it('is not explored before it is asked for', () => {
-    let asked = 0;
+describe('a model of a TypeScript specification', () => {
+  it('is explored lazily, and only once', () => {
+    let calls = 0;
     const add = (n: number): readonly number[] => {
-      asked += 1;
+      calls += 1;
       return [Math.min(n + 1, 4)];
     };
     const model = modelOf(counter({ add }), constants);
-    expect([model.spec, model.name, model.space.name, model.space.variables, asked]).toEqual([
+    expect([model.spec, model.name, model.space.name, model.space.variables, calls]).toEqual([
       'Counter',
       'Counter in TypeScript',
       'Counter',
@@ -21,14 +21,14 @@ describe('a model of a specification in TypeScript', () => {
       0,
     ]);
     model.graph();
-    const once = asked;
+    const once = calls;
     expect(once).toBeGreaterThan(0);
     expect(model.space.initial).toEqual([0]);
     model.graph();
-    expect(asked).toBe(once);
+    expect(calls).toBe(once);
   });
 
-  it('has the same numbers for states in its space and its graph', () => {
+  it('uses the same state IDs in its space and its graph', () => {
     const model = modelOf(counter(), constants);
     const graph = model.graph();
     const { graph: explored } = explore(instantiate(counter(), constants));
@@ -38,15 +38,15 @@ describe('a model of a specification in TypeScript', () => {
       const steps = Array.from(model.space.steps(state, anyStep), ({ label, to }) => [label.key, to]);
       const from = graph.offsets[state] as number;
       const to = graph.offsets[state + 1] as number;
-      const there = Array.from({ length: to - from }, (_, i) => [
+      const inGraph = Array.from({ length: to - from }, (_, i) => [
         graph.labels[graph.stepLabels[from + i] as number]?.key,
         graph.targets[from + i],
       ]);
-      expect(steps).toEqual(there);
+      expect(steps).toEqual(inGraph);
     }
   });
 
-  it('knows parameters, and operators of what it refines too', () => {
+  it('exposes parameter names and the operators of abstract specifications', () => {
     const { space } = modelOf(counter(), constants);
     expect(space.actions.get('Add')).toEqual({ formals: ['by'], arity: 1 });
     expect(space.operators).toEqual(['Even', 'Small', 'L!Bright']);
@@ -57,23 +57,23 @@ describe('a model of a specification in TypeScript', () => {
     expect(space.operator('Reaches')).toBeUndefined();
   });
 
-  it('gives up beyond its limit, each time it is asked, without exploring again', () => {
-    let asked = 0;
+  it('throws on every use beyond its state limit, without exploring again', () => {
+    let calls = 0;
     const add = (n: number, by: number): readonly number[] => {
-      asked += 1;
+      calls += 1;
       return [n + by];
     };
     const model = modelOf(counter({ add }), constants, { limit: 50 });
     const message = 'Counter in TypeScript has more than 50 states with these constants';
     expect(() => model.graph()).toThrow(message);
-    const once = asked;
+    const once = calls;
     expect(() => model.space.initial).toThrow(message);
-    expect(asked).toBe(once);
+    expect(calls).toBe(once);
     expect(modelOf(counter(), constants, { limit: 5 }).graph().size).toBe(5);
     expect(() => modelOf(counter(), constants, { limit: 4 }).graph()).toThrow('more than 4 states');
   });
 
-  it('refuses the trace of another model', () => {
+  it('rejects a trace with other constants', () => {
     const model = modelOf(counter(), { Max: 4, By: set([modelValue('a')]) });
     const header = {
       format: 'synod',

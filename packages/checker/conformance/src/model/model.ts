@@ -4,45 +4,45 @@ import type { StateSpace } from '../trace/space.js';
 import type { Trace } from '../trace/trace.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
 
-/** A specification as executions are held against it, driven through it, and counted in it. */
+/** A bounded model of a specification, used for trace validation, model-based testing and coverage. */
 export interface Model<V extends Vocabulary = AnyVocabulary> {
-  /** The module. */
+  /** The name of the module. */
   readonly spec: string;
-  /** The name of the model for people: the path of the graph, or the module `in TypeScript`. */
+  /** The model's name in reports: the path of the graph, or the module followed by `in TypeScript`. */
   readonly name: string;
   readonly space: StateSpace;
   /**
-   * All of its states and steps, with the numbers that they have in the space: what coverage and generation need.
-   * Explored at the first call if it is of a specification in TypeScript.
+   * Returns the complete state graph, with the same state IDs as `space`. Coverage and test generation need it. A
+   * TypeScript specification is explored on the first call.
    *
-   * @throws InputError if there are more states than the model was made for
+   * @throws InputError if the model has more states than its limit
    */
   readonly graph: () => StateGraph;
-  /** Evaluates the guards of the module's own text, where there is one. */
+  /** Evaluates guards in the TLA+ module, if there is one. */
   readonly guards: ExplainGuards | undefined;
   /**
-   * The same states for holding single executions to them, found as an execution asks for them, where not all must be known. They have
-   * numbers of their own.
+   * A state space that is explored on demand, for validating a trace without enumerating all states. It has its own
+   * state IDs.
    */
   readonly searched?: Pick<Model, 'space' | 'guards'> | undefined;
-  /** The values of its constants, where they are known. */
+  /** The values of the constants, if known. */
   readonly constants?: Constants | undefined;
-  /** The facts that are not known about the model, as sentences for a person. */
+  /** A message for each thing that is not known about the model. */
   readonly warnings: readonly string[];
   /**
-   * Refuses a trace of another specification, or with other constants, where these are known. To be asked before a
-   * trace is held against the space.
+   * Rejects a trace of another specification or, if the constants are known, with other constants. Call it before
+   * validating a trace against `space`.
    *
-   * @returns what of the trace's header cannot be compared: sentences for a person
+   * @returns a message for each part of the trace's header that could not be compared
    * @throws InputError `other-spec`, `other-constants`, `unknown-constant`
    */
   readonly admit?: (trace: Pick<Trace, 'header'>) => readonly string[];
-  /** Never there: a place for the type. */
+  /** A phantom field that carries the type parameter. It is never set. */
   readonly vocabulary?: V;
 }
 
 /**
- * Gives the plain data that `make` gives: perhaps from an earlier run of the same program, if the inputs were the same. They are all that
- * the data depend on.
+ * A cache: returns the plain data that `make` produces, possibly stored by an earlier run of the same program with the
+ * same `inputs`. The data must depend only on `inputs`.
  */
 export type Keep = <T>(inputs: readonly (string | Uint8Array)[], make: () => T | Promise<T>) => Promise<T>;

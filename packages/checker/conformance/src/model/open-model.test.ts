@@ -18,8 +18,8 @@ import type { Trace } from '../trace/trace.js';
 import { type OpenModelOptions, openModel } from './open-model.js';
 import { vocabularyText } from './vocabulary-text.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-model-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-model-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const example = new URL('../../../../../examples/two-phase-commit/', import.meta.url);
 const inExample = (name: string): URL => new URL(name, example);
@@ -27,11 +27,14 @@ const graph = inExample('export');
 const spec = inExample('MCTwoPhase.tla');
 const cfg = inExample('MCTwoPhase.cfg');
 
-/** A copy of the example, which may be damaged. */
+/** Copies the example, so that a test can modify it. */
 function copy(name: string): (file: string) => string {
-  const at = join(folder, name);
-  cpSync(fileURLToPath(example), at, { recursive: true, filter: (file) => !file.includes('node_modules') });
-  return (file) => join(at, file);
+  const pathIn = join(dir, name);
+  cpSync(fileURLToPath(example), pathIn, {
+    recursive: true,
+    filter: (file) => !file.includes('node_modules'),
+  });
+  return (file) => join(pathIn, file);
 }
 
 describe('openModel', () => {
@@ -47,7 +50,7 @@ describe('openModel', () => {
     expect(model.warnings).toEqual([]);
   });
 
-  it('opens it alone, with paths and with the texts of URLs too', async () => {
+  it('opens an export without its module, and accepts paths and URL strings', async () => {
     const alone = await openModel({ graph: fileURLToPath(graph) });
     expect(alone.guards).toBeUndefined();
     expect(alone.space.operators).toBeUndefined();
@@ -64,7 +67,7 @@ describe('openModel', () => {
     expect(text).not.toMatch(/\bNext\b/);
   });
 
-  it('reads the cfg file that an export was made with, unless one is named', async () => {
+  it('defaults to the cfg file that the export was made with', async () => {
     const model = await openModel({ graph, spec });
     expect(Object.keys(model.constants ?? {})).toEqual(['Participant']);
     expect(model.space.operators).toContain('TypeOK');
@@ -73,7 +76,7 @@ describe('openModel', () => {
       return readTrace({ file: 'run.ndjson', chunks: [fileOf(header, '{"action":"AskAll"}')] });
     };
     expect(model.admit?.(await trace('["p1","p2","p3"]'))).toEqual([]);
-    // Such a trace was taken, with a warning, when the cfg file had to be named.
+    // For compatibility, other constants are only a warning unless the cfg file is named.
     const other = await trace('["p1"]');
     expect(model.admit?.(other)).toEqual([expect.stringMatching(/the trace has \{p1\}, and .*export has/)]);
     const named = await openModel({ graph, spec, cfg });
@@ -84,59 +87,66 @@ describe('openModel', () => {
     expect(parent.warnings).toEqual([]);
   });
 
-  it('holds an export to the cfg file that its manifest names, wherever that lies', async () => {
-    const at = copy('cfg');
-    const manifest = readFileSync(at('export/manifest.json'), 'utf8');
-    mkdirSync(at('small'));
-    renameSync(at('MCTwoPhase.cfg'), at('small/two phases.cfg'));
-    writeFileSync(at('export/manifest.json'), manifest.replace('"MCTwoPhase.cfg"', '"small/two phases.cfg"'));
-    const options = { graph: at('export'), spec: at('MCTwoPhase.tla') };
-    const made = at('small/two phases.cfg');
-    expect((await openModel({ ...options, cfg: made })).constants).toBeDefined();
+  it('checks an export against the cfg file that its manifest names, in any directory', async () => {
+    const pathIn = copy('cfg');
+    const manifest = readFileSync(pathIn('export/manifest.json'), 'utf8');
+    mkdirSync(pathIn('small'));
+    renameSync(pathIn('MCTwoPhase.cfg'), pathIn('small/two phases.cfg'));
+    writeFileSync(
+      pathIn('export/manifest.json'),
+      manifest.replace('"MCTwoPhase.cfg"', '"small/two phases.cfg"'),
+    );
+    const options = { graph: pathIn('export'), spec: pathIn('MCTwoPhase.tla') };
+    const originalCfg = pathIn('small/two phases.cfg');
+    expect((await openModel({ ...options, cfg: originalCfg })).constants).toBeDefined();
 
-    writeFileSync(at('MCTwoPhase.cfg'), readFileSync(made, 'utf8').replace(/, p3\b/, ''));
-    expect(await refusal(() => openModel({ ...options, cfg: at('MCTwoPhase.cfg') }))).toMatch(
+    writeFileSync(pathIn('MCTwoPhase.cfg'), readFileSync(originalCfg, 'utf8').replace(/, p3\b/, ''));
+    expect(await refusal(() => openModel({ ...options, cfg: pathIn('MCTwoPhase.cfg') }))).toMatch(
       /MCTwoPhase\.cfg: \w+ is \{p1, p2\} here, and \{p1, p2, p3\} in the graph, .* made with \S+small\/two phases\.cfg/,
     );
-    appendFileSync(made, '\n');
+    appendFileSync(originalCfg, '\n');
     expect(await refusal(() => openModel(options))).toMatch(
       /two phases\.cfg: has changed .* --spec \S+MCTwoPhase\.tla --cfg \S+small\/two phases\.cfg --out/,
     );
   });
 
-  it('refuses an export of files that have changed since, where they lie beside the module', async () => {
-    const at = copy('changed');
-    const options = { graph: at('export'), spec: at('MCTwoPhase.tla') };
+  it('rejects an export whose source files have changed', async () => {
+    const pathIn = copy('changed');
+    const options = { graph: pathIn('export'), spec: pathIn('MCTwoPhase.tla') };
     await openModel(options);
-    appendFileSync(at('TwoPhase.tla'), '\n\\* A remark.\n');
+    appendFileSync(pathIn('TwoPhase.tla'), '\n\\* A remark.\n');
     expect(await refusal(() => openModel(options))).toMatch(
       /TwoPhase\.tla: has changed since MCTwoPhase was exported: run "synod export --spec \S+MCTwoPhase\.tla --out \S+export", or undo the change$/,
     );
-    await openModel({ graph: at('export') });
+    await openModel({ graph: pathIn('export') });
   });
 
-  it.each<[string, (at: (file: string) => string) => OpenModelOptions, RegExp]>([
-    ['is not there', (at) => ({ graph: at('nowhere') }), /nowhere: There is no such file/],
-    ['is a folder without a manifest', (at) => ({ graph: at('src') }), /there is no export here/],
+  it.each<[string, (pathIn: (file: string) => string) => OpenModelOptions, RegExp]>([
+    ['is not there', (pathIn) => ({ graph: pathIn('nowhere') }), /nowhere: There is no such file/],
+    ['is a folder without a manifest', (pathIn) => ({ graph: pathIn('src') }), /there is no export here/],
     [
       'has other variables',
-      (at) => {
+      (pathIn) => {
         writeFileSync(
-          at('Other.tla'),
+          pathIn('Other.tla'),
           "---- MODULE Other ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====\n",
         );
-        return { graph: at('export'), spec: at('Other.tla') };
+        return { graph: pathIn('export'), spec: pathIn('Other.tla') };
       },
       /this is a graph of another specification/,
     ],
     [
       'has a module that is none',
-      (at) => ({ graph: at('export'), spec: at('MCTwoPhase.cfg') }),
+      (pathIn) => ({ graph: pathIn('export'), spec: pathIn('MCTwoPhase.cfg') }),
       /ends in \.tla/,
     ],
-    ['has no module', (at) => ({ graph: at('export'), spec: at('No.tla') }), /cannot be read/],
-    ['has a cfg that is not there', (at) => ({ graph: at('export'), cfg: at('No.cfg') }), /No\.cfg/],
-  ])('refuses a graph that %s', async (name, options, message) => {
+    ['has no module', (pathIn) => ({ graph: pathIn('export'), spec: pathIn('No.tla') }), /cannot be read/],
+    [
+      'has a cfg that is not there',
+      (pathIn) => ({ graph: pathIn('export'), cfg: pathIn('No.cfg') }),
+      /No\.cfg/,
+    ],
+  ])('rejects a graph that %s', async (name, options, message) => {
     expect(await refusal(() => openModel(options(copy(name))))).toMatch(message);
   });
 });

@@ -6,45 +6,45 @@ import { readManifest, verifySources } from '@synod/tla/node';
 import { named } from '../divergence.js';
 import { openModule, pathOf } from '../engine/open-engine.js';
 import type { ExportedGraph } from '../graph/exported-graph.js';
-import { onceForEach } from '../once.js';
+import { memoize } from '../once.js';
 import { graphSpace } from '../trace/graph-space.js';
 import type { StateSpace } from '../trace/space.js';
 import type { Trace } from '../trace/trace.js';
 import type { Keep, Model } from './model.js';
 import type { FileReference } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
-import { exportFolder, openGraph } from './open-graph.js';
-import { admitted, type OpenedModule, textGuards } from './opened-module.js';
+import { exportDirectory, openGraph } from './open-graph.js';
+import { admitted, moduleGuards, type OpenedModule } from './opened-module.js';
 
-/** The files that {@link openModel} reads: paths, or URLs of files. */
+/** The inputs of {@link openModel}, as paths or file URLs. */
 export interface OpenModelOptions {
-  /** The output of TLC with `-dump dot,actionlabels`, a folder of `synod export`, or a state graph. */
+  /** The output of TLC's `-dump dot,actionlabels`, a `synod export` directory, or a state graph file. */
   readonly graph: FileReference;
-  /** The module: with it there are names of parameters, and its text to explain by. */
+  /** The TLA+ module. It provides parameter names and is used to explain divergences. */
   readonly spec?: FileReference | undefined;
   /**
-   * The cfg file: with it and the module there are constants, operators and guards. Unless given, it is the one that an export was
-   * made with. A dump of TLC does not say which that was.
+   * The cfg file. Together with the module it provides constants, operators and guards. Default: the one that the
+   * export was made with. A plain TLC dump does not record its cfg file.
    */
   readonly cfg?: FileReference | undefined;
-  /** Folders and archives (jar, zip) with modules that are not beside the module. */
+  /** Directories and archives (jar, zip) to search for modules that are not in the module's directory. */
   readonly library?: readonly string[] | undefined;
-  /** TLC's own output of the run that wrote the graph, to know that the graph is whole. */
+  /** The console output of the TLC run that wrote the graph, used to check that the graph is complete. */
   readonly log?: FileReference | undefined;
-  /** The variables in the order wanted, where the file does not say. */
+  /** The order of the variables, if the file does not specify one. */
   readonly variables?: readonly string[] | undefined;
-  /** The model's name for people: the file of the graph, unless given. */
+  /** The model's name in reports. Default: the path of the graph. */
   readonly name?: string | undefined;
-  /** Keeps the graph of an export, and what is found in the module, for later runs. */
+  /** A cache for the export's graph and the analysis of the module. */
   readonly keep?: Keep | undefined;
 }
 
 /**
- * Opens a graph of any specification, as TLC exported it, for executions to be held against.
+ * Opens a state graph that TLC exported as a model for trace validation.
  *
  * @typeParam V the actions and variables of the specification, as `synod types` writes them
- * @throws InputError if a file cannot be read, if the graph is not one that can be judged by, or if it is an export of
- *   files that have changed since, as they lie beside `spec`
+ * @throws InputError if a file cannot be read, the graph is unsuitable for validation, or the source files in the
+ * directory of `spec` have changed since the export
  */
 export async function openModel<V extends Vocabulary = AnyVocabulary>(
   options: OpenModelOptions,
@@ -52,22 +52,22 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
   const file = pathOf(options.graph);
   const { name = file, keep, variables } = options;
   const [specFile, cfg, log] = [options.spec, options.cfg, options.log].map((path) => path && pathOf(path));
-  const madeWith = specFile === undefined ? undefined : await refuseStale(file, specFile);
+  const exportCfg = specFile === undefined ? undefined : await assertUpToDate(file, specFile);
   const sharedCfg = specFile !== undefined;
   const exported = await openGraph(file, { cfg, sharedCfg, log, variables, keep });
-  refuseUseless(exported, file);
-  const spec = specFile === undefined ? undefined : await specOf(specFile, cfg, madeWith, options);
-  if (spec !== undefined) refuseOtherVariables(exported, spec, file);
-  if (specFile !== undefined && madeWith !== undefined && cfg !== undefined)
-    await refuseOtherCfg(specFile, cfg, spec?.constants, madeWith, options.library);
+  assertUsableGraph(exported, file);
+  const spec = specFile === undefined ? undefined : await openSpec(specFile, cfg, exportCfg, options);
+  if (spec !== undefined) assertSameVariables(exported, spec, file);
+  if (specFile !== undefined && exportCfg !== undefined && cfg !== undefined)
+    await assertSameConstants(specFile, cfg, spec?.constants, exportCfg, options.library);
   const { graph, known } = exported;
   const operators = spec?.constants && operatorsOf(spec, graph.variables, (state) => graph.values(state));
-  // Which modules a trace may be one of is known better where the module is there: see `admit`.
+  // If the module is available, `admit` checks the trace's module name more accurately.
   const space = graphSpace(spec === undefined ? graph : { ...graph, name: '' }, {
     parameters: known.parameters,
     formals: new Map([...exported.formals, ...(spec === undefined ? [] : actionsOf(spec, graph, file))]),
-    // In an export of its own, every step has the name of its action.
-    ...(exportFolder(file) === undefined ? { coarse: coarseNames(graph, spec) } : {}),
+    // `synod export` labels every transition with its action.
+    ...(exportDirectory(file) === undefined ? { coarse: coarseNames(graph, spec) } : {}),
     ...(operators === undefined ? {} : { operators }),
     invariants: spec?.constants && invariantsOf(spec, graph),
   });
@@ -77,27 +77,27 @@ export async function openModel<V extends Vocabulary = AnyVocabulary>(
     name,
     space,
     graph: () => graph,
-    guards: spec && textGuards(spec, space),
+    guards: spec && moduleGuards(spec, space),
     constants: spec?.constants,
     warnings: [
       ...exported.warnings,
-      ...(known.complete ? [] : [notComplete]),
-      ...(unusedCfg ? [otherModule(cfg, spec.root)] : []),
+      ...(known.complete ? [] : [incompleteWarning]),
+      ...(unusedCfg ? [otherModuleWarning(cfg, spec.root)] : []),
     ],
-    admit: (trace) => (cfg === undefined ? admittedLeniently : admitted)(trace, spec, name),
+    admit: (trace) => (cfg === undefined ? admitLeniently : admitted)(trace, spec, name),
   };
 }
 
-/** The module with the cfg file that was named, or else with the one that the export was made with, if that is for this module. */
-async function specOf(
+/** Opens the module with the given cfg file or else with the export's, if that one applies to this module. */
+async function openSpec(
   specFile: string,
   cfg: string | undefined,
-  madeWith: string | undefined,
+  exportCfg: string | undefined,
   { library, keep }: OpenModelOptions,
 ): Promise<OpenedModule> {
-  if (cfg === undefined && madeWith !== undefined && existsSync(madeWith)) {
+  if (cfg === undefined && exportCfg !== undefined && existsSync(exportCfg)) {
     try {
-      const spec = await openModule(specFile, madeWith, library, keep);
+      const spec = await openModule(specFile, exportCfg, library, keep);
       if (spec.constants !== undefined) return spec;
     } catch (error) {
       // It may be the cfg file of a module that extends this one.
@@ -107,61 +107,64 @@ async function specOf(
   return openModule(specFile, cfg, library, keep);
 }
 
-const notComplete =
+const incompleteWarning =
   'the graph may be incomplete: a step that it lacks would be reported as not allowed (name the output of the run with --tlc-output).';
-function otherModule(cfg: string, root: string): string {
+function otherModuleWarning(cfg: string, root: string): string {
   return `${cfg} replaces what ${root} alone does not define, so that nothing of ${root} is evaluated, such as a conjunct that is false: name the module that this cfg file is for with --spec.`;
 }
 
 /**
- * Holds an export to the files that it was made of, as far as they are there.
+ * Checks that the source files of an export are unchanged, as far as they exist.
  *
- * @returns the path of its cfg file
+ * @returns the path of the export's cfg file
  */
-async function refuseStale(file: string, specFile: string): Promise<string | undefined> {
-  const folder = exportFolder(file);
-  if (folder === undefined) return undefined;
-  const manifest = await readManifest(folder);
+async function assertUpToDate(file: string, specFile: string): Promise<string | undefined> {
+  const dir = exportDirectory(file);
+  if (dir === undefined) return undefined;
+  const manifest = await readManifest(dir);
   const specs = dirname(specFile);
-  const there = Object.entries(manifest.sources).filter(([name]) => existsSync(join(specs, name)));
+  const existing = Object.entries(manifest.sources).filter(([name]) => existsSync(join(specs, name)));
   const cfg = Object.keys(manifest.sources).find((name) => name.endsWith('.cfg')) ?? `${manifest.model}.cfg`;
   const withCfg = cfg === `${manifest.model}.cfg` ? '' : ` --cfg ${join(specs, cfg)}`;
-  const again = `synod export --spec ${join(specs, `${manifest.model}.tla`)}${withCfg} --out ${folder}`;
-  await verifySources({ ...manifest, sources: Object.fromEntries(there) }, specs, again);
+  const command = `synod export --spec ${join(specs, `${manifest.model}.tla`)}${withCfg} --out ${dir}`;
+  await verifySources({ ...manifest, sources: Object.fromEntries(existing) }, specs, command);
   return join(specs, cfg);
 }
 
-/** Refuses constants that the graph was not made with: what is said of them would be said of other states. */
-async function refuseOtherCfg(
+/** Rejects constants that differ from those of the export, because they describe a different state space. */
+async function assertSameConstants(
   specFile: string,
   cfg: string,
   constants: OpenedModule['constants'],
-  madeWith: string,
+  exportCfg: string,
   library: readonly string[] | undefined,
 ): Promise<void> {
-  if (resolve(cfg) === resolve(madeWith) || !existsSync(madeWith)) return;
-  const made = await openModule(specFile, madeWith, library);
-  for (const [name, value] of Object.entries(made.constants ?? {})) {
-    const given = constants?.[name];
-    if (given === undefined || key(given) === key(value)) continue;
-    const message = `${name} is ${key(given)} here, and ${key(value)} in the graph, which was made with ${madeWith}: name that with --cfg`;
+  if (resolve(cfg) === resolve(exportCfg) || !existsSync(exportCfg)) return;
+  const original = await openModule(specFile, exportCfg, library);
+  for (const [name, value] of Object.entries(original.constants ?? {})) {
+    const actual = constants?.[name];
+    if (actual === undefined || key(actual) === key(value)) continue;
+    const message = `${name} is ${key(actual)} here, and ${key(value)} in the graph, which was made with ${exportCfg}: name that with --cfg`;
     throw new InputError('other-constants', message, { file: cfg });
   }
 }
 
-/** The actions of a module that steps may be of: in an export of its own, none is labelled with the Next that has parts. */
+/**
+ * The module's actions that may label transitions. `synod export` labels them with the disjuncts of Next, not with Next
+ * itself.
+ */
 function actionsOf(
   { formulas: { actions, nextName: next } }: OpenedModule,
   { labels }: StateGraph,
   file: string,
 ): readonly (readonly [string, readonly string[]])[] {
-  const isNamed = exportFolder(file) === undefined || labels.some(({ action }) => action === next);
+  const isNamed = exportDirectory(file) === undefined || labels.some(({ action }) => action === next);
   return [...actions].filter(([name]) => isNamed || name !== next);
 }
 
 /**
- * The names that TLC gives to steps whose action it cannot tell: that of Next, or one that the module does not know.
- * Without the module, Next has its usual name.
+ * The labels that TLC uses when it cannot identify an action: the next-state relation, or a name that the module lacks.
+ * Without the module, the next-state relation is assumed to be called Next.
  */
 function coarseNames({ labels }: StateGraph, spec: OpenedModule | undefined): ReadonlySet<string> {
   const names = new Set(labels.map(({ action }) => action));
@@ -175,34 +178,32 @@ function coarseNames({ labels }: StateGraph, spec: OpenedModule | undefined): Re
   return new Set([...names].filter(isCoarse));
 }
 
-function refuseUseless({ known, kind }: ExportedGraph, file: string): void {
-  const refuse = (what: string): never => {
+function assertUsableGraph({ known, kind }: ExportedGraph, file: string): void {
+  const fail = (reason: string): never => {
     throw new InputError(
       'no-graph',
-      `traces cannot be checked against this: ${what}. Have TLC write a graph with -dump dot,actionlabels.`,
+      `traces cannot be checked against this: ${reason}. Have TLC write a graph with -dump dot,actionlabels.`,
       { file },
     );
   };
   if (kind === 'error-trace' || kind === 'output')
-    refuse('it is a single behaviour that TLC printed, and no graph');
-  if (!known.steps) refuse('it has states, and no steps');
-  if (!known.initial) refuse('it does not say which states are initial');
-  if (!known.values) refuse('its values are not those of the specification');
+    fail('it is a single behaviour that TLC printed, and no graph');
+  if (!known.steps) fail('it has states, and no steps');
+  if (!known.initial) fail('it does not say which states are initial');
+  if (!known.values) fail('its values are not those of the specification');
 }
 
-function refuseOtherVariables(
-  { graph }: ExportedGraph,
-  { root, formulas }: OpenedModule,
-  file: string,
-): void {
+function assertSameVariables({ graph }: ExportedGraph, { root, formulas }: OpenedModule, file: string): void {
   const declared = formulas.variables;
   if (declared.toSorted().join() === graph.variables.toSorted().join()) return;
   const message = `this is a graph of another specification: it has the variables ${graph.variables.join(', ')}, and ${root} declares ${declared.join(', ')}.`;
   throw new InputError('other-spec', message, { file });
 }
 
-/** Refuses a trace of another module, and only warns of other constants: where nobody names a cfg file, they need not be the same. */
-function admittedLeniently(
+/**
+ * Rejects a trace of another module, but only warns about other constants, which may differ if no cfg file was named.
+ */
+function admitLeniently(
   trace: Pick<Trace, 'header'>,
   spec: OpenedModule | undefined,
   name: string,
@@ -219,13 +220,13 @@ function admittedLeniently(
 function invariantsOf(spec: OpenedModule, graph: StateGraph): StateSpace['invariants'] {
   return spec.config?.invariants.map((name) => ({
     name,
-    holds: onceForEach(
+    holds: memoize(
       (state: number) => spec.text?.evaluate(name, named(graph.variables, graph.values(state))) === true,
     ),
   }));
 }
 
-/** Operators as the module's text defines them, each evaluated once in a state. */
+/** The operators of the TLA+ module, each evaluated once per state. */
 function operatorsOf(
   spec: OpenedModule,
   variables: readonly string[],
@@ -242,6 +243,6 @@ function operatorsOf(
     }
   };
   return new Map(
-    spec.formulas.operators.map((name) => [name, onceForEach((state: number) => evaluate(name, state))]),
+    spec.formulas.operators.map((name) => [name, memoize((state: number) => evaluate(name, state))]),
   );
 }

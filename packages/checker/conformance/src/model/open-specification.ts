@@ -6,23 +6,23 @@ import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
 import type { OpenModelOptions } from './open-model.js';
 import { engineModel, type ModelOfOptions, modelOf } from './spec-model.js';
 
-/** A specification in TypeScript, with the values of its constants. */
+/** A TypeScript specification with the values of its constants. */
 export interface TypeScriptModel<V extends Vocabulary> extends ModelOfOptions {
   readonly model: Specification<unknown, unknown, V>;
   readonly constants: Constants;
 }
 
-/** Where a specification is read from: its module (`spec`), a graph that TLC wrote (`graph`), or TypeScript (`model`). */
+/** The source of a specification: a TLA+ module (`spec`), a graph that TLC wrote (`graph`), or TypeScript (`model`). */
 export type SpecificationSource<V extends Vocabulary = AnyVocabulary> =
   | (SpecModelOptions & { readonly graph?: undefined; readonly model?: undefined })
   | (OpenModelOptions & { readonly model?: undefined })
   | (TypeScriptModel<V> & { readonly spec?: undefined; readonly graph?: undefined });
 
 /**
- * Opens a specification: all that can be asked of one is asked of the model that it gives, whatever it was read from.
+ * Opens a specification as a bounded model. The model has the same interface for every kind of source.
  *
  * @typeParam V the actions and variables of the specification, as `synod types` writes them
- * @throws InputError if a file cannot be read, or has what is not supported, or constants do not fit
+ * @throws InputError if a file cannot be read or uses an unsupported construct, or the constants are invalid
  */
 export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   source: SpecificationSource<V>,
@@ -34,18 +34,17 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
 
 /** The files and options for {@link specModel}. */
 export interface SpecModelOptions extends EngineFiles, ModelOfOptions {
-  /** The model's name for people: the file of the module, unless given. */
+  /** The model's name in reports. Default: the path of the module. */
   readonly name?: string | undefined;
 }
 
 /**
- * A bounded model of any specification that the compiler takes, for executions to be held against: no export is needed,
- * and no TLC. Its states are explored when they are first asked for.
+ * Compiles a TLA+ module into a bounded model, without TLC or an export. Its states are explored on first use.
  *
- * @param model the module, with the cfg file of the same name beside it; or both, and more
+ * @param model the module, with a cfg file of the same name in its directory, or an options object
  * @typeParam V the actions and variables of the specification, as `synod types` writes them
- * @throws InputError if a file cannot be read, or has what the compiler does not support; later, `limit`, if there are
- *   more states than the limit
+ * @throws InputError if a file cannot be read or uses a construct that the compiler does not support. The model later
+ * throws `limit` if it has more states than the limit
  */
 export async function specModel<V extends Vocabulary = AnyVocabulary>(
   model: FileReference | SpecModelOptions,

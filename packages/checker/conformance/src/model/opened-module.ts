@@ -17,31 +17,39 @@ import type { StateSpace } from '../trace/space.js';
 import type { Trace } from '../trace/trace.js';
 import { refuseOtherConstants } from './model-config.js';
 
-/** A specification of somebody's own: its modules, and with a cfg file its constants. */
+/** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */
 export interface OpenedModule {
   readonly root: string;
   readonly modules: Modules;
   /** Its variables, actions and operators. */
   readonly formulas: StepFormulas;
   readonly config: Config | undefined;
-  /** The values of its constants, and of sets that the cfg replaces; undefined without a cfg that is for this module. */
+  /**
+   * The values of its constants and of the sets that the cfg file overrides. Undefined without a cfg file for this
+   * module.
+   */
   readonly constants: Constants | undefined;
-  /** Evaluates its text, where its constants are known. */
+  /** An evaluator for the module, if its constants are known. */
   readonly text: Evaluator | undefined;
 }
 
-/** A specification whose files have been read, from wherever. @throws InputError if its names are wrong */
+/**
+ * Analyses modules that are already loaded.
+ *
+ * @throws InputError if their names cannot be resolved
+ */
 export function openedModule(root: string, modules: Modules, config: Config | undefined): OpenedModule {
   const formulas = stepFormulas(modules, root, config);
-  const known = config && opened(modules, root, config, formulas.constants);
+  const known = config && evaluateConstants(modules, root, config, formulas.constants);
   return { root, modules, config, formulas, constants: known?.constants, text: known?.text };
 }
 
 /**
- * A module's text with its constants, and their values: one that stands for an operator, `Ballot <- MCBallot`, has the
- * value of that operator. Nothing if the cfg is another module's, or a constant has no value.
+ * Creates a module's evaluator and evaluates its constants. A substitution such as `Ballot <- MCBallot` gives the
+ * constant the value of that operator. Returns undefined if the cfg file is for another module or a constant has no
+ * value.
  */
-function opened(
+function evaluateConstants(
   modules: Modules,
   root: string,
   config: Config,
@@ -60,7 +68,7 @@ function opened(
   }
 }
 
-/** Sets that the cfg replaces though they are not constants: with `Nat <- MCNat` too, a model is bounded. */
+/** Sets that the cfg file overrides although they are not constants, because `Nat <- MCNat` also bounds a model. */
 function replacedSets(text: Evaluator, { substitutions }: Config): readonly (readonly [string, TlaValue])[] {
   return substitutions.flatMap(({ constant, operator, module }) => {
     if (module !== undefined) return [];
@@ -68,7 +76,7 @@ function replacedSets(text: Evaluator, { substitutions }: Config): readonly (rea
       const value = text.evaluate(operator, undefined);
       return value instanceof TlaSet ? [[constant, value] as const] : [];
     } catch (error) {
-      // An operator with parameters, or one that speaks of a state.
+      // The operator has parameters or depends on the state.
       if (error instanceof EvaluationError || error instanceof InputError) return [];
       throw error;
     }
@@ -76,34 +84,40 @@ function replacedSets(text: Evaluator, { substitutions }: Config): readonly (rea
 }
 
 /** The modules that a trace may claim to follow: the root and those that it extends. */
-export function namesOf(modules: Modules, root: string): readonly string[] {
+export function extendedModules(modules: Modules, root: string): readonly string[] {
   const module = modules.get(root);
-  return module === undefined ? [] : [root, ...module.extends.flatMap(({ name }) => namesOf(modules, name))];
+  return module === undefined
+    ? []
+    : [root, ...module.extends.flatMap(({ name }) => extendedModules(modules, name))];
 }
 
-/** Evaluates guards in the text of the module, if its constants are known. */
-export function textGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
+/** Evaluates guards in the TLA+ module, if its constants are known. */
+export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
   if (spec.constants === undefined) return undefined;
   const guards = once(() => guardsOf(spec.text as Evaluator, space));
-  return (...question) => {
-    const found = guards()(...question);
+  return (...query) => {
+    const found = guards()(...query);
     return found && { ...found, conjuncts: found.conjuncts.map(located) };
   };
 }
 
-/** A compiled specification, and the text that it was compiled from. */
+/** A compiled specification and its source. */
 export interface OpenedEngine {
   readonly engine: Engine;
   readonly lowered: Lowered;
   readonly spec: OpenedModule;
   readonly config: Config;
-  /** The file of the module. */
+  /** The path of the module. */
   readonly file: string;
-  /** Whether the engine can be asked for single steps. */
+  /** Whether the engine has goal-directed successor functions for finding single steps. */
   readonly asked: boolean;
 }
 
-/** Compiles a specification whose files have been read. @param file what it is called in messages */
+/**
+ * Compiles a loaded specification.
+ *
+ * @param file its name in messages
+ */
 export function compiledEngine(
   spec: OpenedModule,
   file: string,
@@ -123,24 +137,24 @@ export function compiledEngine(
 
 const constantsAdvice = 'check it with the constants that it was recorded with (--cfg, or another --model)';
 
-const noConstants = (isNamed: boolean): string =>
+const uncomparedConstantsWarning = (isNamed: boolean): string =>
   `the constants of the trace are not compared: name ${isNamed ? 'the cfg file of the module' : 'the module with --spec and its cfg file'} with --cfg.`;
 
-/** Refuses a trace of another module, or with other constants. */
+/** Rejects a trace of another module or with other constants, and returns warnings about what was not compared. */
 export function admitted(
   trace: Pick<Trace, 'header'>,
   spec: OpenedModule | undefined,
   name: string,
 ): readonly string[] {
-  if (spec !== undefined) refuseOtherModule(trace, spec);
+  if (spec !== undefined) assertSameModule(trace, spec);
   if (spec?.constants !== undefined) refuseOtherConstants(trace, spec.constants, name, constantsAdvice);
   return trace.header.constants.size > 0 && spec?.constants === undefined
-    ? [noConstants(spec !== undefined)]
+    ? [uncomparedConstantsWarning(spec !== undefined)]
     : [];
 }
 
-function refuseOtherModule({ header }: Pick<Trace, 'header'>, { modules, root }: OpenedModule): void {
-  const names = namesOf(modules, root);
+function assertSameModule({ header }: Pick<Trace, 'header'>, { modules, root }: OpenedModule): void {
+  const names = extendedModules(modules, root);
   if (header.spec === undefined || names.includes(header.spec)) return;
   const message = `spec: this trace is one of ${header.spec}, but is checked against ${root}: name the module of ${header.spec} with --spec.`;
   throw new InputError('other-spec', message, header.place);

@@ -11,12 +11,12 @@ import type { StateSpace } from '../trace/space.js';
 import type { Model } from './model.js';
 import { modelValuesOf, refuseOtherConstants } from './model-config.js';
 import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
-import { admitted, compiledEngine, type OpenedEngine, openedModule, textGuards } from './opened-module.js';
+import { admitted, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './opened-module.js';
 
 /**
- * A bounded model of modules that have been read, from wherever: see `loadModules`.
+ * Creates a bounded model from modules that are already loaded (see `loadModules`).
  *
- * @throws InputError if they have what the compiler does not support
+ * @throws InputError if they use a construct that the compiler does not support
  */
 export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   modules: Modules,
@@ -27,16 +27,16 @@ export function modulesModel<V extends Vocabulary = AnyVocabulary>(
   return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
 }
 
-/** The model of a compiled specification, which can be asked for single steps. */
+/** Creates a model from a specification that was compiled with goal-directed successor functions. */
 export function engineModel<V extends Vocabulary = AnyVocabulary>(
   opened: OpenedEngine,
   { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
 ): Model<V> {
   const { engine, spec, file } = opened;
-  const called = name ?? file;
+  const displayName = name ?? file;
   const explored = once(() => {
-    const { graph, states, expanded } = graphOf(opened, limit);
-    if (expanded < states.size) throw tooMany(called, limit);
+    const { graph, states, expanded } = exploreGraph(opened, limit);
+    if (expanded < states.size) throw stateLimitError(displayName, limit);
     const operators = spec.formulas.operators.flatMap((defined) => {
       const operator = engine.operator(defined);
       if (operator === undefined || operator.formals.length > 0) return [];
@@ -53,28 +53,28 @@ export function engineModel<V extends Vocabulary = AnyVocabulary>(
     );
     return { graph, space };
   });
-  // Which modules a trace may be one of is known better where the module is: see `admit`.
+  // The name is empty because `admit` checks the trace's module name more accurately.
   const space = lazySpace({ name: '', variables: engine.variables }, () => explored().space);
   const searched = once(() => {
-    const found = specSpace(opened);
-    return { space: found, guards: textGuards(spec, found) };
+    const onDemand = specSpace(opened);
+    return { space: onDemand, guards: moduleGuards(spec, onDemand) };
   });
   return {
     spec: spec.root,
-    name: called,
+    name: displayName,
     space,
     graph: () => explored().graph,
-    guards: textGuards(spec, space),
+    guards: moduleGuards(spec, space),
     get searched() {
       return searched();
     },
     constants: spec.constants,
     warnings: [],
-    admit: (trace) => admitted(trace, spec, called),
+    admit: (trace) => admitted(trace, spec, displayName),
   };
 }
 
-function graphOf({ engine, file }: OpenedEngine, limit: number): StepGraph {
+function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph {
   try {
     return stepGraphOf(engine, { limit });
   } catch (error) {
@@ -84,7 +84,7 @@ function graphOf({ engine, file }: OpenedEngine, limit: number): StepGraph {
   }
 }
 
-/** The states and steps of a compiled specification, found as a trace asks for them. */
+/** The state space of a compiled specification, explored on demand. */
 export function specSpace({ engine, spec, config, asked }: OpenedEngine): StateSpace {
   const modelValues = modelValuesOf(config);
   const space = engineSpace(engine, {
@@ -95,30 +95,29 @@ export function specSpace({ engine, spec, config, asked }: OpenedEngine): StateS
   const { unfound } = space;
   return {
     ...space,
-    // Which modules a trace may be one of is known better where the module is.
+    // The name is empty because `admit` checks the trace's module name more accurately.
     name: '',
     called: spec.root,
     unfound:
       unfound &&
-      ((state, question) => {
-        const why = unfound(state, question);
-        return { ...why, outside: why.outside.map(located) };
+      ((state, query) => {
+        const reason = unfound(state, query);
+        return { ...reason, outside: reason.outside.map(located) };
       }),
   };
 }
 
-/** How a specification in TypeScript is made a model. */
+/** Options for creating a bounded model. */
 export interface ModelOfOptions {
-  /** The most states that are explored: 1,000,000 by default. */
+  /** The maximum number of states to explore. Default: 1,000,000. */
   readonly limit?: number | undefined;
 }
 
 /**
- * A bounded model of a specification in TypeScript, for executions to be held against. Its states are explored when
- * they are first asked for.
+ * Creates a bounded model of a TypeScript specification. Its states are explored on first use.
  *
  * @param constants the values of the specification's constants
- * @throws InputError if the constants do not fit; later, `limit`, if there are more states than the limit
+ * @throws InputError if the constants are invalid. The model later throws `limit` if it has more states than the limit
  */
 export function modelOf<V extends Vocabulary = AnyVocabulary>(
   specification: Specification<unknown, unknown, V>,
@@ -129,17 +128,17 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
   const name = `${system.name} in TypeScript`;
   const explored = once(() => {
     const { graph, states, expanded } = explore(system, { limit });
-    if (expanded < states.length) throw tooMany(name, limit);
-    const at = (state: number): unknown => states[state];
+    if (expanded < states.length) throw stateLimitError(name, limit);
+    const stateAt = (state: number): unknown => states[state];
     const operators = operatorNames(system).flatMap((operator) => {
-      const value = operatorOf(system, operator, at);
+      const value = operatorOf(system, operator, stateAt);
       return value === undefined ? [] : [[operator, value] as const];
     });
     const formals = system.actions.map((action) => [action.name, action.formals.map((f) => f.name)] as const);
     const space = graphSpace(graph, {
       parameters: true,
       formals: new Map(formals),
-      invariants: systemInvariants(system, at),
+      invariants: systemInvariants(system, stateAt),
       operators: new Map(operators),
     });
     return { graph, space };
@@ -158,12 +157,12 @@ export function modelOf<V extends Vocabulary = AnyVocabulary>(
   };
 }
 
-export function tooMany(name: string, limit: number): InputError {
+export function stateLimitError(name: string, limit: number): InputError {
   const message = `${name} has more than ${limit} states with these constants: give smaller constants, or a larger limit.`;
   return new InputError('limit', message);
 }
 
-/** A space that is there when it is first looked at. */
+/** A state space that is created on first use. */
 function lazySpace(known: Pick<StateSpace, 'name' | 'variables'>, space: () => StateSpace): StateSpace {
   return {
     name: known.name,
@@ -181,8 +180,8 @@ function lazySpace(known: Pick<StateSpace, 'name' | 'variables'>, space: () => S
       return space().invariants;
     },
     values: (state) => space().values(state),
-    steps: (state, question) => space().steps(state, question),
-    parameters: (question) => space().parameters(question),
+    steps: (state, query) => space().steps(state, query),
+    parameters: (query) => space().parameters(query),
     operator: (name) => space().operator(name),
   };
 }

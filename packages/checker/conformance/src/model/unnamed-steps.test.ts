@@ -11,10 +11,10 @@ import { judgeTrace } from './judge-trace.js';
 import type { Model } from './model.js';
 import { openModel } from './open-model.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-unnamed-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-unnamed-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
-const spec = join(folder, 'Door.tla');
+const spec = join(dir, 'Door.tla');
 writeFileSync(
   spec,
   `---- MODULE Door ----
@@ -28,14 +28,14 @@ Init == open = 0
 `,
 );
 
-/** The graph as TLC writes it, with these labels for the steps of each action. */
+/** Writes the graph as TLC does, with the given labels for each action. */
 function doorGraph(turn: (by: number) => string, shut: string): string {
   const states = [0, 1, 2];
   const steps = states.flatMap((open) => [
     ...[1, 2].map((by) => dotStep(10 + open, turn(by), 10 + ((open + by) % 3))),
     ...(open === 0 ? [] : [dotStep(10 + open, shut, 10)]),
   ]);
-  const file = join(folder, `${turn(1)}-${shut}.dot`);
+  const file = join(dir, `${turn(1)}-${shut}.dot`);
   writeFileSync(
     file,
     dotFile([...states.map((open) => dotState(10 + open, `open = ${open}`, open === 0)), ...steps]),
@@ -55,11 +55,11 @@ async function verdict(model: Model, ...events: readonly object[]): Promise<stri
 const turn = { action: 'Turn', params: { by: 1 }, state: { open: 1 } };
 const shut = { action: 'Shut', state: { open: 0 } };
 
-describe('a graph whose steps have no names', () => {
+describe('a graph with unlabelled transitions', () => {
   it.each([
     ['with its module', { graph: nameless, spec }],
     ['alone', { graph: nameless }],
-  ])('%s cannot tell of a trace that names actions, right or wrong', async (_, options) => {
+  ])('%s is inconclusive for a trace that names actions, valid or not', async (_, options) => {
     const model = await openModel(options);
     for (const events of [[turn, shut], [{ ...turn, state: { open: 0 } }]])
       expect(await refusal(() => verdict(model, ...events))).toBe(
@@ -67,22 +67,22 @@ describe('a graph whose steps have no names', () => {
       );
   });
 
-  it('judges a trace that names none', async () => {
+  it('validates a trace that names no actions', async () => {
     const model = await openModel({ graph: nameless });
     expect(await verdict(model, { state: { open: 1 } }, { state: { open: 0 } })).toBe('conforms');
     expect(await verdict(model, { state: { open: 3 } })).toBe('diverges');
   });
 });
 
-describe('a graph in which TLC has called some steps Next', () => {
-  it('cannot tell where such a step may be the one that a trace names', async () => {
+describe('a graph in which TLC labelled some transitions Next', () => {
+  it('is inconclusive if such a transition may be the one that the trace names', async () => {
     const model = await openModel({ graph: coarse, spec });
     expect(await refusal(() => verdict(model, turn, shut))).toContain(
       'run:2: action: whether Turn is possible here cannot be told: some steps of the graph are labelled Next',
     );
   });
 
-  it('tells what is so whatever they are', async () => {
+  it('gives a verdict that does not depend on those transitions', async () => {
     const model = await openModel({ graph: coarse, spec });
     expect(await verdict(model, { state: { open: 2 } }, shut)).toBe('conforms');
     expect(await verdict(model, turn, { ...shut, state: { open: 3 } })).toBe('diverges');
@@ -105,7 +105,7 @@ describe('an implementation', () => {
       'cannot be asked for Turn without by, and the steps of the graph carry no parameters',
     ],
     [{ graph: bare }, 'but it may have been asked without parameters'],
-  ])('is not blamed for what it could not be told, by %j', async (options, message) => {
+  ])('is not blamed for a step that %j cannot describe', async (options, message) => {
     expect(await refusal(async () => drive(await openModel(options)))).toContain(message);
   });
 });

@@ -6,7 +6,7 @@ import { graphSpace } from '../trace/graph-space.js';
 import { modelOf } from './spec-model.js';
 import { vocabularyText } from './vocabulary-text.js';
 
-/** The text of a graph with steps of one action with these parameters. */
+/** The generated type for a graph with one action and these argument tuples. */
 function text(
   action: string,
   parameters: readonly (readonly TlaValue[])[],
@@ -15,15 +15,15 @@ function text(
   const builder = new GraphBuilder('M', ["a'b", 'n']);
   const state = builder.state([0, 0]);
   builder.initial(state);
-  for (const one of parameters) builder.step(state, builder.label(action, one), state);
+  for (const args of parameters) builder.step(state, builder.label(action, args), state);
   const graph = builder.build();
   const named = formals === undefined ? {} : { formals: new Map([[action, formals]]) };
   const space = graphSpace(graph, { parameters: true, ...named });
   return vocabularyText({ space, graph: () => graph }, 'M');
 }
 
-describe('the vocabulary of a model', () => {
-  it('has the literal values of parameters', () => {
+describe('vocabularyText', () => {
+  it('uses literal types for parameter values', () => {
     expect(vocabularyText(modelOf(counter(), constants), 'Counter')).toBe(
       `export interface Counter {
   readonly actions: {
@@ -35,7 +35,7 @@ describe('the vocabulary of a model', () => {
     );
   });
 
-  it('has model values as strings, and whatever is a string as one', () => {
+  it('uses escaped string literals for model values and strings', () => {
     const both = text(
       'A',
       [
@@ -48,7 +48,7 @@ describe('the vocabulary of a model', () => {
     expect(both).toContain(`readonly variables: 'a\\'b' | 'n';`);
   });
 
-  it('has the types of values that are many', () => {
+  it('uses primitive types if there are many values', () => {
     const many = (count: number): string =>
       text(
         'A',
@@ -59,14 +59,14 @@ describe('the vocabulary of a model', () => {
     expect(many(21)).toContain('readonly a: number; readonly b: string; readonly c: false | true');
   });
 
-  it('has Json for sets, and says where it is from', () => {
+  it('uses Json for sets, and imports it', () => {
     const sets = text('A', [[set([1])], [2]], ['Q']);
     expect(sets).toContain('readonly Q: Json');
     expect(sets).toMatch(/^import type \{ Json \} from '@synod\/conformance';\n\nexport interface M/);
     expect(text('A', [[1]], ['Q'])).not.toContain('import');
   });
 
-  it('does not know the names of parameters that nobody has named', () => {
+  it('uses an index signature if parameter names are unknown', () => {
     expect(text('A', [[1]])).toContain('readonly A: { readonly [parameter: string]: Json };');
     expect(text('A', [[]])).toContain('readonly A: Readonly<Record<string, never>>;');
     expect(text('V!A-1', [[1]], ['a'])).toContain("readonly 'V!A-1': { readonly a: 1 };");

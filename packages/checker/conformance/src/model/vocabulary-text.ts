@@ -3,26 +3,25 @@ import { type Json, toJson } from '@synod/tla';
 import type { ActionVocabulary } from '../trace/space.js';
 import type { Model } from './model.js';
 
-/** Where whoever uses the text has the type of JSON from. */
-const ownPackage = '@synod/conformance';
+/** The package from which generated code imports the Json type. */
+const packageName = '@synod/conformance';
 
-/** A parameter with more values than this has the type that they are of. */
-const mostLiterals = 20;
+/** A parameter with more distinct values than this gets primitive types instead of literals. */
+const maxLiterals = 20;
 
-/** The type of what has no fields. */
-const none = 'Readonly<Record<string, never>>';
+const emptyObjectType = 'Readonly<Record<string, never>>';
 
 /**
- * The actions of a model's steps, their parameters, and its variables as a TypeScript interface, to be given to `openModel`. A parameter
- * is one of the values that it has in the graph if these are few.
+ * Generates a TypeScript interface for a model's actions, parameters and variables, to use as the type argument of
+ * `openSpecification`. A parameter with few values in the graph gets a union of literal types.
  *
  * @param name the interface's name
- * @returns a file of TypeScript
+ * @returns the text of a TypeScript file
  */
 export function vocabularyText(model: Pick<Model, 'space' | 'graph'>, name: string): string {
   const { space } = model;
   const graph = model.graph();
-  // A module's Next is an action too, and labels no step where its parts do.
+  // A module's Next is an action too, but it labels no transition if its disjuncts do.
   const taken = new Set(graph.labels.map(({ action }) => action));
   const actions = [...space.actions]
     .filter(([action]) => taken.has(action))
@@ -31,13 +30,13 @@ export function vocabularyText(model: Pick<Model, 'space' | 'graph'>, name: stri
     });
   const variables = space.variables.map(literal).join(' | ') || 'never';
   const body = `export interface ${name} {\n  readonly actions: {\n${actions.join('')}  };\n  readonly variables: ${variables};\n}\n`;
-  const json = /\bJson\b/.test(body) ? `import type { Json } from '${ownPackage}';\n\n` : '';
+  const json = /\bJson\b/.test(body) ? `import type { Json } from '${packageName}';\n\n` : '';
   return `${json}${body}`;
 }
 
 function parametersType(graph: StateGraph, action: string, { formals, arity }: ActionVocabulary): string {
-  if (formals === undefined) return arity === 0 ? none : '{ readonly [parameter: string]: Json }';
-  if (formals.length === 0) return none;
+  if (formals === undefined) return arity === 0 ? emptyObjectType : '{ readonly [parameter: string]: Json }';
+  if (formals.length === 0) return emptyObjectType;
   const labels = graph.labels.filter((label) => label.action === action);
   const fields = formals.map((formal, i) => {
     const values = labels.flatMap(({ parameters }) => {
@@ -55,11 +54,11 @@ function typeOf(values: readonly Json[]): string {
   const literals = new Set(
     values.map((value) => (typeof value === 'string' ? literal(value) : JSON.stringify(value))),
   );
-  return [...(literals.size <= mostLiterals ? literals : types)].toSorted(byNumber).join(' | ');
+  return [...(literals.size <= maxLiterals ? literals : types)].toSorted(compareLiterals).join(' | ');
 }
 
-/** Numbers by their size, the rest by their letters. */
-function byNumber(left: string, right: string): number {
+/** Sorts numbers numerically, and everything else lexicographically. */
+function compareLiterals(left: string, right: string): number {
   const difference = Number(left) - Number(right);
   return Number.isNaN(difference) ? (left < right ? -1 : 1) : difference;
 }

@@ -2,7 +2,7 @@ import { type AskedSteps, askFor, type Engine, type KnownValue, type StepNotes }
 import type { Label } from '@synod/spec';
 import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
 import type { Conjunct } from '../divergence.js';
-import { type EngineStates, engineStates, isWithin } from '../engine/step-graph.js';
+import { type EngineStates, engineStates, satisfiesConstraints } from '../engine/step-graph.js';
 import { madeOnce } from '../once.js';
 import { answersTo } from './bind.js';
 import { interpretations } from './empty-objects.js';
@@ -101,7 +101,7 @@ function initialStates(engine: Engine, states: EngineStates): readonly number[] 
   const found = new Set<number>();
   evaluated('the initial states', () =>
     engine.init(() => {
-      if (isWithin(engine, engine.successor)) found.add(states.add());
+      if (satisfiesConstraints(engine, engine.successor)) found.add(states.add());
     }),
   );
   return [...found];
@@ -135,7 +135,7 @@ function stepFinder(
     evaluated(`the steps of ${engine.name}`, () =>
       engine.next(from, 0, (number) => {
         const isAllowed = actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
-        if (!isAllowed || !isWithin(engine, successor)) return;
+        if (!isAllowed || !satisfiesConstraints(engine, successor)) return;
         const to = states.add();
         const id = `${number} ${to}`;
         if (seen.has(id)) return;

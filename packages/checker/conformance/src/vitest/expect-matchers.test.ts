@@ -8,8 +8,8 @@ import { constants, counter } from '../../test/counter.js';
 import { readExecutionSync } from '../trace/read/read-execution-sync.js';
 import { type Model, openSpecification, type TraceInput } from './index.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-vitest-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-vitest-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 
 const model = await openSpecification({ model: counter(), constants });
 const add = (by: number, n?: number): { readonly [field: string]: unknown } & object => ({
@@ -23,8 +23,8 @@ const header = { trace: 1, spec: 'Counter' };
 const textOf = (lines: readonly unknown[]): string =>
   lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 const file = (name: string, content: string | Uint8Array): string => {
-  writeFileSync(join(folder, name), content);
-  return join(folder, name);
+  writeFileSync(join(dir, name), content);
+  return join(dir, name);
 };
 
 /** The message of a failed assertion. */
@@ -37,7 +37,7 @@ function failure(assertion: () => unknown): string {
   throw new Error('the assertion passed');
 }
 
-/** The same execution in every form. */
+/** The same trace in every accepted form. */
 function forms(events: readonly object[], name: string): readonly (readonly [string, TraceInput])[] {
   const text = textOf([header, ...events]);
   const path = file(`${name}.ndjson`, text);
@@ -54,34 +54,34 @@ function forms(events: readonly object[], name: string): readonly (readonly [str
 }
 
 describe('toConformTo', () => {
-  it.each(forms(good, 'good'))('passes for what conforms, given as %s', (_, input) => {
+  it.each(forms(good, 'good'))('passes for a conforming trace given as %s', (_, input) => {
     expect(input).toConformTo(model);
     expect(failure(() => expect(input).not.toConformTo(model))).toMatch(
       /conforms to Counter in TypeScript, and is expected not to: a behaviour takes all of its 3 events$/,
     );
   });
 
-  it.each(forms(bad, 'bad'))('fails for what diverges, given as %s', (_, input) => {
+  it.each(forms(bad, 'bad'))('fails for a diverging trace given as %s', (_, input) => {
     expect(input).not.toConformTo(model);
     expect(failure(() => expect(input).toConformTo(model))).toMatch(
       /Add\(2\) does not lead to the state that was logged here \(1 of 2 events match\)/,
     );
   });
 
-  it('says what the command says', () => {
+  it('gives the same message as synod validate', () => {
     const path = file('told.ndjson', textOf([header, ...bad]));
-    const told = failure(() => expect(path).toConformTo(model));
-    expect(told.split('\n')[0]).toBe(
+    const message = failure(() => expect(path).toConformTo(model));
+    expect(message.split('\n')[0]).toBe(
       `${path}:3: Add(2) does not lead to the state that was logged here (1 of 2 events match)`,
     );
-    expect(told).toMatch(/n: the trace says 4, the specification has 3/);
+    expect(message).toMatch(/n: the trace says 4, the specification has 3/);
     const events = failure(() => expect(bad).toConformTo(model));
     expect(events.split('\n')[0]).toMatch(/^event 2: Add\(2\) does not lead to the state/);
   });
 
   it.each<[string, unknown, RegExp]>([
-    ['a file that is not there', join(folder, 'nowhere.ndjson'), /nowhere\.ndjson: There is no such file\./],
-    ['a folder', folder, /This is a folder/],
+    ['a file that is not there', join(dir, 'nowhere.ndjson'), /nowhere\.ndjson: There is no such file\./],
+    ['a folder', dir, /This is a folder/],
     ['no events', [], /has no events/],
     ['an empty text', '', /empty text/],
     ['a header alone', textOf([header]), /^the trace: the trace has no events/],
@@ -101,20 +101,20 @@ describe('toConformTo', () => {
     ['a number', 7, /this is number/],
     ['nothing', undefined, /this is undefined/],
     ['null', null, /expected is a path/],
-  ])('is an error, with not or without, for %s', (_, input, message) => {
+  ])('throws, with or without not, for %s', (_, input, message) => {
     expect(failure(() => expect(input).toConformTo(model))).toMatch(message);
     expect(failure(() => expect(input).not.toConformTo(model))).toMatch(message);
   });
 
-  it('is an error for a model that was not awaited', () => {
-    const none = Promise.resolve(model) as unknown as Model;
-    expect(failure(() => expect(good).not.toConformTo(none))).toMatch(/openSpecification must be awaited/);
+  it('throws for a model that was not awaited', () => {
+    const pending = Promise.resolve(model) as unknown as Model;
+    expect(failure(() => expect(good).not.toConformTo(pending))).toMatch(/openSpecification must be awaited/);
   });
 
-  it('has compared everything when it returns', () => {
-    // A matcher that answers later would pass in whatever test forgets to await it.
-    const answer: unknown = expect(good).toConformTo(model);
-    expect(answer).not.toHaveProperty('then');
+  it('is synchronous', () => {
+    // An asynchronous matcher would pass in any test that forgot to await it.
+    const result: unknown = expect(good).toConformTo(model);
+    expect(result).not.toHaveProperty('then');
   });
 });
 
@@ -125,15 +125,15 @@ describe('toCover', () => {
     [add(1, 1), add(2, 3)],
   ] as unknown as TraceInput[];
 
-  it('passes for what is enough', () => {
+  it('passes if the thresholds are met', () => {
     expect(all).toCover(model, { actions: 100, steps: 100, states: 100 });
     expect([all[0] as TraceInput]).toCover(model, { states: 100, steps: 57 });
     expect([all[0] as TraceInput]).not.toCover(model, { steps: 58 });
   });
 
-  it('says what is missing', () => {
-    const told = failure(() => expect([all[0] as TraceInput]).toCover(model, { steps: 95 }));
-    expect(told.split('\n')).toEqual([
+  it('reports the missing coverage', () => {
+    const message = failure(() => expect([all[0] as TraceInput]).toCover(model, { steps: 95 }));
+    expect(message.split('\n')).toEqual([
       'the trace does not cover enough of Counter in TypeScript',
       '  steps: 57.1 % of 7 were taken (4), and 95 % are asked for.',
       '',
@@ -168,8 +168,8 @@ describe('toCover', () => {
     ['nothing at all asked for', all, undefined, /is asked for nothing/],
     ['no percentage', all, { steps: 950 }, /from 0 to 100/],
     ['a trace that diverges', [good, bad], { steps: 1 }, /^event 2: Add\(2\) does not lead to the state/],
-    ['a trace that cannot be read', [good, join(folder, 'none')], { steps: 1 }, /no such file/],
-  ])('is an error, with not or without, for %s', (_, traces, thresholds, message) => {
+    ['a trace that cannot be read', [good, join(dir, 'none')], { steps: 1 }, /no such file/],
+  ])('throws, with or without not, for %s', (_, traces, thresholds, message) => {
     expect(failure(() => expect(traces).toCover(model, thresholds as object))).toMatch(message);
     expect(failure(() => expect(traces).not.toCover(model, thresholds as object))).toMatch(message);
   });

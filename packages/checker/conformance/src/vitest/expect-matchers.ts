@@ -13,7 +13,7 @@ import { divergenceText } from '../trace/text/divergence-text.js';
 import { shorten } from '../trace/text/wrap-text.js';
 import type { Trace } from '../trace/trace.js';
 import type { TraceReport } from '../trace/trace-report.js';
-import { observationWithWholeMaps, replaceCollection, withWholeMaps } from './maps-and-sets.js';
+import { observationWithExactMaps, replaceCollection, withExactMaps } from './maps-and-sets.js';
 
 /** The options of `toConformTo`. */
 export interface ConformOptions {
@@ -21,25 +21,24 @@ export interface ConformOptions {
   readonly invariants?: boolean | undefined;
 }
 
-/** The answer of a matcher. */
 export interface MatcherResult {
   readonly pass: boolean;
   readonly message: () => string;
 }
 
 /**
- * Whether an execution is a behaviour of a specification. All is read and compared before it returns: an assertion
- * that somebody forgets to await would not fail its test.
+ * Asserts that a trace is a behaviour of a specification. It is synchronous, because an asynchronous assertion that is
+ * not awaited would not fail its test.
  *
- * @throws InputError if it cannot be told
+ * @throws InputError if the result is inconclusive
  */
 export function toConformTo(
   received: TraceInput,
   model: Model<Vocabulary>,
   options?: ConformOptions,
 ): MatcherResult {
-  refuseNoModel(model, 'toConformTo');
-  const { report } = judgeInput(received, model, 'the trace', options);
+  assertModel(model, 'toConformTo');
+  const { report } = validateInput(received, model, 'the trace', options);
   const { verdict, events, against, files } = report;
   const conforms = `${files.join(', ')} conforms to ${against}, and is expected not to: a behaviour takes all of its ${thousands(events)} events`;
   return {
@@ -49,70 +48,70 @@ export function toConformTo(
 }
 
 /**
- * Whether executions, which must all conform, surely exercise so much of a specification.
+ * Asserts that conforming traces certainly cover enough of a specification.
  *
- * @param thresholds what share is asked for, in percent
- * @throws InputError if it cannot be told: there are no traces, one cannot be read or diverges, or nothing is asked for
+ * @param thresholds the minimum coverage, in percent
+ * @throws InputError if there are no traces or no thresholds, or a trace is unreadable or diverges
  */
 export function toCover(
   received: readonly TraceInput[],
   model: Model<Vocabulary>,
   thresholds: Thresholds,
 ): MatcherResult {
-  refuseNoModel(model, 'toCover');
-  refuseNothing(received, thresholds);
-  const report = placed(() => cover(received, model));
-  const missed = placed(() => missedThresholds(report, thresholds));
+  assertModel(model, 'toCover');
+  assertCoverArguments(received, thresholds);
+  const report = withLocation(() => measureCoverage(received, model));
+  const missed = withLocation(() => missedThresholds(report, thresholds));
   return { pass: missed.length === 0, message: () => coverageMessage(report, missed) };
 }
 
-function cover(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
+function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
   const suite = coverageSuite({ graph: model.graph(), spec: model.spec, against: model.name });
   for (const [index, input] of traces.entries()) {
-    const { report, validation } = judgeInput(input, model, `traces[${index}]`);
+    const { report, validation } = validateInput(input, model, `traces[${index}]`);
     const divergence = divergenceText(report);
-    // Who expects that little is covered does not mean that nothing conforms: with `not`, too, this is an error.
+    // A diverging trace is an error even with `not`, which asserts low coverage and not a divergence.
     if (divergence !== undefined) throw new InputError('diverges', divergence);
     suite.add(report.files, { type: 'judged', validation });
   }
   return suite.report();
 }
 
-function refuseNothing(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {
+function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {
   if (!Array.isArray(traces) || traces.length === 0) {
     const what = Array.isArray(traces) ? 'there are none' : `this is ${typeof traces}`;
     throw new InputError('no-traces', `toCover takes an array of traces, and ${what}.`);
   }
-  if (Object.values(thresholds ?? {}).some((asked) => asked !== undefined)) return;
+  if (Object.values(thresholds ?? {}).some((threshold) => threshold !== undefined)) return;
   const message =
     'toCover is asked for nothing: name what is to be covered, such as { steps: 95 }, in percent.';
   throw new InputError('threshold', message);
 }
 
-/** A model that was not awaited is a frequent mistake. */
-function refuseNoModel(model: Model<Vocabulary>, matcher: string): void {
+/** Forgetting to await the model is a common error. */
+function assertModel(model: Model<Vocabulary>, matcher: string): void {
   if (typeof (model as Partial<Model> | undefined)?.graph === 'function') return;
   const message = `${matcher} takes a model, of openSpecification, and this is none: openSpecification must be awaited.`;
   throw new InputError('no-model', message);
 }
 
-/** So many shortest behaviours are shown, each of so many characters. */
-const [shownBehaviours, longest] = [5, 400];
+/** The maximum number of behaviours in a message, and the maximum length of each in characters. */
+const [maxBehaviours, maxBehaviourLength] = [5, 400];
 
-/** Describes the coverage of a suite to somebody who wants to know why a test failed. */
+/** Formats a coverage report as an assertion message. */
 function coverageMessage(report: CoverageReport, missed: readonly string[]): string {
   const { actions, steps, states, against, byAction, missing, traces } = report;
-  const one = traces.length === 1;
-  const suite = one ? 'the trace' : `the ${thousands(traces.length)} traces`;
-  const enough = one ? 'covers' : 'cover';
-  const tooLittle = one ? 'does not cover enough of' : 'do not cover enough of';
+  const isSingle = traces.length === 1;
+  const suite = isSingle ? 'the trace' : `the ${thousands(traces.length)} traces`;
+  const enough = isSingle ? 'covers' : 'cover';
+  const tooLittle = isSingle ? 'does not cover enough of' : 'do not cover enough of';
   const title = `${suite} ${missed.length === 0 ? enough : tooLittle}`;
   const never = byAction.filter(({ taken }) => !taken).map(({ action }) => action);
-  const lines = missing.slice(0, shownBehaviours).map((step) => `  ${behaviourText(step)}`);
+  const lines = missing.slice(0, maxBehaviours).map((step) => `  ${behaviourText(step)}`);
   const rest = missing.length - lines.length;
   return [
     `${title} ${against}`,
-    ...missed.map((sentence) => `  ${sentence}`),
+    ...missed.map((message) => `  ${message}`),
     '',
     rates('actions', actions),
     rates('steps', steps),
@@ -130,31 +129,31 @@ function rates(what: string, count: CoverageCount): string {
 }
 
 function behaviourText({ behaviour, perhaps }: MissingStep): string {
-  return `${shorten(behaviour.join(' → '), longest)}${perhaps ? ' (perhaps taken)' : ''}`;
+  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${perhaps ? ' (perhaps taken)' : ''}`;
 }
 
 /**
- * Reads an execution and holds it against a model.
+ * Reads a trace and validates it against a model.
  *
- * @param called what it is called where it has no file
- * @throws InputError, whose message says where, if it cannot be told: also where the opposite is expected
+ * @param fallbackName the trace's name if it has no file
+ * @throws InputError with the location in its message if the result is inconclusive, even under `not`
  */
-function judgeInput(
+function validateInput(
   input: TraceInput,
   model: Model<Vocabulary>,
-  called: string,
+  fallbackName: string,
   options?: ConformOptions,
 ): JudgedTrace {
-  return placed(() => {
-    const { name, trace } = readInput(input, model.spec, called);
-    const judged = judgeTrace(trace, model, [name], options);
-    warn(judged.report);
-    return judged;
+  return withLocation(() => {
+    const { name, trace } = readInput(input, model.spec, fallbackName);
+    const result = judgeTrace(trace, model, [name], options);
+    warn(result.report);
+    return result;
   });
 }
 
-/** Puts where it was into the message of an error: a test runner shows nothing else of it. */
-function placed<T>(work: () => T): T {
+/** Adds the location to the message of an InputError, because a test runner shows only the message. */
+function withLocation<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -163,18 +162,18 @@ function placed<T>(work: () => T): T {
   }
 }
 
-const told = new Set<string>();
+const printedWarnings = new Set<string>();
 
-/** Says once what could not be compared. */
+/** Prints each warning once per process. */
 function warn({ warnings }: TraceReport): void {
   for (const warning of warnings) {
-    if (told.has(warning)) continue;
-    told.add(warning);
+    if (printedWarnings.has(warning)) continue;
+    printedWarnings.add(warning);
     console.warn(`synod: warning: ${warning}`);
   }
 }
 
-/** A line of a trace as an object: an event; or the header, if it is the first and has the field `trace`. */
+/** A trace line as an object: an event or, if it comes first and has the field `trace`, the header. */
 export type TraceLine = { readonly [field: string]: TraceValue | undefined };
 
 /** JSON that may contain Sets and Maps, which are compared by content. */
@@ -186,66 +185,66 @@ export type TraceValue =
   | { readonly [field: string]: TraceValue };
 
 /**
- * An execution: the path or the URL of a file with a trace; the text of one, which begins with `{` or has several
- * lines; its events as objects; or a trace that was read.
+ * A trace: the path or URL of a file, the text itself (which starts with `{` or has several lines), an array of events,
+ * or a parsed trace.
  */
 export type TraceInput = FileReference | readonly TraceLine[] | Trace;
 
-/** A trace, and what it is called in messages. */
+/** A trace and its name in messages. */
 export interface NamedTrace {
   readonly name: string;
   readonly trace: Trace;
 }
 
 /**
- * Reads an execution without waiting, so that a test need not, and cannot forget to.
+ * Reads a trace synchronously, so that a test has nothing to await.
  *
- * @param spec the module that events without a header are of
- * @param called what it is called where it has no file
+ * @param spec the module name for events without a header
+ * @param fallbackName the trace's name if it has no file
  * @throws InputError if it cannot be read
  */
-function readInput(input: TraceInput, spec: string, called: string): NamedTrace {
-  if (isLines(input)) return { name: called, trace: readLines(input, spec, called) };
-  if (isTrace(input)) return { name: input.header.place.file ?? called, trace: input };
+function readInput(input: TraceInput, spec: string, fallbackName: string): NamedTrace {
+  if (isLines(input)) return { name: fallbackName, trace: readLines(input, spec, fallbackName) };
+  if (isTrace(input)) return { name: input.header.place.file ?? fallbackName, trace: input };
   if (typeof input === 'string' && (/^\s*\{/.test(input) || input.includes('\n')))
-    return { name: called, trace: readExecutionSync(input, called) };
+    return { name: fallbackName, trace: readExecutionSync(input, fallbackName) };
   if (!isReference(input)) {
-    const message = `${called}: expected is a path, a URL, the text of a trace, an array of events, or a trace, and this is ${typeof input}.`;
+    const message = `${fallbackName}: expected is a path, a URL, the text of a trace, an array of events, or a trace, and this is ${typeof input}.`;
     throw new InputError('no-trace', message);
   }
   const file = pathOf(input);
-  if (file === '') throw new InputError('no-trace', `${called}: this is an empty text, and no trace.`);
+  if (file === '') throw new InputError('no-trace', `${fallbackName}: this is an empty text, and no trace.`);
   return { name: file, trace: readExecutionSync(readBytesSync(file), file) };
 }
 
-function readLines(lines: readonly TraceLine[], spec: string, called: string): Trace {
+function readLines(lines: readonly TraceLine[], spec: string, fallbackName: string): Trace {
   const hasHeader = lines[0] !== undefined && 'trace' in Object(lines[0]);
   const all = hasHeader ? lines : [{ trace: 1, spec }, ...lines];
-  const text = all.map((line, i) => `${lineText(line, hasHeader ? i : i - 1, called)}\n`).join('');
+  const text = all.map((line, i) => `${lineText(line, hasHeader ? i : i - 1, fallbackName)}\n`).join('');
   try {
-    const { header, events, warnings } = readExecutionSync(text, called);
+    const { header, events, warnings } = readExecutionSync(text, fallbackName);
     return {
       header: {
         ...header,
-        init: observationWithWholeMaps(header.init, hasHeader ? lines[0]?.['init'] : undefined),
+        init: observationWithExactMaps(header.init, hasHeader ? lines[0]?.['init'] : undefined),
       },
-      // These events stand in no line of a file.
-      events: events.map((event, i) => ({ ...withWholeMaps(event, all[i + 1]), place: {} })),
+      // These events have no source location.
+      events: events.map((event, i) => ({ ...withExactMaps(event, all[i + 1]), place: {} })),
       warnings,
     };
   } catch (error) {
     if (!(error instanceof InputError) || error.place.line === undefined) throw error;
-    const where = `${called}[${error.place.line - (hasHeader ? 1 : 2)}]`;
+    const where = `${fallbackName}[${error.place.line - (hasHeader ? 1 : 2)}]`;
     throw new InputError(error.code, error.message, { file: where }, { cause: error });
   }
 }
 
-function lineText(line: TraceLine, index: number, called: string): string {
+function lineText(line: TraceLine, index: number, fallbackName: string): string {
   try {
     return JSON.stringify(line, replaceCollection);
   } catch (cause) {
     const message = `this is nothing that can stand in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
-    throw new InputError('json', message, { file: `${called}[${index}]` }, { cause });
+    throw new InputError('json', message, { file: `${fallbackName}[${index}]` }, { cause });
   }
 }
 
@@ -257,7 +256,7 @@ function isTrace(input: unknown): input is Trace {
   return typeof input === 'object' && input !== null && 'header' in input && 'events' in input;
 }
 
-/** Whoever writes JavaScript may give anything. */
+/** JavaScript callers may pass anything. */
 function isReference(input: unknown): input is FileReference {
   return typeof input === 'string' || (typeof input === 'object' && input !== null && 'href' in input);
 }

@@ -14,23 +14,24 @@ export type { Thresholds } from '../coverage/thresholds.js';
 export * from '../model/index.js';
 export type { ConformOptions, TraceInput, TraceLine, TraceValue } from './expect-matchers.js';
 
-/** The matchers of `expect` for executions. Import this module to get them. */
+/** The matchers that importing this module adds to `expect`. */
 export interface ConformanceMatchers {
-  /** Of a trace (see TraceInput): it is a behaviour of the model's specification. There is nothing to await. */
+  /** Asserts that a trace (see `TraceInput`) is a behaviour of the model. Synchronous. */
   toConformTo(model: Model<Vocabulary>, options?: ConformOptions): void;
   /**
-   * Of an array of traces: they all conform, and surely take at least such shares of the model, in percent. There is
-   * nothing to await.
+   * Asserts that all traces in an array conform, and that they certainly cover the given percentages of the model.
+   * Synchronous.
    */
   toCover(model: Model<Vocabulary>, thresholds: Thresholds): void;
   /**
-   * Of a specification in TypeScript: it says what this TLA+ module says, with the cfg file beside it. The path is seen from
-   * the working directory or from the test's folder. To be awaited.
+   * Asserts that a TypeScript specification is equivalent to a TLA+ module, using the cfg file in the module's
+   * directory. The path is relative to the working directory or to the test file. Must be awaited.
    */
   toTranscribe(module: FileReference, options?: TranscriptionOptions): Promise<void>;
 }
 
-// vitest's own `Matchers` has other type parameters in version 5 than before, and whoever adds to it must have the same.
+// vitest's `Matchers` has different type parameters in version 5, and an augmentation must match them, so Chai's
+// interface is extended instead.
 declare global {
   namespace Chai {
     interface Assertion extends ConformanceMatchers {}

@@ -20,44 +20,49 @@ export function replaceCollection(_: string, value: unknown): unknown {
 }
 
 /**
- * Makes the Maps of an event compare as whole functions. In the trace format a function is compared only at the keys
- * that it has, so a Map that lacks an entry would pass.
+ * Makes the Maps in an event compare as entire functions. The trace format compares a function only at the keys that
+ * are present, so a Map with a missing entry would otherwise pass.
  *
  * @param source the object that the event was serialized from
  */
-export function withWholeMaps(event: TraceEvent, source: unknown): TraceEvent {
+export function withExactMaps(event: TraceEvent, source: unknown): TraceEvent {
   const { parameters, state, derived } = event;
   const params = child(source, 'params');
   return {
     ...event,
     parameters:
       parameters?.by === 'name'
-        ? { by: 'name', values: observationWithWholeMaps(parameters.values, params) }
+        ? { by: 'name', values: observationWithExactMaps(parameters.values, params) }
         : parameters && {
             by: 'position',
-            values: parameters.values.map((one, i) => whole(one, child(params, i))),
+            values: parameters.values.map((pattern, i) => makeMapsExact(pattern, child(params, i))),
           },
-    state: observationWithWholeMaps(state, child(source, 'state')),
-    derived: observationWithWholeMaps(derived, child(source, 'derived')),
+    state: observationWithExactMaps(state, child(source, 'state')),
+    derived: observationWithExactMaps(derived, child(source, 'derived')),
   };
 }
 
-/** {@link withWholeMaps} for values by name. */
-export function observationWithWholeMaps(values: Observation, source: unknown): Observation {
-  return new Map(Array.from(values, ([name, pattern]) => [name, whole(pattern, child(source, name))]));
+/** {@link withExactMaps} for values by name. */
+export function observationWithExactMaps(values: Observation, source: unknown): Observation {
+  return new Map(
+    Array.from(values, ([name, pattern]) => [name, makeMapsExact(pattern, child(source, name))]),
+  );
 }
 
-function whole(pattern: Pattern, source: unknown): Pattern {
+function makeMapsExact(pattern: Pattern, source: unknown): Pattern {
   if (isMap(source)) return readWholePattern(pattern.json, 'a Map', {});
   if (pattern.type === 'contains') {
     const elements = child(source, '#contains');
-    return { ...pattern, elements: pattern.elements.map((element, i) => whole(element, child(elements, i))) };
+    return {
+      ...pattern,
+      elements: pattern.elements.map((element, i) => makeMapsExact(element, child(elements, i))),
+    };
   }
   if (pattern.type !== 'at') return pattern;
   const pairs = child(source, '#map');
   const entries = pattern.entries.map((entry, i) => {
     const value = pairs === undefined ? child(source, entry.argument as string) : child(child(pairs, i), 1);
-    return { ...entry, pattern: whole(entry.pattern, value) };
+    return { ...entry, pattern: makeMapsExact(entry.pattern, value) };
   });
   return { ...pattern, entries };
 }

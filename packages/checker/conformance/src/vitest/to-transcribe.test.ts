@@ -12,14 +12,14 @@ const jammed: typeof Lock = {
   },
 };
 
-it('passes for a specification that says what its module says', async () => {
+it('passes for a specification that is equivalent to its module', async () => {
   await expect(Lock).toTranscribe(module);
-  // Neither from the working directory nor absolute: from this file.
+  // This path is relative to the test file, not to the working directory.
   await expect(Lock).toTranscribe('../../test/lock/Lock.tla');
   await expect(expect(Lock).not.toTranscribe(module)).rejects.toThrow(/Lock in TypeScript conforms to/);
 });
 
-it('fails with the first difference and the way to it', async () => {
+it('fails with the first difference and a path to it', async () => {
   await expect(jammed).not.toTranscribe(module);
   await expect(expect(jammed).toTranscribe(module)).rejects.toThrow(
     /Lock\.tla: .*GiveUp\(alice\).*\n {2}after 1 steps?:\n {4}1\. Ask\(alice\)/,
@@ -36,18 +36,18 @@ it.each<[string, unknown, unknown, RegExp]>([
   ],
   ['what is not a specification', {}, module, /an object with Init and Next/],
   ['no module', Lock, undefined, /takes the path of a TLA\+ module/],
-])('is an error, with not or without, for %s', async (_, specification, path, message) => {
+])('throws, with or without not, for %s', async (_, specification, path, message) => {
   await expect(expect(specification).toTranscribe(path as string)).rejects.toThrow(message);
   await expect(expect(specification).not.toTranscribe(path as string)).rejects.toThrow(message);
 });
 
-it('fails the test that forgets to await it', async () => {
+it('fails the test even if it is not awaited', async () => {
   const task: { promises?: Promise<unknown>[] } = {};
   const context = { isNot: false, testPath: join(import.meta.dirname, 'x.test.ts'), task };
   const path = relative(process.cwd(), module.pathname);
-  const answered = toTranscribe(context, jammed, path);
+  const result = toTranscribe(context, jammed, path);
   // vitest awaits these at the end of a test.
   await expect(Promise.all(task.promises ?? [])).rejects.toThrow(/GiveUp/);
-  expect((await answered).pass).toBe(false);
+  expect((await result).pass).toBe(false);
   expect(task.promises).toEqual([]);
 });

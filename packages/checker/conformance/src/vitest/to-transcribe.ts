@@ -7,7 +7,7 @@ import type { TranscriptionOptions } from '../check/transcription/transcription-
 import type { FileReference } from '../model/model-config.js';
 import type { MatcherResult } from './expect-matchers.js';
 
-/** The promises that vitest waits for before a test ends, beside those that the test itself awaits. */
+/** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */
 interface Task {
   promises?: Promise<unknown>[];
 }
@@ -20,10 +20,9 @@ export interface MatcherContext {
 }
 
 /**
- * Whether a specification in TypeScript says what a TLA+ module says.
+ * Asserts that a TypeScript specification is equivalent to a TLA+ module.
  *
- * @param context where it is asserted
- * @throws InputError if it cannot be told, or not everything could be compared: also where the opposite is expected
+ * @throws InputError if the result is inconclusive or not everything could be compared, even under `not`
  */
 export function toTranscribe(
   context: MatcherContext,
@@ -31,29 +30,29 @@ export function toTranscribe(
   module: FileReference,
   options?: TranscriptionOptions,
 ): Promise<MatcherResult> {
-  const result = judged(received, fromTest(module, context.testPath), options);
-  waitFor(context.task, failing(result, context.isNot === true));
+  const result = runCheck(received, resolveFromTest(module, context.testPath), options);
+  waitFor(context.task, rejectOnFailure(result, context.isNot === true));
   return result;
 }
 
-/** Fails where the assertion does. */
-async function failing(result: Promise<MatcherResult>, isNot: boolean): Promise<void> {
+/** Rejects if the assertion fails. */
+async function rejectOnFailure(result: Promise<MatcherResult>, isNot: boolean): Promise<void> {
   const { pass, message } = await result;
   if (pass === isNot) throw new Error(message());
 }
 
-async function judged(
+async function runCheck(
   received: Specification<unknown, unknown, Vocabulary>,
   module: FileReference,
   options: TranscriptionOptions | undefined,
 ): Promise<MatcherResult> {
-  refuseOther(received, module);
+  assertArguments(received, module);
   const { verdict, text } = await checkTranscription(received, module, options);
   if (verdict === 'could not tell') throw new InputError('transcription', text);
   return { pass: verdict === 'conforms', message: () => text };
 }
 
-function refuseOther(received: unknown, module: unknown): void {
+function assertArguments(received: unknown, module: unknown): void {
   if (typeof received !== 'object' || received === null || !('Init' in received && 'Next' in received)) {
     const message = 'toTranscribe is for a specification in TypeScript: an object with Init and Next';
     throw new InputError('transcription', message);
@@ -66,21 +65,21 @@ function refuseOther(received: unknown, module: unknown): void {
   );
 }
 
-/** A path that leads nowhere from the working directory is one from the test's own folder. */
-function fromTest(module: FileReference, testPath: string | undefined): FileReference {
+/** Resolves a path against the test file's directory if it does not exist relative to the working directory. */
+function resolveFromTest(module: FileReference, testPath: string | undefined): FileReference {
   if (typeof module !== 'string' || testPath === undefined || isAbsolute(module) || existsSync(module))
     return module;
-  const beside = resolve(dirname(testPath), module);
-  return existsSync(beside) ? beside : module;
+  const resolved = resolve(dirname(testPath), module);
+  return existsSync(resolved) ? resolved : module;
 }
 
-/** A test that forgets to await an assertion must not pass for that. */
+/** Makes the test wait for the assertion, so that it cannot pass by forgetting to await it. */
 function waitFor(task: Task | undefined, assertion: Promise<void>): void {
   if (task === undefined) return;
   const settled = assertion.finally(() => {
     task.promises = (task.promises ?? []).filter((promise) => promise !== settled);
   });
-  // Whoever awaits the assertion is told by it.
+  // A caller that awaits the assertion gets the error from there.
   settled.catch(() => {});
   (task.promises ??= []).push(settled);
 }

@@ -8,8 +8,8 @@ import { type CertifiedSource, certifyExport } from './certify-export.js';
 
 const graphOf = (change: Change = {}): StateGraph => explore(instantiate(counter(change), constants)).graph;
 
-describe('a sum of digests', () => {
-  it('is the same in any order, and carries from byte to byte', () => {
+describe('DigestSum', () => {
+  it('is order-independent and propagates carries between bytes', () => {
     fc.assert(
       fc.property(fc.array(fc.string(), { minLength: 1 }), (texts) => {
         const sum = (list: readonly string[]): DigestSum => {
@@ -29,7 +29,7 @@ describe('a sum of digests', () => {
 });
 
 describe('a certificate', () => {
-  it('is the same for the same graph, whatever the numbers of its states', () => {
+  it('does not depend on how the states are numbered', () => {
     const other = graphOf({ start: [0] });
     expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(other))).toBeUndefined();
   });
@@ -52,11 +52,11 @@ describe('a certificate', () => {
       { add: (n, by, max) => (n === 1 && by === 2 ? [2] : n + by <= max ? [n + by] : []) },
       /other steps than the certificate, 7/,
     ],
-  ])('tells %s', (_, change, says) => {
-    expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(graphOf(change)))).toMatch(says);
+  ])('detects %s', (_, change, message) => {
+    expect(certificateDifference(certifyGraph(graphOf()), certifyGraph(graphOf(change)))).toMatch(message);
   });
 
-  it('of an export is that of the graph, a step written twice counted once', async () => {
+  it('of an export equals that of the graph, counting a duplicated transition once', async () => {
     const line = (from: number, to: number, by: number) =>
       `${from} -> ${to} [label="Add_${by}",color="black",fontcolor="black"];\n`;
     const nodes = [0, 1, 2, 3, 4].map(
@@ -80,7 +80,7 @@ describe('a certificate', () => {
     };
     expect(await certifyExport(source)).toEqual(certifyGraph(graphOf()));
     expect(opened).toBe(1);
-    // The step that stands there twice does so four lines later, when its state has long been closed.
+    // The duplicate comes four lines later, after its source state has been closed.
     expect(await certifyExport(source, { window: 1 })).toEqual(certifyGraph(graphOf()));
     expect(opened).toBe(3);
   });

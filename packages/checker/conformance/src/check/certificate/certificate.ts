@@ -1,15 +1,15 @@
 import { hash } from 'node:crypto';
 
-/** How many there are of something, and the sum of their digests: the same in whatever order they come. */
+/** A count of items and the sum of their digests. Neither depends on the order of the items. */
 export interface Tally {
   readonly count: number;
   readonly digest: string;
 }
 
 /**
- * The digests to which a state graph can be compared without having it. The digest of a state is the SHA-256
- * of its variables as canonical text, a line each; that of a step is the SHA-256 of the digests of both its
- * states and its label.
+ * A digest of a state graph, which lets two graphs be compared without storing either. A state's digest is the SHA-256
+ * of its variables as canonical text, one per line. A transition's digest is the SHA-256 of its label and the digests
+ * of its two states.
  */
 export interface GraphCertificate {
   readonly initial: Tally;
@@ -17,14 +17,14 @@ export interface GraphCertificate {
   readonly steps: Tally;
 }
 
-/** The bytes of a SHA-256. */
+/** The length of a SHA-256 digest, in bytes. */
 const digestLength = 32;
 
 const newline = 10;
-/** The hexadecimal digits of a digest, and the newline before or behind them. */
-const hexLine = 2 * digestLength + 1;
+/** The length of a digest in hexadecimal, plus one newline. */
+const hexLineLength = 2 * digestLength + 1;
 
-/** Makes a certificate of states and steps in any order. What is kept of a state is its digest, and of a step nothing. */
+/** Builds a certificate from states and transitions in any order. It stores only one digest per state. */
 export class Certifier {
   readonly #variables: readonly string[];
   readonly #initial = new DigestSum();
@@ -40,7 +40,7 @@ export class Certifier {
   /**
    * Adds a state.
    *
-   * @param id a number that no other state has
+   * @param id a unique state ID
    * @param keys the canonical text of each variable's value
    */
   state(id: number, keys: readonly string[], initial: boolean): void {
@@ -51,22 +51,22 @@ export class Certifier {
     if (initial) this.#initial.add(digest);
   }
 
-  /** Whether a state is known to have been added; in one case of 2^32 it has been, and this is false. */
+  /** Whether the state has been added. Gives a false negative with probability 2^-32. */
   has(id: number): boolean {
     return this.#digests.has(id);
   }
 
-  /** Adds a step between two states that have been added; each distinct step once. */
+  /** Adds a transition between two states that were already added. Call it once per distinct transition. */
   step(from: number, label: string, to: number): void {
-    const most = 3 * label.length + 2 * hexLine;
-    if (this.#text.length < most) this.#text = Buffer.alloc(2 * most);
+    const maxBytes = 3 * label.length + 2 * hexLineLength;
+    if (this.#text.length < maxBytes) this.#text = Buffer.alloc(2 * maxBytes);
     const text = this.#text;
     this.#digests.writeHex(from, text, 0);
-    text[hexLine - 1] = newline;
-    const end = hexLine + text.write(label, hexLine);
+    text[hexLineLength - 1] = newline;
+    const end = hexLineLength + text.write(label, hexLineLength);
     text[end] = newline;
     this.#digests.writeHex(to, text, end + 1);
-    this.#steps.add(sha256(text.subarray(0, end + hexLine)));
+    this.#steps.add(sha256(text.subarray(0, end + hexLineLength)));
   }
 
   certificate(): GraphCertificate {
@@ -78,27 +78,27 @@ function tally(sum: DigestSum): Tally {
   return { count: sum.count, digest: sum.toString() };
 }
 
-/** The first part in which two certificates differ, in words, or undefined. */
+/** Describes the first difference between two certificates, or returns undefined if they are equal. */
 export function certificateDifference(
   expected: GraphCertificate,
   actual: GraphCertificate,
 ): string | undefined {
   for (const part of ['initial', 'states', 'steps'] as const) {
-    const what = part === 'initial' ? 'initial states' : part;
-    const [wanted, found] = [expected[part], actual[part]];
-    if (wanted.count !== found.count)
-      return `${found.count} ${what}, where the certificate has ${wanted.count}`;
-    if (wanted.digest !== found.digest)
-      return `other ${what} than the certificate, ${wanted.count} on both sides`;
+    const noun = part === 'initial' ? 'initial states' : part;
+    const [expectedTally, actualTally] = [expected[part], actual[part]];
+    if (expectedTally.count !== actualTally.count)
+      return `${actualTally.count} ${noun}, where the certificate has ${expectedTally.count}`;
+    if (expectedTally.digest !== actualTally.digest)
+      return `other ${noun} than the certificate, ${expectedTally.count} on both sides`;
   }
   return undefined;
 }
 
-/** How many digests are in a page, as a power of two: what is kept grows by pages, and nothing is copied. */
+/** Log2 of the number of digests per page. The table grows by whole pages, so nothing is ever copied. */
 const pageBits = 14;
 const hexDigits = Buffer.from('0123456789abcdef');
 
-/** The digest of each state, by its number: 32 bytes a state, and nothing else. */
+/** State digests by state ID, at exactly 32 bytes per state. */
 class DigestTable {
   readonly #pages: Uint8Array[] = [];
 
@@ -109,7 +109,7 @@ class DigestTable {
     this.#pages[state >>> pageBits]?.set(digest, offsetOf(state));
   }
 
-  /** Whether the digest of a state is there. False also for a digest that begins with eight zeros: one of 2^32. */
+  /** Whether the state has a digest. Also false for a digest whose first four bytes are zero (1 in 2^32). */
   has(state: number): boolean {
     const page = this.#pages[state >>> pageBits];
     const offset = offsetOf(state);
@@ -119,7 +119,7 @@ class DigestTable {
     );
   }
 
-  /** Writes the digest of a state as hexadecimal digits in ASCII: twice as many bytes. */
+  /** Writes a state's digest as 64 ASCII hexadecimal digits. */
   writeHex(state: number, to: Uint8Array, start: number): void {
     const page = this.#pages[state >>> pageBits] as Uint8Array;
     const offset = offsetOf(state);
@@ -131,22 +131,21 @@ class DigestTable {
   }
 }
 
-/** Where the digest of a state begins in its page. */
+/** The offset of a state's digest within its page. */
 function offsetOf(state: number): number {
   return (state & ((1 << pageBits) - 1)) * digestLength;
 }
 
-/** The SHA-256 of a text, or of its bytes. */
 export function sha256(text: string | Uint8Array): Uint8Array {
   return hash('sha256', text, 'buffer');
 }
 
-/** A sum of digests, modulo 2^256: the same in whatever order they come. */
+/** A sum of digests modulo 2^256, which does not depend on their order. */
 export class DigestSum {
   readonly #bytes = new Uint8Array(digestLength);
   #count = 0;
 
-  /** How many digests have been added. */
+  /** The number of digests added. */
   get count(): number {
     return this.#count;
   }
@@ -161,7 +160,7 @@ export class DigestSum {
     }
   }
 
-  /** As hexadecimal digits. */
+  /** The sum in hexadecimal. */
   toString(): string {
     return Buffer.from(this.#bytes).toString('hex');
   }

@@ -8,19 +8,19 @@ const spec = (name: string): string =>
   fileURLToPath(new URL(`../../../../../../specs/${name}`, import.meta.url));
 
 describe('the certificate of a compiled specification', () => {
-  it('is that of its graph', async () => {
+  it('equals the certificate of its graph', async () => {
     const { engine } = await openEngine({ spec: spec('MCPaxosOne.tla') });
     const { graph } = stepGraphOf(engine);
-    // Some steps can be taken in several ways: each is one.
+    // Some transitions are generated more than once, but each counts once.
     expect(certifyEngine(engine)).toEqual(certifyGraph(graph));
     expect(certifyEngine(engine).states.count).toBe(graph.size);
   });
 
-  it('ends where there are more states than are looked for', async () => {
+  it('stops at the state limit', async () => {
     const { engine } = await openEngine({ spec: spec('MCPaxosOne.tla') });
-    const whole = certifyEngine(engine).states.count;
+    const total = certifyEngine(engine).states.count;
     const found = certifyEngine(engine, { limit: 5 }).states.count;
     expect(found).toBeGreaterThan(5);
-    expect(found).toBeLessThan(whole);
+    expect(found).toBeLessThan(total);
   });
 });

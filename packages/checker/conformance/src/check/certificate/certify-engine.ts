@@ -2,29 +2,29 @@ import type { Engine } from '@synod/compiler';
 import type { Label, StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
 import { visitEngine } from '../../engine/step-graph.js';
-import { onceForEach } from '../../once.js';
+import { memoize } from '../../once.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
-/** How a compiled specification is certified. */
+/** Options for `certifyEngine`. */
 export interface CertifyEngineOptions {
-  /** Ends the exploration when more states than this have been found. */
+  /** Stops exploring once more than this many states have been found. */
   readonly limit?: number;
   readonly onProgress?: (states: number) => void;
 }
 
 /**
- * The certificate of a compiled specification, made while exploring it: its steps are not kept.
+ * Computes the certificate of a compiled specification while exploring it, without storing transitions.
  *
- * @throws InputError `view` or `symmetry`: then states stand for others, and there is no exact graph
+ * @throws InputError `view` or `symmetry`: with either, one state represents several and there is no exact graph
  */
 export function certifyEngine(
   engine: Engine,
   { limit = Number.POSITIVE_INFINITY, onProgress }: CertifyEngineOptions = {},
 ): GraphCertificate {
   const certifier = new Certifier(engine.variables);
-  const labelOf = onceForEach((number: number) => engine.label(number).key);
-  // A step that can be taken in two ways is one.
-  const taken = new Map<string, Set<number>>();
+  const labelOf = memoize((number: number) => engine.label(number).key);
+  // A transition that is generated twice counts once.
+  const seenTargets = new Map<string, Set<number>>();
   visitEngine(
     engine,
     { limit, onProgress },
@@ -32,12 +32,12 @@ export function certifyEngine(
       state(state, isInitial) {
         certifier.state(state, engine.decode(engine.successor, 0).map(key), isInitial);
       },
-      from: () => taken.clear(),
+      from: () => seenTargets.clear(),
       step(from, number, to) {
         const label = labelOf(number);
-        const targets = taken.get(label) ?? new Set();
+        const targets = seenTargets.get(label) ?? new Set();
         if (targets.has(to)) return;
-        taken.set(label, targets.add(to));
+        seenTargets.set(label, targets.add(to));
         certifier.step(from, label, to);
       },
     },
@@ -45,7 +45,7 @@ export function certifyEngine(
   return certifier.certificate();
 }
 
-/** The certificate of a graph. */
+/** Computes the certificate of a state graph. */
 export function certifyGraph(graph: StateGraph): GraphCertificate {
   const certifier = new Certifier(graph.variables);
   const initial = new Set(graph.initial);

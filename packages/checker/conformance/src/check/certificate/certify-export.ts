@@ -1,30 +1,30 @@
 import { IntList, labelKey, TupleTable } from '@synod/spec';
 import { type Chunks, key, readDotValues } from '@synod/tla';
-import { labelReader } from '../../graph/graph-labels.js';
+import { createLabelReader } from '../../graph/graph-labels.js';
 import type { TlcExportSource } from '../../read-export.js';
 import { Certifier, type GraphCertificate } from './certificate.js';
 
-/** An export to be certified. */
+/** A TLC export to certify. */
 export interface CertifiedSource extends Pick<TlcExportSource, 'variables' | 'labels' | 'counts'> {
   /** The graph, as `-dump dot,actionlabels` writes it. */
   readonly steps: {
-    /** Opens the file, which is read again if the steps of some state stand far apart in it. */
+    /** Opens the file. It is read again if some state's transitions are far apart in it. */
     readonly open: () => Chunks;
     readonly file: string;
   };
 }
 
-/** How an export is read. */
+/** Options for `certifyExport`. */
 export interface CertifyExportOptions {
-  /** How many lines may stand between two steps of one state before the file is read twice. */
+  /** The maximum number of lines between two transitions of one state before the file needs a second pass. */
   readonly window?: number;
 }
 
 /**
- * The certificate of what TLC exported, made while reading it. What is kept is about a hundred bytes a state, and of
- * steps only those of the states that TLC was writing last: the graph may be larger than memory.
+ * Computes the certificate of a TLC export while streaming it. It stores about 100 bytes per state and only the most
+ * recent transitions, so the graph may be larger than memory.
  *
- * @throws InputError if the file is cut, or is not of this model
+ * @throws InputError if the file is truncated or belongs to another model
  */
 export async function certifyExport(
   source: CertifiedSource,
@@ -34,22 +34,22 @@ export async function certifyExport(
   for (;;) {
     const { certificate, reopened } = await readOnce(source, { window, scattered });
     if (reopened.size === 0) return certificate;
-    // States have the same numbers when they are read again, and there are more of these each time.
+    // State IDs are the same in every pass and `scattered` only grows, so this loop terminates.
     for (const state of reopened) scattered.add(state);
   }
 }
 
-interface Reading {
+interface PassOptions {
   readonly window: number;
   readonly scattered: ReadonlySet<number>;
 }
 
 async function readOnce(
   { variables, labels, counts, steps: { open, file } }: CertifiedSource,
-  reading: Reading,
+  pass: PassOptions,
 ): Promise<{ readonly certificate: GraphCertificate; readonly reopened: ReadonlySet<number> }> {
   const certifier = new Certifier(variables);
-  const reader = labelReader(labels, file);
+  const reader = createLabelReader(labels, file);
   const texts: string[] = [];
   const numberOf = (text: string | undefined): number => {
     const number = reader.number(text);
@@ -58,10 +58,10 @@ async function readOnce(
     return number;
   };
   const labelOf = (number: number): string => texts[number] as string;
-  // Steps that are complete before the states that they lead to are printed.
+  // Transitions that are emitted before their target states have been read.
   const [from, by, to] = [new IntList(), new IntList(), new IntList()];
-  const steps = new OpenSteps({
-    ...reading,
+  const steps = new TransitionDeduplicator({
+    ...pass,
     step(source, label, target) {
       if (certifier.has(source) && certifier.has(target)) {
         certifier.step(source, labelOf(label), target);
@@ -87,13 +87,12 @@ async function readOnce(
   return { certificate: certifier.certificate(), reopened: steps.reopened };
 }
 
-/** How the steps of each state are gathered. */
-export interface OpenStepsOptions {
-  /** After how many lines without one of its own a state is closed: no more steps of it are expected. */
+export interface DeduplicatorOptions {
+  /** A state is closed after this many lines without a transition from it. */
   readonly window: number;
-  /** The states that are not closed before the end. */
+  /** States that stay open until the end of the input. */
   readonly scattered: ReadonlySet<number>;
-  /** A step, once. */
+  /** Called once per distinct transition. */
   readonly step: (from: number, label: number, to: number) => void;
 }
 
@@ -101,72 +100,72 @@ const active = 1;
 const closed = 2;
 
 /**
- * Gives each step once, of those that are written several times, without keeping all of them. TLC writes the steps of
- * one state together, or, where several workers write, not far apart. Nothing depends on that unnoticed: a state with
- * a step after it was closed is among the `reopened`.
+ * Removes duplicate transitions from a stream in bounded memory. TLC writes the transitions of one state consecutively,
+ * or close together with several workers. That assumption is checked: a state that gets a transition after it was
+ * closed is added to `reopened`.
  */
-export class OpenSteps {
-  /** If there are any, what was given is wrong: all must be read again, with these among the `scattered`. */
+export class TransitionDeduplicator {
+  /** If this is not empty, the output is invalid: read the input again with these states in `scattered`. */
   readonly reopened: Set<number> = new Set();
-  readonly #options: OpenStepsOptions;
-  /** Steps of the states with a line among the last ones, at most `window` of them. */
+  readonly #options: DeduplicatorOptions;
+  /** Transitions of the states seen in the current window. */
   #young = new TupleTable(3);
-  /** Steps of the states with a line among the `window` before. */
+  /** Transitions of the states seen in the previous window. */
   #old = new TupleTable(3);
-  readonly #kept = new TupleTable(3);
+  readonly #scattered = new TupleTable(3);
   readonly #tuple = new Int32Array(3);
-  #bits = new Uint8Array(1024);
+  #flags = new Uint8Array(1024);
   #lines = 0;
 
-  constructor(options: OpenStepsOptions) {
+  constructor(options: DeduplicatorOptions) {
     this.#options = options;
   }
 
-  /** Takes a step, as often as it is written. */
+  /** Adds a transition, which may be a duplicate. */
   add(from: number, label: number, to: number): void {
-    const bits = this.#bitsOf(from);
-    if ((bits & closed) !== 0) {
+    const flags = this.#flagsOf(from);
+    if ((flags & closed) !== 0) {
       this.reopened.add(from);
       return;
     }
     const { window, scattered } = this.#options;
     const tuple = this.#set(from, label, to);
     if (scattered.has(from)) {
-      this.#kept.add(tuple);
+      this.#scattered.add(tuple);
       return;
     }
-    this.#bits[from] = bits | active;
+    this.#flags[from] = flags | active;
     if (this.#old.find(tuple) < 0) this.#young.add(tuple);
-    if (++this.#lines === window) this.#close();
+    if (++this.#lines === window) this.#rotate();
   }
 
-  /** Gives what is left. */
+  /** Emits the remaining transitions. */
   finish(): void {
-    for (const steps of [this.#old, this.#young, this.#kept]) {
-      for (let row = 0; row < steps.size; row++) this.#give(steps, row);
+    for (const steps of [this.#old, this.#young, this.#scattered]) {
+      for (let row = 0; row < steps.size; row++) this.#emit(steps, row);
     }
   }
 
-  /** Closes the states that had no line for a while; what others have may still be repeated. */
-  #close(): void {
+  /** Closes the states that were inactive in this window. Transitions of the others may still be repeated. */
+  #rotate(): void {
     const [old, young] = [this.#old, this.#young];
     for (let row = 0; row < old.size; row++) {
       const from = old.at(row, 0);
-      if (((this.#bits[from] as number) & active) !== 0) {
+      if (((this.#flags[from] as number) & active) !== 0) {
         young.add(this.#set(from, old.at(row, 1), old.at(row, 2)));
       } else {
-        this.#bits[from] = closed;
-        this.#give(old, row);
+        this.#flags[from] = closed;
+        this.#emit(old, row);
       }
     }
-    // An active state has a step in this table: one that was found in the other has just come over.
-    for (let row = 0; row < young.size; row++) this.#bits[young.at(row, 0)] = 0;
+    // Every active state now has a transition in `young`, because those in `old` were just moved there.
+    for (let row = 0; row < young.size; row++) this.#flags[young.at(row, 0)] = 0;
     this.#old = young;
     this.#young = new TupleTable(3);
     this.#lines = 0;
   }
 
-  #give(steps: TupleTable, row: number): void {
+  #emit(steps: TupleTable, row: number): void {
     this.#options.step(steps.at(row, 0), steps.at(row, 1), steps.at(row, 2));
   }
 
@@ -177,12 +176,12 @@ export class OpenSteps {
     return this.#tuple;
   }
 
-  #bitsOf(state: number): number {
-    if (state >= this.#bits.length) {
-      const larger = new Uint8Array(Math.max(state + 1, this.#bits.length * 2));
-      larger.set(this.#bits);
-      this.#bits = larger;
+  #flagsOf(state: number): number {
+    if (state >= this.#flags.length) {
+      const larger = new Uint8Array(Math.max(state + 1, this.#flags.length * 2));
+      larger.set(this.#flags);
+      this.#flags = larger;
     }
-    return this.#bits[state] as number;
+    return this.#flags[state] as number;
   }
 }

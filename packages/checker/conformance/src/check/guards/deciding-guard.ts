@@ -6,24 +6,24 @@ import { Worker } from 'node:worker_threads';
 import type { Conjunct } from '../../divergence.js';
 
 /**
- * The guard of a transcribed action that keeps it from being taken at the end of a behaviour: of the guards that
- * turned something away, the last. The action runs once in a worker while V8 counts what of it is executed,
- * so the transcription needs no hooks: a guard is `if (…) continue;` or `if (…) return;`, and the comments on its
- * lines are the conjunct.
+ * Finds the guard that disables a transcribed action at the end of a behaviour: the last guard that rejected anything.
+ * The action runs once in a worker under V8 block coverage, so the transcription needs no instrumentation. A guard is
+ * `if (…) continue;` or `if (…) return;`, and its trailing comments give the TLA+ conjunct.
  *
- * @returns undefined if no guard turned anything away
+ * @returns undefined if no guard rejected anything
  */
 export async function decidingGuard(task: GuardTask): Promise<Conjunct | undefined> {
-  for (const counts of await countInWorker(task)) {
+  for (const counts of await measureInWorker(task)) {
     const file = fileURLToPath(counts.url);
     const source = await readFile(file, 'utf8');
-    const guard = rejecting(source, counts).at(-1);
-    if (guard !== undefined) return { text: guard.text, ...(await originalPlace(file, source, guard.start)) };
+    const guard = rejectingGuards(source, counts).at(-1);
+    if (guard !== undefined)
+      return { text: guard.text, ...(await originalLocation(file, source, guard.start)) };
   }
   return undefined;
 }
 
-function countInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
+function measureInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
   return new Promise((done, failed) => {
     const worker = new Worker(new URL('./guard-worker.js', import.meta.url), {
       workerData: task,
@@ -34,26 +34,29 @@ function countInWorker(task: GuardTask): Promise<readonly FunctionCounts[]> {
   });
 }
 
-/** The guards of a function that turned something away, in the order of the source. */
-function rejecting(source: string, { ranges }: FunctionCounts): readonly { start: number; text: string }[] {
-  const [whole] = ranges;
-  if (whole === undefined) return [];
+/** The guards of a function that rejected at least once, in source order. */
+function rejectingGuards(
+  source: string,
+  { ranges }: FunctionCounts,
+): readonly { start: number; text: string }[] {
+  const [body] = ranges;
+  if (body === undefined) return [];
   // Ranges nest, and inner ones come later.
   const countAt = (offset: number): number =>
     ranges.findLast(({ startOffset, endOffset }) => startOffset <= offset && offset < endOffset)?.count ?? 0;
   const guards: { start: number; text: string }[] = [];
   const jump = /\b(?:continue|return);/g;
-  jump.lastIndex = whole.startOffset;
+  jump.lastIndex = body.startOffset;
   for (
     let found = jump.exec(source);
-    found !== null && found.index < whole.endOffset;
+    found !== null && found.index < body.endOffset;
     found = jump.exec(source)
   ) {
     const start = source.lastIndexOf('if (', found.index);
     const end = endOfLine(source, found.index);
     const after = source.slice(end).search(/\S/) + end;
-    if (start < whole.startOffset || countAt(start) <= countAt(after)) continue;
-    guards.push({ start, text: comments(source.slice(start, end)) });
+    if (start < body.startOffset || countAt(start) <= countAt(after)) continue;
+    guards.push({ start, text: trailingComments(source.slice(start, end)) });
   }
   return guards;
 }
@@ -63,15 +66,15 @@ function endOfLine(source: string, offset: number): number {
   return end < 0 ? source.length : end;
 }
 
-/** The trailing comments of these lines, as one text. */
-function comments(text: string): string {
+/** Joins the trailing comments of the given lines. */
+function trailingComments(text: string): string {
   return Array.from(text.matchAll(/\/\/(.*)$/gm), (match) => match[1]?.trim() ?? '')
     .join(' ')
     .replace(/^(?:\/\\|\\\/) */, '');
 }
 
-/** Where this offset of a compiled file stands in the TypeScript it was compiled from. */
-async function originalPlace(
+/** Maps an offset in a compiled file to its location in the TypeScript source. */
+async function originalLocation(
   file: string,
   source: string,
   offset: number,
@@ -85,14 +88,14 @@ async function originalPlace(
       return { file: resolve(dirname(file), entry.originalSource), line: entry.originalLine + 1 };
     }
   } catch {
-    // Published without maps: the compiled file is the next best place to look at.
+    // Without a source map, the compiled file is the best available location.
   }
   return { file, line };
 }
 
-/** A question to a worker: which guard keeps an action from being taken at the end of a behaviour? */
+/** The worker's input: an action and the behaviour at whose end it is disabled. */
 export interface GuardTask {
-  /** The URL of the module that exports the specification, and the name it exports it under. */
+  /** The URL of the module that exports the specification; `exportName` is the name of that export. */
   readonly module: string;
   readonly exportName: string;
   /** The constants, as canonical text. */
@@ -104,7 +107,7 @@ export interface GuardTask {
   readonly parameters: readonly string[];
 }
 
-/** The counts of V8: how often each part of a function ran. Inner parts come after the outer ones. */
+/** V8 block coverage of one function. Inner ranges follow the ranges that enclose them. */
 export interface FunctionCounts {
   readonly url: string;
   readonly functionName: string;

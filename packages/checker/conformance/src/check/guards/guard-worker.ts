@@ -4,15 +4,15 @@ import { instantiate, type Specification, type TransitionSystem } from '@synod/s
 import { InputError, key, parseValue, type TlaValue } from '@synod/tla';
 import type { FunctionCounts, GuardTask } from './deciding-guard.js';
 
-// The specification is loaded after counting has begun: V8 counts blocks only in code compiled since then. This is
-// why it happens in a worker, where nothing of it is loaded yet.
+// V8 reports block coverage only for code compiled after coverage starts. A fresh worker guarantees that the
+// specification has not been loaded yet.
 const session = new Session();
 session.connect();
 session.post('Profiler.enable');
 session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
-parentPort?.postMessage(await count(workerData as GuardTask));
+parentPort?.postMessage(await measureAction(workerData as GuardTask));
 
-async function count(task: GuardTask): Promise<readonly FunctionCounts[]> {
+async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]> {
   const module = (await import(task.module)) as Record<string, Specification | undefined>;
   const specification = module[task.exportName];
   if (specification === undefined)
@@ -23,16 +23,16 @@ async function count(task: GuardTask): Promise<readonly FunctionCounts[]> {
   const system = instantiate(specification, constants);
   const parameters = task.parameters.map((text) => parseValue(text));
   const state = replay(system, task.behaviour);
-  take();
+  takeCoverage();
   for (const _ of system.perform(state, task.action, parameters));
-  return take().flatMap(({ url, functions }) =>
+  return takeCoverage().flatMap(({ url, functions }) =>
     functions
       .filter(({ functionName, isBlockCoverage }) => isBlockCoverage && functionName === task.action)
       .map(({ functionName, ranges }) => ({ url, functionName, ranges })),
   );
 }
 
-/** The last state of a behaviour, as the system itself makes it. */
+/** Replays a behaviour and returns its last state in the system's own representation. */
 function replay(system: TransitionSystem, behaviour: readonly (readonly string[])[]): unknown {
   const matches = (expected: readonly string[]) => (state: unknown) =>
     system.decode(state).every((value, index) => key(value) === expected[index]);
@@ -44,8 +44,8 @@ function replay(system: TransitionSystem, behaviour: readonly (readonly string[]
   return state;
 }
 
-/** The counts since the last call. */
-function take(): readonly Profiler.ScriptCoverage[] {
+/** Returns the coverage counts since the previous call, and resets them. */
+function takeCoverage(): readonly Profiler.ScriptCoverage[] {
   let counts: readonly Profiler.ScriptCoverage[] = [];
   session.post('Profiler.takePreciseCoverage', (_, { result }) => {
     counts = result;

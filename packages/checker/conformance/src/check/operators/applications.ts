@@ -1,86 +1,83 @@
 import type { EngineOperator } from '@synod/compiler';
 import type { Truth } from '@synod/spec';
 import { isTuple, parseValue, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { isWatched } from './watch-states.js';
+import { isTracked } from './watch-states.js';
 
-/** The operators that something is asked for, each with constants and with values of its formals. */
-export interface Applications<T> {
-  /**
-   * Finds the data of an operator with these arguments; undefined if the arguments cannot be told from
-   * others.
-   */
+/** A cache keyed by operator application: an operator, its constants and its arguments. */
+export interface ApplicationCache<T> {
+  /** Returns the entry for an application, or undefined if its arguments cannot be used as a key. */
   readonly find: (operator: Truth, k: unknown, formals: readonly unknown[]) => T | undefined;
 }
 
-/** How many there may be: what is applied to ever new objects is not worth remembering. */
-const most = 10_000;
+/** Bounds the cache, because an operator that is always applied to fresh objects would fill it with useless entries. */
+const maxEntries = 10_000;
 
-/** @param make what belongs to an operator with these arguments, when it is asked for first */
-export function applications<T>(
-  make: (operator: Truth, k: unknown, formals: readonly unknown[]) => T,
-): Applications<T> {
-  const root: Branch<T> = { next: new Map() };
+/** @param create creates the entry for an application on first use */
+export function createApplicationCache<T>(
+  create: (operator: Truth, k: unknown, formals: readonly unknown[]) => T,
+): ApplicationCache<T> {
+  const root: TrieNode<T> = { next: new Map() };
   let count = 0;
   return {
     find(operator, k, formals) {
-      let branch = below(below(root, operator), k);
+      let node = childOf(childOf(root, operator), k);
       for (const formal of formals) {
-        if (!isKnownByItself(formal)) return undefined;
-        branch = below(branch, formal);
+        if (!isStateIndependent(formal)) return undefined;
+        node = childOf(node, formal);
       }
-      if (branch.made === undefined && count < most) {
-        branch.made = make(operator, k, formals);
+      if (node.entry === undefined && count < maxEntries) {
+        node.entry = create(operator, k, formals);
         count++;
       }
-      return branch.made;
+      return node.entry;
     },
   };
 }
 
-interface Branch<T> {
-  made?: T;
-  readonly next: Map<unknown, Branch<T>>;
+interface TrieNode<T> {
+  entry?: T;
+  readonly next: Map<unknown, TrieNode<T>>;
 }
 
-function below<T>(branch: Branch<T>, key: unknown): Branch<T> {
-  let found = branch.next.get(key);
-  if (found === undefined) branch.next.set(key, (found = { next: new Map() }));
+function childOf<T>(node: TrieNode<T>, key: unknown): TrieNode<T> {
+  let found = node.next.get(key);
+  if (found === undefined) node.next.set(key, (found = { next: new Map() }));
   return found;
 }
 
-/** Whether this is the same in all states: what is a part of a state, or may hold one, is not. */
-function isKnownByItself(formal: unknown): boolean {
+/** Whether an argument is the same in all states. Anything that is or may contain part of a state is not. */
+function isStateIndependent(formal: unknown): boolean {
   if (typeof formal !== 'object' || formal === null) return typeof formal !== 'function';
-  return (formal instanceof TlaSet || formal instanceof TlaFunction) && !isWatched(formal);
+  return (formal instanceof TlaSet || formal instanceof TlaFunction) && !isTracked(formal);
 }
 
-/** An operator as its module defines it, and the arguments that it has been given. */
-export interface Applied {
+/** An operator name and the arguments that are already bound. */
+export interface AppliedName {
   readonly name: string;
   readonly fixed: readonly TlaValue[];
 }
 
-/** Parentheses, and what stands within them; values of functions have some of their own. */
+/** Matches a parenthesized argument list. Function values contain one nested level of parentheses. */
 const argumentList = /\(((?:[^()]|\([^()]*\))*)\)/g;
 
-/** Takes `Chosen(1)` apart, which a system has where an operator is looked at for each choice of parameters by itself. */
-export function applied(name: string): Applied {
+/** Parses a name such as `Chosen(1)`, which is used when an operator is compared separately for each argument tuple. */
+export function parseAppliedName(name: string): AppliedName {
   const fixed: TlaValue[] = [];
-  const bare = name.replace(argumentList, (_, list: string) => {
-    const read = parseValue(`<<${list}>>`);
-    if (isTuple(read)) fixed.push(...read);
+  const baseName = name.replace(argumentList, (_, list: string) => {
+    const parsed = parseValue(`<<${list}>>`);
+    if (isTuple(parsed)) fixed.push(...parsed);
     return '';
   });
-  return { name: bare, fixed };
+  return { name: baseName, fixed };
 }
 
-/** The operator that has a name such as `Chosen(1)`, given how to find `Chosen`. */
+/** Resolves a name such as `Chosen(1)` to a partially applied operator, given a lookup for `Chosen`. */
 export function findApplied(
   name: string,
   find: (name: string) => EngineOperator | undefined,
 ): EngineOperator | undefined {
-  const { name: bare, fixed } = applied(name);
-  const operator = find(bare);
+  const { name: baseName, fixed } = parseAppliedName(name);
+  const operator = find(baseName);
   if (operator === undefined || fixed.length === 0) return operator;
   const { formals, value, bind } = operator;
   return {

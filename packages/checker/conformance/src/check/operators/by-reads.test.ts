@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { byReads } from './by-reads.js';
+import { memoizeByReads } from './by-reads.js';
 
 interface State {
   readonly x: number;
@@ -13,14 +13,14 @@ const system = {
   encode: ([x, y]: readonly unknown[]) => ({ x, y }) as State,
 };
 
-/** The outcome in each state, and how often the function was called. */
+/** Returns the result in each state, and the number of calls. */
 function apply<T extends string | number | boolean>(
   evaluate: (state: State) => T,
-  what: Parameters<typeof byReads<State>>[0] = system,
+  subject: Parameters<typeof memoizeByReads<State>>[0] = system,
 ): { calls: number; values: readonly T[] } {
   let calls = 0;
-  const { numbers, outcomes } = byReads(
-    what,
+  const { numbers, outcomes } = memoizeByReads(
+    subject,
     states,
   )((state) => {
     calls++;
@@ -33,10 +33,10 @@ it.each<[string, number, (state: State) => string | number]>([
   ['one variable', 4, ({ x }) => x * 2],
   ['the other', 500, (state) => state.y % 7],
   ['nothing', 1, () => 'always'],
-  // Once for each x but 0, and for x = 0 once for each y.
+  // Once for each nonzero x, and once for each y where x = 0.
   ['the other in some states only', 503, (state) => String(state.x > 0 || state.y % 3 === 0)],
 ])(
-  'a function that looks at %s is called %i times, and has its value in every state',
+  'a function that reads %s is called %i times and has the right value in every state',
   (_, times, evaluate) => {
     const { calls, values } = apply(evaluate);
     expect(calls).toBe(times);
@@ -44,25 +44,25 @@ it.each<[string, number, (state: State) => string | number]>([
   },
 );
 
-it('of what looks at everything, each state has a value of its own', () => {
+it('a function that reads every variable has a separate result for each state', () => {
   const sum = ({ x, y }: State): number => x + 10 * y;
   expect(apply(sum).values).toEqual(states.map(sum));
 });
 
-it('a function that depends on more than the state is evaluated in every state', () => {
+it('a nondeterministic function is evaluated in every state', () => {
   let turn = 0;
-  const fickle = (state: State): number => (turn++ % 2 === 0 ? state.x : state.y);
-  expect(apply(fickle).calls).toBeGreaterThanOrEqual(states.length);
+  const nondeterministic = (state: State): number => (turn++ % 2 === 0 ? state.x : state.y);
+  expect(apply(nondeterministic).calls).toBeGreaterThanOrEqual(states.length);
 });
 
-it('states of another kind are evaluated one by one', () => {
+it('states that are not records of their variables are evaluated one by one', () => {
   const { encode: _, ...opaque } = system;
   expect(apply(({ x }) => x, opaque).calls).toBe(states.length);
   const list = { ...system, encode: (values: readonly unknown[]) => values as unknown as State };
   expect(apply(({ x }) => x, list).calls).toBe(states.length);
 });
 
-it('an error is the one of the function', () => {
+it('an error thrown by the function propagates', () => {
   expect(() =>
     apply(() => {
       throw new Error('no value');

@@ -1,38 +1,37 @@
 import type { PickStates, TransitionSystem } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
-import { type Applications, applications } from './applications.js';
-import { variableOf } from './questions.js';
-import { Fickle, type Question } from './state-question.js';
-import { type Known, type Watch, watchStates } from './watch-states.js';
+import { type ApplicationCache, createApplicationCache } from './applications.js';
+import { indexVariable } from './questions.js';
+import { NondeterministicOperatorError, type StateRead } from './state-question.js';
+import { createReadTracker, type OperatorTruths, type ReadTracker } from './watch-states.js';
 
-/** The outcomes of a function of states: for each state, the number of an outcome. */
+/** The results of a state function: `numbers[state]` is an index into `outcomes`. */
 export interface Outcomes<T> {
   readonly numbers: Int32Array;
   readonly outcomes: readonly T[];
 }
 
-/** Applies functions to many states. An outcome must not contain parts of a state. */
+/** Evaluates a function in every state. Its result must not contain parts of a state. */
 export type ForAllStates<S> = <T extends string | number | boolean>(evaluate: (state: S) => T) => Outcomes<T>;
 
 /**
- * Applies functions to many states, and evaluates each function only once for all states that it cannot tell
- * apart.
+ * Returns an evaluator over many states that memoizes by read set: a function is evaluated once for all states that
+ * agree on what it reads.
  *
- * For this, it records the questions that a function asks of each state. `VotedFor(a1, 0, v1)` asks only
- * whether votes[a1] has <<0, v1>>, so all states with the same answer share one evaluation. A question can
- * also be about another operator: `Inv` asks whether TypeOK and VotesSafe are TRUE. A function must depend on
- * nothing but the values that it asks about, not even on which objects they are.
+ * `VotedFor(a1, 0, v1)` reads only whether votes[a1] contains <<0, v1>>, so all states that agree on that share one
+ * evaluation. The result of another operator also counts as a read: `Inv` reads whether TypeOK and VotesSafe are TRUE.
+ * A function must depend only on the values that it reads, and not on object identity.
  */
-export function byReads<S>(
+export function memoizeByReads<S>(
   system: Pick<TransitionSystem<S>, 'encode' | 'decode' | 'variables'>,
   states: readonly S[],
 ): ForAllStates<S> {
-  // Much must be known of the states for it, and often nothing is applied to them.
+  // Indexing the states is expensive and often unnecessary, so it is deferred.
   let forAllStates: ForAllStates<S> | undefined;
-  return (evaluate) => (forAllStates ??= watching(system, states))(evaluate);
+  return (evaluate) => (forAllStates ??= createMemoizer(system, states))(evaluate);
 }
 
-function watching<S>(
+function createMemoizer<S>(
   { encode, decode, variables: names }: Pick<TransitionSystem<S>, 'encode' | 'decode' | 'variables'>,
   states: readonly S[],
 ): ForAllStates<S> {
@@ -40,27 +39,29 @@ function watching<S>(
   const values = states.map((state) => decode(state));
   const fields = Object.keys(encode(values[0] as readonly TlaValue[]) as object);
   if (!names.every((name) => fields.includes(name))) return oneByOne;
-  const variables = names.map((_, variable) => variableOf(values.map((of) => of[variable] as TlaValue)));
-  const each = Int32Array.from(states, (_, state) => state);
-  const watch: Watch<S> = watchStates<S>(names, variables, (...asked) => truths.find(...asked));
-  const truths: Applications<Known> = applications((operator, k, formals) =>
-    knownIn(
-      each,
-      remembered((state: S) => operator(k, state, ...formals), states, watch),
+  const variables = names.map((_, variable) => indexVariable(values.map((of) => of[variable] as TlaValue)));
+  const stateIds = Int32Array.from(states, (_, state) => state);
+  const tracker: ReadTracker<S> = createReadTracker<S>(names, variables, (...application) =>
+    truths.find(...application),
+  );
+  const truths: ApplicationCache<OperatorTruths> = createApplicationCache((operator, k, formals) =>
+    lazyTruths(
+      stateIds,
+      memoize((state: S) => operator(k, state, ...formals), states, tracker),
     ),
   );
-  let isFickle = false;
+  let isNondeterministic = false;
 
   return (evaluate) => {
-    if (isFickle) return oneByOne(evaluate);
+    if (isNondeterministic) return oneByOne(evaluate);
     try {
-      const { outcome, outcomes } = remembered(evaluate, states, watch);
+      const { outcome, outcomes } = memoize(evaluate, states, tracker);
       const numbers = new Int32Array(states.length);
       for (let state = 0; state < numbers.length; state++) numbers[state] = outcome(state);
       return { numbers, outcomes };
     } catch (error) {
-      if (!(error instanceof Fickle)) throw error;
-      isFickle = true;
+      if (!(error instanceof NondeterministicOperatorError)) throw error;
+      isNondeterministic = true;
       return oneByOne(evaluate);
     }
   };
@@ -70,172 +71,178 @@ function watching<S>(
   }
 }
 
-/**
- * The states of a system for which a condition is TRUE. The condition is evaluated once for all states that
- * it cannot tell apart.
- */
+/** Returns the states that satisfy a predicate, memoizing the predicate by read set. */
 export const pickByReads: PickStates = (system, states, condition) => {
   const listed = [...states];
-  const { numbers, outcomes } = byReads(system, listed)(condition);
+  const { numbers, outcomes } = memoizeByReads(system, listed)(condition);
   return listed.filter((_, state) => outcomes[numbers[state] as number] === true);
 };
 
-/** Whether an operator is TRUE in each of these states. The answers are computed on demand. */
-function knownIn(states: Int32Array, { outcome, outcomes }: Remembered<boolean>): Known {
-  const answers = new Int32Array(states.length).fill(-1);
-  const settle = (state: number): number => (answers[state] = outcomes[outcome(state)] === true ? 1 : 0);
+/** An operator's truth value in each state, computed on demand. */
+function lazyTruths(states: Int32Array, { outcome, outcomes }: Memoized<boolean>): OperatorTruths {
+  const results = new Int32Array(states.length).fill(-1);
+  const compute = (state: number): number => (results[state] = outcomes[outcome(state)] === true ? 1 : 0);
   return {
-    question: {
+    read: {
       values: states,
-      kinds: states.length,
-      answers,
-      settle,
-      count: 2,
-      within: undefined,
-      asked: 0,
+      valueCount: states.length,
+      results,
+      compute,
+      resultCount: 2,
+      impliedBy: undefined,
+      lastEvaluation: 0,
     },
-    in: (state) => (answers[state] === -1 ? settle(state) : answers[state]) === 1,
+    in: (state) => (results[state] === -1 ? compute(state) : results[state]) === 1,
   };
 }
 
-/** A function of states that is evaluated once for all states that give the same answers to its questions. */
-export interface Remembered<T> {
-  /** The outcomes so far. */
+/** A state function that is memoized by read set. */
+export interface Memoized<T> {
+  /** The results computed so far. */
   readonly outcomes: readonly T[];
-  /** Returns the number of the outcome for a state. */
+  /** Returns the index in `outcomes` of the result for a state. */
   readonly outcome: (state: number) => number;
 }
 
-/** After how many states it is judged whether states are alike; and how many may be like no other, to begin with. */
-const [trial, mostAlone] = [1000, 50];
+/**
+ * The hit rate is reassessed every `sampleSize` states. Memoization is also suspended if the first `maxInitialMisses`
+ * evaluations all read the entire state.
+ */
+const [sampleSize, maxInitialMisses] = [1000, 50];
 
-/** @param states the states themselves, for functions that no two of them are alike for */
-function remembered<S, T>(evaluate: (state: S) => T, states: readonly S[], watch: Watch<S>): Remembered<T> {
+/** @param states the untracked states, used while memoization does not pay off */
+function memoize<S, T>(
+  evaluate: (state: S) => T,
+  states: readonly S[],
+  tracker: ReadTracker<S>,
+): Memoized<T> {
   const outcomes: T[] = [];
-  const tree = treeOfQuestions(states.length);
-  let [count, judged, alone, isUseless] = [0, 0, 0, false];
+  const tree = createDecisionTree(states.length);
+  let [count, missesBeforeSample, fullReads, isSuspended] = [0, 0, 0, false];
   return {
     outcomes,
     outcome(state) {
-      if (count++ % trial === 0) {
-        // Where hardly any states are alike, watching takes longer than it saves.
-        isUseless = outcomes.length - judged > trial / 2;
-        judged = outcomes.length;
+      if (count++ % sampleSize === 0) {
+        // With a low hit rate, tracking costs more than it saves.
+        isSuspended = outcomes.length - missesBeforeSample > sampleSize / 2;
+        missesBeforeSample = outcomes.length;
       }
-      const known = isUseless ? -1 : tree.find(state);
-      if (known >= 0) return known;
-      if (isUseless) return outcomes.push(evaluate(states[state] as S)) - 1;
-      const { value, asked, isAllAsked } = watch.evaluate(state, evaluate);
+      const cached = isSuspended ? -1 : tree.find(state);
+      if (cached >= 0) return cached;
+      if (isSuspended) return outcomes.push(evaluate(states[state] as S)) - 1;
+      const { value, reads, readsAll } = tracker.evaluate(state, evaluate);
       const outcome = outcomes.push(value) - 1;
-      if (!tree.add(state, asked, outcome)) throw new Fickle();
-      // Nor are any where everything is looked at, and it shows earlier.
-      if (isAllAsked) isUseless = ++alone === mostAlone && outcomes.length === alone;
+      if (!tree.add(state, reads, outcome)) throw new NondeterministicOperatorError();
+      // A function that reads the entire state never hits, which can be detected sooner.
+      if (readsAll) isSuspended = ++fullReads === maxInitialMisses && outcomes.length === fullReads;
       return outcome;
     },
   };
 }
 
-/** A tree of the questions that were asked of states one after the other, with the outcomes. */
-export interface TreeOfQuestions {
-  /** The outcome of the states that answer as this one does; -1 if none of them has been added. */
+/** A decision tree: inner nodes are reads, edges are their results, and leaves are outcomes. */
+export interface DecisionTree {
+  /** Returns the outcome for states whose reads give the same results as this one's, or -1. */
   find(state: number): number;
-  /** Adds what was asked of a state; false if states that answer as it does were asked something else. */
-  add(state: number, asked: readonly Question[], outcome: number): boolean;
+  /** Records the reads of one evaluation. Returns false if equal results previously led to a different read. */
+  add(state: number, reads: readonly StateRead[], outcome: number): boolean;
 }
 
-/** A question with more answers than these has no array of what comes next: most of it would be empty. */
-const mostPlaces = 64;
+/** Reads with more distinct results than this store their children in a map, because an array would be mostly empty. */
+const maxDenseChildren = 64;
 
 /**
- * An empty tree. Each node is a question, and has for each of its answers what comes next: the number of a node, which
- * is above 0, or of an outcome, which is written as one below 0, or 0 for nothing yet.
+ * Creates an empty tree. A child is encoded as a positive node ID, a negative outcome (`-outcome - 1`), or 0 for none.
  */
-function treeOfQuestions(states: number): TreeOfQuestions {
-  // Node 0 has no question: what comes next is where each walk begins.
-  const questions: (Question | undefined)[] = [undefined];
-  /** Where the places of each node begin, or -1 if they are in `far`. */
+function createDecisionTree(stateCount: number): DecisionTree {
+  // Node 0 is a sentinel whose only child is the root.
+  const nodeReads: (StateRead | undefined)[] = [undefined];
+  /** The offset of each node's children in `children`, or -1 if they are in `sparseChildren`. */
   const starts: number[] = [0];
-  let places = new Int32Array(1024);
+  let children = new Int32Array(1024);
   let used = 1;
-  const far = new Map<number, number>();
-  /** By the number that the first question has for a state: what comes next behind all questions of its variable. */
+  const sparseChildren = new Map<number, number>();
+  /** Maps each value ID of the first variable read to the node that follows all leading reads of that variable. */
   let shortcut: Int32Array | undefined;
 
   return {
     find(state) {
-      let node = places[0] as number;
+      let node = children[0] as number;
       if (shortcut !== undefined) {
-        const number = (questions[node] as Question).values[state] as number;
+        const number = (nodeReads[node] as StateRead).values[state] as number;
         node =
-          (shortcut[number] as number) || (shortcut[number] = behindVariable(questions, next, node, state));
+          (shortcut[number] as number) || (shortcut[number] = skipVariable(nodeReads, next, node, state));
       }
-      // Here most time goes that operators take: no function is called.
+      // This is the hottest loop of operator evaluation, so it avoids function calls.
       while (node > 0) {
-        const question = questions[node] as Question;
-        let answer = question.answers[question.values[state] as number] as number;
-        if (answer === -1) answer = answerTo(question, state);
+        const read = nodeReads[node] as StateRead;
+        let result = read.results[read.values[state] as number] as number;
+        if (result === -1) result = resultOf(read, state);
         const start = starts[node] as number;
-        node = start >= 0 ? (places[start + answer] as number) : next(node, answer);
+        node = start >= 0 ? (children[start + result] as number) : next(node, result);
       }
       return -node - 1;
     },
-    add(state, asked, outcome) {
-      let [node, answer] = [0, 0];
-      for (const question of asked) {
-        const known = next(node, answer);
-        if (known !== 0 && questions[known] !== question) return false;
-        const child = known === 0 ? newNode(question) : known;
-        put(node, answer, child);
-        [node, answer] = [child, answerTo(question, state)];
+    add(state, reads, outcome) {
+      let [node, result] = [0, 0];
+      for (const read of reads) {
+        const known = next(node, result);
+        if (known !== 0 && nodeReads[known] !== read) return false;
+        const child = known === 0 ? newNode(read) : known;
+        setChild(node, result, child);
+        [node, result] = [child, resultOf(read, state)];
       }
-      if (next(node, answer) !== 0) return false;
-      put(node, answer, -outcome - 1);
-      const [first] = asked;
-      if (first !== undefined && first.kinds * 4 <= states) shortcut ??= new Int32Array(first.kinds);
+      if (next(node, result) !== 0) return false;
+      setChild(node, result, -outcome - 1);
+      const [first] = reads;
+      if (first !== undefined && first.valueCount * 4 <= stateCount)
+        shortcut ??= new Int32Array(first.valueCount);
       return true;
     },
   };
 
-  function next(node: number, answer: number): number {
+  function next(node: number, result: number): number {
     const start = starts[node] as number;
-    return start >= 0 ? (places[start + answer] as number) : (far.get(node * 2 ** 26 + answer) ?? 0);
+    return start >= 0
+      ? (children[start + result] as number)
+      : (sparseChildren.get(node * 2 ** 26 + result) ?? 0);
   }
 
-  function put(node: number, answer: number, value: number): void {
+  function setChild(node: number, result: number, value: number): void {
     const start = starts[node] as number;
-    if (start >= 0) places[start + answer] = value;
-    else far.set(node * 2 ** 26 + answer, value);
+    if (start >= 0) children[start + result] = value;
+    else sparseChildren.set(node * 2 ** 26 + result, value);
   }
 
-  function newNode(question: Question): number {
-    const isNear = question.count <= mostPlaces;
-    starts.push(isNear ? used : -1);
-    if (isNear) used += question.count;
-    if (used > places.length) places = enlarged(places, used * 2);
-    return questions.push(question) - 1;
+  function newNode(read: StateRead): number {
+    const isDense = read.resultCount <= maxDenseChildren;
+    starts.push(isDense ? used : -1);
+    if (isDense) used += read.resultCount;
+    if (used > children.length) children = grow(children, used * 2);
+    return nodeReads.push(read) - 1;
   }
 }
 
-function answerTo({ values, answers, settle }: Question, state: number): number {
-  const known = answers[values[state] as number] as number;
-  return known === -1 && settle !== undefined ? settle(state) : known;
+function resultOf({ values, results, compute }: StateRead, state: number): number {
+  const known = results[values[state] as number] as number;
+  return known === -1 && compute !== undefined ? compute(state) : known;
 }
 
-function enlarged(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
+function grow(numbers: Int32Array, length: number): Int32Array<ArrayBuffer> {
   const larger = new Int32Array(length);
   larger.set(numbers);
   return larger;
 }
 
-/** Goes past this question and the following ones about the same variable. */
-function behindVariable(
-  questions: readonly (Question | undefined)[],
-  next: (node: number, answer: number) => number,
+/** Follows this read and all consecutive reads of the same variable. */
+function skipVariable(
+  nodeReads: readonly (StateRead | undefined)[],
+  next: (node: number, result: number) => number,
   first: number,
   state: number,
 ): number {
   let node = first;
-  while (node > 0 && questions[node]?.values === questions[first]?.values)
-    node = next(node, answerTo(questions[node] as Question, state));
+  while (node > 0 && nodeReads[node]?.values === nodeReads[first]?.values)
+    node = next(node, resultOf(nodeReads[node] as StateRead, state));
   return node;
 }

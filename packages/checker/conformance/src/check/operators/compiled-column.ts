@@ -2,62 +2,63 @@ import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { type EngineStates } from '../../engine/step-graph.js';
 import { type OpenedEngine } from '../../model/opened-module.js';
-import { onceForEach } from '../../once.js';
+import { memoize } from '../../once.js';
 import { findApplied } from './applications.js';
-import { type OperatorColumn, setsOfArguments } from './operator-table.js';
+import { createTruthSetBuilder, type OperatorColumn } from './operator-table.js';
 
-/** States of an engine, one behind the other. */
+/** The states of an engine, stored contiguously. */
 export interface PackedStates {
   readonly words: Int32Array;
   readonly width: number;
   readonly size: number;
 }
 
-/** An operator, and the argument tuples that it is evaluated for. */
-export interface Asked {
+/** An operator and the argument tuples to evaluate it for. */
+export interface OperatorRequest {
   readonly operator: EngineOperator;
   readonly tuples: readonly (readonly TlaValue[])[];
 }
 
 /**
- * Operators' values in each state; with formals, the set of the argument tuples for which one is TRUE. State by state,
- * so that what operators have in common is evaluated once.
+ * Evaluates operators in every state. For an operator with parameters, the value is the set of argument tuples for
+ * which it is TRUE. The outer loop is over states, so that shared subexpressions are evaluated once.
  */
 export function compiledColumns(
-  asked: readonly Asked[],
+  requests: readonly OperatorRequest[],
   { words, width, size }: PackedStates,
 ): readonly OperatorColumn[] {
-  const bound = asked.map(({ operator, tuples }) => ({
+  const bound = requests.map(({ operator, tuples }) => ({
     ...(operator.bind?.(tuples) ?? oneByOne(operator, tuples)),
     count: tuples.length,
     found: new Int32Array(size * tuples.length),
   }));
   for (let state = 0; state < size; state++)
-    for (const { evaluate, count, found } of bound) evaluate(words, state * width, found, state * count);
-  return asked.map(({ operator, tuples }, i) => {
-    const { value, found } = bound[i] as (typeof bound)[number];
-    const meaning = onceForEach(value);
+    for (const { evaluate, count, found: valueIds } of bound)
+      evaluate(words, state * width, valueIds, state * count);
+  return requests.map(({ operator, tuples }, i) => {
+    const { value, found: valueIds } = bound[i] as (typeof bound)[number];
+    const decode = memoize(value);
     return operator.formals.length === 0
-      ? numberedByKey(found, meaning)
-      : byTuple(found, tuples, size, meaning);
+      ? numberedByKey(valueIds, decode)
+      : byTuple(valueIds, tuples, size, decode);
   });
 }
 
 function byTuple(
-  found: Int32Array,
+  valueIds: Int32Array,
   tuples: readonly (readonly TlaValue[])[],
   size: number,
-  meaning: (number: number) => TlaValue,
+  decode: (number: number) => TlaValue,
 ): OperatorColumn {
-  const sets = setsOfArguments(size);
-  const states = Int32Array.from(found.subarray(0, size), (_, state) => state);
+  const sets = createTruthSetBuilder(size);
+  const states = Int32Array.from(valueIds.subarray(0, size), (_, state) => state);
   const truths = new Uint8Array(size);
   const { length } = tuples;
   for (let i = 0; i < length; i++) {
     let [last, truth] = [-1, 0];
     for (let state = 0; state < size; state++) {
-      const number = found[state * length + i] as number;
-      if (number !== last) [last, truth] = [number, meaning(number) === true ? 1 : 0];
+      const number = valueIds[state * length + i] as number;
+      if (number !== last) [last, truth] = [number, decode(number) === true ? 1 : 0];
       truths[state] = truth;
     }
     sets.add(states, truths);
@@ -65,13 +66,13 @@ function byTuple(
   return sets.column(tuples);
 }
 
-function numberedByKey(found: Int32Array, meaning: (number: number) => TlaValue): OperatorColumn {
+function numberedByKey(valueIds: Int32Array, decode: (number: number) => TlaValue): OperatorColumn {
   const keys = new Map<string, number>();
   const known = new Map<number, number>();
-  const numbers = found.map((word) => {
-    const met = known.get(word);
-    if (met !== undefined) return met;
-    const text = key(meaning(word));
+  const numbers = valueIds.map((word) => {
+    const cached = known.get(word);
+    if (cached !== undefined) return cached;
+    const text = key(decode(word));
     const number = keys.get(text) ?? keys.size;
     keys.set(text, number);
     known.set(word, number);
@@ -80,18 +81,18 @@ function numberedByKey(found: Int32Array, meaning: (number: number) => TlaValue)
   return { texts: [...keys.keys()], numbers };
 }
 
-/** For engines that evaluate for one tuple at a time. */
-function oneByOne(operator: EngineOperator, tuples: Asked['tuples']): BoundOperator {
+/** The fallback for engines that evaluate one argument tuple at a time. */
+function oneByOne(operator: EngineOperator, tuples: OperatorRequest['tuples']): BoundOperator {
   const values: TlaValue[] = [];
   const numbers = new Map<string, number>();
   return {
-    evaluate(states, at, target, targetAt) {
+    evaluate(states, offset, target, targetOffset) {
       for (const [i, parameters] of tuples.entries()) {
-        const value = operator.value(states, at, parameters);
+        const value = operator.value(states, offset, parameters);
         const text = key(value);
         const number = numbers.get(text) ?? values.push(value) - 1;
         numbers.set(text, number);
-        target[targetAt + i] = number;
+        target[targetOffset + i] = number;
       }
     },
     value: (number) => values[number] as TlaValue,
@@ -99,9 +100,9 @@ function oneByOne(operator: EngineOperator, tuples: Asked['tuples']): BoundOpera
 }
 
 /**
- * The values of a variable, or of an operator without parameters, in all states that have been met.
+ * Returns the value of a variable or parameterless operator in every explored state.
  *
- * @throws InputError `operator` if the specification has none of that name
+ * @throws InputError `operator` if the specification has none with that name
  */
 export function operatorColumn(
   { engine }: Pick<OpenedEngine, 'engine'>,
@@ -115,7 +116,7 @@ export function operatorColumn(
     const message = `${engine.name} has no variable and no definition without parameters that is called ${name}`;
     throw new InputError('operator', message);
   }
-  return compiledColumns([{ operator, tuples: [[]] }], packedStates(engine, states))[0] as OperatorColumn;
+  return compiledColumns([{ operator, tuples: [[]] }], packStates(engine, states))[0] as OperatorColumn;
 }
 
 function variableColumn(states: EngineStates, variable: number): OperatorColumn {
@@ -130,8 +131,8 @@ function variableColumn(states: EngineStates, variable: number): OperatorColumn 
   return { texts: [...known.keys()], numbers };
 }
 
-/** All states one behind the other. */
-export function packedStates({ width }: Engine, states: EngineStates): PackedStates {
+/** Copies all states into one contiguous array. */
+export function packStates({ width }: Engine, states: EngineStates): PackedStates {
   const words = new Int32Array(states.size * width);
   for (let state = 0; state < states.size; state++) words.set(states.words(state), state * width);
   return { words, width, size: states.size };

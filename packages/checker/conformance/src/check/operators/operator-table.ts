@@ -1,30 +1,33 @@
 import { key, set, type TlaValue } from '@synod/tla';
 
-/** An operator that both sides define: its name as seen from the model, `V!SafeAt`, and its formals' constants. */
+/**
+ * An operator that both sides define: its name relative to the model, such as `V!SafeAt`, and the constant set that
+ * each parameter ranges over.
+ */
 export interface Signature {
   readonly name: string;
   readonly formals: readonly { readonly name: string; readonly constant: string }[];
 }
 
-/** The values of one operator: each once, as its key, and for each state its number. */
+/** One operator's values: `texts` holds the distinct values as canonical text, and `numbers[state]` indexes it. */
 export interface OperatorColumn {
   readonly texts: readonly string[];
   readonly numbers: Int32Array;
 }
 
 /**
- * The value of each operator in each state, as its key. An operator with formals stands as the set of the
+ * The value of each operator in each state, as canonical text. An operator with parameters is represented by the set of
  * argument tuples for which it is TRUE.
  */
 export interface OperatorTable {
   readonly signatures: readonly Signature[];
-  /** How many argument tuples each operator is evaluated for: 1 without formals. */
+  /** The number of argument tuples that each operator is evaluated for; 1 if it has no parameters. */
   readonly arguments: readonly number[];
   readonly columns: readonly OperatorColumn[];
   value(state: number, operator: number): string;
 }
 
-/** A table of these columns. */
+/** Creates an operator table from its columns. */
 export function operatorTable(
   operators: readonly Signature[],
   counts: readonly number[],
@@ -41,32 +44,32 @@ export function operatorTable(
   };
 }
 
-/** Finds out, argument tuple by argument tuple, for which of them an operator is TRUE in each state. */
-export interface SetsOfArguments {
-  /** The next tuple, for which it depends on a number that each state has: 1 for those numbers for which it is TRUE. */
+/** Builds, one argument tuple at a time, the set of tuples for which an operator is TRUE in each state. */
+export interface TruthSetBuilder {
+  /** Adds the next tuple. The operator is TRUE for it in a state if `truths[numbers[state]]` is 1. */
   add(numbers: Int32Array, truths: Uint8Array): void;
-  /** For each state, the set of the tuples for which it is TRUE. */
+  /** Returns, for each state, the set of tuples for which the operator is TRUE. */
   column(tuples: readonly (readonly TlaValue[])[]): OperatorColumn;
 }
 
-/** Each tuple divides the sets of states that agreed so far. */
-export function setsOfArguments(states: number): SetsOfArguments {
-  const sets = new Int32Array(states);
+/** Uses partition refinement: each tuple splits the classes of states that have agreed so far. */
+export function createTruthSetBuilder(stateCount: number): TruthSetBuilder {
+  const sets = new Int32Array(stateCount);
   let members: readonly (readonly boolean[])[] = [[]];
   const add = (numbers: Int32Array, truths: Uint8Array): void => {
-    const divided: (readonly boolean[])[] = [];
-    const places = new Int32Array(members.length * 2).fill(-1);
-    for (let state = 0; state < states; state++) {
+    const refined: (readonly boolean[])[] = [];
+    const splitIds = new Int32Array(members.length * 2).fill(-1);
+    for (let state = 0; state < stateCount; state++) {
       const before = sets[state] as number;
       const truth = truths[numbers[state] as number] as number;
-      let number = places[before * 2 + truth] as number;
+      let number = splitIds[before * 2 + truth] as number;
       if (number < 0) {
-        number = divided.push([...(members[before] ?? []), truth === 1]) - 1;
-        places[before * 2 + truth] = number;
+        number = refined.push([...(members[before] ?? []), truth === 1]) - 1;
+        splitIds[before * 2 + truth] = number;
       }
       sets[state] = number;
     }
-    members = divided;
+    members = refined;
   };
   return {
     add,

@@ -1,59 +1,72 @@
 import { isTuple, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { applications } from './applications.js';
-import { Fickle, type Place, type Question, type Variable } from './state-question.js';
+import { createApplicationCache } from './applications.js';
+import {
+  type Component,
+  NondeterministicOperatorError,
+  type StateRead,
+  type Variable,
+} from './state-question.js';
 
-/** A variable that has these values in the states. */
-export function variableOf(valuesInStates: readonly TlaValue[]): Variable {
-  const { numbers, distinct } = numbered(valuesInStates);
+/** Indexes a variable, given its value in each state. */
+export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
+  const { numbers, distinct } = intern(valuesInStates);
   const identity = Int32Array.from(distinct, (_, number) => number);
-  const all = placeOf(numbers, identity, distinct, undefined);
-  const places: Place[] = [];
+  const all = createComponent(numbers, identity, distinct, undefined);
+  const entries: Component[] = [];
   return {
     ...all,
-    isFunction: onSameArguments(distinct),
+    isFunction: haveSameDomain(distinct),
     at(index) {
-      return (places[index] ??= argumentOf(index));
+      return (entries[index] ??= indexEntry(index));
     },
     value: (state) => distinct[numbers[state] as number] as TlaValue,
   };
 
-  function argumentOf(index: number): Place {
+  function indexEntry(index: number): Component {
     const images = distinct.map((f) => (f as TlaFunction).values[index] as TlaValue);
-    const image = numbered(images);
-    return placeOf(numbers, image.numbers, image.distinct, all.whole);
+    const image = intern(images);
+    return createComponent(numbers, image.numbers, image.distinct, all.whole);
   }
 }
 
-/** @param distinct the values of the place, each once; `answers` numbers them */
-function placeOf(
+/** @param distinct the component's distinct values, which `results` indexes */
+function createComponent(
   values: Int32Array,
-  answers: Int32Array,
+  results: Int32Array,
   distinct: readonly TlaValue[],
-  within: Question | undefined,
-): Place {
-  const kinds = answers.length;
-  const whole = { values, kinds, answers, count: distinct.length, within, asked: 0 };
-  const applied = applications((operator, k, formals) => {
+  impliedBy: StateRead | undefined,
+): Component {
+  const valueCount = results.length;
+  const whole = { values, valueCount, results, resultCount: distinct.length, impliedBy, lastEvaluation: 0 };
+  const applications = createApplicationCache((operator, k, formals) => {
     const truths = new Int32Array(distinct.length).fill(-1);
-    const known = new Int32Array(kinds).fill(-1);
-    const settle = (state: number): number => {
+    const operatorResults = new Int32Array(valueCount).fill(-1);
+    const compute = (state: number): number => {
       const number = values[state] as number;
-      const value = answers[number] as number;
+      const value = results[number] as number;
       if (truths[value] === -1) truths[value] = operator(k, distinct[value], ...formals) ? 1 : 0;
-      return (known[number] = truths[value] as number);
+      return (operatorResults[number] = truths[value] as number);
     };
-    return { values, kinds, answers: known, settle, count: 2, within: whole, asked: 0 };
+    return {
+      values,
+      valueCount,
+      results: operatorResults,
+      compute,
+      resultCount: 2,
+      impliedBy: whole,
+      lastEvaluation: 0,
+    };
   });
   return {
     whole,
     isSet: distinct.every((value) => value instanceof TlaSet),
-    ...questionsOfSet(whole, distinct as readonly TlaSet[]),
-    is: applied.find,
+    ...setReads(whole, distinct as readonly TlaSet[]),
+    is: applications.find,
   };
 }
 
-/** Whether all are functions on the same arguments. */
-function onSameArguments(values: readonly TlaValue[]): boolean {
+/** Whether all values are functions with the same domain. */
+function haveSameDomain(values: readonly TlaValue[]): boolean {
   const [first] = values;
   if (!(first instanceof TlaFunction)) return false;
   const domain = key(first.domain);
@@ -62,8 +75,8 @@ function onSameArguments(values: readonly TlaValue[]): boolean {
   );
 }
 
-/** The values, each once in the order in which they are first seen, and for each the number of it. */
-function numbered(values: readonly TlaValue[]): {
+/** Interns values: returns the distinct ones in order of first occurrence, and the index of each input among them. */
+function intern(values: readonly TlaValue[]): {
   readonly numbers: Int32Array;
   readonly distinct: readonly TlaValue[];
 } {
@@ -74,15 +87,15 @@ function numbered(values: readonly TlaValue[]): {
   const numbers = new Int32Array(values.length);
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as TlaValue;
-    // States found one after the other have much in common.
+    // Consecutive states share most of their values.
     if (value !== last) [last, lastNumber] = [value, numberOf(value)];
     numbers[i] = lastNumber;
   }
   return { numbers, distinct };
 
   function numberOf(value: TlaValue): number {
-    const met = objects.get(value);
-    if (met !== undefined) return met;
+    const cached = objects.get(value);
+    if (cached !== undefined) return cached;
     const text = key(value);
     const number = keys.get(text) ?? distinct.push(value) - 1;
     keys.set(text, number);
@@ -91,59 +104,70 @@ function numbered(values: readonly TlaValue[]): {
   }
 }
 
-/** How many elements are asked for one by one; how many there may be in all, and how many sets, to be asked for some. */
-const [mostAsked, mostElements, mostSets] = [100, 1000, 10_000];
+/**
+ * Limits on membership reads per component, and on distinct elements and sets. Beyond them, a read counts as a read of
+ * the entire set.
+ */
+const [maxMembershipReads, maxElements, maxSets] = [100, 1000, 10_000];
 
 /**
- * The questions that can be asked of a place that is a set, beyond the whole of it.
+ * The partial reads of a set-valued component.
  *
- * @param whole the question what it is; its answers are the numbers of these sets
+ * @param whole the read of the entire set, whose results index `sets`
  */
-function questionsOfSet(whole: Question, sets: readonly TlaSet[]): Pick<Place, 'has' | 'where'> {
-  const asked: { readonly element: TlaValue; readonly question: Question }[] = [];
-  const known = new Map<string, Question>();
-  let listed: Members | undefined;
-  const members = (): Members => (listed ??= membersOf(sets));
+function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'has' | 'where'> {
+  const membershipReads: { readonly element: TlaValue; readonly read: StateRead }[] = [];
+  const cache = new Map<string, StateRead>();
+  let listed: ElementIndex | undefined;
+  const members = (): ElementIndex => (listed ??= indexElements(sets));
 
-  /** The question which of these members it has, or whether it has any. */
-  const about = (chosen: readonly number[], isAny: boolean, beforeFirst?: () => void): Question => {
+  /** The read of which of these elements the set contains or, with `isAny`, of whether it contains any. */
+  const subsetRead = (chosen: readonly number[], isAny: boolean, beforeFirst?: () => void): StateRead => {
     const text = `${isAny} ${chosen.join()}`;
-    let question = known.get(text);
-    if (question === undefined) {
+    let read = cache.get(text);
+    if (read === undefined) {
       beforeFirst?.();
       const { numbers, count } = isAny ? members().any(chosen) : members().shared(chosen);
-      const answers = whole.answers.map((set) => numbers[set] as number);
-      question = { values: whole.values, kinds: whole.kinds, answers, count, within: whole, asked: 0 };
-      known.set(text, question);
+      const results = whole.results.map((set) => numbers[set] as number);
+      read = {
+        values: whole.values,
+        valueCount: whole.valueCount,
+        results,
+        resultCount: count,
+        impliedBy: whole,
+        lastEvaluation: 0,
+      };
+      cache.set(text, read);
     }
-    return question;
+    return read;
   };
 
   return {
     has(element) {
-      for (let i = 0; i < asked.length; i++) {
-        const before = asked[i] as (typeof asked)[number];
-        if (isSame(before.element, element)) return before.question;
+      for (let i = 0; i < membershipReads.length; i++) {
+        const before = membershipReads[i] as (typeof membershipReads)[number];
+        if (isSame(before.element, element)) return before.read;
       }
-      if (sets.length > mostSets || asked.length >= mostAsked) return whole;
+      if (sets.length > maxSets || membershipReads.length >= maxMembershipReads) return whole;
       const number = members().numberOf(key(element));
-      const question = about(number === undefined ? [] : [number], true);
-      asked.push({ element, question });
-      return question;
+      const read = subsetRead(number === undefined ? [] : [number], true);
+      membershipReads.push({ element, read });
+      return read;
     },
     where(condition, isAny) {
-      if (sets.length > mostSets || members().elements.length > mostElements) return whole;
+      if (sets.length > maxSets || members().elements.length > maxElements) return whole;
       const { chosen, isKnown } = choose(members().elements, condition);
       if (chosen.length === 0) return undefined;
-      return about(chosen, isAny && isKnown, () => {
-        // A condition that notes what it is asked chooses others now.
-        if (choose(members().elements, condition).chosen.join() !== chosen.join()) throw new Fickle();
+      return subsetRead(chosen, isAny && isKnown, () => {
+        // A stateful predicate selects different elements the second time.
+        if (choose(members().elements, condition).chosen.join() !== chosen.join())
+          throw new NondeterministicOperatorError();
       });
     },
   };
 }
 
-/** Whether two values are seen to be equal without looking into them, beyond the elements of tuples. */
+/** A cheap, conservative equality test: identity, or element-wise identity for tuples. */
 function isSame(left: TlaValue, right: TlaValue): boolean {
   if (!isTuple(left) || !isTuple(right)) return left === right;
   if (left.length !== right.length) return false;
@@ -151,7 +175,7 @@ function isSame(left: TlaValue, right: TlaValue): boolean {
   return true;
 }
 
-/** The indices of the elements that a condition may be TRUE of, and whether it is known to be TRUE of all these. */
+/** Returns the indices of the elements that may satisfy a predicate, and whether all of them certainly do. */
 function choose(
   elements: readonly TlaValue[],
   condition: (element: TlaValue) => boolean | undefined,
@@ -166,35 +190,35 @@ function choose(
   return { chosen, isKnown };
 }
 
-/** The elements of some sets, and which of the sets have them. */
-interface Members {
-  /** Each element that one of the sets has, in the order in which they are met. */
+/** An inverted index from elements to the sets that contain them. */
+interface ElementIndex {
+  /** The union of the sets, in order of first occurrence. */
   readonly elements: readonly TlaValue[];
-  /** The number of an element, given its key; undefined if no set has it. */
+  /** Returns the index of an element by its canonical text, or undefined if no set contains it. */
   numberOf(text: string): number | undefined;
-  /** For each set, a number that it shares with exactly those that have the same of these elements. */
-  shared(elements: readonly number[]): Numbered;
-  /** For each set, 1 if it has one of these elements, or 0. */
-  any(elements: readonly number[]): Numbered;
+  /** Classifies the sets: two get the same ID exactly if they contain the same subset of these elements. */
+  shared(elements: readonly number[]): Classification;
+  /** Returns 1 for each set that contains one of these elements, and 0 for the others. */
+  any(elements: readonly number[]): Classification;
 }
 
-/** Numbers below a count. */
-interface Numbered {
+/** IDs in the range `[0, count)`. */
+interface Classification {
   readonly numbers: Int32Array;
   readonly count: number;
 }
 
-function membersOf(sets: readonly TlaSet[]): Members {
+function indexElements(sets: readonly TlaSet[]): ElementIndex {
   const elements: TlaValue[] = [];
   const numbers = new Map<string, number>();
-  /** By element: the indices of the sets that have it. */
+  /** For each element, the indices of the sets that contain it. */
   const holders: number[][] = [];
   for (let i = 0; i < sets.length; i++) {
-    const { keys, elements: own } = sets[i] as TlaSet;
+    const { keys, elements: setElements } = sets[i] as TlaSet;
     for (let j = 0; j < keys.length; j++) {
       let number = numbers.get(keys[j] as string);
       if (number === undefined) {
-        number = elements.push(own[j] as TlaValue) - 1;
+        number = elements.push(setElements[j] as TlaValue) - 1;
         numbers.set(keys[j] as string, number);
         holders.push([]);
       }
@@ -204,23 +228,23 @@ function membersOf(sets: readonly TlaSet[]): Members {
   return {
     elements,
     numberOf: (text) => numbers.get(text),
-    shared(asked) {
+    shared(selected) {
       const shared = new Int32Array(sets.length);
       let count = 1;
-      for (const element of asked) {
-        // Each element divides the sets that agreed so far.
-        const divided = new Map<number, number>();
+      for (const element of selected) {
+        // Each element splits the classes of sets that have agreed so far.
+        const splitIds = new Map<number, number>();
         for (const set of holders[element] ?? []) {
           const before = shared[set] as number;
-          if (!divided.has(before)) divided.set(before, count++);
-          shared[set] = divided.get(before) as number;
+          if (!splitIds.has(before)) splitIds.set(before, count++);
+          shared[set] = splitIds.get(before) as number;
         }
       }
       return { numbers: shared, count };
     },
-    any(asked) {
+    any(selected) {
       const hasOne = new Int32Array(sets.length);
-      for (const element of asked) for (const set of holders[element] ?? []) hasOne[set] = 1;
+      for (const element of selected) for (const set of holders[element] ?? []) hasOne[set] = 1;
       return { numbers: hasOne, count: 2 };
     },
   };

@@ -5,7 +5,7 @@ import { StateLines } from '../../read-export.js';
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** Reads lines, in the blocks they come in: the texts of each. */
+/** Reads blocks of lines, and returns the value texts of each line. */
 function readLines(blocks: readonly (readonly string[])[], variables = 2, operators = 2): unknown[] {
   const texts: string[] = [];
   const number: Understand = (text, place) => {
@@ -24,8 +24,8 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
       return state[0] === '"none"' ? -1 : found.push(state) - 1;
     },
   };
-  const each = <T>(length: number, one: T): T[] => Array.from({ length }, () => one);
-  const lines = new StateLines(states, each(variables, number), each(operators, number), 'states.txt');
+  const repeat = <T>(length: number, item: T): T[] => Array.from({ length }, () => item);
+  const lines = new StateLines(states, repeat(variables, number), repeat(operators, number), 'states.txt');
   const read: unknown[] = [];
   let count = 0;
   for (const block of blocks) {
@@ -44,7 +44,7 @@ function readLines(blocks: readonly (readonly string[])[], variables = 2, operat
 const line = (values: readonly string[]): string =>
   `<<"S", <<${values[0]}, ${values[1]}>>, ${values[2]}, ${values[3]}>>`;
 
-describe('lines of states', () => {
+describe('StateLines', () => {
   const value = fc.constantFrom(
     '1',
     '12',
@@ -59,7 +59,7 @@ describe('lines of states', () => {
   );
   const values = fc.array(fc.tuple(value, value, value, value), { minLength: 1, maxLength: 30 });
 
-  it('say what stands there, whatever stood before', () => {
+  it('parses each line correctly, whatever line preceded it', () => {
     fc.assert(
       fc.property(values, fc.integer({ min: 1, max: 8 }), (all, size) => {
         const blocks: string[][] = [];
@@ -70,14 +70,14 @@ describe('lines of states', () => {
   });
 
   const good = line(['{1, 2}', '<<1>>', 'TRUE', '{<<1>>}']);
-  it('with a byte lost are other lines, or are refused', () => {
-    const whole = JSON.stringify(readLines([[good, good, good]]));
-    for (let at = 0; at < good.length; at++) {
-      const lost = good.slice(0, at) + good.slice(at + 1);
-      const told = ending(() => readLines([[good, lost, good]]));
-      const refused = told instanceof InputError && told.place?.file === 'states.txt';
-      const seen = Array.isArray(told) && JSON.stringify(told) !== whole;
-      expect(refused || seen, lost).toBe(true);
+  it('either rejects a line that lost a byte or reads it differently', () => {
+    const intact = JSON.stringify(readLines([[good, good, good]]));
+    for (let i = 0; i < good.length; i++) {
+      const lost = good.slice(0, i) + good.slice(i + 1);
+      const result = resultOrError(() => readLines([[good, lost, good]]));
+      const isRejected = result instanceof InputError && result.place?.file === 'states.txt';
+      const isDifferent = Array.isArray(result) && JSON.stringify(result) !== intact;
+      expect(isRejected || isDifferent, lost).toBe(true);
     }
   });
 
@@ -93,21 +93,21 @@ describe('lines of states', () => {
       good.replace('{1, 2}', '"none"'),
       'has a state that the graph does not have',
     ],
-  ])('with %s are refused, with the line', (_, other, says) => {
+  ])('rejects a line with %s and reports its number', (_, other, message) => {
     for (const blocks of [[[other]], [[good, other]], [[good], [other]]]) {
-      const told = ending(() => readLines(blocks));
-      expect(told).toBeInstanceOf(InputError);
-      expect((told as InputError).message).toBe(`this line ${says}; export the model again`);
-      expect((told as InputError).place).toEqual({ file: 'states.txt', line: blocks.flat().length });
+      const result = resultOrError(() => readLines(blocks));
+      expect(result).toBeInstanceOf(InputError);
+      expect((result as InputError).message).toBe(`this line ${message}; export the model again`);
+      expect((result as InputError).place).toEqual({ file: 'states.txt', line: blocks.flat().length });
     }
   });
 
-  it('need no operators', () => {
+  it('accepts lines without operator values', () => {
     expect(readLines([['<<"S", <<1>>>>', '<<"S", <<2>>>>']], 1, 0)).toEqual([['1'], ['2']]);
   });
 });
 
-function ending(run: () => unknown): unknown {
+function resultOrError(run: () => unknown): unknown {
   try {
     return run();
   } catch (error) {

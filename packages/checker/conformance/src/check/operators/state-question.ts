@@ -2,55 +2,53 @@ import type { Truth } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 
 /**
- * Something that can be asked of the value that a variable has: all of it, `votes[a1]`, `<<0, v1>> \in votes[a1]`; or of
- * a state, what an operator is in it: `SafeAt(1, v1)`.
+ * One way in which an evaluation can read a state: an entire variable, a function entry (`votes[a1]`), a membership
+ * test (`<<0, v1>> \in votes[a1]`), or the truth value of an operator (`SafeAt(1, v1)`).
  */
-export interface Question {
-  /** For each state, the number of the variable's value, or of the state itself. */
+export interface StateRead {
+  /** For each state, the ID of the variable's value, or the state's own ID for an operator. */
   readonly values: Int32Array;
-  /** How many such numbers there are. */
-  readonly kinds: number;
-  /** For each such number, the number of the answer, or -1 as long as it is not known. */
-  readonly answers: Int32Array;
-  /** Finds out the answer in a state for which it is not known, and notes it. */
-  readonly settle?: (state: number) => number;
-  /** How many answers there are: their numbers are below this. */
-  readonly count: number;
-  /** The question whose answer answers this one too. */
-  readonly within: Question | undefined;
-  /** When it was asked last. */
-  asked: number;
+  /** The number of distinct IDs in `values`. */
+  readonly valueCount: number;
+  /** For each value ID, the ID of the read's result, or -1 if it has not been computed yet. */
+  readonly results: Int32Array;
+  /** Computes and stores a missing result. */
+  readonly compute?: (state: number) => number;
+  /** The number of distinct results. */
+  readonly resultCount: number;
+  /** A coarser read whose result determines this one's. */
+  readonly impliedBy: StateRead | undefined;
+  /** The ID of the last evaluation that performed this read. */
+  lastEvaluation: number;
 }
 
-/** The value of a variable, or of a function at an argument. */
-export interface Place {
-  readonly whole: Question;
+/** A part of a state: a variable, or one entry of a function-valued variable. */
+export interface Component {
+  readonly whole: StateRead;
   /** Whether it is a set in every state. */
   readonly isSet: boolean;
-  /** The question whether it has an element, which may be as much as all of it. */
-  has(element: TlaValue): Question;
+  /** The read for a membership test. It may fall back to reading the entire set. */
+  has(element: TlaValue): StateRead;
   /**
-   * The question which elements it has that a condition may be TRUE of; nothing if there are none in any state. The
-   * condition is undefined where that is not known.
+   * The read of those elements that may satisfy a predicate, or undefined if no state has any. The predicate returns
+   * undefined for an element that it cannot decide.
    *
-   * @param isAny whether it is enough to know if there is one
+   * @param isAny whether only the existence of such an element matters
    */
-  where(condition: (element: TlaValue) => boolean | undefined, isAny: boolean): Question | undefined;
-  /** The question whether an operator is TRUE for its value; nothing if that cannot be asked for many states at once. */
-  is(operator: Truth, k: unknown, formals: readonly unknown[]): Question | undefined;
+  where(condition: (element: TlaValue) => boolean | undefined, isAny: boolean): StateRead | undefined;
+  /** The read of an operator's truth value on this component, or undefined if the application cannot be cached. */
+  is(operator: Truth, k: unknown, formals: readonly unknown[]): StateRead | undefined;
 }
 
-/** A variable, and what can be asked of it. */
-export interface Variable extends Place {
-  /** Whether it is a function in every state, and on the same arguments. */
+/** A variable and the reads that are possible on it. */
+export interface Variable extends Component {
+  /** Whether it is a function with the same domain in every state. */
   readonly isFunction: boolean;
-  /** The place that the argument at this index of the domain has. */
-  at(index: number): Place;
+  /** The entry for the domain element at this index. */
+  at(index: number): Component;
   /** Its value in a state. */
   value(state: number): TlaValue;
 }
 
-/**
- * Thrown if a function asks different questions after the same answers: it depends on more than the states.
- */
-export class Fickle extends Error {}
+/** Thrown if a function performs different reads after equal results, so it depends on more than the state. */
+export class NondeterministicOperatorError extends Error {}

@@ -18,8 +18,8 @@ import {
   type TlaValue,
 } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { byReads } from './by-reads.js';
-import { unwatched } from './watch-states.js';
+import { memoizeByReads } from './by-reads.js';
+import { untrack } from './watch-states.js';
 
 interface State {
   readonly votes: TlaFunction<string, TlaSet>;
@@ -40,7 +40,7 @@ const subsets = [
 ].map((votes) => set<TlaValue>(votes));
 const variables = ['votes', 'maxBal', 'sent', 'turn'];
 
-/** Each with two values or four: 4 * 4, 2 * 2, 4 and 2. Every state has objects of its own. */
+/** The variables take 4 * 4, 2 * 2, 4 and 2 values. No objects are shared between states. */
 const states: readonly State[] = Array.from({ length: 512 }, (_, i) => ({
   votes: mapping([
     ['a1', set([...(subsets[i & 3] as TlaSet)])],
@@ -59,9 +59,9 @@ const system = {
   encode: (values: readonly TlaValue[]) =>
     Object.fromEntries(variables.map((name, i) => [name, values[i]])) as unknown as State,
 };
-const forAllStates = byReads(system, states);
+const forAllStates = memoizeByReads(system, states);
 
-/** A condition that has no value for 2. */
+/** A predicate that throws for 2. */
 function within(n: number): boolean {
   if (n === 2) throw new EvaluationError('2 is beyond the limit');
   return n > 0;
@@ -133,44 +133,41 @@ it.each<[string, number, (state: State) => string | number | boolean]>([
     ({ turn, sent, maxBal }) =>
       turn === 1 ? at(maxBal, 'a2') : sent.has(2) && sent.has(1) ? key(at(maxBal, 'a1')) : 'no',
   ],
-])(
-  'of a function that looks at %s there are %i outcomes, and each state has its own',
-  (_, count, evaluate) => {
-    const { numbers, outcomes } = forAllStates(evaluate);
-    expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(evaluate));
-    expect(outcomes).toHaveLength(count);
-  },
-);
+])('a function that reads %s has %i outcomes, and the right one in every state', (_, count, evaluate) => {
+  const { numbers, outcomes } = forAllStates(evaluate);
+  expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(evaluate));
+  expect(outcomes).toHaveLength(count);
+});
 
-it('what an operator is TRUE for is the value that the TypeScript gives, however little of it an argument decides', () => {
-  // Right in all states but those with one vote, one promise and one message.
-  const planted = ({ votes, maxBal, sent }: State, a: string, b: number): boolean =>
+it('memoized values are exact even when an argument affects only a few states', () => {
+  // Correct except in the states with one vote, one promise and one message.
+  const buggy = ({ votes, maxBal, sent }: State, a: string, b: number): boolean =>
     at(votes, a).has([b, 'v']) !== (at(maxBal, 'a2') === b && sent.has(2) && at(votes, 'a1').size === 1);
   for (const [a, b] of [...acceptors].flatMap((name) => [0, 1].map((ballot) => [name, ballot] as const))) {
-    const { numbers, outcomes } = forAllStates((state) => planted(state, a, b));
+    const { numbers, outcomes } = forAllStates((state) => buggy(state, a, b));
     expect(Array.from(numbers, (number) => outcomes[number])).toEqual(
-      states.map((state) => planted(state, a, b)),
+      states.map((state) => buggy(state, a, b)),
     );
     expect(outcomes.length).toBeLessThan(32);
   }
 });
 
-it('a condition fails if it does for an element that is there', () => {
+it('an error in a predicate propagates if the element is in the set', () => {
   expect(() => forAllStates(({ sent }) => exists(sent, within))).toThrow('2 is beyond the limit');
 });
 
-it('where a condition notes what it is asked, each state is looked at by itself', () => {
+it('a stateful predicate falls back to evaluating each state', () => {
   const isAllNew = ({ sent }: State): boolean => {
     const seen = new Set<boolean>();
     return forAll(sent, (n) => !seen.has(n > 0) && seen.add(n > 0).size > 0);
   };
-  const { numbers, outcomes } = byReads(system, states)(isAllNew);
+  const { numbers, outcomes } = memoizeByReads(system, states)(isAllNew);
   expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(isAllNew));
 });
 
-it('a value that a state holds is itself again, and all of it has been asked', () => {
-  const kept: TlaValue[] = [];
-  const { numbers } = forAllStates((state) => kept.push(unwatched(state.maxBal)));
-  expect(kept).toEqual([0, 16, 32, 48].map((state) => states[state]?.maxBal));
+it('untracking a value returns the original and counts as reading all of it', () => {
+  const originals: TlaValue[] = [];
+  const { numbers } = forAllStates((state) => originals.push(untrack(state.maxBal)));
+  expect(originals).toEqual([0, 16, 32, 48].map((state) => states[state]?.maxBal));
   expect(Array.from(numbers)).toEqual(states.map((_, i) => (i >> 4) & 3));
 });

@@ -1,43 +1,40 @@
 import { type Answering, answer, type Truth } from '@synod/spec';
 import { key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import type { Place, Question, Variable } from './state-question.js';
+import type { Component, StateRead, Variable } from './state-question.js';
 
-/**
- * The result of a function in a state, and the questions that it asked of the state, in the order in which it
- * first asked them.
- */
-export interface Watched<T> {
+/** The result of a function in one state, and the reads that it performed, in order of first occurrence. */
+export interface TrackedResult<T> {
   readonly value: T;
-  readonly asked: readonly Question[];
-  /** Whether all of every variable has been asked: then no other state is like this one. */
-  readonly isAllAsked: boolean;
+  readonly reads: readonly StateRead[];
+  /** Whether every variable was read in full, in which case no other state can share the result. */
+  readonly readsAll: boolean;
 }
 
-/** Evaluates functions in states, and sees what they ask of them. */
-export interface Watch<S> {
-  evaluate<T>(number: number, evaluate: (state: S) => T): Watched<T>;
+/** Evaluates functions in states and records their reads. */
+export interface ReadTracker<S> {
+  evaluate<T>(number: number, evaluate: (state: S) => T): TrackedResult<T>;
 }
 
-/** Whether an operator is TRUE in a state. */
-export interface Known {
-  readonly question: Question;
+/** An operator's truth value in each state, and the read that represents it. */
+export interface OperatorTruths {
+  readonly read: StateRead;
   in(state: number): boolean;
 }
 
 /**
- * Watches states that have each variable as a field.
+ * Creates a tracker for states that store each variable in a field.
  *
- * @param known looks up operators that are asked for; nothing if one must be evaluated
+ * @param lookUp returns the memoized truth values of an operator application, or undefined if it must be evaluated
  */
-export function watchStates<S>(
+export function createReadTracker<S>(
   names: readonly string[],
   variables: readonly Variable[],
-  known: (operator: Truth, k: unknown, formals: readonly unknown[]) => Known | undefined,
-): Watch<S> {
-  const notes = newNotes();
+  lookUp: (operator: Truth, k: unknown, formals: readonly unknown[]) => OperatorTruths | undefined,
+): ReadTracker<S> {
+  const recorder = createReadRecorder();
 
-  /** A state. Its number is not a field: a copy with other values is not a state of these. */
-  class WatchedState implements Answering {
+  /** A tracked state. Its ID is private, so that a modified copy is not mistaken for it. */
+  class TrackedState implements Answering {
     readonly #number: number;
 
     constructor(number: number) {
@@ -45,119 +42,119 @@ export function watchStates<S>(
     }
 
     [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean {
-      const truth = known(operator, k, formals);
+      const truth = lookUp(operator, k, formals);
       if (truth === undefined) return operator(k, this, ...formals);
-      notes.ask(truth.question);
+      recorder.record(truth.read);
       return truth.in(this.#number);
     }
   }
 
   const stateOf = (number: number): S => {
-    const state = new WatchedState(number) as unknown as Record<string, TlaValue>;
+    const state = new TrackedState(number) as unknown as Record<string, TlaValue>;
     for (let i = 0; i < names.length; i++) {
       const [name, variable] = [names[i] as string, variables[i] as Variable];
       const value = variable.value(number);
-      const seen = watched(variable, value, notes);
+      const proxy = track(variable, value, recorder);
       const get = (): TlaValue => {
-        notes.ask(variable.whole);
+        recorder.record(variable.whole);
         return value;
       };
-      if (seen === undefined) Object.defineProperty(state, name, { enumerable: true, get });
-      else state[name] = seen;
+      if (proxy === undefined) Object.defineProperty(state, name, { enumerable: true, get });
+      else state[name] = proxy;
     }
     return state as S;
   };
 
   return {
     evaluate: (number, evaluate) =>
-      notes.during(() => ({
+      recorder.during(() => ({
         value: evaluate(stateOf(number)),
-        isAllAsked: variables.every(({ whole }) => notes.isAsked(whole)),
+        readsAll: variables.every(({ whole }) => recorder.hasRead(whole)),
       })),
   };
 }
 
-/** The questions that are asked while functions are evaluated, one of them sometimes within another. */
-interface Notes extends Listener {
-  /** The result of an evaluation, and what it asked. */
-  during<T>(evaluate: () => T): T & { readonly asked: readonly Question[] };
-  /** Whether the evaluation that goes on has asked this. */
-  isAsked(question: Question): boolean;
+/** Records the reads of evaluations, which may be nested. */
+interface ReadRecorder extends ReadListener {
+  /** Runs an evaluation, and returns its result with its reads. */
+  during<T>(evaluate: () => T): T & { readonly reads: readonly StateRead[] };
+  /** Whether the current evaluation has performed this read. */
+  hasRead(read: StateRead): boolean;
 }
 
-function newNotes(): Notes {
-  let asked: Question[] = [];
-  let turn = 0;
-  let [mayAsk, refusals] = [true, 0];
+function createReadRecorder(): ReadRecorder {
+  let reads: StateRead[] = [];
+  let evaluationId = 0;
+  let [mayRead, forbiddenReads] = [true, 0];
   return {
-    ask(question) {
-      for (let more: Question | undefined = question; more !== undefined; more = more.within)
-        if (more.asked === turn) return;
-      if (!mayAsk) {
-        refusals++;
-        throw refusal;
+    record(read) {
+      for (let coarser: StateRead | undefined = read; coarser !== undefined; coarser = coarser.impliedBy)
+        if (coarser.lastEvaluation === evaluationId) return;
+      if (!mayRead) {
+        forbiddenReads++;
+        throw forbiddenRead;
       }
-      question.asked = turn;
-      asked.push(question);
+      read.lastEvaluation = evaluationId;
+      reads.push(read);
     },
-    unasked(condition, element) {
-      const [outer, before] = [mayAsk, refusals];
-      mayAsk = false;
+    tryWithoutReads(condition, element) {
+      const [outer, before] = [mayRead, forbiddenReads];
+      mayRead = false;
       try {
         const truth = condition(element);
-        return refusals === before ? truth : undefined;
+        return forbiddenReads === before ? truth : undefined;
       } catch {
         return undefined;
       } finally {
-        mayAsk = outer;
+        mayRead = outer;
       }
     },
     during(evaluate) {
-      const outer = [asked, turn, mayAsk] as const;
-      const own: Question[] = [];
-      [asked, turn, mayAsk] = [own, ++turns, true];
+      const outer = [reads, evaluationId, mayRead] as const;
+      const innerReads: StateRead[] = [];
+      [reads, evaluationId, mayRead] = [innerReads, ++lastEvaluationId, true];
       try {
-        return { ...evaluate(), asked: own };
+        return { ...evaluate(), reads: innerReads };
       } finally {
-        [asked, turn, mayAsk] = outer;
-        // Mark the questions of the operator that uses this one again.
-        for (const question of asked) question.asked = turn;
+        [reads, evaluationId, mayRead] = outer;
+        // Restore the marks on the reads of the enclosing evaluation.
+        for (const read of reads) read.lastEvaluation = evaluationId;
       }
     },
-    isAsked: (question) => question.asked === turn,
+    hasRead: (read) => read.lastEvaluation === evaluationId,
   };
 }
 
-/** Thrown where something is asked that must not be. */
-const refusal = new Error('asked');
+/** Thrown when a predicate attempts a new read while reads are forbidden. */
+const forbiddenRead = new Error('asked');
 
-/** Of all watches, so that what one has asked is not taken for asked by another. */
-let turns = 0;
+/** Shared by all trackers, so that one tracker's mark on a read is never mistaken for another's. */
+let lastEvaluationId = 0;
 
-/** Told of what is asked. */
-export interface Listener {
-  ask(question: Question): void;
-  /** Whether a condition is TRUE of an element; undefined if it asks something new for that, or fails. */
-  unasked(condition: (element: TlaValue) => boolean, element: TlaValue): boolean | undefined;
+/** Receives the reads of tracked values. */
+export interface ReadListener {
+  record(read: StateRead): void;
+  /** Evaluates a predicate on an element. Returns undefined if that needs a new read or throws. */
+  tryWithoutReads(condition: (element: TlaValue) => boolean, element: TlaValue): boolean | undefined;
 }
 
 /**
- * A set like another one, which tells what is asked of it: whether it has an element, or anything else, which counts as
- * all of it.
+ * A proxy for a set that records its reads. Membership tests and predicates are partial reads; any other access reads
+ * the entire set.
  */
-class WatchedSet {
+class TrackedSet {
   readonly actual: TlaSet;
-  readonly place: Place;
-  readonly listener: Listener;
+  readonly component: Component;
+  readonly listener: ReadListener;
 
-  constructor(actual: TlaSet, place: Place, listener: Listener) {
+  constructor(actual: TlaSet, component: Component, listener: ReadListener) {
     this.actual = actual;
-    this.place = place;
+    this.component = component;
     this.listener = listener;
   }
 
   has(element: TlaValue): boolean {
-    this.listener.ask(this.place.has(element));
+    this.listener.record(this.component.has(element));
     return this.actual.has(element);
   }
 
@@ -173,21 +170,21 @@ class WatchedSet {
     return this.#where(condition, false).filter(condition);
   }
 
-  /** Asks for as much as must be known to say which elements a condition is TRUE of, or whether it is of any. */
+  /** Records the read that determines which elements satisfy a predicate or, with `isAny`, whether any does. */
   #where(condition: (element: TlaValue) => boolean, isAny: boolean): TlaSet {
-    const question = this.place.where((element) => this.listener.unasked(condition, element), isAny);
-    if (question !== undefined) this.listener.ask(question);
+    const read = this.component.where((element) => this.listener.tryWithoutReads(condition, element), isAny);
+    if (read !== undefined) this.listener.record(read);
     return this.actual;
   }
 
   [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean {
-    const question = this.place.is(operator, k, formals);
-    if (question !== undefined) this.listener.ask(question);
-    return operator(k, question === undefined ? this.all() : this.actual, ...formals);
+    const read = this.component.is(operator, k, formals);
+    if (read !== undefined) this.listener.record(read);
+    return operator(k, read === undefined ? this.all() : this.actual, ...formals);
   }
 
   all(): TlaSet {
-    this.listener.ask(this.place.whole);
+    this.listener.record(this.component.whole);
     return this.actual;
   }
 
@@ -216,14 +213,14 @@ class WatchedSet {
   }
 }
 
-/** A function like another one, which tells which of its values are looked at. Its arguments are always the same. */
-class WatchedFunction {
+/** A proxy for a function that records which entries are read. Its domain is the same in all states. */
+class TrackedFunction {
   readonly domain: readonly TlaValue[];
   readonly actual: TlaFunction;
   readonly variable: Variable;
-  readonly listener: Listener;
+  readonly listener: ReadListener;
 
-  constructor(actual: TlaFunction, variable: Variable, listener: Listener) {
+  constructor(actual: TlaFunction, variable: Variable, listener: ReadListener) {
     this.domain = actual.domain;
     this.actual = actual;
     this.variable = variable;
@@ -232,14 +229,14 @@ class WatchedFunction {
 
   valueAt(index: number): TlaValue {
     const value = this.actual.values[index] as TlaValue;
-    const place = this.variable.at(index);
-    if (place.isSet) return watchedSet(value as TlaSet, place, this.listener);
-    this.listener.ask(place.whole);
+    const component = this.variable.at(index);
+    if (component.isSet) return trackSet(value as TlaSet, component, this.listener);
+    this.listener.record(component.whole);
     return value;
   }
 
   all(): TlaFunction {
-    this.listener.ask(this.variable.whole);
+    this.listener.record(this.variable.whole);
     return this.actual;
   }
 
@@ -252,31 +249,31 @@ class WatchedFunction {
   }
 }
 
-// They are sets and functions, but have not got the fields of these, which could be looked at unseen.
-Object.setPrototypeOf(WatchedSet.prototype, TlaSet.prototype);
-Object.setPrototypeOf(WatchedFunction.prototype, TlaFunction.prototype);
+// The proxies pass `instanceof` checks, but lack the instance fields, which could be read without being recorded.
+Object.setPrototypeOf(TrackedSet.prototype, TlaSet.prototype);
+Object.setPrototypeOf(TrackedFunction.prototype, TlaFunction.prototype);
 
-function watchedSet(actual: TlaSet, place: Place, listener: Listener): TlaValue {
-  return new WatchedSet(actual, place, listener) as unknown as TlaSet;
+function trackSet(actual: TlaSet, component: Component, listener: ReadListener): TlaValue {
+  return new TrackedSet(actual, component, listener) as unknown as TlaSet;
 }
 
-/** The value of a variable, watched; nothing if it is of a kind that cannot be. */
-function watched(variable: Variable, value: TlaValue, listener: Listener): TlaValue | undefined {
-  if (variable.isSet) return watchedSet(value as TlaSet, variable, listener);
+/** Wraps a variable's value in a proxy. Returns undefined if values of its type cannot be tracked. */
+function track(variable: Variable, value: TlaValue, listener: ReadListener): TlaValue | undefined {
+  if (variable.isSet) return trackSet(value as TlaSet, variable, listener);
   if (!variable.isFunction) return undefined;
-  const f = new WatchedFunction(value as TlaFunction, variable, listener);
+  const f = new TrackedFunction(value as TlaFunction, variable, listener);
   return f as unknown as TlaFunction;
 }
 
-/** Whether a value tells what is asked of it. */
-export function isWatched(value: object): boolean {
-  return value instanceof WatchedSet || value instanceof WatchedFunction;
+/** Whether a value is a tracking proxy. */
+export function isTracked(value: object): boolean {
+  return value instanceof TrackedSet || value instanceof TrackedFunction;
 }
 
-/** The value that a value stands for. What it holds is looked at: all of it is asked. */
-export function unwatched(value: TlaValue): TlaValue {
+/** Unwraps a proxy, and records a full read of the value and of any proxies nested in it. */
+export function untrack(value: TlaValue): TlaValue {
   if (typeof value !== 'object') return value;
-  if (value instanceof WatchedSet || value instanceof WatchedFunction) return value.all();
+  if (value instanceof TrackedSet || value instanceof TrackedFunction) return value.all();
   key(value);
   return value;
 }

@@ -19,27 +19,27 @@ Upwards == [](n >= 0) /\\ [][n' > n]_n /\\ n = 0
 ====
 `;
 
-let folder = '';
+let dir = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'synod-'));
-  await writeFile(join(folder, 'Up.tla'), text);
+  dir = await mkdtemp(join(tmpdir(), 'synod-'));
+  await writeFile(join(dir, 'Up.tla'), text);
   const cfg = 'INIT Init NEXT Next INVARIANTS Fine Low PROPERTIES FromOne NeverTwo NoFour Upwards';
-  await writeFile(join(folder, 'Up.cfg'), cfg);
+  await writeFile(join(dir, 'Up.cfg'), cfg);
 });
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(dir, { recursive: true }));
 
-it('what does not hold of a compiled text is told once, with how often', async () => {
-  const { engine } = await openEngine({ spec: join(folder, 'Up.tla') });
+it('each violation in a compiled specification is reported once, with a count', async () => {
+  const { engine } = await openEngine({ spec: join(dir, 'Up.tla') });
   const { broken } = lookAtText(engine, { expected: 5, operators: [], domain: () => [] });
-  const told = broken.map(({ path, ...what }) => ({
-    ...what,
+  const reported = broken.map(({ path, ...violation }) => ({
+    ...violation,
     through: [path.initial, ...path.steps.map(({ state }) => state)].map(({ n }) => n),
   }));
-  expect(told).toMatchObject([
+  expect(reported).toMatchObject([
     { type: 'invariant', invariant: 'Low', side: 'compiled', through: [0, 1, 2, 3], count: 2 },
     { type: 'property', property: 'FromOne', through: [0], count: 1 },
     { type: 'property', property: 'NeverTwo', through: [0, 1, 2], count: 1 },
     { type: 'property', property: 'NoFour', through: [0, 1, 2, 3], target: { n: 4 }, count: 1 },
   ]);
-  expect(told).toHaveLength(4);
+  expect(reported).toHaveLength(4);
 });

@@ -10,35 +10,35 @@ import {
   stateValues,
 } from '../../divergence.js';
 
-/** A graph to be held against the expected one. */
+/** A graph to compare with the expected one. */
 export interface OtherSide {
   readonly side: Exclude<Side, 'expected'>;
   readonly graph: StateGraph;
-  /** How many of its states, in their order, have all their steps in it: all, if it is not said. */
+  /** The number of leading states whose transitions were fully explored. Default: all of them. */
   readonly expanded?: number;
 }
 
-/** The result of comparing the states and steps of several sides. */
+/** The result of comparing the states and transitions of several sides. */
 export interface SidesComparison {
   readonly divergences: readonly (InitialDivergence | StepDivergence)[];
-  /** For each of the other sides: for each state of the expected graph, the same state there, or -1. */
+  /** For each other side, maps the expected graph's state IDs to that side's, or to -1. */
   readonly same: readonly Int32Array[];
-  /** Shortest paths in the expected graph, through states that all have. */
+  /** Shortest paths in the expected graph, through states that all sides have. */
   readonly paths: Paths;
 }
 
 /**
- * Compares the initial states, the states and the labelled steps of graphs of one specification. A state that not all
- * have shows as a step to it from a state that they have; of the differing steps of an action that the same sides have
- * and lack, the one with the shortest path is reported, with how many there are.
+ * Compares the initial states, states and labelled transitions of several graphs of one specification. A state that
+ * only some sides have is reported as a transition to it from a common state. Differing transitions are grouped by
+ * action and by which sides have them; each group is reported once, with its shortest path and a count.
  */
 export function compareSides(expected: StateGraph, others: readonly OtherSide[]): SidesComparison {
-  const { sides, size } = numbering(expected, others);
+  const { sides, size } = alignStates(expected, others);
   const paths = shortestPaths(expected);
-  const found = new Map<string, Mismatch>();
-  const compare = stepComparer(sides, size);
-  for (const state of paths.order) compare(state, found);
-  const steps = Array.from(found.values(), (mismatch) => stepDivergence(sides, paths, mismatch));
+  const mismatches = new Map<string, Mismatch>();
+  const compare = createStepComparer(sides, size);
+  for (const state of paths.order) compare(state, mismatches);
+  const steps = Array.from(mismatches.values(), (mismatch) => stepDivergence(sides, paths, mismatch));
   return {
     divergences: [...initialDivergences(sides, size), ...steps],
     same: sides.slice(1).map(({ same }) => same),
@@ -46,23 +46,25 @@ export function compareSides(expected: StateGraph, others: readonly OtherSide[])
   };
 }
 
-/** The states of a graph as all sides number them. */
-interface Numbered extends Required<Omit<OtherSide, 'side'>> {
+/** A graph whose states have IDs that are common to all sides. */
+interface AlignedSide extends Required<Omit<OtherSide, 'side'>> {
   readonly side: Side;
-  /** For each state, its number: that of the expected graph, and a larger one if that has it not. */
+  /** The common ID of each state: its ID in the expected graph, or a larger one if that graph lacks it. */
   readonly numbers: Int32Array;
-  /** For each state of the expected graph, the same state here, or -1. */
+  /** Maps the expected graph's state IDs to this graph's, or to -1. */
   readonly same: Int32Array;
 }
 
-/** Numbers the states of all graphs: the expected one comes first. Also says how many states there are in all. */
-function numbering(
+/**
+ * Assigns common IDs to the states of all graphs, starting with the expected one. `size` is the total number of states.
+ */
+function alignStates(
   expected: StateGraph,
   others: readonly OtherSide[],
-): { readonly sides: readonly Numbered[]; readonly size: number } {
-  const own = Int32Array.from({ length: expected.size }, (_, state) => state);
-  const sides: Numbered[] = [
-    { side: 'expected', graph: expected, expanded: expected.size, numbers: own, same: own },
+): { readonly sides: readonly AlignedSide[]; readonly size: number } {
+  const identity = Int32Array.from({ length: expected.size }, (_, state) => state);
+  const sides: AlignedSide[] = [
+    { side: 'expected', graph: expected, expanded: expected.size, numbers: identity, same: identity },
   ];
   const unexpected = new Map<string, number>();
   let { size } = expected;
@@ -70,10 +72,10 @@ function numbering(
     const same = new Int32Array(expected.size).fill(-1);
     const numbers = Int32Array.from({ length: graph.size }, (_, state) => {
       const values = graph.values(state);
-      const there = expected.find(values);
-      if (there >= 0) same[there] = state;
-      if (there >= 0) return there;
-      // Of two graphs one alone can have it: then nobody asks for it again.
+      const localId = expected.find(values);
+      if (localId >= 0) same[localId] = state;
+      if (localId >= 0) return localId;
+      // With only two graphs, no other side can share this state, so it need not be stored.
       if (others.length === 1) return size++;
       const text = values.map(key).join('\n');
       const known = unexpected.get(text) ?? size++;
@@ -85,7 +87,7 @@ function numbering(
   return { sides, size };
 }
 
-function initialDivergences(sides: readonly Numbered[], size: number): readonly InitialDivergence[] {
+function initialDivergences(sides: readonly AlignedSide[], size: number): readonly InitialDivergence[] {
   const all = sides.reduce((bits, { side }) => bits | bitOf[side], 0);
   const has = new Uint8Array(size);
   for (const { side, graph, numbers } of sides) {
@@ -94,105 +96,121 @@ function initialDivergences(sides: readonly Numbered[], size: number): readonly 
       has[number] = (has[number] as number) | bitOf[side];
     }
   }
-  const found: InitialDivergence[] = [];
+  const divergences: InitialDivergence[] = [];
   for (const { graph, numbers } of sides) {
     for (const state of graph.initial) {
       const number = numbers[state] as number;
       if (has[number] === all) continue;
-      found.push({ type: 'initial', ...told(has[number] as number, all), state: stateValues(graph, state) });
-      // The other sides that have it need not tell it again.
+      divergences.push({
+        type: 'initial',
+        ...attribute(has[number] as number, all),
+        state: stateValues(graph, state),
+      });
+      // Report it only once, even if other sides have it too.
       has[number] = all;
     }
   }
-  return found;
+  return divergences;
 }
 
-/** The first step of an action that some sides have and others lack. */
+/** The first transition of an action that some sides have and others lack. */
 interface Mismatch {
-  /** The sides, as bits: those that have it, and those that were asked. */
+  /** Bit masks of the sides that have the transition, and of the sides that were compared. */
   readonly has: number;
-  readonly asked: number;
+  readonly compared: number;
   readonly state: number;
   readonly label: string;
-  /** The step, in the graph of the side that is asked first. */
+  /** The transition's index in the graph of the first side that has it. */
   readonly step: number;
   count: number;
 }
 
-/** Compares the steps of one state on the sides that have the state. */
-function stepComparer(
-  sides: readonly Numbered[],
+/** Returns a function that compares the transitions from one state, across the sides that have that state. */
+function createStepComparer(
+  sides: readonly AlignedSide[],
   size: number,
-): (state: number, found: Map<string, Mismatch>) => void {
+): (state: number, mismatches: Map<string, Mismatch>) => void {
   const keys = new Map<string, number>();
   const number = (label: Label): number => keys.get(label.key) ?? keys.set(label.key, keys.size).size - 1;
   const labels = sides.map(({ graph }) => Int32Array.from(graph.labels, number));
-  return (state, found) => {
-    // A step as one number, its label and then its target; for each the sides that have it.
+  return (state, mismatches) => {
+    // Maps each transition, encoded as `label * size + target`, to the sides that have it.
     const has = new Map<number, number>();
-    let asked = 0;
-    // Report the steps of the code first.
+    let compared = 0;
+    // Report the TypeScript's transitions first.
     for (let i = sides.length - 1; i >= 0; i--) {
-      const { side, graph, same, expanded, numbers } = sides[i] as Numbered;
-      const there = same[state] as number;
-      if (there < 0 || there >= expanded) continue;
+      const { side, graph, same, expanded, numbers } = sides[i] as AlignedSide;
+      const localId = same[state] as number;
+      if (localId < 0 || localId >= expanded) continue;
       const bit = bitOf[side];
-      asked |= bit;
-      for (let at = graph.offsets[there] as number; at < (graph.offsets[there + 1] as number); at++) {
-        const label = labels[i]?.[graph.stepLabels[at] as number] as number;
-        const code = label * size + (numbers[graph.targets[at] as number] as number);
+      compared |= bit;
+      for (
+        let edge = graph.offsets[localId] as number;
+        edge < (graph.offsets[localId + 1] as number);
+        edge++
+      ) {
+        const label = labels[i]?.[graph.stepLabels[edge] as number] as number;
+        const code = label * size + (numbers[graph.targets[edge] as number] as number);
         has.set(code, (has.get(code) ?? 0) | bit);
       }
     }
-    for (const [code, bits] of has) if (bits !== asked) note(state, code, bits, asked, found);
+    for (const [code, bits] of has)
+      if (bits !== compared) recordMismatch(state, code, bits, compared, mismatches);
   };
 
-  function note(state: number, code: number, has: number, asked: number, found: Map<string, Mismatch>): void {
+  function recordMismatch(
+    state: number,
+    code: number,
+    has: number,
+    compared: number,
+    mismatches: Map<string, Mismatch>,
+  ): void {
     const first = firstOf(has);
     const index = sides.findIndex(({ side }) => side === first);
-    const { graph, same, numbers } = sides[index] as Numbered;
-    let at = graph.offsets[same[state] as number] as number;
-    const codeAt = (): number =>
-      (labels[index]?.[graph.stepLabels[at] as number] as number) * size +
-      (numbers[graph.targets[at] as number] as number);
-    while (codeAt() !== code) at++;
-    const label = graph.labels[graph.stepLabels[at] as number] as Label;
-    const id = `${has}/${asked} ${label.action}`;
-    const known = found.get(id);
-    if (known === undefined) found.set(id, { has, asked, state, label: label.key, step: at, count: 1 });
+    const { graph, same, numbers } = sides[index] as AlignedSide;
+    let edge = graph.offsets[same[state] as number] as number;
+    const currentCode = (): number =>
+      (labels[index]?.[graph.stepLabels[edge] as number] as number) * size +
+      (numbers[graph.targets[edge] as number] as number);
+    while (currentCode() !== code) edge++;
+    const label = graph.labels[graph.stepLabels[edge] as number] as Label;
+    const id = `${has}/${compared} ${label.action}`;
+    const known = mismatches.get(id);
+    if (known === undefined)
+      mismatches.set(id, { has, compared, state, label: label.key, step: edge, count: 1 });
     else known.count++;
   }
 }
 
 function stepDivergence(
-  sides: readonly Numbered[],
+  sides: readonly AlignedSide[],
   paths: Paths,
-  { has, asked, state, label, step, count }: Mismatch,
+  { has, compared, state, label, step, count }: Mismatch,
 ): StepDivergence {
   const targets = (side: Side): readonly StateValues[] => {
     const { graph, same } = sides.find((candidate) => candidate.side === side) ?? {};
-    const there = same?.[state] ?? -1;
-    return graph === undefined || there < 0
+    const localId = same?.[state] ?? -1;
+    return graph === undefined || localId < 0
       ? []
-      : targetsOf(graph, there, label).map((to) => stateValues(graph, to));
+      : targetsOf(graph, localId, label).map((to) => stateValues(graph, to));
   };
-  const whose = told(has, asked);
-  const { graph } = sides.find(({ side }) => side === whose.onlyIn) as Numbered;
+  const attribution = attribute(has, compared);
+  const { graph } = sides.find(({ side }) => side === attribution.onlyIn) as AlignedSide;
   return {
     type: 'step',
-    ...whose,
-    path: pathTo((sides[0] as Numbered).graph, paths, state),
+    ...attribution,
+    path: pathTo((sides[0] as AlignedSide).graph, paths, state),
     label: graph.labels[graph.stepLabels[step] as number] as Label,
     target: stateValues(graph, graph.targets[step] as number),
     expectedTargets: targets('expected'),
     actualTargets: targets('actual'),
-    ...(whose.sides === undefined ? {} : { compiledTargets: targets('compiled') }),
+    ...(attribution.sides === undefined ? {} : { compiledTargets: targets('compiled') }),
     count,
   };
 }
 
 function targetsOf(graph: StateGraph, state: number, label: string): readonly number[] {
-  // Labels without their parameters may be the same.
+  // Labels may coincide when their parameters are omitted.
   const targets = new Set<number>();
   for (let i = graph.offsets[state] as number; i < (graph.offsets[state + 1] as number); i++) {
     if (graph.labels[graph.stepLabels[i] as number]?.key === label) targets.add(graph.targets[i] as number);
@@ -200,43 +218,42 @@ function targetsOf(graph: StateGraph, state: number, label: string): readonly nu
   return [...targets];
 }
 
-/** Sides as bits. */
+/** The bit for each side in a mask. */
 const bitOf: { readonly [side in Side]: number } = { expected: 1, actual: 2, compiled: 4 };
 
 const order: readonly Side[] = ['expected', 'compiled', 'actual'];
 
-/** The sides whose bits are set. */
 function sidesOf(bits: number): readonly Side[] {
   return order.filter((side) => (bits & bitOf[side]) !== 0);
 }
 
-/** The side that is asked first. */
+/** The first side in a mask, in the order expected, actual, compiled. */
 function firstOf(bits: number): Side {
   return (bits & 1) !== 0 ? 'expected' : (bits & 2) !== 0 ? 'actual' : 'compiled';
 }
 
-/** Names the sides that have something. If only two sides were asked, one name is enough. */
-function told(has: number, asked: number): { readonly onlyIn: Side; readonly sides?: Sides } {
+/** Names the sides that have a state or transition. If only two were compared, one name is enough. */
+function attribute(has: number, compared: number): { readonly onlyIn: Side; readonly sides?: Sides } {
   const onlyIn = firstOf(has);
-  if ((asked & bitOf.compiled) === 0) return { onlyIn };
-  return { onlyIn, sides: { has: sidesOf(has), lacks: sidesOf(asked & ~has) } };
+  if ((compared & bitOf.compiled) === 0) return { onlyIn };
+  return { onlyIn, sides: { has: sidesOf(has), lacks: sidesOf(compared & ~has) } };
 }
 
 /** The result of comparing two state graphs. */
 export interface GraphComparison {
   readonly divergences: readonly (InitialDivergence | StepDivergence)[];
-  /** For each state of the expected graph, the same state of the actual one, or -1. */
+  /** Maps the expected graph's state IDs to the actual graph's, or to -1. */
   readonly same: Int32Array;
-  /** Shortest paths in the expected graph, through states that both have. */
+  /** Shortest paths in the expected graph, through states that both graphs have. */
   readonly paths: Paths;
 }
 
 /**
- * Compares the initial states, the states and the labelled steps of two graphs of one specification. A state
- * that only one side has shows as a step to it from a state that both have; of the differing steps of an action
- * the one with the shortest path is reported, with how many there are.
+ * Compares the initial states, states and labelled transitions of two graphs of one specification. A state that only
+ * one graph has is reported as a transition to it from a common state. For each action, the differing transition with
+ * the shortest path is reported, with a count.
  *
- * @param expanded how many states of the actual graph, in their order, have all their steps in it
+ * @param expanded the number of leading states of `actual` whose transitions were fully explored
  */
 export function compareGraphs(
   expected: StateGraph,

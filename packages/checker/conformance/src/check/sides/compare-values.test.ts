@@ -6,7 +6,7 @@ import type { TlcExport } from '../../read-export.js';
 import { check } from './compare-values.js';
 import { evaluateOperators } from './look-at-code.js';
 
-/** The counter as a correct export of it would be. */
+/** A correct export of the counter. */
 function exported(): TlcExport {
   const system = instantiate(counter(), constants);
   const { graph, states } = explore(system);
@@ -42,7 +42,7 @@ describe('check', () => {
     ]);
   });
 
-  it('reports a missing step by its shortest path, with how many there are', () => {
+  it('reports a missing transition with its shortest path and a count', () => {
     const { divergences } = checked({ add: (n, by, max) => (n + by < max ? [n + by] : []) });
     expect(divergences).toMatchObject([
       {
@@ -58,7 +58,7 @@ describe('check', () => {
     ]);
   });
 
-  it('reports a step to a state that the other side does not have, and the invariant that fails there', () => {
+  it('reports a transition to an unexpected state, and the invariant violated there', () => {
     const { divergences } = checked({ add: (n, by, max) => (n < max ? [n + by] : []) });
     expect(divergences).toMatchObject([
       { type: 'step', onlyIn: 'actual', label: { key: 'Add(2)' }, target: { n: 5 }, count: 1 },
@@ -66,7 +66,7 @@ describe('check', () => {
     ]);
   });
 
-  it('reports both sides of a step that leads elsewhere', () => {
+  it('reports both targets of a transition that leads to a different state', () => {
     const { divergences } = checked({ add: (n, by, max) => (n === 1 ? [n] : n + by <= max ? [n + by] : []) });
     expect(divergences).toMatchObject([
       { onlyIn: 'actual', label: { key: 'Add(1)' }, expectedTargets: [{ n: 2 }], actualTargets: [{ n: 1 }] },
@@ -74,12 +74,12 @@ describe('check', () => {
     ]);
   });
 
-  it('counts steps that change nothing as steps', () => {
+  it('compares stuttering steps too', () => {
     const { divergences } = checked({ add: (n, by, max) => (n + by <= max ? [n + by] : [n]) });
     expect(divergences).toMatchObject([{ type: 'step', onlyIn: 'actual', count: 3 }]);
   });
 
-  it('reports an operator with another value in the nearest state', () => {
+  it('reports an operator mismatch in the shallowest state', () => {
     const { divergences } = checked({ even: (n) => n % 2 === 0 || n === 3 });
     expect(divergences).toMatchObject([
       {
@@ -93,7 +93,7 @@ describe('check', () => {
     ]);
   });
 
-  it('reports a step that is none of the specification above', () => {
+  it('reports a step that the abstract specification does not allow', () => {
     const above = counter();
     const broken = {
       ...above,
@@ -115,12 +115,12 @@ describe('check', () => {
     ]);
   });
 
-  it('ends with a divergence where the code has no end of states', () => {
+  it('terminates with a divergence if the TypeScript has infinitely many states', () => {
     const { divergences } = checked({ add: (n, by) => [n + by] });
     expect(divergences[0]).toMatchObject({ type: 'step', onlyIn: 'actual' });
   });
 
-  it('refuses to compare less than it seems: an operator that only one side defines', () => {
+  it('rejects an operator that only one side defines', () => {
     const { Even: _, ...operators } = counter().operators;
     const without = { ...counter(), operators };
     expect(() => check(instantiate(without, constants), exported())).toThrow(InputError);

@@ -8,30 +8,32 @@ import type { RefinementCheck } from '../refinement.js';
 import { compareSides } from './compare-sides.js';
 import { type FoundInCode, type FoundInText, lookAtCode } from './look-at-code.js';
 
-/** The operators of a side that is held against the expected one. */
+/** The operator values of a side that is compared with the expected one. */
 export interface OtherValues {
   readonly side: Exclude<Side, 'expected'>;
   readonly operators: OperatorTable;
-  /** For each state of the expected graph, the same state here, or -1. */
+  /** Maps the expected graph's state IDs to this side's, or to -1. */
   readonly same: Int32Array;
 }
 
-/** An operator on one side, its values numbered as on the expected side: those that it has nowhere have -1. */
-interface Translated {
+/** One side's values of an operator, aligned with the expected side's value IDs. */
+interface AlignedColumn {
   readonly side: Side;
   readonly texts: readonly string[];
-  /** For each state of the expected graph, the same state here, or -1. */
+  /** Maps the expected graph's state IDs to this side's, or to -1. */
   readonly same: Int32Array;
-  /** For each state here, the number of its value; and for each value, its number on the expected side. */
+  /**
+   * `numbers` is the value ID in each state. `expectedIds` maps it to the expected side's ID for that value, or to -1.
+   */
   readonly numbers: Int32Array;
-  readonly there: Int32Array;
+  readonly expectedIds: Int32Array;
 }
 
 /**
- * Compares the value of each operator in each state that the sides have. Of the states where the same sides agree and
- * differ the first is reported, with how many there are.
+ * Compares every operator in every state that the sides share. Mismatches are grouped by which sides agree; each group
+ * is reported once, with its first state and a count.
  *
- * @throws InputError if the tables are not of the same operators: then what is compared would be less than it seems
+ * @throws InputError if the tables cover different operators, because the comparison would be silently incomplete
  */
 function compareValues(
   graph: StateGraph,
@@ -39,23 +41,23 @@ function compareValues(
   expected: OperatorTable,
   others: readonly OtherValues[],
 ): readonly OperatorDivergence[] {
-  const places = others.map(({ side, operators }) => pair(expected, operators, names[side]));
+  const indices = others.map(({ side, operators }) => matchOperators(expected, operators, sideNames[side]));
   return expected.signatures.flatMap(({ name }, operator) => {
-    const own = expected.columns[operator] as OperatorColumn;
-    const columns = others.map(({ side, operators, same }, i): Translated => {
-      const column = operators.columns[places[i]?.[operator] as number] as OperatorColumn;
-      return translated(side, column, own, same);
+    const expectedColumn = expected.columns[operator] as OperatorColumn;
+    const columns = others.map(({ side, operators, same }, i): AlignedColumn => {
+      const column = operators.columns[indices[i]?.[operator] as number] as OperatorColumn;
+      return alignColumn(side, column, expectedColumn, same);
     });
-    const found = new Map<string, { readonly state: number; count: number }>();
+    const mismatches = new Map<string, { readonly state: number; count: number }>();
     for (const state of paths.order) {
-      const value = own.numbers[state] as number;
-      if (columns.every((column) => isAs(value, column, state))) continue;
-      const id = agreement(state, value, columns);
-      const known = found.get(id);
-      if (known === undefined) found.set(id, { state, count: 1 });
+      const value = expectedColumn.numbers[state] as number;
+      if (columns.every((column) => agrees(value, column, state))) continue;
+      const id = agreementKey(state, value, columns);
+      const known = mismatches.get(id);
+      if (known === undefined) mismatches.set(id, { state, count: 1 });
       else known.count++;
     }
-    return Array.from(found.values(), ({ state, count }): OperatorDivergence => {
+    return Array.from(mismatches.values(), ({ state, count }): OperatorDivergence => {
       const text = (side: Side): string | undefined => {
         const column = columns.find((candidate) => candidate.side === side);
         return column === undefined ? undefined : column.texts[valueIn(column, state)];
@@ -74,45 +76,54 @@ function compareValues(
   });
 }
 
-function translated(side: Side, column: OperatorColumn, own: OperatorColumn, same: Int32Array): Translated {
-  const numbers = new Map(own.texts.map((text, number) => [text, number]));
-  const there = Int32Array.from(column.texts, (text) => numbers.get(text) ?? -1);
-  return { side, texts: column.texts, same, numbers: column.numbers, there };
+function alignColumn(
+  side: Side,
+  column: OperatorColumn,
+  expectedColumn: OperatorColumn,
+  same: Int32Array,
+): AlignedColumn {
+  const numbers = new Map(expectedColumn.texts.map((text, number) => [text, number]));
+  const expectedIds = Int32Array.from(column.texts, (text) => numbers.get(text) ?? -1);
+  return { side, texts: column.texts, same, numbers: column.numbers, expectedIds };
 }
 
-/** The number of the value that an operator has in a state of the expected graph on another side, or -1. */
-function valueIn({ same, numbers }: Translated, state: number): number {
-  const there = same[state] as number;
-  return there < 0 ? -1 : (numbers[there] as number);
+/** The ID of a side's value in a state of the expected graph, or -1 if the side lacks that state. */
+function valueIn({ same, numbers }: AlignedColumn, state: number): number {
+  const localId = same[state] as number;
+  return localId < 0 ? -1 : (numbers[localId] as number);
 }
 
-/** Whether a side has this value in a state, or has not the state. */
-function isAs(value: number, { same, numbers, there }: Translated, state: number): boolean {
+/** Whether a side has the expected value in a state, or lacks the state. */
+function agrees(value: number, { same, numbers, expectedIds }: AlignedColumn, state: number): boolean {
   const other = same[state] as number;
-  return other < 0 || there[numbers[other] as number] === value;
+  return other < 0 || expectedIds[numbers[other] as number] === value;
 }
 
-/** Which sides agree with which: the same text where they do so in the same way. */
-function agreement(state: number, expected: number | undefined, columns: readonly Translated[]): string {
+/** A grouping key that describes which sides agree with which. */
+function agreementKey(
+  state: number,
+  expected: number | undefined,
+  columns: readonly AlignedColumn[],
+): string {
   const texts = columns.map((column) => {
     const number = valueIn(column, state);
     if (number < 0) return 'none';
-    return column.there[number] === expected ? 'expected' : (column.texts[number] as string);
+    return column.expectedIds[number] === expected ? 'expected' : (column.texts[number] as string);
   });
   const [first] = texts;
   return texts.map((text) => (['none', 'expected'].includes(text) ? text : `${text === first}`)).join(' ');
 }
 
-const names = { actual: 'the code', compiled: 'the compiled text' } as const;
+const sideNames = { actual: 'the code', compiled: 'the compiled text' } as const;
 
-/** Where each operator of one table stands in the other. */
-function pair(expected: OperatorTable, actual: OperatorTable, who: string): readonly number[] {
-  const places = new Map(actual.signatures.map(({ name }, index) => [name, index]));
-  const missing = expected.signatures.filter(({ name }) => !places.has(name)).map(({ name }) => name);
+/** Returns the index in `actual` of each operator of `expected`. */
+function matchOperators(expected: OperatorTable, actual: OperatorTable, sideName: string): readonly number[] {
+  const indices = new Map(actual.signatures.map(({ name }, index) => [name, index]));
+  const missing = expected.signatures.filter(({ name }) => !indices.has(name)).map(({ name }) => name);
   if (missing.length > 0) {
     throw new InputError(
       'operators-differ',
-      `TLC evaluated ${missing.join(', ')}, which ${who} does not define; define it, or export the model again`,
+      `TLC evaluated ${missing.join(', ')}, which ${sideName} does not define; define it, or export the model again`,
     );
   }
   const known = new Set(expected.signatures.map(({ name }) => name));
@@ -120,18 +131,17 @@ function pair(expected: OperatorTable, actual: OperatorTable, who: string): read
   if (extra.length > 0) {
     throw new InputError(
       'operators-differ',
-      `${who} defines ${extra.join(', ')}, which TLC has not evaluated; export the model again`,
+      `${sideName} defines ${extra.join(', ')}, which TLC has not evaluated; export the model again`,
     );
   }
-  return expected.signatures.map(({ name }) => places.get(name) as number);
+  return expected.signatures.map(({ name }) => indices.get(name) as number);
 }
 
 /**
- * Compares the value of each operator in each state that both sides have.
+ * Compares every operator in every state that both sides have.
  *
- * @param same for each state of the expected graph, the same state of the actual one, or -1
- * @throws InputError if the two tables are not of the same operators: then what is compared would be less than
- *   it seems
+ * @param same maps the expected graph's state IDs to the actual graph's, or to -1
+ * @throws InputError if the tables cover different operators, because the comparison would be silently incomplete
  */
 export function compareOperators(
   graph: StateGraph,
@@ -147,33 +157,33 @@ export function compareOperators(
 export interface Verdict {
   readonly module: string;
   readonly conforms: boolean;
-  /** Who was compared. */
+  /** The sides that were compared. */
   readonly sides: readonly Side[];
-  /** States and labelled steps of the expected graph, and its depth in levels. */
+  /** The expected graph's states and labelled transitions, and its depth in BFS levels. */
   readonly states: number;
   readonly steps: number;
   readonly depth: number;
-  /** How many operators were compared, and how many values: one for each state and each tuple of arguments. */
+  /** The number of operators compared, and of values: one per state and argument tuple. */
   readonly operators: { readonly count: number; readonly values: number };
   readonly invariants: readonly string[];
   readonly refinements: readonly Omit<RefinementCheck, 'divergence'>[];
   readonly divergences: readonly Divergence[];
 }
 
-/** How a check is watched. */
+/** Options for `check`. */
 export interface CheckOptions {
-  /** Called now and then with what is being done. */
+  /** Called periodically with a description of the current phase. */
   readonly onProgress?: (doing: string) => void;
-  /** The system starts where it pleases: its initial states need not be initial above. */
+  /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere?: boolean;
-  /** The results of the compiled text. With them, all three sides are compared. */
+  /** The results for the compiled specification. If given, all three sides are compared. */
   readonly text?: FoundInText;
 }
 
 /**
- * Whether a specification in TypeScript conforms to what TLC found for the same model: the same initial states,
- * states, labelled steps and values of operators; all invariants hold; and every step is one of each
- * specification above, or changes nothing there. See "What conforms means" in ARCHITECTURE.md.
+ * Checks a TypeScript specification against TLC's export of the same model. Both must have the same initial states,
+ * states, labelled transitions and operator values. All invariants must hold, and every transition must be a transition
+ * or a stuttering step of each abstract specification. See "What conforms means" in ARCHITECTURE.md.
  */
 export function check<S>(
   system: TransitionSystem<S>,
@@ -185,7 +195,7 @@ export function check<S>(
   return compareFound(system, expected, code, text);
 }
 
-/** Holds what the TypeScript gives, and what the compiled text gives, to what TLC found, and to each other. */
+/** Compares the results for the TypeScript and the compiled specification with TLC's export and with each other. */
 export function compareFound(
   { name, invariants }: Pick<TransitionSystem, 'name' | 'invariants'>,
   expected: TlcExport,

@@ -9,44 +9,44 @@ import {
 import { key, product } from '@synod/tla';
 import type { InvariantDivergence, PropertyDivergence } from '../../divergence.js';
 import { pathTo } from '../../divergence.js';
-import { byReads, type ForAllStates } from '../operators/by-reads.js';
+import { type ForAllStates, memoizeByReads } from '../operators/by-reads.js';
 import {
+  createTruthSetBuilder,
   type OperatorColumn,
   type OperatorTable,
   operatorTable,
   type Signature,
-  setsOfArguments,
 } from '../operators/operator-table.js';
 import { checkRefinement, type RefinementCheck, type View, viewsOf } from '../refinement.js';
 
 /**
- * How many times as many states as TLC found a side may have before its exploration ends: it diverges then, and
- * might have no end of them.
+ * The state limit for exploring a side, given the number that TLC found. A side that exceeds it certainly diverges, and
+ * may have infinitely many states.
  */
-export function mostStates(expected: number): number {
+export function maxStates(expected: number): number {
   return expected * 3 + 1000;
 }
 
-/** How the TypeScript is looked at. */
+/** Options for exploring the TypeScript specification. */
 export interface LookOptions {
-  /** How many states there should be. */
+  /** The expected number of states. */
   readonly expected: number;
-  /** The system starts where it pleases: its initial states need not be initial above. */
+  /** Do not require initial states to map to abstract initial states. */
   readonly startsAnywhere: boolean;
   readonly onProgress?: ((doing: string) => void) | undefined;
 }
 
-/** Explores a specification in TypeScript, evaluates its operators, and checks its invariants and refinements. */
+/** Explores a TypeScript specification, evaluates its operators, and checks its invariants and refinements. */
 export function lookAtCode<S>(
   system: TransitionSystem<S>,
   { expected, startsAnywhere, onProgress }: LookOptions,
 ): FoundInCode {
   const { graph, states, expanded } = explore(system, {
     onProgress: (count) => onProgress?.(`exploring: ${count} states`),
-    limit: mostStates(expected),
+    limit: maxStates(expected),
   });
   onProgress?.('evaluating operators');
-  const forAllStates = byReads(system, states);
+  const forAllStates = memoizeByReads(system, states);
   const views = viewsOf(system, states, forAllStates);
   const operators = evaluateOperators(system, states, views, forAllStates);
   const paths = shortestPaths(graph);
@@ -59,15 +59,15 @@ export function lookAtCode<S>(
     operators,
     expanded,
     invariants: system.invariants.flatMap((invariant) => {
-      const place = operators.signatures.findIndex(({ name }) => name === invariant);
-      return brokenInvariant(invariant, operators.columns[place], graph, paths);
+      const index = operators.signatures.findIndex(({ name }) => name === invariant);
+      return invariantViolations(invariant, operators.columns[index], graph, paths);
     }),
     refinements,
   };
 }
 
-/** Where an invariant does not hold, of which these are the values. */
-export function brokenInvariant(
+/** Reports the first violation of an invariant, given its value in each state. */
+export function invariantViolations(
   invariant: string,
   { texts, numbers }: OperatorColumn = { texts: [], numbers: new Int32Array(0) },
   graph: StateGraph,
@@ -75,35 +75,35 @@ export function brokenInvariant(
   side?: InvariantDivergence['side'],
 ): readonly InvariantDivergence[] {
   const truth = texts.indexOf('TRUE');
-  const broken = paths.order.filter((state) => truth < 0 || numbers[state] !== truth);
-  const [first] = broken;
+  const violating = paths.order.filter((state) => truth < 0 || numbers[state] !== truth);
+  const [first] = violating;
   if (first === undefined) return [];
   const path = pathTo(graph, paths, first);
-  return [{ type: 'invariant', invariant, ...(side && { side }), path, count: broken.length }];
+  return [{ type: 'invariant', invariant, ...(side && { side }), path, count: violating.length }];
 }
 
-/** The findings of one side: the graph, and the value of each operator in each state. */
+/** The result of exploring one side: its state graph, and the value of each operator in each state. */
 export interface Found {
   readonly graph: StateGraph;
   readonly operators: OperatorTable;
 }
 
-/** The findings of the TypeScript. */
+/** The result of exploring the TypeScript specification. */
 export interface FoundInCode extends Found {
-  /** How many states, in their order, have all their steps in the graph. */
+  /** The number of leading states whose transitions were fully explored. */
   readonly expanded: number;
   readonly invariants: readonly InvariantDivergence[];
   readonly refinements: readonly RefinementCheck[];
 }
 
-/** The findings of the compiled text. */
+/** The result of exploring the compiled TLA+ specification. */
 export interface FoundInText extends Found {
   readonly expanded: number;
-  /** Invariants and properties of the cfg that do not hold. */
+  /** Violations of the invariants and properties in the cfg file. */
   readonly broken: readonly (InvariantDivergence | PropertyDivergence)[];
 }
 
-/** The operators of a system and of all that it refines, `V!C!Inv` being one of the second above. */
+/** Lists the operators of a system and of every specification that it refines, with names such as `V!C!Inv`. */
 export function signatures(system: TransitionSystem, prefix = ''): readonly Signature[] {
   return [
     ...system.operators.map(({ name, formals }) => ({
@@ -115,21 +115,22 @@ export function signatures(system: TransitionSystem, prefix = ''): readonly Sign
 }
 
 /**
- * Evaluates all operators in these states. What is defined above is evaluated once for each state above.
+ * Evaluates all operators in the given states. Operators of an abstract specification are evaluated once per abstract
+ * state.
  *
- * @param views the states as the specifications above see them, if that is known
- * @param forAllStates applies functions to these states
+ * @param views the states under each refinement mapping, if already computed
+ * @param forAllStates evaluates functions in all of these states
  */
 export function evaluateOperators<S>(
   system: TransitionSystem<S>,
   states: readonly S[],
   views?: readonly View<S>[],
-  forAllStates: ForAllStates<S> = byReads(system, states),
+  forAllStates: ForAllStates<S> = memoizeByReads(system, states),
 ): OperatorTable {
-  const own = system.operators.map((operator) => columnOf(operator, states.length, forAllStates));
+  const concrete = system.operators.map((operator) => evaluateColumn(operator, states.length, forAllStates));
   const above = (views ?? viewsOf(system, states, forAllStates)).map(
-    ({ refinement, numbers, distinct, forAllStates: forAllAbove, further }) => {
-      const table = evaluateOperators(refinement.above, distinct, further, forAllAbove);
+    ({ refinement, numbers, distinct, forAllStates: forAllAbstract, further }) => {
+      const table = evaluateOperators(refinement.above, distinct, further, forAllAbstract);
       const columns = table.columns.map(({ texts, numbers: values }) => ({
         texts,
         numbers: numbers.map((state) => values[state] as number),
@@ -143,21 +144,25 @@ export function evaluateOperators<S>(
   return operatorTable(
     signatures(system),
     [...counts, ...above.flatMap((table) => table.counts)],
-    [...own, ...above.flatMap(({ columns }) => columns)],
+    [...concrete, ...above.flatMap(({ columns }) => columns)],
   );
 }
 
-/** One operator's value in each state. */
-function columnOf<S>(operator: Operator<S>, states: number, forAllStates: ForAllStates<S>): OperatorColumn {
+/** Evaluates one operator in every state. */
+function evaluateColumn<S>(
+  operator: Operator<S>,
+  states: number,
+  forAllStates: ForAllStates<S>,
+): OperatorColumn {
   const distinct = new Map<string, number>();
   const numberOf = (text: string): number => distinct.get(text) ?? distinct.set(text, distinct.size).size - 1;
   if (operator.formals.length === 0) {
     const { numbers, outcomes } = forAllStates((state) => key(operator.value(state, [])));
-    const places = outcomes.map(numberOf);
-    return { numbers: numbers.map((outcome) => places[outcome] as number), texts: [...distinct.keys()] };
+    const valueIds = outcomes.map(numberOf);
+    return { numbers: numbers.map((outcome) => valueIds[outcome] as number), texts: [...distinct.keys()] };
   }
   const tuples = [...product(operator.formals.map(({ domain }) => domain))];
-  const sets = setsOfArguments(states);
+  const sets = createTruthSetBuilder(states);
   for (const parameters of tuples) {
     const { numbers, outcomes } = forAllStates((state) => operator.value(state, parameters) === true);
     sets.add(numbers, Uint8Array.from(outcomes, Number));

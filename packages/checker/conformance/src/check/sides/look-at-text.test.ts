@@ -40,31 +40,31 @@ const operators: readonly Signature[] = [
   },
 ];
 
-let folder = '';
+let dir = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'synod-'));
-  await writeFile(join(folder, 'Steps.tla'), text);
-  await writeFile(join(folder, 'Steps.cfg'), 'CONSTANT Few = {1, 2}\nINIT Init NEXT Next\n');
+  dir = await mkdtemp(join(tmpdir(), 'synod-'));
+  await writeFile(join(dir, 'Steps.tla'), text);
+  await writeFile(join(dir, 'Steps.cfg'), 'CONSTANT Few = {1, 2}\nINIT Init NEXT Next\n');
 });
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(dir, { recursive: true }));
 
 const domain = (): readonly number[] => [1, 2];
 
-async function lookedAt(wanted: readonly Signature[]): Promise<{ found: FoundInText; engine: Engine }> {
-  const { engine } = await openEngine({ spec: join(folder, 'Steps.tla') });
-  return { found: lookAtText(engine, { expected: 1000, operators: wanted, domain }), engine };
+async function exploreWith(requested: readonly Signature[]): Promise<{ found: FoundInText; engine: Engine }> {
+  const { engine } = await openEngine({ spec: join(dir, 'Steps.tla') });
+  return { found: lookAtText(engine, { expected: 1000, operators: requested, domain }), engine };
 }
 
-describe('a compiled text', () => {
-  it('has the value of each operator in each state, though few are evaluated', async () => {
-    const { found, engine } = await lookedAt(operators);
+describe('exploring a compiled specification', () => {
+  it('gives the value of each operator in each state despite memoization', async () => {
+    const { found, engine } = await exploreWith(operators);
     const { graph, operators: table } = found;
     expect(graph.size).toBeGreaterThan(50);
     expect(table.arguments).toEqual([1, 1, 1, 4]);
     const valuesOf = (state: number): readonly unknown[] => {
       engine.encode(graph.values(state));
-      const value = (name: string, ...given: number[]): unknown =>
-        engine.operator(name)?.value(engine.successor, 0, given);
+      const value = (name: string, ...args: number[]): unknown =>
+        engine.operator(name)?.value(engine.successor, 0, args);
       const seen = [...product([domain(), domain()])].filter(
         ([i, j]) => value('IsSeen', i as number, j as number) === true,
       );
@@ -77,12 +77,12 @@ describe('a compiled text', () => {
       expect(table.signatures.map((_, operator) => table.value(state, operator))).toEqual(valuesOf(state));
   });
 
-  it('may break a rule where an operator is evaluated', async () => {
-    await expect(lookedAt([{ name: 'Never', formals: [] }])).rejects.toThrow('0 is outside the domain');
+  it('reports an evaluation error in an operator', async () => {
+    await expect(exploreWith([{ name: 'Never', formals: [] }])).rejects.toThrow('0 is outside the domain');
   });
 
-  it('has an operator that it was exported with', async () => {
+  it('rejects an exported operator that the specification lacks', async () => {
     const other: readonly Signature[] = [{ name: 'Other', formals: [] }];
-    await expect(lookedAt(other)).rejects.toMatchObject({ code: 'operators-differ' });
+    await expect(exploreWith(other)).rejects.toMatchObject({ code: 'operators-differ' });
   });
 });

@@ -10,61 +10,63 @@ import { InputError, product, type TlaValue } from '@synod/tla';
 import { type PropertyDivergence, pathTo, stateValues } from '../../divergence.js';
 import { type StepGraph, stepGraphOf } from '../../engine/step-graph.js';
 import { findApplied } from '../operators/applications.js';
-import { type Asked, compiledColumns, packedStates } from '../operators/compiled-column.js';
+import { compiledColumns, type OperatorRequest, packStates } from '../operators/compiled-column.js';
 import { operatorTable, type Signature } from '../operators/operator-table.js';
-import { brokenInvariant, type FoundInText, mostStates } from './look-at-code.js';
+import { type FoundInText, invariantViolations, maxStates } from './look-at-code.js';
 
-/** How a compiled text is looked at. */
+/** Options for exploring the compiled TLA+ specification. */
 export interface LookAtTextOptions {
-  /** How many states there should be. */
+  /** The expected number of states. */
   readonly expected: number;
-  /** The operators that are evaluated. */
+  /** The operators to evaluate. */
   readonly operators: readonly Signature[];
-  /** The elements of the constants that formals range over. */
+  /** Returns the elements of a constant set that a parameter ranges over. */
   readonly domain: (constant: string) => readonly TlaValue[];
-  /** @deprecated What an operator reads is found out: this changes nothing. */
+  /** @deprecated Has no effect: an operator's reads are detected automatically. */
   readonly mentions?: (operator: string) => readonly number[];
-  /** The most states that are explored; about three times as many as there should be, unless given. */
+  /** The maximum number of states to explore. Default: about three times `expected`. */
   readonly limit?: number;
-  /** The operators with all their parameters, where these are not the elements of constants. */
+  /** The operators with explicit argument tuples, for parameters that do not range over constants. */
   readonly asked?: readonly AskedOperator[];
-  /** Finds an operator; the engine does, unless it is given. */
+  /** Looks up an operator. Default: the engine's own lookup. */
   readonly find?: (operator: string) => EngineOperator | undefined;
   readonly onProgress?: ((doing: string) => void) | undefined;
 }
 
-/** Explores a compiled specification, evaluates operators, and checks the invariants and properties of its cfg. */
+/** Explores a compiled specification, evaluates operators, and checks the invariants and properties in its cfg file. */
 export function lookAtText(engine: Engine, options: LookAtTextOptions): FoundInText {
-  // The operators that somebody finds are for the states of this engine.
-  return options.find ? lookWith(engine, options) : searching(engine, (faster) => lookWith(faster, options));
+  // Operators from a custom lookup are bound to this engine's state layout, so the engine cannot be replaced.
+  return options.find
+    ? exploreWith(engine, options)
+    : searching(engine, (faster) => exploreWith(faster, options));
 }
 
-function lookWith(engine: Engine, options: LookAtTextOptions): FoundInText {
+function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
   const { expected, operators, domain, onProgress } = options;
-  const { limit = mostStates(expected), asked = askedOperators(operators, domain) } = options;
+  const { limit = maxStates(expected), asked = askedOperators(operators, domain) } = options;
   onProgress?.('exploring the compiled text');
   const explored = stepGraphOf(engine, { limit });
   onProgress?.('evaluating the compiled operators');
-  const wanted = [
-    ...asked.map(({ name, parameters }, i): Wanted => {
+  const requests = [
+    ...asked.map(({ name, parameters }, i): NamedRequest => {
       return {
         name,
-        operator: operatorNamed(options, engine, operators[i] as Signature),
+        operator: requireOperator(options, engine, operators[i] as Signature),
         tuples: parameters,
       };
     }),
     ...engine.invariants
-      .filter(({ name }) => !asked.some((one) => one.name === name))
+      .filter(({ name }) => !asked.some((entry) => entry.name === name))
       .map(
-        (one): Wanted => ({
-          name: one.name,
-          // The operator shares what it has in common with others.
-          operator: engine.operator(one.name) ?? truthOf(one),
+        (entry): NamedRequest => ({
+          name: entry.name,
+          // Prefer the operator, which shares subexpressions with the others.
+          operator: engine.operator(entry.name) ?? asOperator(entry),
           tuples: [[]],
         }),
       ),
   ];
-  const columns = compiledColumns(wanted, packedStates(engine, explored.states));
+  const columns = compiledColumns(requests, packStates(engine, explored.states));
   const { graph, expanded } = explored;
   const paths = shortestPaths(graph);
   return {
@@ -77,15 +79,15 @@ function lookWith(engine: Engine, options: LookAtTextOptions): FoundInText {
     expanded,
     broken: [
       ...engine.invariants.flatMap(({ name }) => {
-        const column = columns[wanted.findIndex((one) => one.name === name)];
-        return brokenInvariant(name, column, graph, paths, 'compiled');
+        const column = columns[requests.findIndex((entry) => entry.name === name)];
+        return invariantViolations(name, column, graph, paths, 'compiled');
       }),
-      ...brokenProperties(engine, explored),
+      ...propertyViolations(engine, explored),
     ],
   };
 }
 
-/** Operators with all the parameters that they are evaluated for. */
+/** Pairs each operator with all of its argument tuples. */
 export function askedOperators(
   operators: readonly Signature[],
   domain: LookAtTextOptions['domain'],
@@ -96,13 +98,13 @@ export function askedOperators(
   }));
 }
 
-/** An operator or an invariant that is evaluated. */
-interface Wanted extends Asked {
+/** An operator or invariant to evaluate. */
+interface NamedRequest extends OperatorRequest {
   readonly name: string;
 }
 
-/** @throws InputError if the compiled text does not have it */
-function operatorNamed(
+/** @throws InputError if the compiled specification lacks the operator */
+function requireOperator(
   { find = (name) => findApplied(name, (known) => engine.operator(known)) }: LookAtTextOptions,
   engine: Engine,
   { name, formals }: Signature,
@@ -115,21 +117,21 @@ function operatorNamed(
   return operator;
 }
 
-/** An invariant as an operator: evaluated with the others, it shares what they have in common. */
-function truthOf({ holds }: StatePredicate): EngineOperator {
+/** Wraps an invariant as an operator, so that it is evaluated together with the others. */
+function asOperator({ holds }: StatePredicate): EngineOperator {
   return {
     formals: [],
     value: holds,
     bind: () => ({
-      evaluate(states, at, target, targetAt) {
-        target[targetAt] = holds(states, at) ? 1 : 0;
+      evaluate(states, position, target, targetOffset) {
+        target[targetOffset] = holds(states, position) ? 1 : 0;
       },
       value: (number) => number === 1,
     }),
   };
 }
 
-function brokenProperties(
+function propertyViolations(
   { properties, width }: Engine,
   { graph, states }: StepGraph,
 ): readonly PropertyDivergence[] {
@@ -138,28 +140,35 @@ function brokenProperties(
   return properties.flatMap(({ name, initial, always, step }): PropertyDivergence[] => {
     let first: { readonly state: number; readonly step?: number } | undefined;
     let count = 0;
-    const note = (at: NonNullable<typeof first>): void => {
-      first ??= at;
+    const record = (position: NonNullable<typeof first>): void => {
+      first ??= position;
       count++;
     };
-    for (const state of graph.initial) if (!initial(states.words(state), 0)) note({ state });
+    for (const state of graph.initial) if (!initial(states.words(state), 0)) record({ state });
     for (const state of paths.order) {
       from.set(states.words(state));
-      if (always?.(from, 0) === false) note({ state });
+      if (always?.(from, 0) === false) record({ state });
       if (step === undefined) continue;
-      for (let at = graph.offsets[state] as number; at < (graph.offsets[state + 1] as number); at++) {
-        if (!step(from, 0, states.words(graph.targets[at] as number), 0)) note({ state, step: at });
+      for (
+        let position = graph.offsets[state] as number;
+        position < (graph.offsets[state + 1] as number);
+        position++
+      ) {
+        if (!step(from, 0, states.words(graph.targets[position] as number), 0))
+          record({ state, step: position });
       }
     }
     if (first === undefined) return [];
-    const at = first.step;
-    const taken =
-      at === undefined
+    const position = first.step;
+    const violatingStep =
+      position === undefined
         ? {}
         : {
-            label: graph.labels[graph.stepLabels[at] as number] as Label,
-            target: stateValues(graph, graph.targets[at] as number),
+            label: graph.labels[graph.stepLabels[position] as number] as Label,
+            target: stateValues(graph, graph.targets[position] as number),
           };
-    return [{ type: 'property', property: name, path: pathTo(graph, paths, first.state), ...taken, count }];
+    return [
+      { type: 'property', property: name, path: pathTo(graph, paths, first.state), ...violatingStep, count },
+    ];
   });
 }

@@ -3,17 +3,17 @@ import { key, parseValue, TlaFunction, TlaSet, type TlaValue } from '@synod/tla'
 import { type OperatorTable, operatorTable } from '../operators/operator-table.js';
 import type { Found, FoundInCode, FoundInText } from './look-at-code.js';
 
-// The findings of a side as plain data, which can be kept in a file or sent to another thread.
+// Converts exploration results to plain data, which can be cached in a file or sent to another thread.
 
-/** A state graph as plain data. Values are their keys. */
+/** A state graph as plain data, with values as canonical text. */
 export interface PackedGraph
   extends Pick<
     StateGraph,
     'name' | 'variables' | 'size' | 'initial' | 'offsets' | 'stepLabels' | 'targets' | 'generated'
   > {
-  /** The values that each variable takes. */
+  /** The distinct values of each variable. */
   readonly components: readonly (readonly string[])[];
-  /** State by state, the number of each variable's value. */
+  /** For each state in turn, the index in `components` of each variable's value. */
   readonly tuples: Int32Array;
   readonly labels: readonly {
     readonly action: string;
@@ -26,7 +26,7 @@ export function packGraph(graph: StateGraph): PackedGraph {
   const { name, variables, size, initial, offsets, stepLabels, targets, generated } = graph;
   const width = variables.length;
   const tuples = new Int32Array(size * width);
-  // Equal values are mostly the same object, whose key is looked at once.
+  // Equal values are usually the same object, so a lookup by identity avoids most key computations.
   const objects = variables.map(() => new Map<TlaValue, number>());
   const keys = variables.map(() => new Map<string, number>());
   const numberOf = (variable: number, value: TlaValue): number => {
@@ -50,18 +50,18 @@ export function packGraph(graph: StateGraph): PackedGraph {
   return { name, variables, size, initial, ...steps, generated, components, tuples, labels };
 }
 
-/** A graph that plain data is of, which can be searched by the numbers of values, too. */
+/** A deserialized graph, which can also be searched by value indices. */
 export interface UnpackedGraph extends StateGraph, Pick<PackedGraph, 'components' | 'tuples'> {
-  /** The state with these values, each by its number in `components`; -1 if there is none, as with a number of -1. */
+  /** Finds the state with these indices into `components`. Returns -1 if there is none or an index is -1. */
   findTuple(tuple: ArrayLike<number>): number;
 }
 
-/** The graph that plain data is of. Values are read when they are asked for. */
+/** Deserializes a graph. Values are parsed on demand. */
 export function unpackGraph(packed: PackedGraph): UnpackedGraph {
   const { variables, components, tuples } = packed;
   const values = components.map((): TlaValue[] => []);
-  let made: ReturnType<typeof indexOf> | undefined;
-  const index = (): ReturnType<typeof indexOf> => (made ??= indexOf(packed));
+  let cachedIndex: ReturnType<typeof buildIndex> | undefined;
+  const index = (): ReturnType<typeof buildIndex> => (cachedIndex ??= buildIndex(packed));
   return {
     ...packed,
     labels: packed.labels.map((label) => ({
@@ -73,16 +73,16 @@ export function unpackGraph(packed: PackedGraph): UnpackedGraph {
         const number = tuples[state * variables.length + i] as number;
         return (known[number] ??= parseValue(components[i]?.[number] as string));
       }),
-    find(wanted) {
+    find(stateValues) {
       const { numbers, states } = index();
-      return states.find(wanted.map((value, i) => numbers[i]?.get(key(value)) ?? -1));
+      return states.find(stateValues.map((value, i) => numbers[i]?.get(key(value)) ?? -1));
     },
     findTuple: (tuple) => index().states.find(tuple),
   };
 }
 
-/** The numbers of the values by their keys, and of the states by those. */
-function indexOf({ components, tuples, size }: PackedGraph): {
+/** Indexes values by canonical text, and states by their value indices. */
+function buildIndex({ components, tuples, size }: PackedGraph): {
   readonly numbers: readonly ReadonlyMap<string, number>[];
   readonly states: TupleTable;
 } {
@@ -92,7 +92,7 @@ function indexOf({ components, tuples, size }: PackedGraph): {
   return { numbers: components.map((texts) => new Map(texts.map((text, number) => [text, number]))), states };
 }
 
-/** The findings of one side, as plain data. */
+/** One side's exploration result as plain data. */
 export interface PackedFound {
   readonly graph: PackedGraph;
   readonly operators: Omit<OperatorTable, 'value'>;
@@ -109,16 +109,16 @@ export interface PackedCode extends PackedFound {
   readonly refinements: readonly unknown[];
 }
 
-function pack({ graph, operators, ...more }: Found): unknown {
+function pack({ graph, operators, ...rest }: Found): unknown {
   const { signatures, arguments: counts, columns } = operators;
   const table = { signatures, arguments: counts, columns };
-  return { graph: packGraph(graph), operators: table, ...(plain(more) as object) };
+  return { graph: packGraph(graph), operators: table, ...(toPlain(rest) as object) };
 }
 
-function unpack({ graph, operators, ...more }: PackedFound): unknown {
+function unpack({ graph, operators, ...rest }: PackedFound): unknown {
   const { signatures, arguments: counts, columns } = operators;
   const table = operatorTable(signatures, counts, columns);
-  return { graph: unpackGraph(graph), operators: table, ...(restored(more) as object) };
+  return { graph: unpackGraph(graph), operators: table, ...(fromPlain(rest) as object) };
 }
 
 export const packFound = pack as (found: Found) => PackedFound;
@@ -128,28 +128,28 @@ export const unpackFound = unpack as (packed: PackedFound) => Found;
 export const unpackCode = unpack as (packed: PackedCode) => FoundInCode;
 export const unpackText = unpack as (packed: PackedText) => FoundInText;
 
-/** No field of a record of TLA+ has this name. */
+/** Not a valid field name in a TLA+ record. */
 const tag = '#value';
 
-/** The same with sets, functions and model values as text: the rest can be copied as it is. */
-function plain(part: unknown): unknown {
+/** Replaces sets, functions and model values with tagged text. Everything else can be cloned as it is. */
+function toPlain(part: unknown): unknown {
   if (typeof part === 'symbol' || part instanceof TlaSet || part instanceof TlaFunction)
     return { [tag]: key(part) };
-  return eachPart(part, plain);
+  return mapChildren(part, toPlain);
 }
 
-function restored(part: unknown): unknown {
+function fromPlain(part: unknown): unknown {
   const isTagged = typeof part === 'object' && part !== null && tag in part;
-  return isTagged ? parseValue(part[tag] as string) : eachPart(part, restored);
+  return isTagged ? parseValue(part[tag] as string) : mapChildren(part, fromPlain);
 }
 
-function eachPart(whole: unknown, change: (part: unknown) => unknown): unknown {
-  if (typeof whole !== 'object' || whole === null) return whole;
-  if (Array.isArray(whole)) return whole.map(change);
-  return Object.fromEntries(Object.entries(whole).map(([name, part]) => [name, change(part)]));
+function mapChildren(value: unknown, change: (part: unknown) => unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(change);
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, change(part)]));
 }
 
-/** The memory of what is sent, which the thread that sends it gives away. */
+/** The buffers of a packed result, to be transferred to another thread. */
 export function buffersOf({ graph, operators }: PackedFound): readonly ArrayBuffer[] {
   const { tuples, offsets, stepLabels, targets } = graph;
   const columns = operators.columns.map(({ numbers }) => numbers);

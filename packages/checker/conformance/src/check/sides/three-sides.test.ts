@@ -10,14 +10,14 @@ import { packCode, packFound, packText, unpackCode, unpackFound, unpackText } fr
 
 const system = instantiate(counter(), constants);
 
-function looked(change: Change): FoundInCode {
+function explored(change: Change): FoundInCode {
   const options = { expected: 5, startsAnywhere: false };
   return lookAtCode(instantiate(counter(change), constants), options);
 }
 
-/** As the compiled text would give it. */
-function inText(change: Change): FoundInText {
-  const { graph, operators, expanded } = looked(change);
+/** A stand-in for the result of the compiled specification. */
+function asCompiled(change: Change): FoundInText {
+  const { graph, operators, expanded } = explored(change);
   return { graph, operators, expanded, broken: [] };
 }
 
@@ -30,42 +30,42 @@ function compared({
   text?: Change;
   code?: Change;
 } = {}): readonly Divergence[] {
-  return compareFound(system, looked(tlc), looked(code), inText(text)).divergences;
+  return compareFound(system, explored(tlc), explored(code), asCompiled(text)).divergences;
 }
 
-const one: Change = { add: (n, by, max) => (n + by < max ? [n + by] : []) };
+const missingStep: Change = { add: (n, by, max) => (n + by < max ? [n + by] : []) };
 
-it('three that are the same conform', () => {
-  const verdict = compareFound(system, looked({}), looked({}), inText({}));
+it('three identical sides conform', () => {
+  const verdict = compareFound(system, explored({}), explored({}), asCompiled({}));
   expect(verdict).toMatchObject({ conforms: true, sides: ['expected', 'compiled', 'actual'] });
 });
 
 it.each<[string, Parameters<typeof compared>[0], object]>([
   [
     'the code',
-    { code: one },
+    { code: missingStep },
     { onlyIn: 'expected', sides: { has: ['expected', 'compiled'], lacks: ['actual'] } },
   ],
   [
     'the text',
-    { text: one },
+    { text: missingStep },
     { onlyIn: 'expected', sides: { has: ['expected', 'actual'], lacks: ['compiled'] } },
   ],
   [
     'the export',
-    { tlc: one },
+    { tlc: missingStep },
     { onlyIn: 'actual', sides: { has: ['compiled', 'actual'], lacks: ['expected'] } },
   ],
-])('of steps it is said that %s stands alone', (_, changes, sides) => {
+])('a transition divergence identifies %s as the outlier', (_, changes, sides) => {
   expect(compared(changes)[0]).toMatchObject({ type: 'step', label: { key: 'Add(2)' }, ...sides });
 });
 
-it('of the steps of an action that the same sides lack the first is told, and how many there are', () => {
-  // Both steps to the largest number are missing: the one that adds 1 and the one that adds 2.
-  expect(compared({ code: one }).filter(({ type }) => type === 'step')).toMatchObject([{ count: 2 }]);
+it('transitions of one action that the same sides lack are reported once, with a count', () => {
+  // Both transitions to the maximum are missing: Add(1) and Add(2).
+  expect(compared({ code: missingStep }).filter(({ type }) => type === 'step')).toMatchObject([{ count: 2 }]);
 });
 
-it('a step of the compiled text alone is told with where all three lead', () => {
+it('a transition that only the compiled specification has is reported with the targets on all sides', () => {
   const further: Change = { add: (n, by, max) => (n + by <= max ? [n + by] : n === max ? [0] : []) };
   const [first] = compared({ text: further });
   expect(first).toMatchObject({
@@ -77,7 +77,7 @@ it('a step of the compiled text alone is told with where all three lead', () => 
   });
 });
 
-it('initial states are told by who has them', () => {
+it('an initial state divergence lists the sides that have the state', () => {
   expect(compared({ text: { start: [0, 1] } })[0]).toMatchObject({
     type: 'initial',
     onlyIn: 'compiled',
@@ -85,7 +85,7 @@ it('initial states are told by who has them', () => {
   });
 });
 
-it('a state that the export lacks is the same for the others', () => {
+it('a state that the export lacks is matched across the other two sides', () => {
   const more: Change = { start: [0, 7] };
   const found = compared({ text: more, code: more });
   expect(found.filter(({ type }) => type === 'initial')).toMatchObject([
@@ -93,7 +93,7 @@ it('a state that the export lacks is the same for the others', () => {
   ]);
 });
 
-it('of an operator each way of differing is told, with the three values', () => {
+it('an operator divergence reports all three values', () => {
   const odd: Change = { even: (n) => n % 2 === 1 };
   const none: Change = { even: () => 'none' };
   const values = (changes: Parameters<typeof compared>[0]): readonly object[] =>
@@ -112,7 +112,7 @@ it('of an operator each way of differing is told, with the three values', () => 
   ]);
 });
 
-it('where an operator differs in one way in some states and in another way in others, both are told', () => {
+it('an operator that differs in two ways in different states is reported twice', () => {
   const oddUpTo = (last: number): Change => ({ even: (n) => (n % 2 === 0) !== n <= last });
   const found = compared({ code: oddUpTo(1), text: oddUpTo(3) });
   expect(found.filter(({ type }) => type === 'operator')).toMatchObject([
@@ -121,27 +121,27 @@ it('where an operator differs in one way in some states and in another way in ot
   ]);
 });
 
-it('a side that ended early is not asked for the steps of states that it did not come to', () => {
-  const { graph } = looked({});
-  const cut = explore(system, { limit: 2 });
-  expect(cut.expanded).toBeLessThan(cut.graph.size);
+it('unexpanded states of a truncated side are not compared', () => {
+  const { graph } = explored({});
+  const truncated = explore(system, { limit: 2 });
+  expect(truncated.expanded).toBeLessThan(truncated.graph.size);
   const { divergences } = compareSides(graph, [
-    { side: 'actual', ...cut },
+    { side: 'actual', ...truncated },
     { side: 'compiled', graph },
   ]);
   expect(divergences).toEqual([]);
 });
 
-it('what was sent from a thread says the same', () => {
-  const changes: readonly Change[] = [{}, one, { small: (n) => n < 2 }, { start: [1] }];
+it('results give the same verdict after a structured clone', () => {
+  const changes: readonly Change[] = [{}, missingStep, { small: (n) => n < 2 }, { start: [1] }];
   for (const change of changes) {
-    const [code, text] = [looked(change), inText(change)];
+    const [code, text] = [explored(change), asCompiled(change)];
     const sent = compareFound(
       system,
-      unpackFound(structuredClone(packFound(looked({})))),
+      unpackFound(structuredClone(packFound(explored({})))),
       unpackCode(structuredClone(packCode(code))),
       unpackText(structuredClone(packText(text))),
     );
-    expect(sent).toEqual(compareFound(system, looked({}), code, text));
+    expect(sent).toEqual(compareFound(system, explored({}), code, text));
   }
 });

@@ -7,16 +7,16 @@ import type { TranscriptionOptions } from './transcription-report.js';
 
 const file = (name: string): URL => new URL(`../../../test/${name}`, import.meta.url);
 
-/** The verdict, and the text with the module's name alone for its path. */
-async function told(mistake: Mistake, options?: TranscriptionOptions, module = 'Loans'): Promise<string> {
+/** Returns the verdict and the report text, with directories removed from paths. */
+async function reportText(bug: Mistake, options?: TranscriptionOptions, module = 'Loans'): Promise<string> {
   const path = file(`loans/${module}.tla`);
-  const { verdict, text } = await checkTranscription(loans(mistake), path, options);
+  const { verdict, text } = await checkTranscription(loans(bug), path, options);
   return `${verdict}: ${text.replaceAll(/[^ (]*\/(?=\w+\.\w+)/g, '')}`;
 }
 
-describe('a specification in TypeScript beside its module', () => {
-  it('conforms if it says the same, and says how much was compared', async () => {
-    expect(await told({})).toBe(
+describe('checkTranscription', () => {
+  it('reports conformance and how much was compared', async () => {
+    expect(await reportText({})).toBe(
       'conforms: Loans in TypeScript conforms to Loans.tla: 26 states, 75 steps, 8 operators in 260 values, the invariants Enough, the refinements S',
     );
   });
@@ -65,8 +65,8 @@ describe('a specification in TypeScript beside its module', () => {
       { there: (k, s) => Math.min(1, k.Copies - s.lent.size) },
       { type: 'operator', operator: 'S!there', expected: '2', actual: '1', count: 8 },
     ],
-  ])('diverges by %s, which is named first', async (_, mistake, first) => {
-    const { verdict, differences, text } = await checkTranscription(loans(mistake), file('loans/Loans.tla'));
+  ])('detects %s and reports it first', async (_, bug, first) => {
+    const { verdict, differences, text } = await checkTranscription(loans(bug), file('loans/Loans.tla'));
     expect([verdict, differences[0]?.divergence]).toMatchObject(['diverges', first]);
     const named =
       'label' in first
@@ -75,8 +75,8 @@ describe('a specification in TypeScript beside its module', () => {
     expect(text.split('\n')[0]).toContain(named);
   });
 
-  it('tells a difference with a shortest way to it and the conjunct that decides', async () => {
-    const text = await told({
+  it('reports a difference with a shortest path and the failing conjunct', async () => {
+    const text = await reportText({
       *lend(k, s, r) {
         if (s.asked.has(r) && s.lent.size === k.Copies) yield { asked: set([]), lent: k.Reader };
         else yield* lend(k, s, r);
@@ -88,17 +88,17 @@ describe('a specification in TypeScript beside its module', () => {
     expect(text).toMatch(/other differences:\n.* Enough /);
   });
 
-  it('is compared within the constraints and with the constants of the cfg file', async () => {
-    // As many as TLC finds.
-    expect(await told({}, {}, 'MCLoans')).toMatch(/^conforms: .* 19 states, 30 steps/);
+  it('applies the constraints and constants of the cfg file', async () => {
+    // TLC finds the same counts.
+    expect(await reportText({}, {}, 'MCLoans')).toMatch(/^conforms: .* 19 states, 30 steps/);
   });
 });
 
-describe('what was not compared', () => {
+describe('parts that were not compared', () => {
   const bare: Mistake = { specification: { operators: {}, invariants: [], refinements: [] } };
 
-  it('keeps the verdict from being a pass, and is named', async () => {
-    const text = await told(bare);
+  it('make the verdict inconclusive and are listed', async () => {
+    const text = await reportText(bare);
     expect(text).toMatch(/^could not tell: .* no difference .* 26 states, 75 steps, but not everything/);
     expect(text.match(/(?<=^ {2})(the operator \w+|S, an instance of Shelf)/gm)).toEqual([
       'the operator Must',
@@ -108,9 +108,9 @@ describe('what was not compared', () => {
     ]);
   });
 
-  it('may be left out by name, and a name that is none is refused', async () => {
-    expect(await told(bare, { except: ['Must', 'Place', 'Enough', 'S'] })).toMatch(/^conforms: /);
-    expect(await told({}, { except: ['Plaec'] })).toMatch(/^could not tell: .*did you mean Place\?/);
+  it('can be excluded by name, and an unknown name is rejected', async () => {
+    expect(await reportText(bare, { except: ['Must', 'Place', 'Enough', 'S'] })).toMatch(/^conforms: /);
+    expect(await reportText({}, { except: ['Plaec'] })).toMatch(/^could not tell: .*did you mean Place\?/);
   });
 
   it.each<[string, Mistake, TranscriptionOptions, RegExp]>([
@@ -125,14 +125,14 @@ describe('what was not compared', () => {
       {},
       /Must is TRUE or FALSE/,
     ],
-  ])('may be everything: %s', async (_, mistake, options, why) => {
-    const text = await told(mistake, options);
+  ])('nothing is compared given %s', async (_, bug, options, reason) => {
+    const text = await reportText(bug, options);
     expect(text).toMatch(/^could not tell: whether Loans? in TypeScript conforms .* could not be told: /);
-    expect(text).toMatch(why);
+    expect(text).toMatch(reason);
   });
 });
 
-describe('an export of TLC', () => {
+describe('a TLC export', () => {
   it('is compared too', async () => {
     const { verdict, text } = await checkTranscription(Lock, file('lock/Lock.tla'), {
       graph: file('lock/export'),

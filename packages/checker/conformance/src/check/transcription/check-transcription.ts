@@ -4,30 +4,31 @@ import { describe, InputError, SynodError, TlaSet, type TlaValue } from '@synod/
 import { pathOf } from '../../engine/open-engine.js';
 import type { FileReference } from '../../model/model-config.js';
 import { openModel } from '../../model/open-model.js';
-import { tooMany } from '../../model/spec-model.js';
+import { stateLimitError } from '../../model/spec-model.js';
 import { didYouMean } from '../../nearest.js';
 import { explainDivergences } from '../explain-divergence.js';
 import { compareFound } from '../sides/compare-values.js';
 import { type FoundInText, lookAtCode, signatures } from '../sides/look-at-code.js';
 import { lookAtText } from '../sides/look-at-text.js';
 import { type CommonOperators, commonOperators, notTranscribed } from './common-operators.js';
-import { bounded, type OpenedSides, openSides } from './open-sides.js';
+import { applyConstraints, type OpenedSides, openSides } from './open-sides.js';
 import { compareWithTlc } from './tlc-graph.js';
 import {
-  couldNotTell,
-  type Found,
-  reportOf,
+  type ComparisonResult,
+  createReport,
+  inconclusiveReport,
   type TranscriptionOptions,
   type TranscriptionReport,
 } from './transcription-report.js';
 
 /**
- * Whether a specification in TypeScript says what its TLA+ module says. The module's text is compiled with its cfg file,
- * and no TLC is needed. Compared are the initial states, all states, all steps with their actions and parameters, derived
- * operators in every state for all arguments, invariants and refinement mappings.
+ * Checks that a TypeScript specification is equivalent to its TLA+ module on a bounded model. The module is compiled
+ * with its cfg file, so TLC is not needed. The check compares initial states, reachable states, transitions with their
+ * actions and parameters, derived operators in every state for all arguments, invariants and refinement mappings.
  *
- * @param module the path of the module, or its URL
- * @returns never a pass for what was not compared: that is `could not tell`, unless `except` names it
+ * @param module the path or URL of the TLA+ module
+ * @returns a report. Its verdict is `could not tell` (inconclusive) if anything that `except` does not list was not
+ * compared
  */
 export async function checkTranscription(
   specification: Specification<unknown, unknown, Vocabulary>,
@@ -38,76 +39,80 @@ export async function checkTranscription(
   const { name } = specification;
   try {
     const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
-    return reportOf(name, file, await compare(specification, { ...options, file, cfg }));
+    return createReport(name, file, await compare(specification, { ...options, file, cfg }));
   } catch (error) {
     if (!(error instanceof SynodError)) throw error;
-    return couldNotTell(name, file, error instanceof InputError ? describe(error) : error.message);
+    return inconclusiveReport(name, file, error instanceof InputError ? describe(error) : error.message);
   }
 }
 
 async function compare(
   specification: Specification<unknown, unknown, Vocabulary>,
   options: TranscriptionOptions & { readonly file: string; readonly cfg: string },
-): Promise<Found> {
+): Promise<ComparisonResult> {
   const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
   onProgress?.('compiling the text');
-  // The values that TLC has printed are not those of refinement mappings.
+  // A TLC export has no values for refinement mappings.
   const sides = await openSides(specification, options, { isMapped: tlc === undefined, source });
   const { variables } = sides.system;
   if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
     const message = `the export has the variables ${tlc.graph.variables.join(', ')}, and the module ${variables.join(', ')}: export it again`;
     throw new InputError('other-variables', message, { file });
   }
-  // Of what TLC has evaluated, nothing may be missing.
+  // With an export, every operator that TLC evaluated must be compared.
   const common = tlc ? undefined : commonOperators(sides.system, sides.text.lowered, new Set(except));
-  const system = withInvariants(bounded(common?.system ?? sides.system, sides), sides);
-  const look = (): FoundInText => lookAtModule(sides, common, system, options);
-  const inText = await (options.keep?.(system, look) ?? look());
-  const expected = tlc ?? inText;
+  const system = withInvariants(applyConstraints(common?.system ?? sides.system, sides), sides);
+  const exploreCompiled = (): FoundInText => exploreModule(sides, common, system, options);
+  const compiled = await (options.keep?.(system, exploreCompiled) ?? exploreCompiled());
+  const expected = tlc ?? compiled;
   const { size } = expected.graph;
-  const inCode = inTypeScript(() =>
+  const transcribed = attributeToTypeScript(() =>
     lookAtCode(system, { expected: size, startsAnywhere: sides.startsAnywhere, onProgress }),
   );
   onProgress?.('comparing');
-  const { divergences, conforms: _, ...compared } = compareFound(system, expected, inCode, tlc && inText);
-  const broken = tlc === undefined ? inText.broken : [];
+  const {
+    divergences,
+    conforms: _,
+    ...compared
+  } = compareFound(system, expected, transcribed, tlc && compiled);
+  const violations = tlc === undefined ? compiled.broken : [];
   return {
     compared,
-    differences: await explainDivergences([...divergences, ...broken], sides.context),
-    notCompared: common === undefined ? [] : leftOut(sides, common, except),
-    // It warns of a graph that may not be whole: then what is missing is a difference here.
+    differences: await explainDivergences([...divergences, ...violations], sides.context),
+    notCompared: common === undefined ? [] : listNotCompared(sides, common, except),
+    // `openModel` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
     tlc:
       graph === undefined
         ? undefined
-        : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), inText),
+        : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), compiled),
   };
 }
 
-function lookAtModule(
+function exploreModule(
   { engine, constants }: OpenedSides,
   common: CommonOperators<unknown> | undefined,
   system: TransitionSystem,
   { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
 ): FoundInText {
-  const asked = { expected: tlc?.graph.size ?? 0, operators: signatures(system), onProgress };
+  const request = { expected: tlc?.graph.size ?? 0, operators: signatures(system), onProgress };
   if (common === undefined) {
     const domain = (name: string): readonly TlaValue[] => {
       const constant = constants[name];
       return constant instanceof TlaSet ? constant.elements : [];
     };
-    return lookAtText(engine, { ...asked, domain });
+    return lookAtText(engine, { ...request, domain });
   }
   const found = searching(engine, (faster) => {
     const find = (name: string): EngineOperator | undefined =>
       common.find(name, (known) => faster.operator(known));
-    return lookAtText(faster, { ...asked, asked: common.asked, domain: () => [], find, limit });
+    return lookAtText(faster, { ...request, asked: common.asked, domain: () => [], find, limit });
   });
-  if (found.expanded < found.graph.size) throw tooMany(file, limit);
+  if (found.expanded < found.graph.size) throw stateLimitError(file, limit);
   return found;
 }
 
-/** Says whose mistake it is where a rule of TLA+ is broken. */
-function inTypeScript<T>(work: () => T): T {
+/** Attributes evaluation errors to the TypeScript specification. */
+function attributeToTypeScript<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -118,8 +123,8 @@ function inTypeScript<T>(work: () => T): T {
 }
 
 /**
- * The invariants that can be compared must hold: those of the cfg file, and where the model starts as its module does, those of the
- * TypeScript too.
+ * Selects the invariants to check: those of the cfg file and, if the model starts from the module's Init, those of the
+ * TypeScript specification.
  */
 function withInvariants<S>(
   system: TransitionSystem<S>,
@@ -128,23 +133,23 @@ function withInvariants<S>(
   const known = new Set(
     system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
   );
-  // A cfg file cannot name a theorem: the model's module gives it the name with this ending.
+  // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
   const named = text.config.invariants.map((name) => (known.has(name) ? name : name.replace(/Holds$/, '')));
   const all = new Set([...named, ...(startsAnywhere ? [] : system.invariants)]);
   return { ...system, invariants: [...all].filter((name) => known.has(name)) };
 }
 
 /**
- * The parts that only one side has and that were not compared, a sentence each.
+ * Describes each part that only one side has and that was therefore not compared.
  *
- * @throws InputError if a name in `except` does not exist: it would hide nothing, and only seem to
+ * @throws InputError if `except` lists an unknown name, which would only appear to exclude something
  */
-function leftOut(
+function listNotCompared(
   { text, system }: OpenedSides,
   { missing }: Pick<CommonOperators<unknown>, 'missing'>,
   except: readonly string[],
 ): readonly string[] {
-  const own = new Set(system.operators.map(({ name }) => name));
+  const operatorNames = new Set(system.operators.map(({ name }) => name));
   const actions = new Set(text.lowered.actions.map(({ name }) => name));
   const found = new Map([
     ...missing.map(
@@ -152,7 +157,7 @@ function leftOut(
     ),
     ...notTranscribed(text, system),
     ...system.invariants
-      .filter((name) => !own.has(name))
+      .filter((name) => !operatorNames.has(name))
       .map((name) => [name, `the invariant ${name}: it is none of the operators of the TypeScript`] as const),
     ...system.actions
       .filter(({ name }) => !actions.has(name))
@@ -170,5 +175,5 @@ function leftOut(
     const message = `except names ${unknown}, and there is nothing of that name to leave out${didYouMean(unknown, known)}.`;
     throw new InputError('except', message);
   }
-  return [...found].filter(([name]) => !except.includes(name)).map(([, sentence]) => sentence);
+  return [...found].filter(([name]) => !except.includes(name)).map(([, message]) => message);
 }

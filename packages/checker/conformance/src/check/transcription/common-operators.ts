@@ -9,28 +9,28 @@ import {
 } from '@synod/compiler';
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
-import { namesOf } from '../../model/opened-module.js';
-import { applied, findApplied } from '../operators/applications.js';
-import { implementedBy, type ModuleText } from './open-sides.js';
+import { extendedModules } from '../../model/opened-module.js';
+import { findApplied, parseAppliedName } from '../operators/applications.js';
+import { implementedBy, type ParsedModule } from './open-sides.js';
 
-/** The operators that a specification in TypeScript and a module have in common. */
+/** The operators that both a TypeScript specification and its TLA+ module define. */
 export interface CommonOperators<S> {
-  /** The system with these operators alone. */
+  /** The system, restricted to these operators. */
   readonly system: TransitionSystem<S>;
   readonly asked: readonly AskedOperator[];
-  /** The operator in the module's text, given how to find one there. */
+  /** Resolves one of these operators in the compiled module, given the module's own lookup. */
   readonly find: (
     name: string,
-    inText: (name: string) => EngineOperator | undefined,
+    lookUp: (name: string) => EngineOperator | undefined,
   ) => EngineOperator | undefined;
-  /** The names that the TypeScript has and the module has not. */
+  /** Operators that only the TypeScript defines. */
   readonly missing: readonly string[];
 }
 
 /**
- * Pairs the operators of a system, and of those that it refines, with those of a module's text.
+ * Pairs the operators of a system, and of the specifications that it refines, with those of a compiled module.
  *
- * @param except the names of those that are left out
+ * @param except the operators to exclude
  */
 export function commonOperators<S>(
   system: TransitionSystem<S>,
@@ -40,101 +40,113 @@ export function commonOperators<S>(
   const asked: AskedOperator[] = [];
   const missing: string[] = [];
   const [first] = system.init();
-  const common = among(system, '', first);
+  const common = restrict(system, '', first);
   return {
     system: common,
     asked,
-    find(name, inText) {
-      const operator = findApplied(name, inText);
-      return operator && operator.formals.length > 0 ? onlyTruths(name, operator) : operator;
+    find(name, lookUp) {
+      const operator = findApplied(name, lookUp);
+      return operator && operator.formals.length > 0 ? booleanOperator(name, operator) : operator;
     },
     missing,
   };
 
-  function among<T>(of: TransitionSystem<T>, prefix: string, sample: T | undefined): TransitionSystem<T> {
-    // In the order in which `signatures` lists them.
-    const operators = of.operators.flatMap((operator) => paired(operator, prefix + operator.name, sample));
+  function restrict<T>(of: TransitionSystem<T>, prefix: string, sample: T | undefined): TransitionSystem<T> {
+    // Keep the order of `signatures`.
+    const operators = of.operators.flatMap((operator) =>
+      pairOperator(operator, prefix + operator.name, sample),
+    );
     const refinements = of.refinements.map((refinement): Refinement<T> => {
-      const seen = sample === undefined ? undefined : refinement.map(sample);
-      return { ...refinement, above: among(refinement.above, `${prefix}${refinement.name}!`, seen) };
+      const mapped = sample === undefined ? undefined : refinement.map(sample);
+      return { ...refinement, above: restrict(refinement.above, `${prefix}${refinement.name}!`, mapped) };
     });
     return { ...of, operators, refinements };
   }
 
-  function paired<T>(operator: Operator<T>, name: string, sample: T | undefined): readonly Operator<T>[] {
+  function pairOperator<T>(
+    operator: Operator<T>,
+    name: string,
+    sample: T | undefined,
+  ): readonly Operator<T>[] {
     if (except.has(name)) return [];
-    const { name: bare, fixed: given } = applied(name);
-    if (lowered.operators.get(bare)?.formals.length !== given.length + operator.formals.length) {
+    const { name: baseName, fixed: boundArguments } = parseAppliedName(name);
+    if (lowered.operators.get(baseName)?.formals.length !== boundArguments.length + operator.formals.length) {
       missing.push(name);
       return [];
     }
     const parameters = [...product(operator.formals.map(({ domain }) => domain))];
-    const [some] = parameters;
+    const [firstTuple] = parameters;
     if (operator.formals.length === 0) {
       asked.push({ name, parameters });
       return [operator];
     }
-    if (sample === undefined || some === undefined || typeof operator.value(sample, some) === 'boolean') {
+    if (
+      sample === undefined ||
+      firstTuple === undefined ||
+      typeof operator.value(sample, firstTuple) === 'boolean'
+    ) {
       asked.push({ name, parameters });
-      return [{ ...operator, value: truthOf(name, operator) }];
+      return [{ ...operator, value: booleanValued(name, operator) }];
     }
-    // A set of arguments would not say which value it has for each: then it is one operator for each of them.
+    // A set of argument tuples cannot represent non-Boolean values, so each tuple becomes a separate operator.
     return parameters.map((fixed) => {
-      const one = `${name}(${fixed.map(key).join(', ')})`;
-      asked.push({ name: one, parameters: [[]] });
-      const own = one.slice(name.length - operator.name.length);
-      return { name: own, formals: [], value: (state: T) => operator.value(state, fixed) };
+      const qualifiedName = `${name}(${fixed.map(key).join(', ')})`;
+      asked.push({ name: qualifiedName, parameters: [[]] });
+      const localName = qualifiedName.slice(name.length - operator.name.length);
+      return { name: localName, formals: [], value: (state: T) => operator.value(state, fixed) };
     });
   }
 }
 
-function truthOf<T>(name: string, operator: Operator<T>): Operator<T>['value'] {
-  return (state, parameters) => truth(name, operator.value(state, parameters));
+function booleanValued<T>(name: string, operator: Operator<T>): Operator<T>['value'] {
+  return (state, parameters) => assertBoolean(name, operator.value(state, parameters));
 }
 
-/** The same operator, refusing to be what it is not: with arguments, only those are compared for which it is TRUE. */
-function onlyTruths(name: string, operator: EngineOperator): EngineOperator {
+/**
+ * Wraps an operator with parameters to reject non-Boolean values, because only its set of TRUE arguments is compared.
+ */
+function booleanOperator(name: string, operator: EngineOperator): EngineOperator {
   const { formals, value, bind } = operator;
   return {
     formals,
-    value: (states, at, parameters) => truth(name, value(states, at, parameters)),
+    value: (states, offset, parameters) => assertBoolean(name, value(states, offset, parameters)),
     ...(bind === undefined
       ? {}
       : {
           bind(parameters) {
             const bound = bind(parameters);
-            return { ...bound, value: (number) => truth(name, bound.value(number)) };
+            return { ...bound, value: (number) => assertBoolean(name, bound.value(number)) };
           },
         }),
   };
 }
 
 /** @throws InputError if a value is neither TRUE nor FALSE */
-function truth(name: string, value: TlaValue): TlaValue {
+function assertBoolean(name: string, value: TlaValue): TlaValue {
   if (typeof value === 'boolean') return value;
   const message = `${name} is TRUE or FALSE for some arguments, and ${key(value)} for others: that is not compared. Name it in "except".`;
   throw new InputError('operator', message);
 }
 
 /**
- * The parts of a module that the TypeScript does not have: derived operators, and the instances that the
- * module implements. An operator that Init, Next or a compared operator uses is compared with these.
+ * Lists the parts of a module that the TypeScript lacks: derived operators, and instances that the module implements.
+ * An operator that is used by Init, Next or a compared operator is covered by their comparison.
  *
- * @returns a name and a sentence for each
+ * @returns a message for each name
  */
 export function notTranscribed(
-  { modules, root, config, lowered }: ModuleText,
+  { modules, root, config, lowered }: ParsedModule,
   system: TransitionSystem,
 ): ReadonlyMap<string, string> {
   const definitions = definitionsOf(modules, root);
-  // A cfg file cannot name a theorem: the model's module gives it the name with this ending.
+  // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
   const transcribed = system.operators.flatMap((operator) => {
-    const { name } = applied(operator.name);
+    const { name } = parseAppliedName(operator.name);
     return [name, `${name}Holds`];
   });
   const { specification, init = 'Init', next = 'Next', constraints, actionConstraints } = config;
-  const moves = specification === undefined ? [init, next] : [specification];
-  const used = usedBy([...moves, ...constraints, ...actionConstraints, ...transcribed], definitions);
+  const roots = specification === undefined ? [init, next] : [specification];
+  const used = usedBy([...roots, ...constraints, ...actionConstraints, ...transcribed], definitions);
   const found = new Map<string, string>();
   for (const [name, definition] of definitions) {
     if (used.has(name) || name === 'Init' || !lowered.operators.has(name)) continue;
@@ -142,7 +154,7 @@ export function notTranscribed(
     found.set(name, `the operator ${name}: the module defines it, and the TypeScript has none of that name`);
   }
   const refinements = new Set(system.refinements.map(({ name }) => name));
-  const instances = namesOf(modules, root).flatMap((name) => {
+  const instances = extendedModules(modules, root).flatMap((name) => {
     const module = modules.get(name);
     return module === undefined ? [] : implementedBy(module, modules);
   });
@@ -154,11 +166,11 @@ export function notTranscribed(
 }
 
 function definitionsOf(modules: Modules, root: string): ReadonlyMap<string, Definition> {
-  const units = namesOf(modules, root).flatMap((name) => modules.get(name)?.units ?? []);
+  const units = extendedModules(modules, root).flatMap((name) => modules.get(name)?.units ?? []);
   return new Map(units.flatMap((unit) => (unit.type === 'definition' ? [[unit.name, unit] as const] : [])));
 }
 
-/** The definitions with these names, and all that they use. */
+/** The named definitions and their transitive dependencies. */
 function usedBy(names: readonly string[], definitions: ReadonlyMap<string, Definition>): ReadonlySet<string> {
   const used = new Set<string>();
   const use = (name: string): void => {
@@ -175,7 +187,7 @@ function usedBy(names: readonly string[], definitions: ReadonlyMap<string, Defin
   return used;
 }
 
-/** `vars == <<owner, waiting>>` says nothing. */
+/** A definition such as `vars == <<owner, waiting>>` has nothing to compare. */
 function isTupleOfVariables(body: Expression, { variables }: Lowered): boolean {
   return (
     body.type === 'tuple' &&
@@ -184,16 +196,16 @@ function isTupleOfVariables(body: Expression, { variables }: Lowered): boolean {
 }
 
 /**
- * The variables, by their places, that an operator's text mentions, in whatever it uses too: states that agree in them
- * have the same value.
+ * Returns the indices of the variables that an operator mentions, directly or indirectly. The operator has the same
+ * value in states that agree on them.
  */
 export function variablesOf({ operators, variables }: Lowered, name: string): readonly number[] {
-  const definition = operators.get(applied(name).name)?.definition();
+  const definition = operators.get(parseAppliedName(name).name)?.definition();
   const found = new Set<number>();
-  const seen = new Set<object>();
+  const visited = new Set<object>();
   const visit = (part: unknown): void => {
-    if (typeof part !== 'object' || part === null || seen.has(part)) return;
-    seen.add(part);
+    if (typeof part !== 'object' || part === null || visited.has(part)) return;
+    visited.add(part);
     if ('op' in part && part.op === 'variable' && 'index' in part) found.add(part.index as number);
     for (const [field, inner] of Object.entries(part)) if (field !== 'span') visit(inner);
   };

@@ -21,39 +21,39 @@ import {
 } from '@synod/spec';
 import { type Config, InputError, type TlaValue } from '@synod/tla';
 import { openModule } from '../../engine/open-engine.js';
-import { isWithin } from '../../engine/step-graph.js';
-import { namesOf, type OpenedModule } from '../../model/opened-module.js';
+import { satisfiesConstraints } from '../../engine/step-graph.js';
+import { extendedModules, type OpenedModule } from '../../model/opened-module.js';
 import { didYouMean } from '../../nearest.js';
 import { once } from '../../once.js';
 import { type ExplainContext, explainContext } from '../explain-divergence.js';
 import { pickByReads } from '../operators/by-reads.js';
 
-/** A module's text, and how its cfg file uses it. */
-export interface ModuleText {
+/** A parsed TLA+ module with its cfg file. */
+export interface ParsedModule {
   readonly modules: Modules;
   readonly root: string;
   readonly config: Config;
   readonly lowered: Lowered;
 }
 
-/** A module and a specification in TypeScript, with the same constants and bounds. */
+/** A TLA+ module and its TypeScript specification, with the same constants and bounds. */
 export interface OpenedSides {
-  readonly text: ModuleText;
-  /** Compiled when it is first asked for, as is what it was lowered to: what is known of a text need not be found again. */
+  readonly text: ParsedModule;
+  /** Compiled lazily, as is `text.lowered`, so that a cached result avoids compilation. */
   readonly engine: Engine;
   readonly constants: Constants;
   readonly context: ExplainContext;
   readonly system: TransitionSystem;
-  /** The cfg file has it start where an operator holds. */
+  /** Whether the cfg file starts from all states that satisfy an operator, rather than from Init. */
   readonly startsAnywhere: boolean;
 }
 
 /**
- * Compiles a module, and gives the constants and bounds of its cfg file to the TypeScript.
+ * Opens a module, and applies the constants and bounds of its cfg file to the TypeScript specification.
  *
- * @param isMapped whether refinement mappings are operators on both sides
- * @param source where the TypeScript comes from
- * @throws InputError if a file cannot be read or compiled, or the TypeScript is of another module
+ * @param isMapped whether both sides expose refinement mappings as operators
+ * @param source the URL of the TypeScript module
+ * @throws InputError if a file cannot be read or compiled, or the TypeScript transcribes another module
  */
 export async function openSides(
   specification: Specification<unknown, unknown, Vocabulary>,
@@ -63,7 +63,7 @@ export async function openSides(
   const spec = await openModule(file, cfg);
   const { root, config } = spec;
   if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file: cfg });
-  refuseOtherModule(specification, spec, file);
+  assertSameModule(specification, spec, file);
   const modules = isMapped ? withMappings(spec.modules) : spec.modules;
   const compiled = once(() => compileModel({ modules, root, config, labels: true }));
   if (spec.constants === undefined || spec.text === undefined) {
@@ -72,7 +72,7 @@ export async function openSides(
   }
   const constants = constantsFor(specification, spec.constants, file);
   const system = instantiate({ ...specification, variables: spec.formulas.variables }, constants);
-  const { startsAnywhere, started } = startOf(system, config);
+  const { startsAnywhere, started } = applyInit(system, config);
   return {
     text: {
       modules: spec.modules,
@@ -92,12 +92,12 @@ export async function openSides(
   };
 }
 
-function refuseOtherModule(
+function assertSameModule(
   { name, variables }: Specification<unknown, unknown, Vocabulary>,
   { modules, root, formulas }: OpenedModule,
   file: string,
 ): void {
-  const names = namesOf(modules, root);
+  const names = extendedModules(modules, root);
   if (!names.includes(name)) {
     const message = `the TypeScript specification is named ${name}, and this is ${names.join(', which extends ')}: give the module that it transcribes.`;
     throw new InputError('other-module', message, { file });
@@ -123,8 +123,8 @@ function constantsFor(
   );
 }
 
-/** `INIT Inv` starts in all states in which the TypeScript has Inv TRUE, if it can list them. */
-function startOf<S>(
+/** `INIT Inv` starts from all states in which the TypeScript's Inv is TRUE, if they can be enumerated. */
+function applyInit<S>(
   system: TransitionSystem<S>,
   { init = 'Init', next = 'Next' }: Config,
 ): { readonly started: TransitionSystem<S>; readonly startsAnywhere: boolean } {
@@ -133,41 +133,43 @@ function startOf<S>(
   return { started: startWhere(system, init, next === 'Next', pickByReads), startsAnywhere };
 }
 
-/** Leaves out what the constraints of the cfg file leave out. */
-export function bounded<S>(system: TransitionSystem<S>, sides: OpenedSides): TransitionSystem<S> {
+/** Applies the state and action constraints of the cfg file to a system. */
+export function applyConstraints<S>(system: TransitionSystem<S>, sides: OpenedSides): TransitionSystem<S> {
   const { config } = sides.text;
   if (config.constraints.length + config.actionConstraints.length === 0) return system;
   const { engine } = sides;
   const { actionConstraints, width, successor } = engine;
-  // A state that the module cannot have is a difference: it stays.
-  const isLeft = (state: S): boolean =>
-    !engine.encode(system.decode(state)) || isWithin(engine, successor.subarray(0, width));
+  // Keep a state that the compiled module cannot represent, so that it is reported as a difference.
+  const isKept = (state: S): boolean =>
+    !engine.encode(system.decode(state)) || satisfiesConstraints(engine, successor.subarray(0, width));
   const isAllowed = (from: Int32Array, state: S): boolean =>
     !engine.encode(system.decode(state)) ||
     actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
   return {
     ...system,
     *init() {
-      for (const state of system.init()) if (isLeft(state)) yield state;
+      for (const state of system.init()) if (isKept(state)) yield state;
     },
     *next(state): Iterable<Step<S>> {
       const from = engine.encode(system.decode(state)) ? successor.slice(0, width) : undefined;
       for (const step of system.next(state))
-        if (isLeft(step.state) && (from === undefined || isAllowed(from, step.state))) yield step;
+        if (isKept(step.state) && (from === undefined || isAllowed(from, step.state))) yield step;
     },
   };
 }
 
-/** The instances in a module that have a name, and variables: the specifications that it may implement. */
+/** The named instances in a module that declare variables: the specifications that it may implement. */
 export function implementedBy(module: Module, modules: Modules): readonly Instance[] {
   return module.units.filter(
     (unit): unit is Instance & Unit =>
-      unit.type === 'instance' && unit.name !== undefined && declaredIn(unit.module, modules).length > 0,
+      unit.type === 'instance' &&
+      unit.name !== undefined &&
+      declaredVariables(unit.module, modules).length > 0,
   );
 }
 
-function declaredIn(root: string, modules: Modules): readonly string[] {
-  return namesOf(modules, root).flatMap((name) =>
+function declaredVariables(root: string, modules: Modules): readonly string[] {
+  return extendedModules(modules, root).flatMap((name) =>
     (modules.get(name)?.units ?? []).flatMap((unit) =>
       unit.type === 'variables' ? unit.names.map((variable) => variable.name) : [],
     ),
@@ -175,13 +177,13 @@ function declaredIn(root: string, modules: Modules): readonly string[] {
 }
 
 /**
- * The modules with an operator for each variable of each instance: `V!votes` is what stands for it behind WITH or, without
- * that, what has its name. TLA+ itself has no way to ask for it.
+ * Adds an operator for each variable of each instance, because TLA+ has no syntax to refer to one. `V!votes` is the
+ * expression substituted by WITH or, by default, the definition with the same name.
  */
 function withMappings(modules: Modules): Modules {
   const changed = Array.from(modules, ([name, module]): readonly [string, Module] => {
     const added = implementedBy(module, modules).flatMap((instance) =>
-      declaredIn(instance.module, modules).map((variable) => mappedVariable(instance, variable)),
+      declaredVariables(instance.module, modules).map((variable) => mappedVariable(instance, variable)),
     );
     return [name, added.length === 0 ? module : { ...module, units: [...module.units, ...added] }];
   });
@@ -209,7 +211,7 @@ function mappedVariable({ name, span, parameters, substitutions }: Instance, var
   };
 }
 
-/** The system with the same operators: the variables of what it refines, as the refinement mappings have them. */
+/** Adds the matching operators to a system: the abstract variables under each refinement mapping. */
 function withMappedVariables<S>(system: TransitionSystem<S>): TransitionSystem<S> {
   const mapped = system.refinements.flatMap((refinement) =>
     refinement.above.variables.map(

@@ -13,12 +13,12 @@ import type { Verdict } from '../sides/compare-values.js';
 import type { FoundInText } from '../sides/look-at-code.js';
 import type { TlcComparison } from './tlc-graph.js';
 
-/** The findings of comparing a module with its transcription. */
-export interface Found {
+/** The raw result of comparing a module with its transcription. */
+export interface ComparisonResult {
   readonly compared: Omit<Verdict, 'conforms' | 'divergences'>;
   readonly differences: readonly ExplainedDivergence[];
   readonly notCompared: readonly string[];
-  /** The export of TLC beside the module, if there is one. */
+  /** The comparison of a TLC export with the module, if one was given. */
   readonly tlc: TlcComparison | undefined;
 }
 
@@ -27,43 +27,43 @@ const names: SideNames = {
   compiled: ['the module', 'the module:'],
   actual: ['the code', 'the code:  '],
 };
-const besideTlc: SideNames = {
+const tlcSideNames: SideNames = {
   expected: ['TLC', 'TLC:       '],
   compiled: names.compiled,
   actual: names.compiled,
 };
 
 /**
- * @param name the specification in TypeScript
- * @param file the module
+ * @param name the name of the TypeScript specification
+ * @param file the path of the module
  */
-export function reportOf(name: string, file: string, found: Found): TranscriptionReport {
-  const { tlc, notCompared } = found;
-  const differences = [...unexplained(tlc), ...found.differences];
-  const compared = countsOf(found);
-  const counted = { compared, figures: found.compared };
+export function createReport(name: string, file: string, result: ComparisonResult): TranscriptionReport {
+  const { tlc, notCompared } = result;
+  const differences = [...unexplained(tlc), ...result.differences];
+  const compared = countsOf(result);
+  const counted = { compared, figures: result.compared };
   const counts = `${countsText(compared)}${tlcText(tlc)}`;
-  const left = notCompared.map((sentence) => `  ${sentence}`);
+  const notComparedLines = notCompared.map((message) => `  ${message}`);
   const [first, ...others] = differences;
   if (first !== undefined) {
-    // Where three were compared, they have the names that they have in `synod check`.
-    const own = found.compared.sides.length === 3 ? undefined : names;
+    // A three-way comparison uses the same side names as `synod check`.
+    const twoSideNames = result.compared.sides.length === 3 ? undefined : names;
     const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
-      tlc?.divergences.includes(divergence) === true ? besideTlc : own;
+      tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
     const more = others.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
-    const whose =
-      sides(first) === besideTlc ? 'the export of TLC differs from' : `${name} in TypeScript differs from`;
+    const subject =
+      sides(first) === tlcSideNames ? 'the export of TLC differs from' : `${name} in TypeScript differs from`;
     const text = [
-      `${whose} ${file}: ${differenceText(first, noColours, sides(first))}`,
+      `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
       ...(more.length === 0 ? [] : ['', 'other differences:', ...more]),
-      ...(left.length === 0 ? [] : ['', 'not compared:', ...left]),
+      ...(notComparedLines.length === 0 ? [] : ['', 'not compared:', ...notComparedLines]),
     ].join('\n');
     return { verdict: 'diverges', text, ...counted, differences, notCompared };
   }
   if (notCompared.length > 0) {
     const text = [
       `${name} in TypeScript has no difference from ${file} in ${counts}, but not everything was compared:`,
-      ...left,
+      ...notComparedLines,
       'Add it to the TypeScript, or name it in "except" to leave it out.',
     ].join('\n');
     return { verdict: 'could not tell', text, ...counted, differences, notCompared };
@@ -72,7 +72,7 @@ export function reportOf(name: string, file: string, found: Found): Transcriptio
   return { verdict: 'conforms', text, ...counted, differences, notCompared };
 }
 
-export function couldNotTell(name: string, file: string, reason: string): TranscriptionReport {
+export function inconclusiveReport(name: string, file: string, reason: string): TranscriptionReport {
   const text = `whether ${name} in TypeScript conforms to ${file} could not be told: ${reason}`;
   return { verdict: 'could not tell', text, differences: [], notCompared: [reason] };
 }
@@ -81,7 +81,7 @@ function unexplained(tlc: TlcComparison | undefined): readonly ExplainedDivergen
   return (tlc?.divergences ?? []).map((divergence) => ({ divergence, conjuncts: [] }));
 }
 
-function countsOf({ compared, tlc }: Found): TranscriptionCounts {
+function countsOf({ compared, tlc }: ComparisonResult): TranscriptionCounts {
   const { states, steps, operators, invariants, refinements } = compared;
   return {
     states,
@@ -117,31 +117,29 @@ function tlcText(tlc: TlcComparison | undefined): string {
   return `; states and steps are those that TLC found${without}`;
 }
 
-/** How a specification in TypeScript is held against its module. */
+/** Options for `checkTranscription`. */
 export interface TranscriptionOptions {
-  /** The cfg file; the one of the same name beside the module, unless given. */
+  /** The cfg file. Default: the file with the module's name, in the same directory. */
   readonly cfg?: FileReference | undefined;
-  /**
-   * The states and steps that TLC found, as `synod export` writes them. With them, these are compared too.
-   */
+  /** A state graph from TLC, as `synod export` writes it. If given, its states and transitions are compared too. */
   readonly graph?: FileReference | undefined;
   /**
-   * The names that need not be compared: of operators, of properties about whole behaviours, and of
-   * instances. Anything else that could not be compared keeps the verdict from being `conforms`.
+   * Operators, temporal properties and instances to exclude from the comparison. If anything else cannot be compared,
+   * the verdict is not `conforms`.
    */
   readonly except?: readonly string[] | undefined;
-  /** The most states that are explored: 1,000,000 by default. */
+  /** The maximum number of states to explore. Default: 1,000,000. */
   readonly limit?: number | undefined;
   /**
-   * The URL of the module that exports the specification in TypeScript under its name. With it, the guard is named that turns a
-   * step away.
+   * The URL of the module that exports the TypeScript specification under its name. If given, the report names the
+   * guard that disables a missing step.
    */
   readonly source?: string | undefined;
-  /** The findings of TLC with the values of the operators: then all three are compared with each other. */
+  /** A TLC export that includes operator values. If given, all three sides are compared with each other. */
   readonly tlc?: TlcExport | undefined;
-  /** Keeps what is found in the module's text, or has it from an earlier time. */
+  /** A cache for the exploration of the compiled module: returns a stored result, or calls `look` to compute it. */
   readonly keep?: ((system: TransitionSystem, look: () => FoundInText) => Promise<FoundInText>) | undefined;
-  /** Called now and then with what is being done. */
+  /** Called periodically with a description of the current phase. */
   readonly onProgress?: ((doing: string) => void) | undefined;
 }
 
@@ -149,28 +147,30 @@ export interface TranscriptionOptions {
 export interface TranscriptionCounts {
   readonly states: number;
   readonly steps: number;
-  /** How many operators, and in how many states and for how many arguments together. */
+  /** The number of operators. `values` counts their evaluations over all states and arguments. */
   readonly operators: number;
   readonly values: number;
   readonly invariants: readonly string[];
-  /** The refinement mappings, `V`. */
+  /** The names of the refinement mappings, such as `V`. */
   readonly refinements: readonly string[];
-  /** Whether the states and steps that TLC found were compared too. */
+  /** Whether TLC's states and transitions were compared too. */
   readonly tlc: boolean;
 }
 
-/** The result of comparing a specification in TypeScript with its module. */
+/** The result of comparing a TypeScript specification with its TLA+ module. */
 export interface TranscriptionReport {
-  /** `could not tell`: something could not be read, or not everything could be compared. */
+  /** `could not tell` means inconclusive: an input could not be read, or something was not compared. */
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
-  /** For people: what was compared; the first difference with a shortest way to it; what was not compared. */
+  /**
+   * A human-readable report: what was compared, the first difference with a shortest path, and what was not compared.
+   */
   readonly text: string;
-  /** Nothing if it did not come to a comparison. */
+  /** Absent if the comparison could not start. */
   readonly compared?: TranscriptionCounts;
-  /** The same with all figures: who was compared, and the steps of each refinement. */
+  /** Detailed statistics: the sides that were compared, and the transitions checked for each refinement. */
   readonly figures?: Omit<Verdict, 'conforms' | 'divergences'>;
-  /** The differences, the first one first, each with the conjuncts that decide. */
+  /** The differences in order, each with the conjuncts that cause it. */
   readonly differences: readonly ExplainedDivergence[];
-  /** The parts that could not be compared and are not in `except`, a sentence each. */
+  /** A message for each part that could not be compared and is not listed in `except`. */
   readonly notCompared: readonly string[];
 }
