@@ -7,7 +7,7 @@ const names = ['a', 'b', 'c'];
 
 type Line = readonly [action: string, by: string];
 
-/** Logs in which no process knows of another: everything is concurrent. */
+/** A trace in which all processes are fully concurrent. */
 function concurrent(logs: { readonly [process: string]: readonly Line[] }): Trace {
   const events = Object.entries(logs).flatMap(([process, lines]) =>
     lines.map(
@@ -51,13 +51,13 @@ const graph = graphSpace(explore(system).graph, {
   formals: new Map(system.actions.map(({ name }) => [name, ['p']])),
 });
 
-describe('three logs of 1,000 events, pairwise concurrent and commuting: a thousand million cuts', () => {
+describe('three concurrent processes with 1,000 commuting events each (a billion cuts)', () => {
   const logs = Object.fromEntries(names.map((name) => [name, ticksOf(name, 1000)]));
 
   it.each([
     ['graph', graph],
     ['model', modelSpace(system)],
-  ])('conform, to the engine %s', (_, space) => {
+  ])('conform with the %s engine', (_, space) => {
     const { outcome } = validateTrace(concurrent(logs), space);
     expect(outcome).toMatchObject({ conforms: true, matched: 3000 });
     expect(outcome.visited).toBeLessThan(50_000);
@@ -66,21 +66,18 @@ describe('three logs of 1,000 events, pairwise concurrent and commuting: a thous
   it.each([
     ['graph', graph],
     ['model', modelSpace(system)],
-  ])(
-    'diverge where one event is impossible, to the engine %s: everything else is matched, once',
-    (_, space) => {
-      // After 500 ticks of hours 0..6 the hand is at 3, and does not strike.
-      const broken = { ...logs, b: [...ticksOf('b', 500), ['Strike', 'b'] as const, ...ticksOf('b', 499)] };
-      const { outcome } = validateTrace(concurrent(broken), space);
-      expect(outcome).toMatchObject({ conforms: false, matched: 2500, first: { process: 'b', seq: 500 } });
-      expect(outcome.maximal.map(({ cut }) => cut)).toEqual([[1000, 500, 1000]]);
-      expect(outcome.visited).toBeLessThan(100_000);
-    },
-  );
+  ])('diverge at one impossible event with the %s engine, matching everything else once', (_, space) => {
+    // After 500 ticks over hours 0..6, the hand is at 3 and cannot strike.
+    const broken = { ...logs, b: [...ticksOf('b', 500), ['Strike', 'b'] as const, ...ticksOf('b', 499)] };
+    const { outcome } = validateTrace(concurrent(broken), space);
+    expect(outcome).toMatchObject({ conforms: false, matched: 2500, first: { process: 'b', seq: 500 } });
+    expect(outcome.maximal.map(({ cut }) => cut)).toEqual([[1000, 500, 1000]]);
+    expect(outcome.visited).toBeLessThan(100_000);
+  });
 });
 
 describe('events that do not commute', () => {
-  it('are taken in every order: a meeting needs all hands at one hour', () => {
+  it('are tried in every order: Meet needs all hands at the same hour', () => {
     const logs = { a: ticksOf('a', 3), b: [...ticksOf('b', 3), ['Meet', 'b'] as const], c: ticksOf('c', 3) };
     expect(validateTrace(concurrent(logs), graph).outcome.conforms).toBe(true);
     const never = { ...logs, a: ticksOf('a', 2) };

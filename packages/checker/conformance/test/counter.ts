@@ -1,11 +1,11 @@
 import type { Specification } from '@synod/spec';
 import { set, type TlaSet, type TlaValue } from '@synod/tla';
 
-/** A counter that goes up to Max, each step by one of the numbers in By. */
+/** A counter that increases up to Max, by one of the numbers in By at each step. */
 export type Constants = { readonly Max: number; readonly By: TlaSet<number> };
 export type State = { readonly n: number };
 
-/** The changes that a test makes to the counter. */
+/** Overrides that a test applies to the counter. */
 export interface Change {
   readonly start?: readonly number[];
   readonly add?: (n: number, by: number, max: number) => readonly number[];
@@ -15,7 +15,7 @@ export interface Change {
 
 const add = (n: number, by: number, max: number): readonly number[] => (n + by <= max ? [n + by] : []);
 
-/** The specification that the counter refines: a light that may go from off to on, never back. */
+/** The specification that the counter refines: a light that can be switched on but never off. */
 const Light: Specification<unknown, { readonly on: boolean }> = {
   name: 'Light',
   constantNames: [],
@@ -33,7 +33,7 @@ const Light: Specification<unknown, { readonly on: boolean }> = {
   refinements: [],
 };
 
-/** The counter, with whatever a test changes. Seen as a light, it is on from 2 upwards. */
+/** The counter with a test's overrides. Under the refinement mapping, the light is on from 2 upwards. */
 export function counter(change: Change = {}): Specification<Constants, State> {
   const next = change.add ?? add;
   return {

@@ -1,7 +1,7 @@
 import type { Random } from '../../tla/fuzz/random.js';
 
-/** The values to put in the place of another. */
-const others: readonly unknown[] = [
+/** Replacement values. */
+const replacements: readonly unknown[] = [
   null,
   true,
   0,
@@ -32,7 +32,7 @@ const others: readonly unknown[] = [
   { '#unserializable': 'Nat' },
 ];
 
-/** Names that mean something somewhere. */
+/** Field names that are meaningful in some format. */
 const names: readonly string[] = [
   'trace',
   'spec',
@@ -61,40 +61,40 @@ const names: readonly string[] = [
   'odd\nname',
 ];
 
-/** JSON with something else at one place in it, a name changed, or a part repeated or left out. */
-export function damageJson(json: unknown, chance: Random): unknown {
-  if (typeof json !== 'object' || json === null || chance.below(6) === 0) return chance.pick(others);
+/** Mutates JSON at one point: replaces a value, renames a field, or duplicates or deletes a part. */
+export function mutateJson(json: unknown, random: Random): unknown {
+  if (typeof json !== 'object' || json === null || random.below(6) === 0) return random.pick(replacements);
   if (Array.isArray(json)) {
     const elements: unknown[] = [...json];
-    if (elements.length === 0) return [chance.pick(others)];
-    const at = chance.below(elements.length);
-    const change = chance.below(8);
-    if (change === 0) elements.splice(at, 1);
-    else if (change === 1) elements.splice(at, 0, elements[at]);
-    else if (change === 2) elements.splice(at, 1, ...elements.slice(0, 2));
-    else elements[at] = damageJson(elements[at], chance);
+    if (elements.length === 0) return [random.pick(replacements)];
+    const index = random.below(elements.length);
+    const change = random.below(8);
+    if (change === 0) elements.splice(index, 1);
+    else if (change === 1) elements.splice(index, 0, elements[index]);
+    else if (change === 2) elements.splice(index, 1, ...elements.slice(0, 2));
+    else elements[index] = mutateJson(elements[index], random);
     return elements;
   }
   const fields: [string, unknown][] = Object.entries(json);
-  if (fields.length === 0) return { [chance.pick(names)]: chance.pick(others) };
-  const at = chance.below(fields.length);
-  const [name, value] = fields[at] as [string, unknown];
-  const change = chance.below(8);
-  if (change === 0) fields.splice(at, 1);
-  else if (change === 1) fields[at] = [chance.pick(names), value];
-  else if (change === 2) fields.push([chance.pick(names), chance.pick(others)]);
-  else fields[at] = [name, damageJson(value, chance)];
+  if (fields.length === 0) return { [random.pick(names)]: random.pick(replacements) };
+  const index = random.below(fields.length);
+  const [name, value] = fields[index] as [string, unknown];
+  const change = random.below(8);
+  if (change === 0) fields.splice(index, 1);
+  else if (change === 1) fields[index] = [random.pick(names), value];
+  else if (change === 2) fields.push([random.pick(names), random.pick(replacements)]);
+  else fields[index] = [name, mutateJson(value, random)];
   return Object.fromEntries(fields);
 }
 
-/** A value nested so deep that whoever goes down into it by calling himself does not come back. */
-export function nestedText(chance: Random): string {
-  const [before, after] = chance.pick([
+/** A deeply nested value, which may overflow the stack of a recursive reader. */
+export function nestedText(random: Random): string {
+  const [before, after] = random.pick([
     ['[', ']'],
     ['{"a":', '}'],
     ['{"#contains":[', ']}'],
     ['{"#map":[[1,', ']]}'],
   ] as const);
-  const times = chance.pick([400, 499, 501, 20_000]);
+  const times = random.pick([400, 499, 501, 20_000]);
   return `${before.repeat(times)}1${after.repeat(times)}`;
 }

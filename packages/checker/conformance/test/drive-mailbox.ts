@@ -7,20 +7,20 @@ import type { DriveFailure, DriveReport } from '../src/drive/drive-report.js';
 import type { Model } from '../src/model/model.js';
 import { readTrace } from '../src/trace/read/bytes/trace-bytes.js';
 import { validateTrace } from '../src/trace/validate-trace.js';
-import { chance, graphModel, type Mailbox, mailbox } from './mailbox.js';
+import { graphModel, type Mailbox, mailbox, seededRandom } from './mailbox.js';
 import { type Change, systemAdapter } from './system-adapter.js';
 
 export const system: TransitionSystem<Mailbox> = mailbox(3, ['a', 'b']);
 export const model: Model = graphModel(system);
 const { space }: Model = model;
 
-/** Behaviours by chance that together take most steps. */
-export const some: readonly SpaceBehaviour[] = Array.from({ length: 100 }, (_, i) =>
-  randomBehaviour(space, 40, chance(i + 1)),
+/** Random behaviours that together cover most transitions. */
+export const randomBehaviours: readonly SpaceBehaviour[] = Array.from({ length: 100 }, (_, i) =>
+  randomBehaviour(space, 40, seededRandom(i + 1)),
 );
 
 export function drive(change: Change<Mailbox> = {}, options: DriveOptions = {}): Promise<DriveReport> {
-  return driveBehaviours(model, systemAdapter(system, change), some, options);
+  return driveBehaviours(model, systemAdapter(system, change), randomBehaviours, options);
 }
 
 export async function failureOf(change: Change<Mailbox>, options: DriveOptions = {}): Promise<DriveFailure> {
@@ -30,11 +30,11 @@ export async function failureOf(change: Change<Mailbox>, options: DriveOptions =
   return failure;
 }
 
-export function only(labels: readonly string[]): readonly SpaceBehaviour[] {
+export function singleBehaviour(labels: readonly string[]): readonly SpaceBehaviour[] {
   return [behaviourOf(space, labels) as SpaceBehaviour];
 }
 
-/** Whether the trace of a failure, as `synod validate` would judge it, is one of the specification's. */
+/** Whether the trace of a failure conforms to the specification. */
 export async function conforms({ trace }: DriveFailure): Promise<boolean> {
   const read = await readTrace({ chunks: trace.map((line) => `${line}\n`), file: 'run' });
   return validateTrace(read, space).outcome.conforms;

@@ -19,12 +19,12 @@ it.each([
   expect(page).toContain(`\`\`\`ts ${name}\n${installed}\`\`\`\n`);
 });
 
-it.each(['Lock.tla', 'Lock.cfg'])('%s is the one of "Bring your own implementation"', (name) => {
+it.each(['Lock.tla', 'Lock.cfg'])('%s matches the one in "Bring your own implementation"', (name) => {
   expect(file('../../../../docs/bring-your-own.md')).toContain(`${name}\n${file(`lock/${name}`)}\`\`\`\n`);
 });
 
-/** Lets a client ask again that has the lock already. */
-class Forgetful extends FairLock {
+/** A seeded bug: the lock's owner may request it again. */
+class BuggyLock extends FairLock {
   override ask(client: string): boolean {
     if (this.queue.includes(client)) return false;
     this.queue.push(client);
@@ -32,8 +32,8 @@ class Forgetful extends FairLock {
   }
 }
 
-it('the message that the page shows is what is printed, and run again as the page says', async () => {
-  const create = (): FairLock => new Forgetful();
+it('the failure message and replay options on the page are the actual ones', async () => {
+  const create = (): FairLock => new BuggyLock();
   const failing = assertDriven(new URL('lock/Lock.tla', import.meta.url), adapter(create), { seed: 1 });
   const printed = await failing.then(
     () => 'passes',

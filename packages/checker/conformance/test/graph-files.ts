@@ -2,36 +2,36 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { StateGraph } from '@synod/spec';
 import { type ExportedGraph, type GraphSource, jsonText, ndjsonText, readGraph } from '../src/index.js';
 
-const folder = new URL('../../tla/fixtures/', import.meta.url);
+const dir = new URL('../../tla/fixtures/', import.meta.url);
 
-/** The names of the specimens that hold a graph or an error trace. */
-export const specimens: readonly string[] = readdirSync(folder).filter((name) =>
+/** The fixture files that hold a graph or an error trace. */
+export const specimens: readonly string[] = readdirSync(dir).filter((name) =>
   /\.(?:dot|dump|json|out)$/.test(name),
 );
 
-/** Reads a file that TLC wrote, as text. */
+/** Reads a TLC fixture as text. */
 export function specimen(name: string): string {
-  return readFileSync(new URL(name, folder), 'utf8');
+  return readFileSync(new URL(name, dir), 'utf8');
 }
 
-/** Reads a text as if it were a file. */
-export function read(text: string, more: Partial<GraphSource> = {}): Promise<ExportedGraph> {
-  return readGraph({ chunks: [text], file: 'file', ...more });
+/** Reads a graph from a string. */
+export function read(text: string, overrides: Partial<GraphSource> = {}): Promise<ExportedGraph> {
+  return readGraph({ chunks: [text], file: 'file', ...overrides });
 }
 
-/** The specimen, with the counts that one needs because it looks as if it were cut. */
+/** Reads a fixture. One of them looks truncated, so it is given TLC's counts. */
 export function readSpecimen(name: string): Promise<ExportedGraph> {
   return read(specimen(name), name === 'Bad-tlchead.dot' ? { counts: { distinct: 5, generated: 6 } } : {});
 }
 
-/** A step of a graph: the texts of its states, and its label's. */
+/** A transition as the texts of its states and its label. */
 export interface StepText {
   readonly from: string;
   readonly label: string;
   readonly to: string;
 }
 
-/** Every step, with what `text` makes of its states. */
+/** Lists every transition, formatting its states with `text`. */
 export function stepTexts(graph: StateGraph, text: (state: number) => string): StepText[] {
   return Array.from({ length: graph.size }, (_, from) => from).flatMap((from) => {
     const [start, end] = [graph.offsets.at(from), graph.offsets.at(from + 1)];
@@ -52,7 +52,7 @@ export function json(exported: ExportedGraph): string {
   return [...jsonText(exported)].join('');
 }
 
-/** A graph in the way TLC writes it: states by their ids, in lines in this order. */
+/** Wraps lines in TLC's DOT header and footer. */
 export function dotFile(lines: readonly string[], { head = false }: { head?: boolean } = {}): string {
   const style = head ? 'node [shape=box,style=rounded]\n' : '';
   return `strict digraph DiskGraph {\n${style}nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n${lines.join('\n')}\n}\n}\n`;

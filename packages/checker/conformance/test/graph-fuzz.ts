@@ -8,66 +8,66 @@ import { json, ndjson, readSpecimen, specimen, specimens } from './graph-files.j
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** How many inputs were read, and how many were refused. */
-export interface Ended {
+/** The number of inputs that were read and that were rejected. */
+export interface FuzzCounts {
   readonly read: number;
   readonly refused: number;
 }
 
 /**
- * Files that are almost right: each is read, written and read again as the same, or refused with an InputError.
+ * Checks that each mutated graph file either round-trips or is rejected with an InputError.
  *
- * @throws Error that names the run of anything else
+ * @throws Error that names the run, for any other result
  */
-export async function fuzzFiles(runs: number, seed: number): Promise<Ended> {
+export async function fuzzFiles(runs: number, seed: number): Promise<FuzzCounts> {
   const exported = await Promise.all(['ConL-tlchead.dot', 'BadL.json'].map(readSpecimen));
   const texts = [...exported.flatMap((graph) => [ndjson(graph), json(graph)]), ...specimens.map(specimen)];
   const corpus = texts.filter((text) => text.length < 6000).map((text) => encoder.encode(text));
-  const ended = { read: 0, refused: 0 };
+  const counts = { read: 0, refused: 0 };
   for (let run = 0; run < runs; run++) {
-    const chance = random(seed, run);
-    const input = mutate(chance.pick(corpus), chance.pick(corpus), chance);
+    const rng = random(seed, run);
+    const input = mutate(rng.pick(corpus), rng.pick(corpus), rng);
     try {
       const lines = ndjson(await readGraph({ chunks: [input], file: 'x' }));
       const again = ndjson(await readGraph({ chunks: [lines] }));
       if (again !== lines) throw new Error('read back as another graph');
-      ended.read++;
+      counts.read++;
     } catch (error) {
       if (!(error instanceof InputError) || inWords(error).includes('\n')) {
         throw new Error(`seed ${seed}, run ${run} of the graph files: ${String(error)}`, { cause: error });
       }
-      ended.refused++;
+      counts.refused++;
     }
   }
-  return ended;
+  return counts;
 }
 
-/** Error traces as TLC prints them, almost right: each is read, or refused with an InputError. */
-export function fuzzTraces(runs: number, seed: number): Ended {
-  const at = 'line 8, col 11 to line 8, col 62 of module Con';
+/** Checks that each mutated TLC error trace is either read or rejected with an InputError. */
+export function fuzzTraces(runs: number, seed: number): FuzzCounts {
+  const position = 'line 8, col 11 to line 8, col 62 of module Con';
   const states = [
     '1: <Initial predicate>\n/\\ x = 0\n/\\ o = {}',
-    `2: <Add(p1) ${at}>\n/\\ x = 0\n/\\ o = {p1}`,
-    `3: <Inc ${at}>\n/\\ x = 1\n/\\ o = {p1}`,
-    `2: Back to state: <Reset ${at}>`,
+    `2: <Add(p1) ${position}>\n/\\ x = 0\n/\\ o = {p1}`,
+    `3: <Inc ${position}>\n/\\ x = 1\n/\\ o = {p1}`,
+    `2: Back to state: <Reset ${position}>`,
     '3: Stuttering',
   ];
-  const ended = { read: 0, refused: 0 };
+  const counts = { read: 0, refused: 0 };
   for (let run = 0; run < runs; run++) {
-    const chance = random(seed, run);
+    const rng = random(seed, run);
     const printed = states.map((state) => {
-      if (chance.below(3) > 0) return state;
-      return decoder.decode(mutate(encoder.encode(state), encoder.encode(chance.pick(states)), chance));
+      if (rng.below(3) > 0) return state;
+      return decoder.decode(mutate(encoder.encode(state), encoder.encode(rng.pick(states)), rng));
     });
     try {
-      ndjson(readPrintedTraces(printed.slice(0, 1 + chance.below(5)), {}));
-      ended.read++;
+      ndjson(readPrintedTraces(printed.slice(0, 1 + rng.below(5)), {}));
+      counts.read++;
     } catch (error) {
       if (!(error instanceof InputError)) {
         throw new Error(`seed ${seed}, run ${run} of the traces: ${String(error)}`, { cause: error });
       }
-      ended.refused++;
+      counts.refused++;
     }
   }
-  return ended;
+  return counts;
 }

@@ -5,7 +5,7 @@ export type Schema = { readonly [keyword: string]: Json };
 
 type Check = (
   json: unknown,
-  given: Json,
+  operand: Json,
   fits: (json: unknown, schema: Json) => boolean,
   schema: Schema,
 ) => boolean;
@@ -24,7 +24,7 @@ const types: { readonly [type: string]: (json: unknown) => boolean } = {
   integer: (json) => Number.isInteger(json),
 };
 
-/** The checks of the keywords, for JSON of the kind that they apply to. */
+/** The check for each keyword. It passes for JSON of a type to which the keyword does not apply. */
 const checks: { readonly [keyword: string]: Check } = {
   type: (json, type) => types[type as string]?.(json) ?? false,
   const: (json, value) => json === value,
@@ -42,42 +42,42 @@ const checks: { readonly [keyword: string]: Check } = {
     Object.keys(json).every((name) => isFieldOf(name, properties) || fits(json[name], schema)),
   propertyNames: (json, schema, fits) =>
     !isObject(json) || Object.keys(json).every((name) => fits(name, schema)),
-  dependentRequired: (json, given) =>
+  dependentRequired: (json, operand) =>
     !isObject(json) ||
-    Object.entries(given as Schema).every(
+    Object.entries(operand as Schema).every(
       ([name, names]) =>
         !Object.hasOwn(json, name) || all(names).every((other) => Object.hasOwn(json, other as string)),
     ),
-  minProperties: (json, least) => !isObject(json) || Object.keys(json).length >= Number(least),
+  minProperties: (json, min) => !isObject(json) || Object.keys(json).length >= Number(min),
   items: (json, schema, fits, { prefixItems = [] }) =>
     !Array.isArray(json) || json.slice(all(prefixItems).length).every((element) => fits(element, schema)),
   prefixItems: (json, schemas, fits) =>
     !Array.isArray(json) || all(schemas).every((schema, i) => i >= json.length || fits(json[i], schema)),
-  minItems: (json, least) => !Array.isArray(json) || json.length >= Number(least),
-  maxItems: (json, most) => !Array.isArray(json) || json.length <= Number(most),
-  minimum: (json, least) => typeof json !== 'number' || json >= Number(least),
-  maximum: (json, most) => typeof json !== 'number' || json <= Number(most),
-  minLength: (json, least) => typeof json !== 'string' || json.length >= Number(least),
+  minItems: (json, min) => !Array.isArray(json) || json.length >= Number(min),
+  maxItems: (json, max) => !Array.isArray(json) || json.length <= Number(max),
+  minimum: (json, min) => typeof json !== 'number' || json >= Number(min),
+  maximum: (json, max) => typeof json !== 'number' || json <= Number(max),
+  minLength: (json, min) => typeof json !== 'string' || json.length >= Number(min),
   pattern: (json, pattern) => typeof json !== 'string' || new RegExp(pattern as string, 'u').test(json),
 };
 
-/** Keywords that ask nothing. */
-const remarks = new Set(['$schema', '$defs', 'title', 'description']);
+/** Keywords that impose no constraint. */
+const annotations = new Set(['$schema', '$defs', 'title', 'description']);
 
 /**
- * A validator of JSON Schema that knows nothing of where a schema comes from: what its keywords mean is said here anew.
+ * An independent JSON Schema validator, which shares no code with the schema's generator.
  *
- * @throws Error for a keyword that it does not know
+ * @throws Error for an unknown keyword
  */
 export function validator(root: Schema): (json: unknown, schema?: Json) => boolean {
   const fits = (json: unknown, schema: Json): boolean => {
     if (typeof schema === 'boolean') return schema;
-    return Object.entries(schema as Schema).every(([keyword, given]) => {
-      if (remarks.has(keyword)) return true;
-      if (keyword === '$ref') return fits(json, definition(given as string));
+    return Object.entries(schema as Schema).every(([keyword, operand]) => {
+      if (annotations.has(keyword)) return true;
+      if (keyword === '$ref') return fits(json, definition(operand as string));
       const check = checks[keyword];
       if (check === undefined) throw new Error(`the keyword ${keyword} is not known here`);
-      return check(json, given, fits, schema as Schema);
+      return check(json, operand, fits, schema as Schema);
     });
   };
   const definition = (ref: string): Json => {

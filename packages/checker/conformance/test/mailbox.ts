@@ -3,15 +3,15 @@ import { except, functionOn, set, type TlaFunction, type TlaSet, type TlaValue }
 import type { Model } from '../src/model/model.js';
 import { graphSpace } from '../src/trace/graph-space.js';
 
-/** Messages that were sent, and the last one that each reader has taken. */
+/** The messages sent, and the last one that each reader has taken. */
 export interface Mailbox {
   readonly sent: TlaSet<number>;
   readonly last: TlaFunction<string, number>;
 }
 
 /**
- * `Send(n)` sends a message, again if it was sent already; `Take(r)` takes any message that is later than the last one
- * that r has taken: with the same label it may lead to several states. `Clear` is possible when somebody has the last one.
+ * `Send(n)` sends a message, possibly again. `Take(r)` takes any message later than r's last one, so one label may lead
+ * to several states. `Clear` is enabled once a reader has the final message.
  */
 export function mailbox(messages: number, readers: readonly string[]): TransitionSystem<Mailbox> {
   const numbers = Array.from({ length: messages }, (_, i) => i + 1);
@@ -52,11 +52,11 @@ export function mailbox(messages: number, readers: readonly string[]): Transitio
   };
 }
 
-/** A specification in TypeScript as a model whose space is its graph. */
+/** Wraps a transition system as a model whose space is its explicit graph. */
 export function graphModel<S>(system: TransitionSystem<S>): Model {
   const { graph } = explore(system);
   const formals = new Map(
-    system.actions.map(({ name, formals: own }) => [name, own.map((formal) => formal.name)]),
+    system.actions.map(({ name, formals: declared }) => [name, declared.map((formal) => formal.name)]),
   );
   return {
     spec: system.name,
@@ -68,8 +68,8 @@ export function graphModel<S>(system: TransitionSystem<S>): Model {
   };
 }
 
-/** Numbers that look like chance, the same for the same seed (xorshift32). */
-export function chance(seed: number): (bound: number) => number {
+/** A seeded random number generator (xorshift32). */
+export function seededRandom(seed: number): (bound: number) => number {
   let state = (seed * 2_654_435_769) | 1;
   return (bound) => {
     state ^= state << 13;

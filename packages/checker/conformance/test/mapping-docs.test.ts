@@ -3,8 +3,8 @@ import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { conversions } from '../src/trace/mapping/convert-value.js';
 import { readMapping } from '../src/trace/mapping/read-mapping.js';
-import { steps } from '../src/trace/mapping/template.js';
-import { mapped, mappingText, refusal } from './mapping-log.js';
+import { transformNames } from '../src/trace/mapping/template.js';
+import { mapped, mappingText, rejectionOf } from './mapping-log.js';
 import { mappingSchemaFile, mappingSchemaText, wholeMapping } from './mapping-schema.js';
 
 const root = resolve(import.meta.dirname, '../../../..');
@@ -12,41 +12,41 @@ const page = readFileSync(join(root, 'docs/mapping.md'), 'utf8');
 const examples = ['etcd.map.json', 'ccf.map.json'];
 const file = (name: string): string => readFileSync(join(root, 'examples/logs', name), 'utf8');
 
-/** The code blocks of the page in a language. */
+/** The page's code blocks in one language. */
 const blocks = (language: string): readonly string[] =>
   Array.from(page.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, 'gs')), ([, text]) => text ?? '');
 
-/** The rows of a table: what stands in code in their first column. */
+/** The code spans in the first column of a section's table. */
 const rows = (heading: string): readonly string[] => {
   const section = page.slice(page.indexOf(`\n## ${heading}\n`) + 1).split(/\n## /)[0] ?? '';
   return Array.from(section.matchAll(/^\| `([$\w]+)` \|/gm), ([, name]) => name ?? '');
 };
 
-describe('the page on mappings', () => {
-  it('shows the files of the examples', () => {
+describe('the mapping reference', () => {
+  it('shows the example files', () => {
     const jsons = blocks('json');
     for (const name of examples) expect(jsons).toContain(file(name));
   });
 
-  it('shows lines of their logs', () => {
+  it('shows lines from the example logs', () => {
     const lines = blocks('ndjson').flatMap((block) => block.trim().split('\n'));
     const logs = ['etcd', 'ccf'].flatMap((name) => [file(`${name}.ndjson`), file(`${name}-wrong.ndjson`)]);
     expect(lines.length).toBeGreaterThan(3);
     for (const line of lines) expect(logs.some((log) => log.includes(`${line}\n`))).toBe(true);
   });
 
-  it('has every field of a mapping and of a rule', () => {
+  it('lists every field of a mapping and of a rule', () => {
     const { properties, $defs } = JSON.parse(mappingSchemaText()) as {
       properties: object;
       $defs: { rule: { properties: object } };
     };
     expect(rows('The file').toSorted()).toEqual(Object.keys(properties).toSorted());
     expect(rows('A rule').toSorted()).toEqual(Object.keys($defs.rule.properties).toSorted());
-    expect(rows('What a rule takes from a line')).toEqual(steps);
+    expect(rows('What a rule takes from a line')).toEqual(transformNames);
     for (const as of conversions) expect(page).toContain(`\`${as}\``);
   });
 
-  it('makes of a line what it says that it makes', async () => {
+  it('shows the actual result of each template', async () => {
     const [line = '', ...templates] = blocks('jsonc')[0]?.split('\n') ?? [];
     const shown = templates.filter((text) => text.includes('→'));
     expect(shown.length).toBeGreaterThan(12);
@@ -64,12 +64,12 @@ describe('the page on mappings', () => {
   });
 });
 
-describe('the schema of mappings', () => {
-  it('that is published is the one of the tests', () => {
+describe('the mapping schema', () => {
+  it('is published unchanged', () => {
     expect(JSON.parse(readFileSync(mappingSchemaFile, 'utf8'))).toEqual(JSON.parse(mappingSchemaText()));
   });
 
-  it.each(examples)('fits %s', (name) => {
+  it.each(examples)('accepts %s', (name) => {
     expect(wholeMapping.safeParse(JSON.parse(file(name))).error).toBeUndefined();
   });
 
@@ -89,8 +89,8 @@ describe('the schema of mappings', () => {
     ['another order', { order: 'partial', lines: [all] }],
     ['another way with other lines', { otherLines: 'warn', lines: [all] }],
     ['a name that is none', { let: { 'a b': 1 }, lines: [all] }],
-  ])('fits no mapping that is refused for %s', async (_, fields) => {
+  ])('rejects a mapping that the reader rejects for %s', async (_, fields) => {
     expect(wholeMapping.safeParse(JSON.parse(mappingText(fields))).success).toBe(false);
-    expect(await refusal(() => readMapping(mappingText(fields), 'm.json'))).toMatch(/^m\.json:1: /);
+    expect(await rejectionOf(() => readMapping(mappingText(fields), 'm.json'))).toMatch(/^m\.json:1: /);
   });
 });

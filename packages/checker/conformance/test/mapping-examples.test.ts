@@ -7,16 +7,16 @@ import { readMappedLog } from '../src/trace/mapping/read-mapped-log.js';
 import { readMapping } from '../src/trace/mapping/read-mapping.js';
 import { type Validation, validateTrace } from '../src/trace/validate-trace.js';
 
-const folder = resolve(import.meta.dirname, '../../../../examples/logs');
-const file = (name: string): string => readFileSync(join(folder, name), 'utf8');
+const dir = resolve(import.meta.dirname, '../../../../examples/logs');
+const file = (name: string): string => readFileSync(join(dir, name), 'utf8');
 
-/** The names of the parameters, as the module has them. */
+/** The parameter names of a module's actions. */
 function formalsOf(module: string): ReadonlyMap<string, readonly string[]> {
   const heads = file(`${module}.tla`).matchAll(/^(\w+)\(([^)]*)\) ==/gm);
   return new Map(Array.from(heads, ([, name = '', formals = '']) => [name, formals.split(', ')]));
 }
 
-/** A log of the examples, held against the graph of its specification. */
+/** Validates an example log against the graph of its specification. */
 async function validated(log: string, map: string, module: string): Promise<Validation> {
   const mapping = readMapping(file(map), map);
   const trace = await readMappedLog(mapping, { chunks: [file(log)], file: log });
@@ -25,7 +25,7 @@ async function validated(log: string, map: string, module: string): Promise<Vali
   return validateTrace(trace, graphSpace(graph, { parameters: true, formals: formalsOf(module) }));
 }
 
-describe('the logs of the examples', () => {
+describe('the example logs', () => {
   it.each([
     ['etcd.ndjson', 'etcd.map.json', 'Terms', 9],
     ['ccf.ndjson', 'ccf.map.json', 'Entries', 11],
@@ -38,7 +38,7 @@ describe('the logs of the examples', () => {
   it.each([
     ['etcd-wrong.ndjson', 'etcd.map.json', 'Terms', 5, 16, 'Vote'],
     ['ccf-wrong.ndjson', 'ccf.map.json', 'Entries', 6, 8, 'Commit'],
-  ])('%s diverges at its wrong line', async (log, map, module, matched, line, action) => {
+  ])('%s diverges at its incorrect line', async (log, map, module, matched, line, action) => {
     const { outcome, trace, warnings } = await validated(log, map, module);
     expect(outcome).toMatchObject({
       conforms: false,

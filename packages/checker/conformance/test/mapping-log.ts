@@ -4,37 +4,37 @@ import { readMappedLog } from '../src/trace/mapping/read-mapped-log.js';
 import { type Mapping, readMapping } from '../src/trace/mapping/read-mapping.js';
 import type { Trace } from '../src/trace/trace.js';
 
-/** A mapping file with these fields, and these rules. */
+/** The text of a mapping file with these fields. */
 export function mappingText(fields: object): string {
   return JSON.stringify({ map: 1, spec: 'Spec', ...fields });
 }
 
-/** A mapping with these fields, called `m.json`. */
+/** A mapping with these fields, named `m.json`. */
 export function mapping(fields: object): Mapping {
   return readMapping(mappingText(fields), 'm.json');
 }
 
-/** A log of these lines, called `log`: texts as they are, other values as JSON. */
+/** A log named `log` with these lines. Strings are used verbatim, and other values as JSON. */
 export function log(...lines: readonly unknown[]): LogSource {
   const texts = lines.map((line) => (typeof line === 'string' ? line : JSON.stringify(line)));
   return { chunks: [texts.map((line) => `${line}\n`).join('')], file: 'log' };
 }
 
-/** The events that a log is, as JSON. */
+/** Maps a log to events, as JSON. */
 export async function mapped(fields: object, ...lines: readonly unknown[]): Promise<readonly object[]> {
   const events: object[] = [];
-  for await (const piece of mapLog(mapping(fields), log(...lines)).pieces)
-    for (const { json } of piece) events.push(json);
+  for await (const batch of mapLog(mapping(fields), log(...lines)).batches)
+    for (const { json } of batch) events.push(json);
   return events;
 }
 
-/** A log as a trace. */
+/** Maps a log to a trace. */
 export async function traced(fields: object, ...lines: readonly unknown[]): Promise<Trace> {
   return readMappedLog(mapping(fields), log(...lines));
 }
 
-/** How input is refused: one line, with its place. */
-export async function refusal(attempt: () => unknown): Promise<string> {
+/** Returns the one-line message of the InputError that a task throws, with its location. */
+export async function rejectionOf(attempt: () => unknown): Promise<string> {
   try {
     await attempt();
   } catch (error) {

@@ -4,10 +4,9 @@ import { conversions } from '../src/trace/mapping/convert-value.js';
 import { mappingSchema } from '../src/trace/mapping/mapping-format.js';
 import { observedValue, wholeValue } from '../src/trace/read/value-schema.js';
 
-// The form of templates and conditions, for the published JSON Schema. While a mapping is read, functions
-// decide the same with better messages; a test compares the two. docs/mapping.schema.json is made from this.
+// The schemas of templates and conditions, from which docs/mapping.schema.json is generated. When a mapping is read,
+// dedicated functions make the same decisions with better messages; a test compares the two.
 
-/** Where the JSON Schema lies. */
 export const mappingSchemaFile: string = resolve(import.meta.dirname, '../../../../docs/mapping.schema.json');
 
 const from = (template: z.ZodType): z.ZodType =>
@@ -28,7 +27,7 @@ const from = (template: z.ZodType): z.ZodType =>
     })
     .describe('Something that is made of what the line has.');
 
-/** A value that is made of a line. */
+/** A value computed from a line. */
 const template: z.ZodType = z
   .lazy(() =>
     z.union([
@@ -64,7 +63,7 @@ const condition = z
   ])
   .meta({ id: 'condition', description: 'What is asked of a field.' });
 
-/** The schema of a mapping file, with all its parts. */
+/** The complete schema of a mapping file. */
 export const wholeMapping: z.ZodType = mappingSchema({
   template,
   condition,
@@ -72,7 +71,6 @@ export const wholeMapping: z.ZodType = mappingSchema({
   observed: observedValue,
 });
 
-/** The JSON Schema, as text. */
 export function mappingSchemaText(): string {
   return `${JSON.stringify(z.toJSONSchema(wholeMapping), undefined, 2)}\n`;
 }

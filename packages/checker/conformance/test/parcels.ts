@@ -6,7 +6,7 @@ import { modelSpace } from '../src/trace/model-space.js';
 type Name = 'a' | 'b' | 'c' | 'd' | 'e' | 'f';
 const names: readonly Name[] = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/** The words of the parcels. */
+/** The actions and variables of Parcels. */
 export interface Parcels {
   readonly actions: {
     readonly Pack: { readonly p: Name };
@@ -35,12 +35,12 @@ function perform(state: State, action: string, [p, q = '']: readonly TlaValue[])
     return has(packed, p) && !has(stamped, p) ? [{ ...state, stamped: add(stamped, p) }] : [];
   }
   if (action === 'Look') return has(packed, p) ? [state] : [];
-  const ready = [p, q].every((one) => has(stamped, one) && !has(sent, one));
+  const ready = [p, q].every((parcel) => has(stamped, parcel) && !has(sent, parcel));
   const inOrder = names.findIndex((name) => name === p) < names.findIndex((name) => name === q);
   return ready && inOrder ? [{ ...state, sent: add(sent, p, q) }] : [];
 }
 
-/** A parcel is packed, stamped, and sent together with another; one that is packed can be looked at. */
+/** A parcel is packed, stamped, and sent together with another. A packed parcel can be looked at. */
 const parcels: TransitionSystem<State> = {
   name: 'Parcels',
   variables: ['packed', 'stamped', 'sent'],
@@ -68,7 +68,7 @@ const parcels: TransitionSystem<State> = {
   perform,
 };
 
-/** The parcels as a model in TypeScript, of which nothing has been asked yet. */
+/** A fresh TypeScript model of Parcels, with nothing cached. */
 export function parcelsModel(): Model<Parcels> {
   return {
     spec: 'Parcels',

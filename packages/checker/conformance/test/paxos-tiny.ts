@@ -14,7 +14,7 @@ interface Manifest {
   }[];
 }
 
-const folder = new URL('../../../../traces/tlc/MCPaxosTiny/', import.meta.url);
+const dir = new URL('../../../../traces/tlc/MCPaxosTiny/', import.meta.url);
 const formals = new Map([
   ['Phase1a', ['b']],
   ['Phase1b', ['a']],
@@ -22,7 +22,7 @@ const formals = new Map([
   ['Phase2b', ['a']],
 ]);
 
-/** The words of Paxos. */
+/** The actions and variables of Paxos. */
 export interface Paxos {
   readonly actions: {
     readonly Phase1a: { readonly b: 0 | 1 };
@@ -35,9 +35,9 @@ export interface Paxos {
 
 /** Reads TLC's export of MCPaxosTiny: 3,921 states. */
 export async function paxosTiny(): Promise<Model<Paxos>> {
-  const manifest = JSON.parse(readFileSync(new URL('manifest.json', folder), 'utf8')) as Manifest;
+  const manifest = JSON.parse(readFileSync(new URL('manifest.json', dir), 'utf8')) as Manifest;
   const { graph } = await readGraph({
-    chunks: [gunzipSync(readFileSync(new URL('steps.dot.gz', folder)))],
+    chunks: [gunzipSync(readFileSync(new URL('steps.dot.gz', dir)))],
     module: 'Paxos',
     variables: manifest.variables,
     labels: new Map(

@@ -1,7 +1,7 @@
 import { checkTranscription } from '@synod/conformance';
 import type { Specification } from '@synod/spec';
 
-/** A light that can be switched: the module Switch with `Init == on = FALSE` and `Flip == on' = ~on`. */
+/** A light switch: the module Switch with `Init == on = FALSE` and `Flip == on' = ~on`. */
 export const Switch: Specification<unknown, { readonly on: boolean }> = {
   name: 'Switch',
   constantNames: [],
@@ -19,7 +19,7 @@ export const Switch: Specification<unknown, { readonly on: boolean }> = {
   refinements: [],
 };
 
-/** Whether it says what the module says. If not, the text has the first difference, and a shortest way to it. */
+/** Compares it with the module. On a mismatch, `text` has the first difference and a shortest path to it. */
 export async function conforms(module: string): Promise<boolean> {
   const { verdict, text } = await checkTranscription(Switch, module);
   if (verdict !== 'conforms') console.error(text);

@@ -4,46 +4,48 @@ import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import * as everything from '../src/index.js';
 import { conforms } from './readme-example.js';
-import { judge } from './readme-trace-example.js';
+import { validate } from './readme-trace-example.js';
 
 const file = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 const readme = file('../README.md');
 
-const folder = mkdtempSync(join(tmpdir(), 'synod-readme-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const dir = mkdtempSync(join(tmpdir(), 'synod-readme-'));
+afterAll(() => rmSync(dir, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
-/** The module Switch, whose light is flipped like this. */
+/** Writes the module Switch with the given definition of Flip. */
 function moduleWith(flip: string): string {
-  const path = join(folder, 'Switch.tla');
+  const path = join(dir, 'Switch.tla');
   const text = `VARIABLE on\nInit == on = FALSE\nFlip == ${flip}\nNext == Flip\nDark == ~on\n`;
   writeFileSync(path, `---- MODULE Switch ----\n${text}====\n`);
-  writeFileSync(join(folder, 'Switch.cfg'), 'INIT Init NEXT Next');
+  writeFileSync(join(dir, 'Switch.cfg'), 'INIT Init NEXT Next');
   return path;
 }
 
-it.each(['readme-example.ts', 'readme-trace-example.ts'])('%s is the one in the README', (name) =>
+it.each(['readme-example.ts', 'readme-trace-example.ts'])('the README shows %s', (name) =>
   expect(readme).toContain(`\`\`\`ts\n${file(name)}\`\`\`\n`),
 );
 
-it('the example tells a switch that flips from one that sticks', async () => {
-  const told = vi.spyOn(console, 'error').mockImplementation(() => {});
+it('the transcription example distinguishes a working switch from a stuck one', async () => {
+  const errorLog = vi.spyOn(console, 'error').mockImplementation(() => {});
   expect(await conforms(moduleWith("on' = ~on"))).toBe(true);
-  expect(told).not.toHaveBeenCalled();
+  expect(errorLog).not.toHaveBeenCalled();
   expect(await conforms(moduleWith("on' = TRUE"))).toBe(false);
-  expect(told.mock.calls[0]?.[0]).toMatch(/^Switch in TypeScript differs from .*Flip/);
+  expect(errorLog.mock.calls[0]?.[0]).toMatch(/^Switch in TypeScript differs from .*Flip/);
 });
 
-it('the example of traces tells one that conforms from one that does not', async () => {
+it('the trace example distinguishes a conforming trace from a diverging one', async () => {
   const flip = { action: 'Flip', state: { on: true } };
   const trace = (events: readonly object[]): string =>
     [{ trace: 1, spec: 'Switch' }, ...events].map((line) => JSON.stringify(line)).join('\n');
   const module = moduleWith("on' = ~on");
-  expect(await judge(module, trace([flip]))).toBeUndefined();
-  expect(await judge(module, trace([flip, flip]))).toMatch(/^line 3: Flip: Flip is possible in this state/);
+  expect(await validate(module, trace([flip]))).toBeUndefined();
+  expect(await validate(module, trace([flip, flip]))).toMatch(
+    /^line 3: Flip: Flip is possible in this state/,
+  );
 });
 
-it('a deprecated type of options is replaced by options', () => {
+it('each deprecated options type points to another options type', () => {
   const replaced = file('../src/deprecated.ts').matchAll(
     /@deprecated Use `(\w+)`\. \*\/\n {2}(\w*(?:Options|Limits|Source)),/g,
   );
@@ -52,7 +54,7 @@ it('a deprecated type of options is replaced by options', () => {
   expect(pairs.filter((pair) => !pair.endsWith('Options'))).toEqual([]);
 });
 
-it('every function that is not deprecated is in the README, and no other', () => {
+it('the README lists exactly the functions that are not deprecated', () => {
   const deprecated = new Set(file('../src/deprecated.ts').match(/(?<=^ {2})\w+(?=,$)/gm));
   const documented = new Set(Array.from(readme.matchAll(/^\| `(\w+)` \|/gm), ([, name]) => name));
   expect([...documented].toSorted()).toEqual(

@@ -19,7 +19,7 @@ export interface EmptyObjectCase {
   readonly header?: object;
   readonly events: readonly object[];
   readonly verdict: 'conforms' | 'diverges';
-  /** The place and the field that the warning names. */
+  /** The location and field that the warning names. */
   readonly warning?: string;
 }
 

@@ -1,9 +1,9 @@
 import { GraphBuilder, type StateGraph } from '@synod/spec';
 
-/** A step of a small graph. */
+/** A transition of a small graph. */
 export type Edge = readonly [from: number, action: string, to: number];
 
-/** A graph of states 0, 1, 2, … with one variable, for tests. */
+/** Builds a graph with states 0, 1, 2, … and one variable. */
 export function graphOf(states: number, initial: readonly number[], edges: readonly Edge[]): StateGraph {
   const builder = new GraphBuilder('M', ['x']);
   for (let state = 0; state < states; state++) builder.state([state]);

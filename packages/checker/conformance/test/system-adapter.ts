@@ -2,25 +2,25 @@ import type { TransitionSystem } from '@synod/spec';
 import { type Json, key, type TlaValue, toJson } from '@synod/tla';
 import type { Adapter } from '../src/drive/adapter.js';
 
-/** The changes that a test makes to an implementation. */
+/** Overrides that a test applies to an implementation. */
 export interface Change<S> {
-  /** Returns another state for a step. `false` refuses the step, and undefined changes nothing. */
+  /** Overrides the result of a step. `false` rejects the step, and undefined keeps the default. */
   readonly step?: (state: S, action: string, params: Params, next: readonly S[]) => S | false | undefined;
   readonly observe?: (state: S, all: Params) => Params;
-  /** Whether it takes the state that is expected of several, or the last of them. */
+  /** Whether it takes the expected one of several successors. If false, it takes the last. */
   readonly obeys?: boolean;
 }
 
 export type Params = { readonly [name: string]: Json };
 
-/** A specification in TypeScript as an implementation of itself. */
+/** Uses a transition system as its own implementation. */
 export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> = {}): Adapter {
   const initial = new Map(Array.from(system.init(), (state) => [textOf(system, state), state]));
   let state: S;
-  const shown = (): Params => valuesOf(system, state);
+  const currentValues = (): Params => valuesOf(system, state);
   return {
-    reset: (wanted) => {
-      const found = initial.get(JSON.stringify(wanted));
+    reset: (target) => {
+      const found = initial.get(JSON.stringify(target));
       if (found === undefined) throw new Error('no such initial state');
       state = found;
     },
@@ -28,14 +28,15 @@ export function systemAdapter<S>(system: TransitionSystem<S>, change: Change<S> 
       const next = [...system.perform(state, action, parametersOf(system, action, params))];
       const changed = change.step?.(state, action, params, next);
       if (changed === false) return false;
-      const wanted = JSON.stringify(expected);
-      const meant = change.obeys === false ? undefined : next.find((one) => textOf(system, one) === wanted);
-      const taken = changed ?? meant ?? next.at(-1);
+      const target = JSON.stringify(expected);
+      const intended =
+        change.obeys === false ? undefined : next.find((candidate) => textOf(system, candidate) === target);
+      const taken = changed ?? intended ?? next.at(-1);
       if (taken === undefined) return false;
       state = taken;
       return true;
     },
-    observe: () => change.observe?.(state, shown()) ?? shown(),
+    observe: () => change.observe?.(state, currentValues()) ?? currentValues(),
   };
 }
 
@@ -53,7 +54,7 @@ function parametersOf<S>(
   name: string,
   params: Params,
 ): readonly TlaValue[] {
-  const action = actions.find((one) => one.name === name);
+  const action = actions.find((candidate) => candidate.name === name);
   return (action?.formals ?? []).map((formal) => {
     const text = JSON.stringify(params[formal.name]);
     const found = formal.domain.find((value) => JSON.stringify(toJson(value)) === text);

@@ -14,7 +14,7 @@ export async function modelOfText(text: string, config: string): Promise<Model> 
   return modulesModel(modules, root, parseConfig(config, `${root}.cfg`));
 }
 
-/** A trace in the file `run`, whose first event is in line 2. */
+/** A trace in the file `run`, whose first event is on line 2. */
 export function traceOfLines(header: object, events: readonly object[]): Trace {
   return readExecutionSync([header, ...events].map((line) => `${JSON.stringify(line)}\n`).join(''), 'run');
 }

@@ -1,14 +1,14 @@
 import { type TransitionSystem } from '@synod/spec';
 import { functionOn, set, type TlaFunction, type TlaValue } from '@synod/tla';
 
-/** Counters that tick, each by itself, and begin again after the last hour: events of different ones commute. */
+/** Independent clock hands that wrap around after the last hour. Ticks of different hands commute. */
 export interface Ticks {
   readonly hands: TlaFunction<string, number>;
 }
 
 /**
- * `Tick(p)` moves the hand of p on by one; `Strike(p)` is possible at hour 0 only, and changes nothing; `Meet(p)` is
- * possible where all hands are at the same hour.
+ * `Tick(p)` advances the hand of p by one. `Strike(p)` is enabled only at hour 0, and `Meet(p)` only if all hands are
+ * at the same hour; neither changes the state.
  */
 export function ticks(names: readonly string[], hours: number): TransitionSystem<Ticks> {
   const formals = [{ name: 'p', constant: 'Name', domain: names }];

@@ -8,11 +8,11 @@ import { joinTraces } from '../src/trace/read/join-traces.js';
 import { readExecution } from '../src/trace/read/read-execution.js';
 import { traceSchema } from '../src/trace/read/trace-schema.js';
 import type { Trace } from '../src/trace/trace.js';
-import { refusal, said } from './traces.js';
+import { observedJson, rejectionOf } from './traces.js';
 
 const page = readFileSync(new URL('../../../../docs/trace-format.md', import.meta.url), 'utf8');
 
-/** The code blocks of the page, in their order. */
+/** The page's code blocks, in order. */
 const blocks = Array.from(page.matchAll(/^```(.*)\n([^]*?)^```$/gm), ([, kind = '', text = '']) => ({
   kind,
   text,
@@ -21,8 +21,8 @@ const of = (...kinds: readonly string[]): typeof blocks => blocks.filter(({ kind
 
 const read = (text: string): Promise<Trace> => readExecution({ chunks: [text], file: 'run.ndjson' });
 
-describe('the page on traces', () => {
-  it.each(of('ndjson').map(({ text }) => [text]))('shows a trace that is read (%#)', async (text) => {
+describe('the trace format reference', () => {
+  it.each(of('ndjson').map(({ text }) => [text]))('shows a valid trace (%#)', async (text) => {
     const { header, events, warnings } = await read(text);
     expect([header.format, events.length, warnings]).toEqual([
       'synod',
@@ -40,11 +40,11 @@ describe('the page on traces', () => {
     kind === 'ndjson wrong' ? [[text, blocks[index + 1]] as const] : [],
   );
 
-  it.each(wrong)('shows why a trace is refused (%#)', async (text, message) => {
-    expect(message).toEqual({ kind: 'text', text: `${await refusal(() => read(text))}\n` });
+  it.each(wrong)('shows the actual error for an invalid trace (%#)', async (text, message) => {
+    expect(message).toEqual({ kind: 'text', text: `${await rejectionOf(() => read(text))}\n` });
   });
 
-  it('shows a dozen of these, and no block that is not known here', () => {
+  it('shows more than ten invalid traces, and no untested kind of block', () => {
     expect(wrong.length).toBeGreaterThan(10);
     expect(of('text')).toHaveLength(wrong.length);
     const known = new Set(['sh', 'ndjson', 'ndjson wrong', 'text', 'python', 'json']);
@@ -52,7 +52,7 @@ describe('the page on traces', () => {
     expect(page.match(/^```/gm)).toHaveLength(2 * blocks.length);
   });
 
-  it('shows what model checkers write, which is read', async () => {
+  it('shows valid ITF and TLC traces', async () => {
     const [itf, tlc, ...more] = await Promise.all(of('json').map(({ text }) => read(text)));
     expect(more).toEqual([]);
     expect(itf?.header).toMatchObject({ format: 'itf', spec: 'Paxos' });
@@ -60,7 +60,7 @@ describe('the page on traces', () => {
     expect(tlc?.events).toMatchObject([{ action: 'Phase1a', parameters: { by: 'name' } }]);
   });
 
-  it('has every field of a header and of an event', () => {
+  it('lists every field of a header and of an event', () => {
     const { $defs } = traceSchema() as unknown as { $defs: Record<string, { properties: object }> };
     for (const [heading, name] of [
       ['The header', 'header'],
@@ -76,24 +76,28 @@ describe('the page on traces', () => {
 
 const hasPython = spawnSync('python3', ['--version']).status === 0;
 
-it.skipIf(!hasPython)('the logger of the page writes two logs of one execution', async () => {
+it.skipIf(!hasPython)('the Python logger on the page writes two traces of one execution', async () => {
   const [logger, ...more] = of('python');
   expect(more).toEqual([]);
-  const folder = mkdtempSync(join(tmpdir(), 'synod-logger-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-logger-'));
   try {
-    execFileSync('python3', ['-c', logger?.text ?? ''], { cwd: folder });
+    execFileSync('python3', ['-c', logger?.text ?? ''], { cwd: dir });
     const parts = ['p0.ndjson', 'a1.ndjson'].map((file) =>
-      readTrace({ chunks: [readFileSync(join(folder, file))], file, part: true }),
+      readTrace({ chunks: [readFileSync(join(dir, file))], file, part: true }),
     );
     const { header, events } = joinTraces(await Promise.all(parts));
     expect([header.spec, header.order]).toEqual(['Paxos', 'clock']);
     expect(
-      events.map(({ action, clock, state }) => [action, Object.fromEntries(clock ?? []), said(state)]),
+      events.map(({ action, clock, state }) => [
+        action,
+        Object.fromEntries(clock ?? []),
+        observedJson(state),
+      ]),
     ).toEqual([
       ['Phase1a', { p0: 1 }, {}],
       ['Phase1b', { p0: 1, a1: 1 }, { maxBal: { a1: 0 } }],
     ]);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 });

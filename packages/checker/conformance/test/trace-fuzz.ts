@@ -5,9 +5,9 @@ import { readTrace } from '../src/trace/read/bytes/trace-bytes.js';
 import { joinTraces } from '../src/trace/read/join-traces.js';
 import { readExecution } from '../src/trace/read/read-execution.js';
 import type { Trace } from '../src/trace/trace.js';
-import { damageJson, nestedText } from './damage-json.js';
+import { mutateJson, nestedText } from './damage-json.js';
 import { specimen } from './graph-files.js';
-import type { Ended } from './graph-fuzz.js';
+import type { FuzzCounts } from './graph-fuzz.js';
 
 const encoder = new TextEncoder();
 
@@ -38,7 +38,7 @@ const itf = {
   loop: 0,
 };
 
-/** Executions as lines, each of which is JSON; those that have one line only, in another guise too. */
+/** The seed traces, as lines of JSON. Single-line ones are also mutated into indented form. */
 const corpus: readonly (readonly string[])[] = [
   clocks,
   intervals,
@@ -47,31 +47,31 @@ const corpus: readonly (readonly string[])[] = [
   ...['BadA.json', 'BadL.json', 'BadP.json'].map((name) => [specimen(name).trim()]),
 ];
 
-/** An execution that is almost right. */
-function almost(chance: Random): Uint8Array {
-  const lines = [...chance.pick(corpus)];
-  const way = chance.below(4);
-  if (way === 0) {
+/** A slightly mutated trace. */
+function mutatedTrace(rng: Random): Uint8Array {
+  const lines = [...rng.pick(corpus)];
+  const strategy = rng.below(4);
+  if (strategy === 0) {
     const text = (of: readonly string[]): Uint8Array => encoder.encode(`${of.join('\n')}\n`);
-    return mutate(text(lines), text(chance.pick(corpus)), chance);
+    return mutate(text(lines), text(rng.pick(corpus)), rng);
   }
-  const at = chance.below(lines.length);
-  if (way === 1) {
-    // Lines left out, repeated, or in another order.
-    lines.splice(chance.below(lines.length), chance.below(2), ...lines.slice(at, at + 1 + chance.below(2)));
+  const index = rng.below(lines.length);
+  if (strategy === 1) {
+    // Delete, duplicate or reorder lines.
+    lines.splice(rng.below(lines.length), rng.below(2), ...lines.slice(index, index + 1 + rng.below(2)));
   } else {
-    const damaged = JSON.stringify(
-      damageJson(JSON.parse(lines[at] as string), chance),
+    const mutated = JSON.stringify(
+      mutateJson(JSON.parse(lines[index] as string), rng),
       undefined,
-      chance.below(2),
+      rng.below(2),
     );
-    lines[at] = chance.below(5) === 0 ? damaged.replace(/:1\b/, () => `:${nestedText(chance)}`) : damaged;
+    lines[index] = rng.below(5) === 0 ? mutated.replace(/:1\b/, () => `:${nestedText(rng)}`) : mutated;
   }
-  return encoder.encode(lines.join('\n') + chance.pick(['\n', '', '\n{"act', '\n\n \n']));
+  return encoder.encode(lines.join('\n') + rng.pick(['\n', '', '\n{"act', '\n\n \n']));
 }
 
-/** The end of reading: the trace, or the message. */
-async function endOf(chunks: Chunks, read: typeof readExecution): Promise<Trace | string> {
+/** The result of reading: the trace or the error message. */
+async function readOrMessage(chunks: Chunks, read: typeof readExecution): Promise<Trace | string> {
   try {
     return await read({ chunks, file: 'x' });
   } catch (error) {
@@ -82,41 +82,41 @@ async function endOf(chunks: Chunks, read: typeof readExecution): Promise<Trace 
 }
 
 /**
- * Executions that are almost right: each is read, or refused with an InputError in one line; whatever the pieces that
- * it comes in; and what is read can be joined with another, or is refused.
+ * Checks that each mutated trace is either read or rejected with a one-line InputError, regardless of chunk boundaries,
+ * and that a trace that is read can be joined with another or is rejected.
  *
- * @throws Error that names the run of anything else
+ * @throws Error that names the run, for any other result
  */
-export async function fuzzExecutions(runs: number, seed: number): Promise<Ended> {
-  const ended = { read: 0, refused: 0 };
-  const whole = await readTrace({ chunks: [clocks.join('\n')], file: 'whole' });
+export async function fuzzExecutions(runs: number, seed: number): Promise<FuzzCounts> {
+  const counts = { read: 0, refused: 0 };
+  const reference = await readTrace({ chunks: [clocks.join('\n')], file: 'whole' });
   for (let run = 0; run < runs; run++) {
-    const chance = random(seed, run);
-    const input = almost(chance);
+    const rng = random(seed, run);
+    const input = mutatedTrace(rng);
     try {
-      const end = await endOf([input], readExecution);
-      const cut = chance.below(input.length + 1);
-      const again = await endOf([input.subarray(0, cut), input.subarray(cut)], readExecution);
+      const end = await readOrMessage([input], readExecution);
+      const cut = rng.below(input.length + 1);
+      const again = await readOrMessage([input.subarray(0, cut), input.subarray(cut)], readExecution);
       if (JSON.stringify(plain(end)) !== JSON.stringify(plain(again)))
         throw new Error(
           `read otherwise in two pieces: ${JSON.stringify(plain(end)).slice(0, 300)} ### ${JSON.stringify(plain(again)).slice(0, 300)}`,
         );
-      if (typeof end === 'string') ended.refused += 1;
+      if (typeof end === 'string') counts.refused += 1;
       else {
-        ended.read += 1;
-        await endOf([], async () => joinTraces([whole, end]));
+        counts.read += 1;
+        await readOrMessage([], async () => joinTraces([reference, end]));
       }
-      await endOf([input], (source) => readTrace({ ...source, part: true }));
+      await readOrMessage([input], (source) => readTrace({ ...source, part: true }));
     } catch (error) {
       throw new Error(`seed ${seed}, run ${run} of the executions: ${String(error).slice(0, 500)}`, {
         cause: error,
       });
     }
   }
-  return ended;
+  return counts;
 }
 
-/** A trace without what JSON has no form for. */
+/** Converts a trace to something that JSON can represent. */
 function plain(value: unknown): unknown {
   if (value instanceof Map) return [...value].map(plain);
   if (typeof value === 'bigint') return String(value);

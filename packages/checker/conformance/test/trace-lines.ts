@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 
-// Lines of traces as chance makes them: right ones, and ones that are almost right. No name in a value is __proto__: zod
-// does not look at what stands there, and readPattern does.
+// Arbitraries for valid and almost valid trace lines. No name in a value is __proto__, because zod does not validate
+// that key and readPattern does.
 
 const name = fc.constantFrom('a', 'a1', 'x', '', '#set', '#contains', 'params');
 const names = fc.constantFrom('action', 'state', 'A', 'maxBal', 'a1');
-const few = { maxLength: 3 };
+const shortArray = { maxLength: 3 };
 
-/** Values, and JSON that is almost one. */
+/** Valid and almost valid values. */
 const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { depthSize: 'small', withCrossShrink: true },
@@ -23,18 +23,18 @@ const { value } = fc.letrec<{ value: unknown }>((tie) => ({
         { '#bag': [] },
       ),
     },
-    { weight: 4, arbitrary: fc.array(tie('value'), few) },
+    { weight: 4, arbitrary: fc.array(tie('value'), shortArray) },
     { weight: 4, arbitrary: fc.dictionary(fc.constantFrom('a', 'b c', ''), tie('value'), { maxKeys: 3 }) },
     { weight: 1, arbitrary: fc.dictionary(name, tie('value'), { maxKeys: 2 }) },
     {
       weight: 3,
       arbitrary: fc
-        .tuple(fc.constantFrom('#set', '#tup', '#contains'), fc.array(tie('value'), few))
+        .tuple(fc.constantFrom('#set', '#tup', '#contains'), fc.array(tie('value'), shortArray))
         .map(([tag, elements]) => ({ [tag]: elements })),
     },
     {
       weight: 1,
-      arbitrary: fc.array(fc.tuple(fc.nat(2), tie('value')), few).map((pairs) => ({ '#map': pairs })),
+      arbitrary: fc.array(fc.tuple(fc.nat(2), tie('value')), shortArray).map((pairs) => ({ '#map': pairs })),
     },
     { weight: 1, arbitrary: fc.tuple(name, tie('value')).map(([tag, content]) => ({ [tag]: content })) },
   ),
@@ -58,16 +58,16 @@ const named = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom<unknown>({}, [], 'x', null) },
 );
 
-/** A field that no line has, now and then. */
-const another = fc.oneof(
+/** Occasionally adds an unknown field. */
+const extraField = fc.oneof(
   { weight: 12, arbitrary: fc.constant({}) },
   { weight: 1, arbitrary: fc.constantFrom({ odd: 1 }, { Action: 'A' }) },
 );
-const withAnother = (line: fc.Arbitrary<object>): fc.Arbitrary<object> =>
-  fc.tuple(line, another).map(([one, other]) => ({ ...one, ...other }));
+const withExtraField = (line: fc.Arbitrary<object>): fc.Arbitrary<object> =>
+  fc.tuple(line, extraField).map(([base, extra]) => ({ ...base, ...extra }));
 
 /** The first line of a trace. */
-export const headerLines: fc.Arbitrary<object> = withAnother(
+export const headerLines: fc.Arbitrary<object> = withExtraField(
   fc.record(
     {
       trace: fc.oneof(
@@ -78,7 +78,7 @@ export const headerLines: fc.Arbitrary<object> = withAnother(
       constants: named,
       model: text,
       init: named,
-      hidden: fc.oneof(fc.array(text, few), fc.constantFrom<unknown>('A', {})),
+      hidden: fc.oneof(fc.array(text, shortArray), fc.constantFrom<unknown>('A', {})),
       order: fc.constantFrom<unknown>('total', 'clock', 'interval', 'none', 1),
       meta: fc.jsonValue(),
     },
@@ -87,11 +87,11 @@ export const headerLines: fc.Arbitrary<object> = withAnother(
 );
 
 /** Any other line. */
-export const eventLines: fc.Arbitrary<object> = withAnother(
+export const eventLines: fc.Arbitrary<object> = withExtraField(
   fc.record(
     {
       action: text,
-      params: fc.oneof(named, fc.array(value, few)),
+      params: fc.oneof(named, fc.array(value, shortArray)),
       state: named,
       derived: named,
       process: text,

@@ -8,9 +8,9 @@ import { readTrace } from '../src/trace/read/bytes/trace-bytes.js';
 import { eventSchema, headerSchema } from '../src/trace/read/line-schema.js';
 import { readEvent, readHeader } from '../src/trace/read/trace-line.js';
 import { observedValue, wholeValue } from '../src/trace/read/value-schema.js';
-import { patternReader } from '../src/trace/read-pattern.js';
+import { createPatternReader } from '../src/trace/read-pattern.js';
 import { type Schema, validator } from './json-schema.js';
-import { damage } from './oracle/damage.js';
+import { mutateTrace } from './oracle/damage.js';
 import { linesOfDraft } from './oracle/draft.js';
 import { jobs } from './oracle/jobs.js';
 import { textOf } from './oracle/lines.js';
@@ -23,7 +23,7 @@ const fits = validator(published);
 const isHeader = (json: unknown): boolean => fits(json, { $ref: '#/$defs/header' });
 const isEvent = (json: unknown): boolean => fits(json, { $ref: '#/$defs/event' });
 
-/** Whether something is read, and not refused. */
+/** Whether the reader accepts its input. */
 function isRead(reading: () => unknown): boolean {
   try {
     reading();
@@ -34,23 +34,23 @@ function isRead(reading: () => unknown): boolean {
   }
 }
 
-describe('the schema of traces', () => {
-  it('that is published is the one that traces are read with', () => {
+describe('the trace schema', () => {
+  it('is published unchanged', () => {
     expect(published).toEqual(JSON.parse(traceSchemaText()));
   });
 
-  it('fits the lines of real traces, and readTrace reads them', async () => {
+  it('accepts the lines of generated traces, as readTrace does', async () => {
     const material = jobs();
     for (let run = 0; run < runs(30); run++) {
-      const chance = random(5, run);
-      const good = randomTrace(material, chance);
-      for (const draft of [good, damage(good, material, chance)]) {
+      const rng = random(5, run);
+      const good = randomTrace(material, rng);
+      for (const draft of [good, mutateTrace(good, material, rng)]) {
         const lines = linesOfDraft(draft);
-        const wrong = [
+        const invalid = [
           ...(isHeader(lines.header) ? [] : [lines.header]),
           ...lines.events.filter((event) => !isEvent(event)),
         ];
-        expect(wrong, `run ${run}`).toEqual([]);
+        expect(invalid, `run ${run}`).toEqual([]);
         const { events } = await readTrace({ chunks: [textOf(lines)], file: 'trace' });
         expect(events).toHaveLength(lines.events.length);
       }
@@ -58,9 +58,9 @@ describe('the schema of traces', () => {
   });
 });
 
-describe('the schema, what is published of it, and the reader agree', () => {
+describe('the zod schema, the published schema and the reader agree', () => {
   const values = { whole: wholeValue, observed: observedValue };
-  // A map whose argument stands there twice is what no schema can say.
+  // No schema can express that the arguments of a #map are distinct.
   const repeats = (json: unknown): boolean =>
     JSON.stringify(json, (_, inner: unknown) => {
       const pairs = (inner as { '#map'?: unknown } | null)?.['#map'];
@@ -74,18 +74,18 @@ describe('the schema, what is published of it, and the reader agree', () => {
   ] as const;
 
   it.each(cases)('on %s', (_, lines, schema, isPublished, read) => {
-    const ended = { read: 0, refused: 0 };
+    const counts = { read: 0, refused: 0 };
     const property = fc.property(lines, (line) => {
-      // As it comes out of a file.
+      // Round-trip through JSON, as if read from a file.
       const json = JSON.parse(JSON.stringify(line)) as unknown;
       fc.pre(!repeats(json));
-      const accepted = isRead(() => read(json, patternReader(), {}));
+      const accepted = isRead(() => read(json, createPatternReader(), {}));
       expect([schema.safeParse(json).success, isPublished(json)]).toEqual([accepted, accepted]);
-      if (accepted) ended.read += 1;
-      else ended.refused += 1;
+      if (accepted) counts.read += 1;
+      else counts.refused += 1;
     });
     fc.assert(property, { numRuns: runs(200) });
-    // Both ends are reached, or the lines are of no use.
-    expect(Math.min(ended.read, ended.refused)).toBeGreaterThan(10);
+    // The lines are useful only if both outcomes occur.
+    expect(Math.min(counts.read, counts.refused)).toBeGreaterThan(10);
   });
 });

@@ -1,6 +1,6 @@
 import { readTrace, type Trace } from '../src/internal.js';
 
-/** Reads a trace of the specification `Ticks` from its event lines, with what its header says beside that. */
+/** Reads a trace of `Ticks` with these events and additional header fields. */
 export function ticksTrace(events: readonly object[], header: object = {}): Promise<Trace> {
   const lines = [{ trace: 1, spec: 'Ticks', ...header }, ...events].map(
     (line) => `${JSON.stringify(line)}\n`,
@@ -8,7 +8,7 @@ export function ticksTrace(events: readonly object[], header: object = {}): Prom
   return readTrace({ chunks: lines, file: 'run.ndjson' });
 }
 
-/** The event of a hand that ticks; the hour that is then seen, if one is. */
+/** A Tick event that optionally observes the resulting hour. */
 export function tick(p: string, hour?: number): object {
   return {
     action: 'Tick',

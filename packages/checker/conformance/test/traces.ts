@@ -1,10 +1,10 @@
 import { type Chunks, InputError, describe as inWords } from '@synod/tla';
 import type { TraceEvent } from '../src/trace/trace.js';
 
-/** The error that reading ends in, as the command line shows it: one line, with its place. */
-export async function refusal(reading: () => unknown): Promise<string> {
+/** Returns the one-line message of the InputError that a task throws, with its location, as the CLI prints it. */
+export async function rejectionOf(task: () => unknown): Promise<string> {
   try {
-    await reading();
+    await task();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const text = inWords(error);
@@ -14,19 +14,20 @@ export async function refusal(reading: () => unknown): Promise<string> {
   throw new Error('nothing is refused');
 }
 
-/** A file of these lines, all of them ended. */
+/** A file with these lines, each ending in a newline. */
 export function fileOf(...lines: readonly string[]): Uint8Array {
   return new TextEncoder().encode(lines.map((line) => `${line}\n`).join(''));
 }
 
-/** The same bytes in pieces of this size. */
-export function inPieces(bytes: Uint8Array, size: number): Chunks {
-  const pieces: Uint8Array[] = [];
-  for (let at = 0; at < bytes.length; at += size) pieces.push(bytes.subarray(at, at + size));
-  return pieces;
+/** Splits bytes into chunks of this size. */
+export function inChunks(bytes: Uint8Array, size: number): Chunks {
+  const chunks: Uint8Array[] = [];
+  for (let offset = 0; offset < bytes.length; offset += size)
+    chunks.push(bytes.subarray(offset, offset + size));
+  return chunks;
 }
 
 /** The values of variables or parameters, as JSON. */
-export function said(values: TraceEvent['state']): unknown {
+export function observedJson(values: TraceEvent['state']): unknown {
   return Object.fromEntries([...values].map(([name, { json }]) => [name, json]));
 }

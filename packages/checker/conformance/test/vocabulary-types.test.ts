@@ -18,11 +18,11 @@ const constants = {
 
 type VocabularyOf<M> = M extends Model<infer V> ? V : never;
 
-/** The compiler makes these checks: see the test "has tests that the compiler accepts". */
+/** These assertions are checked by the type checker, not at run time. */
 describe('the types of a model', () => {
   const paxos = modelOf(Paxos, { ...constants, None: modelValue('None') });
 
-  it('know the actions of a bundled specification', () => {
+  it('include the actions of a bundled specification', () => {
     expectTypeOf<VocabularyOf<typeof paxos>>().toEqualTypeOf<PaxosVocabulary>();
     expectTypeOf<ActionName<PaxosVocabulary>>().toEqualTypeOf<
       'Phase1a' | 'Phase1b' | 'Phase2a' | 'Phase2b'
@@ -32,7 +32,7 @@ describe('the types of a model', () => {
     expect([...paxos.space.actions.keys()]).not.toContain(action);
   });
 
-  it('know their parameters', () => {
+  it('include the parameters of each action', () => {
     const right: StepCall<PaxosVocabulary> = ['Phase2a', { b: 0, v: 'v1' }, undefined];
     // @ts-expect-error Phase1a has a ballot, and no acceptor
     const wrong: StepCall<PaxosVocabulary> = ['Phase1a', { a: 'a1' }, undefined];
@@ -42,7 +42,7 @@ describe('the types of a model', () => {
     expect(paxos.space.actions.get('Phase2a')?.formals).toEqual(Object.keys(right[1]));
   });
 
-  it('know the variables', () => {
+  it('include the variables', () => {
     const seen: Observed<PaxosVocabulary> = { maxBal: { a1: 0 } };
     // @ts-expect-error Paxos has no such variable
     const unseen: Observed<PaxosVocabulary> = { votes: {} };
@@ -50,7 +50,7 @@ describe('the types of a model', () => {
     expect(paxos.space.variables).not.toEqual(expect.arrayContaining(Object.keys(unseen)));
   });
 
-  it('do not get in the way: any model is one, and so is that of a specification without types', () => {
+  it('are assignable to the general Model type, as are those of an untyped specification', () => {
     const models: readonly Model<Vocabulary>[] = [
       paxos,
       modelOf(Voting, constants),

@@ -1,4 +1,5 @@
-// Writes docs/mapping.schema.json anew: npx tsx packages/checker/conformance/test/write-mapping-schema.ts, then npm run format.
+// Regenerates docs/mapping.schema.json. Run npx tsx packages/checker/conformance/test/write-mapping-schema.ts, then npm
+// run format.
 import { writeFileSync } from 'node:fs';
 import { mappingSchemaFile, mappingSchemaText } from './mapping-schema.js';
 

@@ -1,4 +1,5 @@
-// Writes docs/trace.schema.json anew: npx tsx packages/checker/conformance/test/write-trace-schema.ts, then npm run format.
+// Regenerates docs/trace.schema.json. Run npx tsx packages/checker/conformance/test/write-trace-schema.ts, then npm run
+// format.
 import { writeFileSync } from 'node:fs';
 import { traceSchemaFile, traceSchemaText } from './trace-schema.js';
 

@@ -1,6 +1,6 @@
 import { key, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { chance, graphModel, mailbox } from '../../test/mailbox.js';
+import { graphModel, mailbox, seededRandom } from '../../test/mailbox.js';
 import { ticks } from '../../test/ticks.js';
 import { modelSpace } from '../trace/model-space.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
@@ -43,7 +43,7 @@ function shrunk(
 describe('shrinkCandidates', () => {
   it('yields distinct, strictly shorter behaviours of the specification', () => {
     for (let seed = 1; seed < 40; seed++) {
-      const behaviour = randomBehaviour(space, seed, chance(seed));
+      const behaviour = randomBehaviour(space, seed, seededRandom(seed));
       const candidates = [...shrinkCandidates(space, behaviour)];
       for (const candidate of candidates) {
         expect(candidate.steps.length).toBeLessThan(behaviour.steps.length);
@@ -56,7 +56,7 @@ describe('shrinkCandidates', () => {
   });
 
   it('yields the empty behaviour first', () => {
-    const [first] = shrinkCandidates(space, randomBehaviour(space, 12, chance(1)));
+    const [first] = shrinkCandidates(space, randomBehaviour(space, 12, seededRandom(1)));
     expect(first?.steps).toEqual([]);
   });
 
@@ -116,7 +116,7 @@ describe('shrinkCandidates', () => {
   it('shrinks 40 steps to the 3 that cause the failure and those that enable them', () => {
     let failingCount = 0;
     for (let seed = 1; seed <= 60; seed++) {
-      const behaviour = randomBehaviour(space, 40, chance(seed));
+      const behaviour = randomBehaviour(space, 40, seededRandom(seed));
       // The failure: a takes 3, then b takes any message, then Clear.
       const fails = ({ steps }: SpaceBehaviour): boolean => {
         const expected = ['Take("a")', 'Take("b")', 'Clear'];
@@ -154,7 +154,7 @@ describe('shrinkCandidates', () => {
         return space.steps(state, question);
       },
     };
-    const behaviour = randomBehaviour(space, 1000, chance(3));
+    const behaviour = randomBehaviour(space, 1000, seededRandom(3));
     const [first, second] = shrinkCandidates(counting, behaviour);
     expect([first?.steps.length, second?.steps.length]).toEqual([0, 500]);
     expect(queryCount).toBe(0);
@@ -164,19 +164,19 @@ describe('shrinkCandidates', () => {
 describe('randomBehaviour', () => {
   it('returns a behaviour of the specification, deterministically for a given seed', () => {
     for (const seed of [1, 2, 3]) {
-      const behaviour = randomBehaviour(space, 30, chance(seed));
+      const behaviour = randomBehaviour(space, 30, seededRandom(seed));
       expect(behaviour.steps).toHaveLength(30);
       expect(isBehaviour(space, behaviour)).toBe(true);
-      expect(randomBehaviour(space, 30, chance(seed))).toEqual(behaviour);
+      expect(randomBehaviour(space, 30, seededRandom(seed))).toEqual(behaviour);
     }
     const inTypeScript = modelSpace(ticks(['p', 'q'], 3));
-    expect(isBehaviour(inTypeScript, randomBehaviour(inTypeScript, 30, chance(1)))).toBe(true);
+    expect(isBehaviour(inTypeScript, randomBehaviour(inTypeScript, 30, seededRandom(1)))).toBe(true);
   });
 
   it('picks actions uniformly, however many transitions each has', () => {
     const many = graphModel(mailbox(8, ['a'])).space;
     const clear = { action: 'Clear', parameters: [], key: 'Clear' };
-    const behaviour = randomBehaviour(many, 3000, chance(7));
+    const behaviour = randomBehaviour(many, 3000, seededRandom(7));
     let [possible, taken, state] = [0, 0, behaviour.start];
     for (const { label, to } of behaviour.steps) {
       if (stepsOf(many)(state, clear).length > 0) possible += 1;
@@ -190,7 +190,7 @@ describe('randomBehaviour', () => {
 
   it('stops when no action is enabled', () => {
     const none: StateSpace = { ...space, steps: () => [] };
-    expect(randomBehaviour(none, 5, chance(1)).steps).toEqual([]);
+    expect(randomBehaviour(none, 5, seededRandom(1)).steps).toEqual([]);
   });
 });
 
@@ -208,7 +208,7 @@ describe('behaviourOf', () => {
   });
 
   it('a behaviour written as a trace conforms', async () => {
-    const behaviour = randomBehaviour(space, 20, chance(5));
+    const behaviour = randomBehaviour(space, 20, seededRandom(5));
     const lines = behaviourTrace(model, behaviour);
     expect(lines).toHaveLength(21);
     const trace = await readTrace({ chunks: lines.map((line) => `${line}\n`), file: 'behaviour' });

@@ -1,7 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import * as z from 'zod';
-import { fieldText, firstFault, shown } from '../trace/read/event-object.js';
+import { describeValue, fieldText, firstFault } from '../trace/read/event-object.js';
 import type { CoverageReport, CoverageSets } from './coverage-report.js';
 import { actionsIn, type Bits, countsOf, decodeBits, normalizeTally, type Tally } from './coverage-tally.js';
 import { graphDigest } from './graph-digest.js';
@@ -53,7 +53,7 @@ function checkReport(json: unknown, location: Place): StoredReport {
   }
   const version = (json as { readonly coverage: unknown }).coverage;
   if (version !== 1) {
-    const message = `coverage: this is format version ${shown(version)}; this program reads 1.`;
+    const message = `coverage: this is format version ${describeValue(version)}; this program reads 1.`;
     throw new InputError('coverage-version', message, location);
   }
   const fault = firstFault(json, reportSchema);
@@ -79,7 +79,7 @@ function decodeTally(sets: CoverageSets, graph: StateGraph, location: Place): Ta
     if (unknown === undefined) return found;
     throw corruptReport(
       `sets.${name}`,
-      `names ${shown(unknown)}, which is not an action of the graph`,
+      `names ${describeValue(unknown)}, which is not an action of the graph`,
       location,
     );
   };

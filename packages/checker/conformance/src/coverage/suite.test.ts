@@ -2,7 +2,7 @@ import { explore } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
 import { tick, ticksTrace } from '../../test/trace-text.js';
-import { refusal } from '../../test/traces.js';
+import { rejectionOf } from '../../test/traces.js';
 import { graphSpace } from '../trace/graph-space.js';
 import { validateTrace } from '../trace/validate-trace.js';
 import type { CoverageReport } from './coverage-report.js';
@@ -264,7 +264,7 @@ describe('merging rejects a report that', () => {
     const report = (await suiteWith({ there })).report();
     const suite = suiteOf();
     const before = suite.report();
-    expect(await refusal(() => suite.merge(change(report), { file: 'part.json' }))).toBe(
+    expect(await rejectionOf(() => suite.merge(change(report), { file: 'part.json' }))).toBe(
       `part.json: ${message}`,
     );
     expect(suite.report()).toEqual(before);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failureOf, model, some, system } from '../../test/drive-mailbox.js';
+import { failureOf, model, randomBehaviours, system } from '../../test/drive-mailbox.js';
 import type { Mailbox } from '../../test/mailbox.js';
 import { type Change, systemAdapter } from '../../test/system-adapter.js';
 import type { Adapter } from './adapter.js';
@@ -23,7 +23,7 @@ describe('a failing behaviour', () => {
       },
     };
     let failed = 0;
-    for (const behaviour of some.slice(0, 20)) {
+    for (const behaviour of randomBehaviours.slice(0, 20)) {
       const { failure } = await driveBehaviours(model, resetting, [behaviour]);
       if (failure === undefined) continue;
       failed += 1;
@@ -70,7 +70,7 @@ describe('a failing behaviour', () => {
           return adapter.reset(initial);
         },
       },
-      some,
+      randomBehaviours,
     );
     expect(failure?.message).toContain('only if it was asked for other steps that are not allowed');
     expect(failure?.labels).toHaveLength(3);

@@ -1,9 +1,9 @@
 import type { StateGraph } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
-import { drive, model, some, system } from '../../test/drive-mailbox.js';
-import { chance, mailbox } from '../../test/mailbox.js';
+import { drive, model, randomBehaviours, system } from '../../test/drive-mailbox.js';
+import { mailbox, seededRandom } from '../../test/mailbox.js';
 import { systemAdapter } from '../../test/system-adapter.js';
-import { refusal } from '../../test/traces.js';
+import { rejectionOf } from '../../test/traces.js';
 import { randomBehaviour } from '../behaviour/behaviour-of.js';
 import { generateBehaviours } from '../generate/generate.js';
 import { modelSpace } from '../trace/model-space.js';
@@ -48,7 +48,7 @@ describe('a conforming implementation', () => {
       name: 'Mailbox in TypeScript',
       space: modelSpace(mailbox(3, ['a', 'b'])),
     };
-    const behaviours = [1, 2, 3].map((seed) => randomBehaviour(inTypeScript.space, 30, chance(seed)));
+    const behaviours = [1, 2, 3].map((seed) => randomBehaviour(inTypeScript.space, 30, seededRandom(seed)));
     const report = await driveBehaviours(inTypeScript, systemAdapter(system), behaviours);
     expect(report).toMatchObject({ verdict: 'conforms', steps: 90 });
     expect(report.refusals).toBeGreaterThan(10);
@@ -86,15 +86,19 @@ describe('a conforming implementation', () => {
 
 describe('driveBehaviours throws a one-line error', () => {
   it('if there is nothing to run', async () => {
-    expect(await refusal(() => driveBehaviours(model, systemAdapter(system), []))).toBe(
+    expect(await rejectionOf(() => driveBehaviours(model, systemAdapter(system), []))).toBe(
       'there are no behaviours to run: a check that ran nothing proves nothing.',
     );
   });
 
   it('if observe() returns an invalid value', async () => {
     const errorFor = (observation: unknown): Promise<string> =>
-      refusal(() =>
-        driveBehaviours(model, { ...systemAdapter(system), observe: () => observation as never }, some),
+      rejectionOf(() =>
+        driveBehaviours(
+          model,
+          { ...systemAdapter(system), observe: () => observation as never },
+          randomBehaviours,
+        ),
       );
     const cyclic: unknown[] = [];
     cyclic.push(cyclic);

@@ -5,7 +5,7 @@ import type { SpaceBehaviour } from '../behaviour/reached.js';
 import { judgeTrace } from '../model/judge-trace.js';
 import type { Model } from '../model/model.js';
 import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
-import { calledIn, namedExport, withoutActions } from '../trace/bind.js';
+import { describeUnlabelled, labelledExportAdvice, spaceName } from '../trace/bind.js';
 import { wildcardText } from '../trace/empty-objects.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
 import type { SpaceStep, StateSpace } from '../trace/space.js';
@@ -163,7 +163,7 @@ function allLabels(space: StateSpace): readonly Label[] {
     }
   }
   if (labels.size > 0) return [...labels.values()];
-  const message = `the steps of ${calledIn(space)} name no actions, so that there is nothing to ask an implementation for: have TLC write the graph with -dump dot,actionlabels.`;
+  const message = `the steps of ${spaceName(space)} name no actions, so that there is nothing to ask an implementation for: have TLC write the graph with -dump dot,actionlabels.`;
   throw new InputError('no-actions', message);
 }
 
@@ -171,13 +171,13 @@ function allLabels(space: StateSpace): readonly Label[] {
 function assertFullyLabelled(space: StateSpace): void {
   const { coarse, actions } = space;
   if (coarse !== undefined) {
-    const message = `an implementation cannot be asked for steps that have no name: ${withoutActions(calledIn(space), coarse)}. ${namedExport}.`;
+    const message = `an implementation cannot be asked for steps that have no name: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
     throw new InputError('no-actions', message);
   }
   const bare = [...actions].find(([, { arity, formals = [] }]) => arity === undefined && formals.length > 0);
   if (bare === undefined) return;
   const [name, { formals = [] }] = bare;
-  const message = `an implementation cannot be asked for ${name} without ${formals.join(', ')}, and the steps of ${calledIn(space)} carry no parameters: let "synod export --spec MODULE.tla" write the graph, which names them.`;
+  const message = `an implementation cannot be asked for ${name} without ${formals.join(', ')}, and the steps of ${spaceName(space)} carry no parameters: let "synod export --spec MODULE.tla" write the graph, which names them.`;
   throw new InputError('no-parameters', message);
 }
 
@@ -191,6 +191,6 @@ function assertFullyLabelled(space: StateSpace): void {
 function assertAritiesKnown(space: StateSpace, message: string): void {
   if (![...space.actions.values()].some(({ arity, formals }) => arity === undefined && formals === undefined))
     return;
-  const explanation = `${message}; but it may have been asked without parameters, for the steps of ${calledIn(space)} carry none: name the module with --spec, so that it is known whether its actions have any.`;
+  const explanation = `${message}; but it may have been asked without parameters, for the steps of ${spaceName(space)} carry none: name the module with --spec, so that it is known whether its actions have any.`;
   throw new InputError('no-parameters', explanation);
 }

@@ -1,6 +1,13 @@
 import { except, set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { conforms, failureOf, model, only, some, system } from '../../test/drive-mailbox.js';
+import {
+  conforms,
+  failureOf,
+  model,
+  randomBehaviours,
+  singleBehaviour,
+  system,
+} from '../../test/drive-mailbox.js';
 import { systemAdapter } from '../../test/system-adapter.js';
 import type { Adapter } from './adapter.js';
 import { driveBehaviours } from './drive.js';
@@ -48,7 +55,7 @@ describe('driving detects an implementation that', () => {
   it('diverges from a graph that does not name its module', async () => {
     const nameless = { ...model, spec: '', space: { ...model.space, name: '' } };
     const adapter = systemAdapter(system, { observe: (_, all) => ({ ...all, sent: { '#set': [3] } }) });
-    const { failure } = await driveBehaviours(nameless, adapter, some);
+    const { failure } = await driveBehaviours(nameless, adapter, randomBehaviours);
     expect(failure?.report).toMatchObject({ verdict: 'diverges', against: 'the graph' });
   });
 
@@ -98,7 +105,7 @@ describe('driving detects an implementation that', () => {
         return taken;
       },
     };
-    const { failure } = await driveBehaviours(model, counting, some);
+    const { failure } = await driveBehaviours(model, counting, randomBehaviours);
     expect(failure).toMatchObject({
       kind: 'changed',
       message:
@@ -127,7 +134,7 @@ describe('driving detects an implementation that', () => {
     expect(inObserve.message).toMatch(/^the implementation threw at observe after Send\(\d\): ah$/);
     expect(inObserve.labels).toHaveLength(2);
     const adapter = { ...systemAdapter(system), reset: () => crash('off') };
-    const { failure } = await driveBehaviours(model, adapter, some);
+    const { failure } = await driveBehaviours(model, adapter, randomBehaviours);
     expect(failure).toMatchObject({
       kind: 'threw',
       message: 'the implementation threw at reset: off',
@@ -137,7 +144,7 @@ describe('driving detects an implementation that', () => {
 
   it('fails while several states are possible', async () => {
     // It exposes only what a has taken, and loses message 3.
-    const behaviours = only([
+    const behaviours = singleBehaviour([
       'Send(1)',
       'Send(2)',
       'Send(3)',

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { model, some } from '../../test/drive-mailbox.js';
-import { refusal } from '../../test/traces.js';
+import { model, randomBehaviours } from '../../test/drive-mailbox.js';
+import { rejectionOf } from '../../test/traces.js';
 import type { ConversationOptions } from './conversation.js';
 import { driveBehaviours } from './drive.js';
 import type { DriveReport } from './drive-report.js';
@@ -13,7 +13,7 @@ const program = join(import.meta.dirname, '../../test/mailbox-process.mjs');
 async function drive(bug: string, options: ConversationOptions = {}): Promise<DriveReport> {
   const adapter = processAdapter(process.execPath, [program, bug], options);
   try {
-    return await driveBehaviours(model, adapter, some.slice(0, 10));
+    return await driveBehaviours(model, adapter, randomBehaviours.slice(0, 10));
   } finally {
     await adapter.close();
   }
@@ -63,18 +63,18 @@ describe('a program that violates the protocol causes a one-line error', () => {
     ['twice', / wrote a line that nothing was asked for: \{"ok":true\}$/],
     ['long', / answers with more than 16000000 characters in a line\.$/],
   ])('%s', async (bug, message) => {
-    expect(await refusal(() => drive(bug))).toMatch(message);
+    expect(await rejectionOf(() => drive(bug))).toMatch(message);
   });
 
   it('if it does not respond', async () => {
-    expect(await refusal(() => drive('silent', { timeout: 0.1 }))).toMatch(
+    expect(await rejectionOf(() => drive('silent', { timeout: 0.1 }))).toMatch(
       / did not answer \{"reset":.* within 0\.1 s\. Expected is a program/,
     );
   });
 
   it('if it cannot be started or exits immediately', async () => {
     const run = (command: string, ...args: readonly string[]): Promise<string> =>
-      refusal(() => driveBehaviours(model, processAdapter(command, args), some));
+      rejectionOf(() => driveBehaviours(model, processAdapter(command, args), randomBehaviours));
     expect(await run('no-such-program')).toMatch(/^no-such-program cannot be run: .*ENOENT/);
     expect(await run(process.execPath, '-e', '0')).toMatch(
       / ended with exit code 0 instead of answering\. Expected is/,

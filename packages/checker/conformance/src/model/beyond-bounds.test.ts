@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { refusal } from '../../test/traces.js';
+import { rejectionOf } from '../../test/traces.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
 import { judgeTrace } from './judge-trace.js';
 import { specModel } from './open-specification.js';
@@ -38,7 +38,7 @@ it.each([
 ])(
   'a number outside the bounds of the model %s is inconclusive, not a divergence',
   async (name, range, cfg, bound) => {
-    expect(await refusal(() => verdictFor(name, range, cfg, [1, 5]))).toContain(
+    expect(await rejectionOf(() => verdictFor(name, range, cfg, [1, 5]))).toContain(
       `Begin has n = 5, and ${bound} there`,
     );
     expect(await verdictFor(name, range, cfg, [1, 0, 5])).toBe('diverges');

@@ -1,7 +1,7 @@
 import type { Constants } from '@synod/spec';
 import { describe, InputError, type TlaValue } from '@synod/tla';
 import { checkInvariants, type InvariantOptions } from '../trace/check-invariants.js';
-import { beyondModel, damagedBefore, nearBound, textKeys } from '../trace/explain/beyond-model.js';
+import { beyondModel, damagedBefore, nearBound, stringKeysReason } from '../trace/explain/beyond-model.js';
 import { explainTrace } from '../trace/explain/explain-trace.js';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
 import { shrinkTrace } from '../trace/explain/shrink.js';
@@ -52,7 +52,7 @@ export function judgementOf(
   const result = validateTrace(trace, space, options);
   const reason =
     beyondModel(result, constants, advice) ??
-    textKeys(result) ??
+    stringKeysReason(result) ??
     damagedBefore(result, trace) ??
     (result.outcome.conforms ? undefined : gapReason(trace));
   const validation = { ...result, warnings: [...result.warnings, ...warnings] };
@@ -77,7 +77,7 @@ export function judgeTrace(
   const { conforms, matched, first } = validation.outcome;
   if (reason !== undefined) {
     const isOutOfBounds = beyondModel(validation, model.constants) !== undefined;
-    const code = textKeys(validation) === undefined ? 'left-out' : 'trace-value';
+    const code = stringKeysReason(validation) === undefined ? 'left-out' : 'trace-value';
     throw new InputError(isOutOfBounds ? 'beyond-model' : code, reason, first?.place);
   }
   const divergence = conforms ? undefined : explainTrace(validation, guards, options);

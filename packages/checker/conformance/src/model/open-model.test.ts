@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { fileOf, refusal } from '../../test/traces.js';
+import { fileOf, rejectionOf } from '../../test/traces.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
 import type { Trace } from '../trace/trace.js';
 import { type OpenModelOptions, openModel } from './open-model.js';
@@ -101,11 +101,11 @@ describe('openModel', () => {
     expect((await openModel({ ...options, cfg: originalCfg })).constants).toBeDefined();
 
     writeFileSync(pathIn('MCTwoPhase.cfg'), readFileSync(originalCfg, 'utf8').replace(/, p3\b/, ''));
-    expect(await refusal(() => openModel({ ...options, cfg: pathIn('MCTwoPhase.cfg') }))).toMatch(
+    expect(await rejectionOf(() => openModel({ ...options, cfg: pathIn('MCTwoPhase.cfg') }))).toMatch(
       /MCTwoPhase\.cfg: \w+ is \{p1, p2\} here, and \{p1, p2, p3\} in the graph, .* made with \S+small\/two phases\.cfg/,
     );
     appendFileSync(originalCfg, '\n');
-    expect(await refusal(() => openModel(options))).toMatch(
+    expect(await rejectionOf(() => openModel(options))).toMatch(
       /two phases\.cfg: has changed .* --spec \S+MCTwoPhase\.tla --cfg \S+small\/two phases\.cfg --out/,
     );
   });
@@ -115,7 +115,7 @@ describe('openModel', () => {
     const options = { graph: pathIn('export'), spec: pathIn('MCTwoPhase.tla') };
     await openModel(options);
     appendFileSync(pathIn('TwoPhase.tla'), '\n\\* A remark.\n');
-    expect(await refusal(() => openModel(options))).toMatch(
+    expect(await rejectionOf(() => openModel(options))).toMatch(
       /TwoPhase\.tla: has changed since MCTwoPhase was exported: run "synod export --spec \S+MCTwoPhase\.tla --out \S+export", or undo the change$/,
     );
     await openModel({ graph: pathIn('export') });
@@ -147,6 +147,6 @@ describe('openModel', () => {
       /No\.cfg/,
     ],
   ])('rejects a graph that %s', async (name, options, message) => {
-    expect(await refusal(() => openModel(options(copy(name))))).toMatch(message);
+    expect(await rejectionOf(() => openModel(options(copy(name))))).toMatch(message);
   });
 });

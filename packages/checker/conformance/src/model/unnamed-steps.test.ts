@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { dotFile, dotState, dotStep } from '../../test/graph-files.js';
-import { refusal } from '../../test/traces.js';
+import { rejectionOf } from '../../test/traces.js';
 import { randomBehaviour } from '../behaviour/behaviour-of.js';
 import { driveBehaviours } from '../drive/drive.js';
 import { readTrace } from '../trace/read/bytes/trace-bytes.js';
@@ -62,7 +62,7 @@ describe('a graph with unlabelled transitions', () => {
   ])('%s is inconclusive for a trace that names actions, valid or not', async (_, options) => {
     const model = await openModel(options);
     for (const events of [[turn, shut], [{ ...turn, state: { open: 0 } }]])
-      expect(await refusal(() => verdict(model, ...events))).toBe(
+      expect(await rejectionOf(() => verdict(model, ...events))).toBe(
         'run:2: action: whether Turn is possible cannot be told: the steps of the graph have no label, and do not say which action they are of. Have TLC write the graph with -dump dot,actionlabels, or let "synod export --spec MODULE.tla" do it, which names every step; or leave the actions out of the trace, so that only its states are compared.',
       );
   });
@@ -77,7 +77,7 @@ describe('a graph with unlabelled transitions', () => {
 describe('a graph in which TLC labelled some transitions Next', () => {
   it('is inconclusive if such a transition may be the one that the trace names', async () => {
     const model = await openModel({ graph: coarse, spec });
-    expect(await refusal(() => verdict(model, turn, shut))).toContain(
+    expect(await rejectionOf(() => verdict(model, turn, shut))).toContain(
       'run:2: action: whether Turn is possible here cannot be told: some steps of the graph are labelled Next',
     );
   });
@@ -106,6 +106,6 @@ describe('an implementation', () => {
     ],
     [{ graph: bare }, 'but it may have been asked without parameters'],
   ])('is not blamed for a step that %j cannot describe', async (options, message) => {
-    expect(await refusal(async () => drive(await openModel(options)))).toContain(message);
+    expect(await rejectionOf(async () => drive(await openModel(options)))).toContain(message);
   });
 });

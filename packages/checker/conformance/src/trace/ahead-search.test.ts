@@ -25,8 +25,12 @@ interface Line {
   readonly hour: number | undefined;
 }
 
-/** Tries everything: for each number of events the states right after them, until there are none. */
-function judge(space: StateSpace, lines: readonly Line[], hidden: readonly string[]): readonly number[][] {
+/** A brute-force oracle: the possible states after each number of events, until none remain. */
+function bruteForce(
+  space: StateSpace,
+  lines: readonly Line[],
+  hidden: readonly string[],
+): readonly number[][] {
   const layers = [[...space.initial]];
   const steps = (state: number) => [...space.steps(state, { action: undefined, parameters: [] })];
   for (const { action, p, hour } of lines) {
@@ -55,8 +59,8 @@ const line = fc.record({
   hour: fc.option(fc.nat(3), { nil: undefined }),
 });
 
-describe('looking ahead past hidden steps', () => {
-  it('finds what trying everything finds, whether a log matches or not', async () => {
+describe('best-first search over hidden steps', () => {
+  it('agrees with brute force on conforming and diverging traces', async () => {
     const space = spaceOf(4);
     const verdicts = { true: 0, false: 0 };
     const property = fc.asyncProperty(
@@ -64,7 +68,7 @@ describe('looking ahead past hidden steps', () => {
       fc.subarray(actions, { minLength: 1 }),
       fc.constantFrom(0, 5, 100),
       async (lines, hidden, patience) => {
-        const layers = judge(space, lines, hidden);
+        const layers = bruteForce(space, lines, hidden);
         const events = lines.map(({ action, p, hour }) => ({
           action,
           params: { p },
@@ -88,23 +92,23 @@ describe('looking ahead past hidden steps', () => {
     expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(10);
   });
 
-  it('looks at few states where each event needs few hidden steps', async () => {
+  it('expands few states if each event needs few hidden steps', async () => {
     const space = modelSpace(ticks(names, 40));
-    const looked = new Set<number>();
+    const expanded = new Set<number>();
     const counted: StateSpace = {
       ...space,
-      steps(state, question) {
-        looked.add(state);
-        return space.steps(state, question);
+      steps(state, query) {
+        expanded.add(state);
+        return space.steps(state, query);
       },
     };
-    // Each hand is seen two hours later than before: one tick is hidden. 64,000 states can be reached so.
+    // Each hand is observed two hours later than before, so one tick is hidden. Hidden steps can reach 64,000 states.
     const events = Array.from({ length: 30 }, (_, i) => {
       const p = names[i % 3] as string;
       return { action: 'Tick', params: { p }, state: { hands: { [p]: 2 * Math.floor(i / 3) + 2 } } };
     });
     const trace = await ticksTrace(events, { hidden: ['Tick'] });
     expect(validateTrace(trace, counted, { patience: 1 }).outcome.conforms).toBe(true);
-    expect(looked.size).toBeLessThan(1000);
+    expect(expanded.size).toBeLessThan(1000);
   });
 });

@@ -2,47 +2,52 @@ import { TupleTable } from '@synod/spec';
 import type { Matcher } from './matcher.js';
 import {
   defaultMaxFrontier,
-  limitReached,
-  noMoreTime,
+  hiddenLimitError,
+  limitError,
   type SearchOptions,
-  tooManyHidden,
+  timeoutMessage,
 } from './search-options.js';
 
-/** A hidden step counts as much as so many events: from a place that needs one more, the search first goes so far back. */
-const stepCost = 8;
+/**
+ * In the priority of a pair, one hidden step cancels this many matched events, so the search backtracks that far before
+ * trying one more.
+ */
+const hiddenStepCost = 8;
 
-/** So many pairs are held before it is given up: some gigabytes. */
-const mostPairs = 40_000_000;
+/** The memory limit: this many pairs take a few gigabytes. */
+const maxPairs = 40_000_000;
 
-/** After so many pairs it is asked whether the time is over. */
-const often = 64;
+/** The number of expanded pairs between deadline checks. */
+const deadlineCheckInterval = 64;
 
 /**
- * Follows a total order where hidden steps lead to very many states, and looks first for what the next event needs: it goes
- * on from the state that is furthest in the log with the fewest hidden steps since the last event, and comes back to the
- * others if that leads nowhere. Each pair of a place in the log and a state is looked at once, so that all have been if no
- * behaviour matches.
+ * Matches a totally ordered trace when hidden steps reach too many states to enumerate. It first expands the state that
+ * has matched the most events with the fewest hidden steps since the last one, and backtracks if that fails. Each
+ * (position, state) pair is expanded once, so the search is exhaustive if no behaviour matches.
  */
-export class AheadSearch {
+export class BestFirstSearch {
   readonly #matcher: Matcher;
   readonly #options: SearchOptions;
   readonly #kinds: number[] = [];
-  /** How many events were matched, and a state. */
+  /** (events matched, state) pairs. */
   readonly #pairs = new TupleTable(2);
-  /** For each pair, how many hidden steps after the last event it is. */
+  /** For each pair, the number of hidden steps since the last event. */
   readonly #steps: number[] = [];
-  /** The pair right after the last event that it comes from: itself, if it is one. */
+  /** For each pair, the pair directly after the last event on its path, which may be itself. */
   readonly #origins: number[] = [];
-  /** For a pair right after an event, the one right after the event before; -1 for a start. Undefined: only hidden steps lead to it. */
+  /**
+   * For a pair directly after an event, the pair directly after the previous event, or -1 for a start. Undefined if
+   * only hidden steps reach it.
+   */
   readonly #before: (number | undefined)[] = [];
-  /** The pairs that were not looked at yet, by how promising they are. */
-  readonly #waiting = new Map<number, number[]>();
-  #best = 0;
-  #left = 0;
+  /** The unexpanded pairs, bucketed by priority. */
+  readonly #queue = new Map<number, number[]>();
+  #topPriority = 0;
+  #queued = 0;
   #furthest = 0;
-  /** How many pairs have the same number of events as the furthest. */
-  #wide = 0;
-  #looked = 0;
+  /** The number of pairs at the furthest position. */
+  #frontierSize = 0;
+  #expanded = 0;
 
   constructor(matcher: Matcher, starts: readonly number[], options: SearchOptions) {
     this.#matcher = matcher;
@@ -50,47 +55,49 @@ export class AheadSearch {
     for (const state of starts) this.#add(0, state, 0, -1, -1);
   }
 
-  /** How many events have been matched. */
+  /** The number of events matched. */
   get matched(): number {
     return this.#furthest;
   }
 
-  /** How many pairs there were. */
+  /** The number of pairs generated. */
   get visited(): number {
     return this.#pairs.size;
   }
 
-  /** The states found right after them: all that are possible, if the next event could not be matched. */
+  /**
+   * The states found directly after the matched events. They are all possible states if the next event failed to match.
+   */
   get states(): readonly number[] {
-    return this.#last().map((pair) => this.#pairs.at(pair, 1));
+    return this.#furthestPairs().map((pair) => this.#pairs.at(pair, 1));
   }
 
   /**
-   * Goes on until an event more has been matched.
+   * Searches until one more event is matched.
    *
-   * @returns whether that is possible
-   * @throws InputError with the code `limit`, and no place, if it may not go on
+   * @returns whether the event can be matched
+   * @throws InputError `limit`, without a location, if a limit is reached
    */
   push(kind: number): boolean {
     this.#kinds.push(kind);
     while (this.#furthest < this.#kinds.length) {
       const pair = this.#next();
       if (pair === undefined) return false;
-      this.#look(pair);
+      this.#expand(pair);
     }
     return true;
   }
 
-  /** The states of one behaviour: where it starts, then one right after each event. */
+  /** The states of one matching behaviour: its initial state, then the state after each event. */
   walk(): readonly number[] {
     const states: number[] = [];
-    for (let pair = this.#last()[0] ?? -1; pair >= 0; pair = this.#before[pair] ?? -1) {
+    for (let pair = this.#furthestPairs()[0] ?? -1; pair >= 0; pair = this.#before[pair] ?? -1) {
       states.push(this.#pairs.at(pair, 1));
     }
     return states.toReversed();
   }
 
-  #last(): readonly number[] {
+  #furthestPairs(): readonly number[] {
     const last: number[] = [];
     for (let pair = 0; pair < this.#pairs.size; pair++) {
       if (this.#pairs.at(pair, 0) === this.#furthest && this.#before[pair] !== undefined) last.push(pair);
@@ -99,20 +106,20 @@ export class AheadSearch {
   }
 
   #next(): number | undefined {
-    if (this.#left === 0) return undefined;
+    if (this.#queued === 0) return undefined;
     for (;;) {
-      const pair = this.#waiting.get(this.#best)?.pop();
+      const pair = this.#queue.get(this.#topPriority)?.pop();
       if (pair !== undefined) {
-        this.#left--;
+        this.#queued--;
         return pair;
       }
-      this.#waiting.delete(this.#best--);
+      this.#queue.delete(this.#topPriority--);
     }
   }
 
-  #look(pair: number): void {
-    if (++this.#looked % often === 0 && this.#options.expired?.() === true)
-      throw limitReached(noMoreTime, undefined);
+  #expand(pair: number): void {
+    if (++this.#expanded % deadlineCheckInterval === 0 && this.#options.expired?.() === true)
+      throw limitError(timeoutMessage, undefined);
     const [events, state] = [this.#pairs.at(pair, 0), this.#pairs.at(pair, 1)];
     const origin = this.#origins[pair] as number;
     for (const next of this.#matcher.directly(this.#kinds[events] as number, state)) {
@@ -122,7 +129,7 @@ export class AheadSearch {
     for (const next of this.#matcher.hiddenSteps(state)) this.#add(events, next, steps, origin, undefined);
   }
 
-  /** @param origin -1 for the pair itself */
+  /** @param origin -1 if the pair is its own origin */
   #add(events: number, state: number, steps: number, origin: number, before: number | undefined): void {
     const { size } = this.#pairs;
     const pair = this.#pairs.add([events, state]);
@@ -133,21 +140,21 @@ export class AheadSearch {
     this.#steps.push(steps);
     this.#origins.push(origin < 0 ? pair : origin);
     this.#before.push(before);
-    const promise = events - stepCost * steps;
-    const waiting = this.#waiting.get(promise);
-    if (waiting === undefined) this.#waiting.set(promise, [pair]);
-    else waiting.push(pair);
-    this.#best = this.#left++ === 0 ? promise : Math.max(this.#best, promise);
-    this.#count(events);
+    const priority = events - hiddenStepCost * steps;
+    const bucket = this.#queue.get(priority);
+    if (bucket === undefined) this.#queue.set(priority, [pair]);
+    else bucket.push(pair);
+    this.#topPriority = this.#queued++ === 0 ? priority : Math.max(this.#topPriority, priority);
+    this.#checkLimits(events);
   }
 
-  #count(events: number): void {
-    if (events > this.#furthest) [this.#furthest, this.#wide] = [events, 0];
-    if (events === this.#furthest) this.#wide++;
-    const most = this.#options.maxFrontier ?? defaultMaxFrontier;
-    if (this.#wide > most) throw tooManyHidden(most);
-    if (this.#pairs.size <= mostPairs) return;
+  #checkLimits(events: number): void {
+    if (events > this.#furthest) [this.#furthest, this.#frontierSize] = [events, 0];
+    if (events === this.#furthest) this.#frontierSize++;
+    const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
+    if (this.#frontierSize > maxFrontier) throw hiddenLimitError(maxFrontier);
+    if (this.#pairs.size <= maxPairs) return;
     const message = `hidden steps lead to more states than there is memory for: log more of what happens.`;
-    throw limitReached(message, undefined);
+    throw limitError(message, undefined);
   }
 }

@@ -12,27 +12,25 @@ export interface Check {
   readonly read: (state: number) => TlaValue;
 }
 
-/**
- * The conditions of events of one kind on a behaviour. Events with the same conditions are of the same kind.
- */
+/** The conditions that an event places on a step. Events with equal conditions share one kind. */
 export interface EventKind {
-  /** Nothing: any one step or none. */
+  /** Undefined for an event without an action, which matches any single step or stuttering. */
   readonly question: StepQuestion | undefined;
-  /** The steps to look at: those of the question, or all. */
+  /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
   readonly steps: StepQuestion;
   readonly checks: readonly Check[];
 }
 
-/** The part of an event that is bound. */
+/** The fields of an event that binding uses. */
 type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
 
-/** Whether a state is as observed. */
+/** Whether a state satisfies all checks of an observation. */
 export function isAsObserved(checks: readonly Check[], state: number): boolean {
   return checks.every(({ pattern, read }) => matches(pattern, read(state)));
 }
 
-/** Whether steps with this label answer a question. */
-export function answersTo(
+/** Whether transitions with this label match a query. */
+export function matchesQuery(
   label: Pick<Label, 'action' | 'parameters'>,
   { action, parameters, or }: StepQuestion,
 ): boolean {
@@ -45,8 +43,8 @@ export function answersTo(
 }
 
 /**
- * The events of a trace in the words of a space. Names that the space does not have are input errors; what cannot
- * be compared becomes a warning, each once.
+ * Resolves the names in a trace's events against a state space. An unknown name is an input error. Anything that cannot
+ * be compared becomes a warning, reported once.
  */
 export class Binder {
   readonly kinds: EventKind[] = [];
@@ -58,11 +56,11 @@ export class Binder {
   readonly #ids = new Map<string, number>();
   readonly #warnings = new Set<string>();
 
-  /** @param or labels whose steps are taken for any action */
+  /** @param or labels that match any action */
   constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, or?: ReadonlySet<string>) {
     this.#space = space;
     this.#or = or;
-    this.#name = calledIn(space);
+    this.#name = spaceName(space);
     this.#format = header.format;
   }
 
@@ -70,12 +68,12 @@ export class Binder {
     return [...this.#warnings];
   }
 
-  /** The number of an event's kind, an index into `kinds`. */
+  /** Returns the index of an event's kind in `kinds`. */
   kind(event: BoundEvent): number {
-    const text = textOf(event);
+    const text = kindKey(event);
     const known = this.#ids.get(text);
     if (known !== undefined) return known;
-    const question = this.#question(event);
+    const question = this.#query(event);
     const observed = this.observation(event.state, event.place);
     const after = this.#space.variables.map((name) => event.state.get(name));
     const kind: EventKind = {
@@ -90,7 +88,7 @@ export class Binder {
     return this.kinds.push(kind) - 1;
   }
 
-  /** The conditions on variables. */
+  /** Converts observed variables to checks. */
   observation(observation: Observation, place: TraceEvent['place'], field = 'state'): readonly Check[] {
     const { variables } = this.#space;
     return Array.from(observation, ([name, pattern]) => {
@@ -103,13 +101,13 @@ export class Binder {
     });
   }
 
-  /** The question for any step of an action. */
+  /** Returns the query for any transition of an action. */
   action(name: string, field: string, place: TraceEvent['place']): StepQuestion {
-    this.#refuseNameless(name, field, place);
-    return { action: this.#vocabulary(name, field, place)[0], parameters: [], or: this.#or };
+    this.#assertLabelled(name, field, place);
+    return { action: this.#requireAction(name, field, place)[0], parameters: [], or: this.#or };
   }
 
-  /** An action by its name; by that without its INSTANCE, `Act` for `J!Act`, if it is one action's only. */
+  /** Finds an action by name. The INSTANCE prefix may be omitted (`Act` for `J!Act`) if that is unambiguous. */
   #find(name: string): readonly [string, ActionVocabulary] | undefined {
     const { actions } = this.#space;
     const found = actions.get(name);
@@ -118,7 +116,11 @@ export class Binder {
     return others.length === 0 ? only : undefined;
   }
 
-  #vocabulary(name: string, field: string, place: TraceEvent['place']): readonly [string, ActionVocabulary] {
+  #requireAction(
+    name: string,
+    field: string,
+    place: TraceEvent['place'],
+  ): readonly [string, ActionVocabulary] {
     const { actions } = this.#space;
     const found = this.#find(name);
     if (found !== undefined) return found;
@@ -127,27 +129,27 @@ export class Binder {
     throw new InputError('unknown-action', message, place);
   }
 
-  #question({ action, parameters, place }: BoundEvent): StepQuestion | undefined {
+  #query({ action, parameters, place }: BoundEvent): StepQuestion | undefined {
     if (action === undefined) return undefined;
     const isNameless = this.#space.coarse?.all === true && !this.#space.coarse.labels.has(action);
     if (this.#format === 'tlc' && (isNameless || this.#find(action) === undefined)) {
-      // TLC names some steps by the formula that they are found in.
+      // TLC names some steps after the formula that contains them.
       this.#warnings.add(
         `TLC calls a step ${action}, which is not an action here: any step is taken for it.`,
       );
       return { action: undefined, parameters: [] };
     }
-    this.#refuseNameless(action, 'action', place);
-    const [name, vocabulary] = this.#vocabulary(action, 'action', place);
+    this.#assertLabelled(action, 'action', place);
+    const [name, vocabulary] = this.#requireAction(action, 'action', place);
     const patterns = parameters === undefined ? [] : this.#parameters(name, vocabulary, parameters, place);
     return { action: name, parameters: patterns, or: this.#or };
   }
 
-  /** Where no step says which action it is of, none can be found by its action: that is not a divergence. */
-  #refuseNameless(name: string, field: string, place: TraceEvent['place']): void {
+  /** If no transition is labelled with its action, a failed lookup by action is inconclusive, not a divergence. */
+  #assertLabelled(name: string, field: string, place: TraceEvent['place']): void {
     const { coarse } = this.#space;
     if (coarse?.all !== true || coarse.labels.has(name)) return;
-    const message = `${field}: whether ${name} is possible cannot be told: ${withoutActions(this.#name, coarse)}. ${namedExport}; or leave the actions out of the trace, so that only its states are compared.`;
+    const message = `${field}: whether ${name} is possible cannot be told: ${describeUnlabelled(this.#name, coarse)}. ${labelledExportAdvice}; or leave the actions out of the trace, so that only its states are compared.`;
     throw new InputError('no-actions', message, place);
   }
 
@@ -159,9 +161,9 @@ export class Binder {
   ): readonly (Pattern | undefined)[] {
     const count = arity ?? formals?.length;
     if (parameters.by === 'position') {
-      const given = parameters.values.length;
-      if (count !== undefined && given !== count) {
-        const message = `params: ${action} has ${count} parameter${count === 1 ? '' : 's'}, and ${given} are given; give all of them, or some by name.`;
+      const actualCount = parameters.values.length;
+      if (count !== undefined && actualCount !== count) {
+        const message = `params: ${action} has ${count} parameter${count === 1 ? '' : 's'}, and ${actualCount} are given; give all of them, or some by name.`;
         throw new InputError('parameters', message, place);
       }
     } else if (formals !== undefined) {
@@ -186,7 +188,7 @@ export class Binder {
     return [];
   }
 
-  #derived(given: string, pattern: Pattern, place: TraceEvent['place']): readonly Check[] {
+  #derived(requested: string, pattern: Pattern, place: TraceEvent['place']): readonly Check[] {
     const { operators } = this.#space;
     if (operators === undefined) {
       this.#warnings.add(
@@ -194,47 +196,47 @@ export class Binder {
       );
       return [];
     }
-    const name = qualified(given, operators);
+    const name = qualifyOperator(requested, operators);
     const read = name === undefined ? undefined : this.#space.operator(name);
-    if (read !== undefined) return [{ name: given, pattern, read }];
-    const message = `derived.${given}: ${this.#name} has no operator ${given} without arguments${didYouMean(given, [...operators, ...operators.map(lastPart)])}.`;
+    if (read !== undefined) return [{ name: requested, pattern, read }];
+    const message = `derived.${requested}: ${this.#name} has no operator ${requested} without arguments${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
     throw new InputError('unknown-operator', message, place);
   }
 }
 
-/** The name of a space in messages. A graph alone may not tell its specification. */
-export function calledIn({ name, called = 'the graph' }: Pick<StateSpace, 'name' | 'called'>): string {
+/** The name of a space in messages. A graph on its own may not name its specification. */
+export function spaceName({ name, called = 'the graph' }: Pick<StateSpace, 'name' | 'called'>): string {
   return name === '' ? called : name;
 }
 
-/** Which steps do not say what action they are of. */
-export function withoutActions(name: string, { all, labels }: CoarseLabels): string {
+/** Describes the transitions whose labels do not identify an action. */
+export function describeUnlabelled(name: string, { all, labels }: CoarseLabels): string {
   const called = [...labels].filter((label) => label !== '').toSorted();
-  const how = called.length === 0 ? 'have no label' : `are labelled ${called.join(' or ')}`;
-  return `${all ? 'the' : 'some'} steps of ${name} ${how}, and do not say which action they are of`;
+  const description = called.length === 0 ? 'have no label' : `are labelled ${called.join(' or ')}`;
+  return `${all ? 'the' : 'some'} steps of ${name} ${description}, and do not say which action they are of`;
 }
 
-/** How to have a graph that says of each step which action it is of. */
-export const namedExport =
+/** Advice on how to get a graph with action labels. */
+export const labelledExportAdvice =
   'Have TLC write the graph with -dump dot,actionlabels, or let "synod export --spec MODULE.tla" do it, which names every step';
 
 function lastPart(operator: string): string {
   return operator.split('!').at(-1) ?? operator;
 }
 
-function said(values: Iterable<readonly [string, Pattern]>): unknown {
+function patternKeys(values: Iterable<readonly [string, Pattern]>): unknown {
   return Array.from(values, ([name, pattern]) => [name, pattern.type, pattern.json]);
 }
 
-/** An operator by its name, or by the end of its name: `chosen` is `V!chosen` if it is nowhere nearer. */
-function qualified(name: string, operators: readonly string[]): string | undefined {
+/** Resolves an operator name, which may omit its instance path: `chosen` is `V!chosen` unless a shorter path has it. */
+function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
   if (operators.includes(name)) return name;
   const ends = operators.filter((operator) => operator.endsWith(`!${name}`));
-  return ends.toSorted((one, other) => one.split('!').length - other.split('!').length)[0];
+  return ends.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
 }
 
-function textOf({ action, parameters, state, derived }: BoundEvent): string {
-  const given =
-    parameters?.by === 'name' ? said(parameters.values) : parameters?.values.map(({ json }) => json);
-  return JSON.stringify([action, parameters?.by, given, said(state), said(derived)]);
+function kindKey({ action, parameters, state, derived }: BoundEvent): string {
+  const parameterKeys =
+    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(({ json }) => json);
+  return JSON.stringify([action, parameters?.by, parameterKeys, patternKeys(state), patternKeys(derived)]);
 }

@@ -12,13 +12,13 @@ describe.each([
   ['spec', model],
   ['graph', { ...model, searched: undefined }],
 ])('invariants with the engine %s', (_, target) => {
-  it.each(invariantCases)('$title', ({ header: more, events, verdict, says = '' }) => {
+  it.each(invariantCases)('$title', ({ header: more, events, verdict, says: message = '' }) => {
     const trace = traceOfLines({ ...header, ...more }, events);
     const enforced = reportTrace(trace, target, ['run'], { invariants: true });
-    expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(says)]);
+    expect([enforced.verdict, enforced.reason ?? '']).toEqual([verdict, expect.stringContaining(message)]);
     expect(reportTrace(trace, target, ['run'], { strict: true })).toMatchObject({
       verdict: 'conforms',
-      warnings: says === '' ? [] : [enforced.reason],
+      warnings: message === '' ? [] : [enforced.reason],
     });
     expect(reportTrace(trace, target, ['run'], { invariants: false }).warnings).toEqual([]);
   });

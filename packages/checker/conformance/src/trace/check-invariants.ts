@@ -53,7 +53,7 @@ function findProblems(
   file: Place,
 ): readonly InvariantReport[] {
   const { trace, space, search } = validation;
-  const within = (allows: (state: number) => boolean): MatchFailure | undefined =>
+  const rematchWithin = (allows: (state: number) => boolean): MatchFailure | undefined =>
     rematch(
       validation,
       search.matcher.restricted(restrict(space, allows)),
@@ -61,11 +61,11 @@ function findProblems(
       options,
     );
   const placeOf = ({ event }: MatchFailure): Place => (event ?? trace.header).place;
-  const failure = within((state) => evaluations.of(state).length === 0);
+  const failure = rematchWithin((state) => evaluations.of(state).length === 0);
   if (evaluations.failed.size === 0) return [];
   if (failure === undefined) return openStateProblems(validation, evaluations, file);
   const violated = violations([...evaluations.failed], (names) => {
-    const found = within(
+    const found = rematchWithin(
       (state) =>
         !evaluations.of(state).some(({ name, error }) => error === undefined && names.includes(name)),
     );
@@ -75,8 +75,8 @@ function findProblems(
 }
 
 /**
- * Some behaviour satisfies the invariants. Looks for another one that takes the events in the same order, and passes
- * through a state that fails them.
+ * Called when some behaviour satisfies the invariants. Searches for another that takes the events in the same order but
+ * passes through a violating state.
  */
 function openStateProblems(
   validation: Validation,
@@ -99,7 +99,7 @@ function openStateProblems(
     }
     frontier = next;
   }
-  const found = [...frontier.values()].find((one) => one !== undefined);
+  const found = [...frontier.values()].find((entry) => entry !== undefined);
   if (found === undefined) return [];
   const event = found.position < 0 ? undefined : events.event(found.position);
   return [undecided(evaluations.of(found.state), (event ?? trace.header).place)];
@@ -170,6 +170,6 @@ export function withoutViolations(space: StateSpace): StateSpace {
 function restrict(space: StateSpace, allows: (state: number) => boolean): StateSpace {
   return {
     ...space,
-    steps: (state, question) => Array.from(space.steps(state, question)).filter(({ to }) => allows(to)),
+    steps: (state, query) => Array.from(space.steps(state, query)).filter(({ to }) => allows(to)),
   };
 }

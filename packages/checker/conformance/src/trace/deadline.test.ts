@@ -19,7 +19,7 @@ const space = graphSpace(graph, {
   formals: new Map(system.actions.map(({ name }) => [name, ['p']])),
 });
 
-/** Logs of which none knows of another; the last event of each cannot be. */
+/** Four fully concurrent processes. The last event of each is impossible. */
 const events = names.flatMap((p) =>
   [1, 2, 3, 4, 0].map((hour, seq) => ({
     process: p,
@@ -31,39 +31,36 @@ const events = names.flatMap((p) =>
   })),
 );
 
-describe('a search over the logs of several processes', () => {
-  it('looks at the clock all the time, whatever it is doing', async () => {
-    let [looked, longest] = [0, 0];
+describe('a partial-order search', () => {
+  it('checks the deadline frequently in every phase', async () => {
+    let [sinceCheck, maxGap] = [0, 0];
     const counted: StateSpace = {
       ...space,
-      steps: (state, question) => {
-        longest = Math.max(longest, ++looked);
-        return space.steps(state, question);
+      steps: (state, query) => {
+        maxGap = Math.max(maxGap, ++sinceCheck);
+        return space.steps(state, query);
       },
     };
     const expired = (): boolean => {
-      looked = 0;
+      sinceCheck = 0;
       return false;
     };
     const trace = await ticksTrace(events, { order: 'clock' });
     expect(validateTrace(trace, counted, { patience: 0, expired }).outcome.conforms).toBe(false);
-    expect(longest).toBeLessThan(10);
+    expect(maxGap).toBeLessThan(10);
   });
 
-  it.each([1, 50, 1000, 5000])(
-    'ends when the time is over, at look %i, and says how far it was',
-    async (last) => {
-      let looks = 0;
-      const trace = await ticksTrace(events, { order: 'clock' });
-      const search = { patience: 50, expired: (): boolean => ++looks >= last };
-      expect(() => validateTrace(trace, space, search)).toThrow(
-        /^time ran out when \d+ events had been matched: give a longer --timeout\.$/,
-      );
-      expect(looks).toBe(last);
-    },
-  );
+  it.each([1, 50, 1000, 5000])('stops at deadline check %i and reports its progress', async (last) => {
+    let checks = 0;
+    const trace = await ticksTrace(events, { order: 'clock' });
+    const search = { patience: 50, expired: (): boolean => ++checks >= last };
+    expect(() => validateTrace(trace, space, search)).toThrow(
+      /^time ran out when \d+ events had been matched: give a longer --timeout\.$/,
+    );
+    expect(checks).toBe(last);
+  });
 
-  it('does not go on with what it knows already', async () => {
+  it('checks the deadline while computing commutativity', async () => {
     let isLate = false;
     const binder = new Binder(space, { format: 'synod' });
     const { events: read } = await ticksTrace(events, { order: 'clock' });
@@ -75,14 +72,14 @@ describe('a search over the logs of several processes', () => {
     expect(() => kinds.map((kind) => commute?.(kind, 6))).toThrow('time ran out');
   });
 
-  it('does not sort out the longest prefixes for ever', () => {
+  it('checks the deadline while selecting maximal cuts', () => {
     const stuck = [{ cut: [1, 0], state: 0, walk: () => undefined }];
     expect(() => maximalCuts(stuck, { expired: () => true })).toThrow('time ran out when 1 event had');
   });
 });
 
 describe('coverage', () => {
-  it('counts the actions that a trace names when the time is over, and says so', async () => {
+  it('falls back to the named actions on timeout, with a warning', async () => {
     const trace = await ticksTrace(
       events.filter(({ seq }) => seq < 3),
       { order: 'clock' },
@@ -93,12 +90,12 @@ describe('coverage', () => {
       return suite.report();
     };
     expect(count(() => false)).toMatchObject({ warnings: [], traces: [{ exact: true }] });
-    let looks = 0;
-    const whole = count(() => ++looks < 0);
-    expect(whole.traces).toMatchObject([{ exact: true }]);
-    for (const last of [1, looks - 1]) {
-      looks = 0;
-      const late = count(() => ++looks >= last);
+    let checks = 0;
+    const complete = count(() => ++checks < 0);
+    expect(complete.traces).toMatchObject([{ exact: true }]);
+    for (const last of [1, checks - 1]) {
+      checks = 0;
+      const late = count(() => ++checks >= last);
       expect(late.traces).toMatchObject([{ exact: false, steps: 0 }]);
       expect(late.warnings).toEqual([expect.stringContaining('time ran out before all behaviours')]);
     }

@@ -37,7 +37,7 @@ export function exactKind(kind: EventKind): EventKind {
     const parameters = steps.parameters.map((pattern) => pattern && withoutWildcards(pattern));
     return { ...kind, steps: { ...steps, parameters }, checks: exactChecks(checks) };
   }
-  // Spaces cache their answers by question, so the question is kept.
+  // Spaces cache their results by query object, so the query is reused.
   return checks.some(({ pattern }) => hasWildcard(pattern)) ? { ...kind, checks: exactChecks(checks) } : kind;
 }
 

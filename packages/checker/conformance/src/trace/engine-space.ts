@@ -4,27 +4,27 @@ import { EvaluationError, InputError, key, mapping, product, type TlaValue } fro
 import type { Conjunct } from '../divergence.js';
 import { type EngineStates, engineStates, satisfiesConstraints } from '../engine/step-graph.js';
 import { madeOnce } from '../once.js';
-import { answersTo } from './bind.js';
+import { matchesQuery } from './bind.js';
 import { interpretations } from './empty-objects.js';
-import { looseKey, matches, meanings, type Pattern } from './pattern.js';
-import type { SpaceStep, StateInvariant, StateSpace, StepQuestion, Unfound } from './space.js';
+import { looseKey, matches, type Pattern, resolveModelValues } from './pattern.js';
+import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuestion } from './space.js';
 
-/** How many steps a space may hold before it gives up: about a gigabyte. */
-const mostSteps = 20_000_000;
+/** The memory limit: this many transitions take about a gigabyte. */
+const maxSteps = 20_000_000;
 
-/** Facts about a compiled specification that its engine does not tell. */
+/** Information about a compiled specification that its engine does not provide. */
 export interface EngineSpaceOptions {
-  /** The operators without arguments, for suggestions. */
+  /** The parameterless operators, for spelling suggestions. */
   readonly operators: readonly string[];
-  /** The model value or string that a string in a trace stands for. */
-  readonly modelValue: ModelValue;
-  /** Whether the engine can be asked for single steps. */
+  /** Returns the model value with a given name, if there is one. */
+  readonly modelValue: ModelValueLookup;
+  /** Whether the engine has goal-directed successor functions for finding single steps. */
   readonly asked?: boolean | undefined;
 }
 
 /**
- * The states and steps of a compiled specification, found as they are asked for: a trace can be followed where all of
- * a model could not be explored. States that constraints leave out are none, as in TLC's graph.
+ * The state space of a compiled specification, explored on demand, so a trace can be validated against a model that is
+ * too large to enumerate. As in TLC's graph, states that the constraints exclude do not exist.
  */
 export function engineSpace(
   engine: Engine,
@@ -33,14 +33,14 @@ export function engineSpace(
   const states = engineStates(engine);
   const initial = initialStates(engine, states);
   const numbers = new Map(engine.actions.map(({ name }, index) => [name, index]));
-  const stepsOf = stepFinder(engine, states, (question) => {
-    const action = question.action === undefined ? undefined : numbers.get(question.action);
-    return askedSteps(question, action, modelValue);
+  const stepsOf = createStepFinder(engine, states, (query) => {
+    const action = query.action === undefined ? undefined : numbers.get(query.action);
+    return translateQuery(query, action, modelValue);
   });
-  const answers = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
+  const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
   const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
-  // Parameters of one name are of one kind, in whatever action.
-  const met = (formal: string): readonly TlaValue[] => {
+  // Parameters with the same name are assumed to range over the same values in every action.
+  const seenValues = (formal: string): readonly TlaValue[] => {
     const values = new Map<string, TlaValue>();
     for (const { action, parameters } of stepsOf.labels()) {
       formals.get(action)?.forEach((name, i) => {
@@ -58,23 +58,23 @@ export function engineSpace(
     ),
     initial,
     values: (state) => states.values(state),
-    steps(state, question) {
-      const known = madeOnce(answers, question, () => new Map<number, readonly SpaceStep[]>());
+    steps(state, query) {
+      const known = madeOnce(results, query, () => new Map<number, readonly SpaceStep[]>());
       return madeOnce(known, state, () =>
-        stepsOf(state, asked ? question : undefined).filter(({ label }) => answersTo(label, question)),
+        stepsOf(state, asked ? query : undefined).filter(({ label }) => matchesQuery(label, query)),
       );
     },
-    range: asked ? rangeFinder(stepsOf, states) : undefined,
-    unfound: asked ? (state, question) => unfound(stepsOf, state, question) : undefined,
+    range: asked ? createRangeFinder(stepsOf, states) : undefined,
+    unfound: asked ? (state, query) => unfound(stepsOf, state, query) : undefined,
     parameters({ action, parameters }) {
       const names = action === undefined ? undefined : formals.get(action);
       if (names === undefined) return [];
       const domains = names.map((name, i) => {
         const pattern = parameters[i];
-        const values = met(name);
+        const values = seenValues(name);
         if (pattern === undefined) return values;
         const fitting = values.filter((value) => matches(pattern, value));
-        // Where no step that was met has it, it is as the trace has it: a name is rather a model value.
+        // If no known transition has the value, take it from the trace, preferring model values to strings.
         return fitting.length > 0 ? fitting : (valuesOf(pattern, modelValue)?.slice(-1) ?? []);
       });
       return product(domains);
@@ -82,7 +82,8 @@ export function engineSpace(
     operator(name) {
       const operator = engine.operator(name);
       if (operator === undefined || operator.formals.length > 0) return undefined;
-      return (state) => evaluated(`derived.${name}`, () => operator.value(states.words(state), 0, []));
+      return (state) =>
+        withEvaluationContext(`derived.${name}`, () => operator.value(states.words(state), 0, []));
     },
     operators,
     invariants: engineInvariants(engine, states),
@@ -99,7 +100,7 @@ export function engineInvariants(engine: Engine, states: EngineStates): readonly
 
 function initialStates(engine: Engine, states: EngineStates): readonly number[] {
   const found = new Set<number>();
-  evaluated('the initial states', () =>
+  withEvaluationContext('the initial states', () =>
     engine.init(() => {
       if (satisfiesConstraints(engine, engine.successor)) found.add(states.add());
     }),
@@ -107,20 +108,20 @@ function initialStates(engine: Engine, states: EngineStates): readonly number[] 
   return [...found];
 }
 
-/** So many elements of sets are gone through to have all steps of an action at once. */
-const mostRemembered = 1000;
+/** The maximum number of set elements enumerated to cache all transitions of an action. */
+const maxCachedElements = 1000;
 
 interface StepFinder {
-  /** The steps from a state, each once: all, which are remembered, or those that a question asks for. */
-  (state: number, question: StepQuestion | undefined, more?: Partial<AskedSteps>): readonly SpaceStep[];
-  /** The labels met so far. */
+  /** Returns the distinct transitions from a state: all of them (cached), or those that a query selects. */
+  (state: number, query: StepQuestion | undefined, overrides?: Partial<AskedSteps>): readonly SpaceStep[];
+  /** The labels seen so far. */
   labels(): readonly Label[];
 }
 
-function stepFinder(
+function createStepFinder(
   engine: Engine,
   states: EngineStates,
-  asking: (question: StepQuestion) => AskedSteps,
+  toEngineQuery: (query: StepQuestion) => AskedSteps,
 ): StepFinder {
   const { successor, actionConstraints } = engine;
   const known: (readonly SpaceStep[] | undefined)[] = [];
@@ -132,7 +133,7 @@ function stepFinder(
     const steps: SpaceStep[] = [];
     const seen = new Set<string>();
     from.set(states.words(state));
-    evaluated(`the steps of ${engine.name}`, () =>
+    withEvaluationContext(`the steps of ${engine.name}`, () =>
       engine.next(from, 0, (number) => {
         const isAllowed = actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
         if (!isAllowed || !satisfiesConstraints(engine, successor)) return;
@@ -144,77 +145,85 @@ function stepFinder(
       }),
     );
     count += steps.length;
-    if (count > mostSteps) {
+    if (count > maxSteps) {
       const message = `following the trace takes more memory than there is: ${states.size} states of ${engine.name} are possible. Log more of what happens, or give a smaller --max-frontier.`;
       throw new InputError('limit', message);
     }
     return steps;
   };
-  const questions = new WeakMap<StepQuestion, AskedSteps>();
-  const ask = (state: number, question: StepQuestion, more?: Partial<AskedSteps>): readonly SpaceStep[] => {
-    const steps = madeOnce(questions, question, () => asking(question));
-    return askFor({ ...steps, ...more }, () => find(state));
+  const engineQueries = new WeakMap<StepQuestion, AskedSteps>();
+  const runQuery = (
+    state: number,
+    query: StepQuestion,
+    overrides?: Partial<AskedSteps>,
+  ): readonly SpaceStep[] => {
+    const steps = madeOnce(engineQueries, query, () => toEngineQuery(query));
+    return askFor({ ...steps, ...overrides }, () => find(state));
   };
-  const allOf = remembered(ask);
+  const cachedSteps = createActionCache(runQuery);
   return Object.assign(
-    (state: number, question: StepQuestion | undefined, more?: Partial<AskedSteps>) => {
-      if (question === undefined) return (known[state] ??= find(state));
-      const isSpecial = question.some === true || more !== undefined;
-      return (isSpecial ? undefined : allOf(state, question.action)) ?? ask(state, question, more);
+    (state: number, query: StepQuestion | undefined, overrides?: Partial<AskedSteps>) => {
+      if (query === undefined) return (known[state] ??= find(state));
+      const isSpecial = query.some === true || overrides !== undefined;
+      return (isSpecial ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides);
     },
     { labels: () => [...labels.values()] },
   );
 }
 
-/** Gives all steps of an action, if a state is asked for them again and again, and they are few. */
-function remembered(
-  ask: (state: number, question: StepQuestion, more: Partial<AskedSteps>) => readonly SpaceStep[],
+/** Caches all transitions of an action from a state, if they are requested repeatedly and are few. */
+function createActionCache(
+  runQuery: (state: number, query: StepQuestion, overrides: Partial<AskedSteps>) => readonly SpaceStep[],
 ): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
-  const answered = new Map<string, readonly SpaceStep[] | 'once' | 'many'>();
+  const cache = new Map<string, readonly SpaceStep[] | 'once' | 'many'>();
   const allIfFew = (state: number, action: string | undefined): readonly SpaceStep[] | 'many' => {
     const notes: StepNotes = { leftOut: false, taken: new Map() };
     try {
-      const steps = ask(state, { action, parameters: [] }, { notes, some: mostRemembered });
+      const steps = runQuery(state, { action, parameters: [] }, { notes, some: maxCachedElements });
       return notes.leftOut ? 'many' : steps;
     } catch (error) {
-      // What breaks a rule of TLA+ is perhaps a step that nobody asks for.
+      // The evaluation error may belong to a transition that no event needs.
       if (error instanceof InputError) return 'many';
       throw error;
     }
   };
   return (state, action) => {
     const id = `${state} ${action}`;
-    let all = answered.get(id);
+    let all = cache.get(id);
     if (all === 'once') all = allIfFew(state, action);
-    answered.set(id, all ?? 'once');
+    cache.set(id, all ?? 'once');
     return typeof all === 'object' ? all : undefined;
   };
 }
 
-/** So many states are looked at for the set that a parameter is taken from. */
-const mostRanges = 10;
+/** The maximum number of states tried when looking for the set that a parameter ranges over. */
+const maxRangeProbes = 10;
 
-function rangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullable<StateSpace['range']> {
+function createRangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullable<StateSpace['range']> {
   const known = new Map<string, readonly TlaValue[]>();
   return (action, parameter) => {
     const name = `${action} ${parameter}`;
     let values = known.get(name) ?? [];
-    // A guard may stand before the set: it is looked for where behaviours begin, and where they have come to.
-    for (let i = 0; i < Math.min(mostRanges, states.size) && values.length === 0; i++) {
+    // A guard may precede the quantifier, so try an initial state and then the most recent states.
+    for (let i = 0; i < Math.min(maxRangeProbes, states.size) && values.length === 0; i++) {
       const range = (elements: readonly TlaValue[]): void => void (values = elements);
-      const told = Array.from({ length: parameter + 1 }, (_, j) =>
+      const knownValues = Array.from({ length: parameter + 1 }, (_, j) =>
         j === parameter ? { values: [], partial: true, range } : undefined,
       );
-      stepsOf(i === 0 ? 0 : states.size - i, { action, parameters: [], some: true }, { parameters: told });
+      stepsOf(
+        i === 0 ? 0 : states.size - i,
+        { action, parameters: [], some: true },
+        { parameters: knownValues },
+      );
     }
     known.set(name, values);
     return values;
   };
 }
 
-function unfound(stepsOf: StepFinder, state: number, question: StepQuestion): Unfound {
+function unfound(stepsOf: StepFinder, state: number, query: StepQuestion): NoStepReason {
   const notes: StepNotes = { leftOut: false, taken: new Map() };
-  stepsOf(state, { ...question, some: true }, { notes });
+  stepsOf(state, { ...query, some: true }, { notes });
   const outside = [...notes.taken.values()].flatMap((taken): readonly Conjunct[] => {
     if (taken === undefined) return [];
     const { text, file, line } = taken.span;
@@ -223,41 +232,45 @@ function unfound(stepsOf: StepFinder, state: number, question: StepQuestion): Un
   return { outside, leftOut: notes.leftOut };
 }
 
-/** A rule of TLA+ that is broken in the specification is said in one line, with its place. */
-function evaluated<T>(what: string, evaluate: () => T): T {
+/** Converts an evaluation error in the specification to a one-line InputError with its location. */
+function withEvaluationContext<T>(subject: string, evaluate: () => T): T {
   try {
     return evaluate();
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
-    const message = `${what} cannot be evaluated: ${error.message}`;
+    const message = `${subject} cannot be evaluated: ${error.message}`;
     throw new InputError('evaluation', message, error.place, { cause: error });
   }
 }
 
-/** The model value that a name in a log may stand for beside the string, if there is one. */
-type ModelValue = (name: string) => TlaValue | undefined;
+/** Returns the model value that a string in a trace may also denote, if there is one. */
+type ModelValueLookup = (name: string) => TlaValue | undefined;
 
-/** So many elements of sets are gone through where some of the steps are enough. */
-const enough = 10_000;
+/** The maximum number of set elements enumerated when a sample of transitions is enough. */
+const maxSampleElements = 10_000;
 
-/** A question as an engine takes it that can be asked for single steps. @param action its index; undefined for all */
-function askedSteps(
+/**
+ * Translates a query for the engine's goal-directed successor functions.
+ *
+ * @param action the action's index; undefined for all actions
+ */
+function translateQuery(
   { parameters, after = [], some }: StepQuestion,
   action: number | undefined,
-  modelValue: ModelValue,
+  modelValue: ModelValueLookup,
 ): AskedSteps {
-  const told = (pattern: Pattern | undefined): KnownValue | undefined =>
-    pattern && toldBy(pattern, modelValue);
+  const toKnown = (pattern: Pattern | undefined): KnownValue | undefined =>
+    pattern && knownValueOf(pattern, modelValue);
   return {
     action,
-    parameters: parameters.map(told),
-    after: after.map(told),
-    some: some === true ? enough : undefined,
+    parameters: parameters.map(toKnown),
+    after: after.map(toKnown),
+    some: some === true ? maxSampleElements : undefined,
   };
 }
 
-/** The knowledge that a pattern gives of a value; nothing if it does not say which values that may be. */
-function toldBy(pattern: Pattern, modelValue: ModelValue): KnownValue | undefined {
+/** What a pattern implies about a value. Undefined if it does not determine the candidates. */
+function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
   const values = valuesOf(pattern, modelValue);
   if (pattern.type !== 'at') return values && { values, partial: false };
   return {
@@ -265,19 +278,19 @@ function toldBy(pattern: Pattern, modelValue: ModelValue): KnownValue | undefine
     partial: true,
     at(argument) {
       const found = pattern.entries.find((entry) => entry.key === looseKey(argument));
-      return found && toldBy(found.pattern, modelValue);
+      return found && knownValueOf(found.pattern, modelValue);
     },
   };
 }
 
 /**
- * The values that are as a pattern says and have nothing that it does not mention; undefined if these are many, or it says too
- * little.
+ * The values that match a pattern and have no other entries. Undefined if there are too many or the pattern is too
+ * weak.
  */
-function valuesOf(pattern: Pattern, modelValue: ModelValue): readonly TlaValue[] | undefined {
+function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
   const value = valueOf(pattern);
-  const found = (value === undefined ? undefined : interpretations(value))?.map((one) =>
-    meanings(one, modelValue),
+  const found = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
+    resolveModelValues(interpretation, modelValue),
   );
   return found?.every((values) => values !== undefined) === true ? found.flat() : undefined;
 }

@@ -1,36 +1,36 @@
 import type { StateGraph } from '@synod/spec';
 import type { TlaValue } from '@synod/tla';
 import { madeOnce } from '../once.js';
-import { answersTo } from './bind.js';
+import { matchesQuery } from './bind.js';
 import type { ActionVocabulary, CoarseLabels, SpaceStep, StateSpace, StepQuestion } from './space.js';
 
-/** Facts about a graph beside its states and steps. */
+/** Information about a graph in addition to its states and transitions. */
 export interface GraphSpaceOptions {
-  /** Whether its labels carry the parameters of the actions. */
+  /** Whether its labels include the actions' arguments. */
   readonly parameters: boolean;
-  /** The names of the actions' parameters, as far as they are known. */
+  /** The parameter names of each action, where known. */
   readonly formals?: ReadonlyMap<string, readonly string[]>;
-  /** Labels that do not say which action a step is of. */
+  /** Labels that do not identify an action. */
   readonly coarse?: ReadonlySet<string>;
-  /** Operators without arguments: the value of each in a state. */
+  /** The parameterless operators, as functions of a state. */
   readonly operators?: ReadonlyMap<string, (state: number) => TlaValue>;
   readonly invariants?: StateSpace['invariants'];
 }
 
-/** The states and steps of a graph, as TLC exported it or the explorer found it. */
+/** The state space of an explicit graph, whether exported by TLC or found by exploration. */
 export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): StateSpace {
-  const wanted = new WeakMap<StepQuestion, Uint8Array>();
-  const answers = (question: StepQuestion): Uint8Array =>
-    madeOnce(wanted, question, () => labelsAnswering(graph, question));
+  const cache = new WeakMap<StepQuestion, Uint8Array>();
+  const selectLabels = (query: StepQuestion): Uint8Array =>
+    madeOnce(cache, query, () => labelsAnswering(graph, query));
   return {
     name: graph.name,
     variables: graph.variables,
-    actions: vocabulary(graph, options),
+    actions: actionSignatures(graph, options),
     coarse: coarseLabels(graph, options.coarse),
     initial: graph.initial,
     values: (state) => graph.values(state),
-    *steps(state, question): Iterable<SpaceStep> {
-      const chosen = answers(question);
+    *steps(state, query): Iterable<SpaceStep> {
+      const chosen = selectLabels(query);
       const end = graph.offsets[state + 1] as number;
       for (let step = graph.offsets[state] as number; step < end; step++) {
         const label = graph.stepLabels[step] as number;
@@ -38,8 +38,8 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
         yield { label: graph.labels[label] as SpaceStep['label'], to: graph.targets[step] as number };
       }
     },
-    parameters: (question) => {
-      const chosen = answers(question);
+    parameters: (query) => {
+      const chosen = selectLabels(query);
       return graph.labels.flatMap((label, i) => (chosen[i] === 1 ? [label.parameters] : []));
     },
     operator: (name) => options.operators?.get(name),
@@ -48,9 +48,9 @@ export function graphSpace(graph: StateGraph, options: GraphSpaceOptions): State
   };
 }
 
-/** For each label of a graph, 1 if steps with it answer a question. */
-export function labelsAnswering({ labels }: Pick<StateGraph, 'labels'>, question: StepQuestion): Uint8Array {
-  return Uint8Array.from(labels, (label) => (answersTo(label, question) ? 1 : 0));
+/** For each label of a graph, 1 if it matches a query. */
+export function labelsAnswering({ labels }: Pick<StateGraph, 'labels'>, query: StepQuestion): Uint8Array {
+  return Uint8Array.from(labels, (label) => (matchesQuery(label, query) ? 1 : 0));
 }
 
 function coarseLabels(
@@ -64,8 +64,8 @@ function coarseLabels(
     : { labels: found, all: labels.every(({ action }) => coarse.has(action)) };
 }
 
-/** The actions that label steps, and those whose parameters are known otherwise. */
-function vocabulary(
+/** The actions that label transitions, plus those whose parameter names are known. */
+function actionSignatures(
   graph: StateGraph,
   { parameters, formals }: GraphSpaceOptions,
 ): ReadonlyMap<string, ActionVocabulary> {
@@ -77,7 +77,7 @@ function vocabulary(
     if (label.action === '') continue;
     const names = formals?.get(label.action);
     const arity = label.parameters.length;
-    // Names that do not fit what the labels carry are those of another definition.
+    // Parameter names that do not fit the label's arity belong to another definition.
     const fit = !parameters || names?.length === arity;
     actions.set(label.action, { formals: fit ? names : undefined, arity: parameters ? arity : undefined });
   }

@@ -2,25 +2,25 @@ import { describe, InputError, type Place } from '@synod/tla';
 import type { InvariantReport, TraceReport } from './trace-report.js';
 
 /**
- * The invariants that every matching behaviour violates, each at the first event that no behaviour passes without
- * violating it.
+ * Reports the invariants that every matching behaviour violates, each at the first event that no behaviour passes
+ * without violating it.
  *
- * @param failure returns that place for the conjunction of some invariants; undefined if a behaviour satisfies them
+ * @param failure returns that location for a conjunction of invariants, or undefined if some behaviour satisfies them
  */
 export function violations(
   names: readonly string[],
   failure: (names: readonly string[]) => { readonly place: Place; readonly isInitial: boolean } | undefined,
 ): readonly InvariantReport[] {
-  const violation = (some: readonly string[]): readonly InvariantReport[] => {
-    const found = failure(some);
+  const violation = (subset: readonly string[]): readonly InvariantReport[] => {
+    const found = failure(subset);
     if (found === undefined) return [];
-    const message = `${subject(some)} is violated ${found.isInitial ? 'in the initial state' : 'at this event'}`;
-    return [reportAt('violated', some, message, found.place)];
+    const message = `${subject(subset)} is violated ${found.isInitial ? 'in the initial state' : 'at this event'}`;
+    return [reportAt('violated', subset, message, found.place)];
   };
   const single = names.flatMap((name) => violation([name]));
   // Different behaviours may violate different invariants.
   if (single.length === 0 && names.length > 1) return violation(names);
-  return single.toSorted((one, other) => (one.line ?? 0) - (other.line ?? 0));
+  return single.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0));
 }
 
 /** Only some of the behaviours that match the trace violate these invariants. */
@@ -31,8 +31,8 @@ export function possibleViolation(names: readonly string[], place: Place): Invar
 
 /** The invariants could not be checked. */
 export function uncheckedInvariants(names: readonly string[], reason: string, place: Place): InvariantReport {
-  const what = names.length === 1 ? subject(names) : 'the invariants';
-  return reportAt('unknown', names, `${what} could not be checked: ${reason}`, place);
+  const noun = names.length === 1 ? subject(names) : 'the invariants';
+  return reportAt('unknown', names, `${noun} could not be checked: ${reason}`, place);
 }
 
 function subject(names: readonly string[]): string {
@@ -56,8 +56,8 @@ function reportAt(
 }
 
 /**
- * Adds invariant problems to a report. They are warnings, unless `enforce` is set: then the first one decides the
- * verdict of a trace that conforms otherwise.
+ * Adds invariant problems to a report. They are warnings unless `enforce` is set, in which case the first one decides
+ * the verdict of an otherwise conforming trace.
  */
 export function withInvariants<R extends Omit<TraceReport, 'seconds'>>(
   report: R,

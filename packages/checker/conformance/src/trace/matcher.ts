@@ -2,20 +2,20 @@ import { madeOnce } from '../once.js';
 import { type EventKind, isAsObserved } from './bind.js';
 import {
   defaultMaxFrontier,
-  limitReached,
-  noMoreTime,
+  hiddenLimitError,
+  limitError,
   type SearchOptions,
-  tooManyHidden,
+  timeoutMessage,
 } from './search-options.js';
 import type { StateSpace, StepQuestion } from './space.js';
 
-/** After so many states of one answer it is asked whether the time is over. */
-const often = 256;
+/** The number of expanded states between deadline checks. */
+const deadlineCheckInterval = 256;
 
-/** After so many answers that were known it is asked, too. */
-const oftenKnown = 4096;
+/** The number of calls to `after` between deadline checks, even if all are cache hits. */
+const cachedDeadlineCheckInterval = 4096;
 
-/** Where events lead in a space, hidden steps included. Each question is answered once. */
+/** Computes the states that events lead to in a space, including hidden steps. Results are memoized. */
 export class Matcher {
   readonly #space: StateSpace;
   readonly #kinds: readonly EventKind[];
@@ -23,14 +23,14 @@ export class Matcher {
   readonly #options: SearchOptions;
   readonly #closures = new Map<number, readonly number[]>();
   readonly #after: Map<number, readonly number[]>[] = [];
-  /** The answers with one state, by that state: most are such, and need not be kept each by itself. */
+  /** Interned single-state results. Most results have one state, and sharing them saves memory. */
   readonly #single = new Map<number, readonly number[]>();
-  #asked = 0;
+  #calls = 0;
 
   /**
    * @param kinds grows as further events are bound
-   * @param hidden one question for each hidden action
-   * @param options how many states a single answer may have, and how long it may take
+   * @param hidden one query for each hidden action
+   * @param options the limits on the size of a result and on time
    */
   constructor(
     space: StateSpace,
@@ -49,99 +49,103 @@ export class Matcher {
     return new Matcher(space, kinds, this.#hidden, this.#options);
   }
 
-  /** Whether there may be hidden steps at all. */
+  /** Whether there are any hidden actions. */
   get hides(): boolean {
     return this.#hidden.length > 0;
   }
 
   /**
-   * The state itself, and every state that hidden steps lead to.
+   * Returns a state and every state that hidden steps reach from it.
    *
-   * @throws InputError with the code `limit`, and no place, if there are too many or the time is over
+   * @throws InputError `limit`, without a location, if there are too many or time runs out
    */
   closure(state: number): readonly number[] {
     if (!this.hides) return [state];
     return madeOnce(this.#closures, state, () => this.closures([state]));
   }
 
-  /** Several states, and every state that hidden steps lead to from any of them. @throws InputError as `closure` does */
+  /**
+   * The union of the closures of several states.
+   *
+   * @throws InputError as `closure` does
+   */
   closures(states: readonly number[]): readonly number[] {
-    const most = this.#options.maxFrontier ?? defaultMaxFrontier;
-    const reached = this.#reach(states, most);
-    if (reached === undefined) throw tooManyHidden(most);
+    const maxStates = this.#options.maxFrontier ?? defaultMaxFrontier;
+    const reached = this.#reach(states, maxStates);
+    if (reached === undefined) throw hiddenLimitError(maxStates);
     return [...reached];
   }
 
-  /** The states that one hidden step leads to. */
+  /** The successors of a state by one hidden step. */
   hiddenSteps(state: number): readonly number[] {
-    return this.#hidden.flatMap((question) => Array.from(this.#space.steps(state, question), ({ to }) => to));
+    return this.#hidden.flatMap((query) => Array.from(this.#space.steps(state, query), ({ to }) => to));
   }
 
-  #reach(states: readonly number[], most: number): ReadonlySet<number> | undefined {
+  #reach(states: readonly number[], maxStates: number): ReadonlySet<number> | undefined {
     const reached = new Set(states);
     if (!this.hides) return reached;
-    let looked = 0;
+    let expanded = 0;
     for (const from of reached) {
-      if (++looked % often === 0) this.#checkTime();
-      for (const question of this.#hidden) {
-        for (const { to } of this.#space.steps(from, question)) reached.add(to);
+      if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
+      for (const query of this.#hidden) {
+        for (const { to } of this.#space.steps(from, query)) reached.add(to);
       }
-      if (reached.size > most) return undefined;
+      if (reached.size > maxStates) return undefined;
     }
     return reached;
   }
 
   /**
-   * The states immediately after an event of a kind that follows a state, with hidden steps in between. Every search
-   * goes on by asking this: so none goes on when the time is over.
+   * Returns the states directly after an event of a kind, allowing hidden steps before it. Every search advances
+   * through this method, so checking the deadline here stops all of them.
    *
    * @throws InputError as `closure` does
    */
   after(kind: number, state: number): readonly number[] {
-    if (++this.#asked % oftenKnown === 0) this.#checkTime();
-    const answers = (this.#after[kind] ??= new Map<number, readonly number[]>());
-    const known = answers.get(state);
-    if (known !== undefined) return known;
+    if (++this.#calls % cachedDeadlineCheckInterval === 0) this.#checkTime();
+    const cache = (this.#after[kind] ??= new Map<number, readonly number[]>());
+    const cached = cache.get(state);
+    if (cached !== undefined) return cached;
     this.#checkTime();
-    const found = this.#shared([...this.#find(this.#kinds[kind] as EventKind, this.closure(state))]);
-    answers.set(state, found);
+    const found = this.#intern([...this.#find(this.#kinds[kind] as EventKind, this.closure(state))]);
+    cache.set(state, found);
     return found;
   }
 
-  #shared(found: readonly number[]): readonly number[] {
+  #intern(found: readonly number[]): readonly number[] {
     const [only] = found;
-    if (only === undefined) return none;
+    if (only === undefined) return noStates;
     if (found.length > 1) return found;
-    const known = this.#single.get(only) ?? found;
-    this.#single.set(only, known);
-    return known;
+    const cached = this.#single.get(only) ?? found;
+    this.#single.set(only, cached);
+    return cached;
   }
 
   /**
-   * The states after an event that follows any of several states, and how many were looked at; nothing if these are more than
-   * so many.
+   * Returns the states after an event that follows any of several states, and the number of states examined. Returns
+   * undefined if that number exceeds the limit.
    *
    * @throws InputError as `closure` does
    */
   afterAny(
     kind: number,
     states: readonly number[],
-    most: number,
+    maxStates: number,
   ): { readonly after: ReadonlySet<number>; readonly looked: number } | undefined {
-    const reached = this.#reach(states, most);
+    const reached = this.#reach(states, maxStates);
     return reached && { after: this.#find(this.#kinds[kind] as EventKind, reached), looked: reached.size };
   }
 
-  /** The states after an event of a kind that follows a state with no hidden step in between. */
+  /** Returns the states after an event of a kind, with no hidden steps before it. */
   directly(kind: number, state: number): Iterable<number> {
     return this.#find(this.#kinds[kind] as EventKind, [state]);
   }
 
   #find({ question, steps, checks }: EventKind, states: Iterable<number>): ReadonlySet<number> {
     const found = new Set<number>();
-    let looked = 0;
+    let expanded = 0;
     for (const from of states) {
-      if (++looked % often === 0) this.#checkTime();
+      if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
       if (question === undefined && isAsObserved(checks, from)) found.add(from);
       for (const { to } of this.#space.steps(from, steps)) {
         if (!found.has(to) && isAsObserved(checks, to)) found.add(to);
@@ -151,14 +155,14 @@ export class Matcher {
   }
 
   #checkTime(): void {
-    if (this.#options.expired?.() === true) throw limitReached(noMoreTime, undefined);
+    if (this.#options.expired?.() === true) throw limitError(timeoutMessage, undefined);
   }
 }
 
-const none: readonly number[] = [];
+const noStates: readonly number[] = [];
 
-/** Any step of any action. */
+/** The query for all transitions. */
 export const anyStep: StepQuestion = { action: undefined, parameters: [] };
 
-/** Some steps of any action: all, where there are not too many. */
-export const someStep: StepQuestion = { ...anyStep, some: true };
+/** The query for all transitions, or a sample if there are too many. */
+export const sampleStep: StepQuestion = { ...anyStep, some: true };

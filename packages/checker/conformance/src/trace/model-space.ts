@@ -4,15 +4,15 @@ import { madeOnce } from '../once.js';
 import { matches } from './pattern.js';
 import type { SpaceStep, StateInvariant, StateSpace, StepQuestion } from './space.js';
 
-/** How much text of states a space may hold before it gives up: with all that belongs to them, a good gigabyte. */
-const mostText = 200_000_000;
+/** The memory limit, in characters of state text. With their other data, the states then take over a gigabyte. */
+const maxStateChars = 200_000_000;
 
 /**
- * The states and steps of a specification in TypeScript, found as they are asked for. An action whose parameters
- * are all known is taken alone, so that a trace can be followed where all of a model could not be explored.
+ * The state space of a TypeScript specification, explored on demand. An action whose parameters are known is evaluated
+ * alone, so a trace can be validated against a model that is too large to enumerate.
  */
 export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
-  const states = new States(system);
+  const states = new StateTable(system);
   const initial = [...new Set(Array.from(system.init(), (state) => states.add(state)))];
   const actions = new Map(system.actions.map((action) => [action.name, action]));
   const labels = new Map<string, Label>();
@@ -21,32 +21,32 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     return madeOnce(labels, name, () => ({ action, parameters, key: name }));
   };
   const choices = new WeakMap<StepQuestion, readonly (readonly TlaValue[])[]>();
-  const choicesOf = (question: StepQuestion, action: Action): readonly (readonly TlaValue[])[] =>
-    madeOnce(choices, question, () => parametersFor(question, action));
-  // Hidden steps lead to the same states from many: what they can do is found out once.
-  const answers = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
-  function* take(state: number, question: StepQuestion): Iterable<SpaceStep> {
+  const choicesOf = (query: StepQuestion, action: Action): readonly (readonly TlaValue[])[] =>
+    madeOnce(choices, query, () => parametersFor(query, action));
+  // Hidden steps reach the same states from many others, so their transitions are cached.
+  const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
+  function* generateSteps(state: number, query: StepQuestion): Iterable<SpaceStep> {
     const from = states.at(state);
     const seen = new Set<string>();
-    const once = (label: Label, to: number): boolean => {
+    const isNew = (label: Label, to: number): boolean => {
       const step = `${to} ${label.key}`;
       if (seen.has(step)) return false;
       seen.add(step);
       return true;
     };
-    if (question.action === undefined) {
+    if (query.action === undefined) {
       for (const step of system.next(from)) {
         const [label, to] = [labelOf(step.action, step.parameters), states.add(step.state)];
-        if (once(label, to)) yield { label, to };
+        if (isNew(label, to)) yield { label, to };
       }
       return;
     }
-    const action = actions.get(question.action);
+    const action = actions.get(query.action);
     if (action === undefined) return;
-    for (const parameters of choicesOf(question, action)) {
+    for (const parameters of choicesOf(query, action)) {
       for (const target of system.perform(from, action.name, parameters)) {
         const [label, to] = [labelOf(action.name, parameters), states.add(target)];
-        if (once(label, to)) yield { label, to };
+        if (isNew(label, to)) yield { label, to };
       }
     }
   }
@@ -61,13 +61,13 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
     ),
     initial,
     values: (state) => states.values(state),
-    steps(state, question): Iterable<SpaceStep> {
-      const found = madeOnce(answers, question, () => new Map<number, readonly SpaceStep[]>());
-      return madeOnce(found, state, () => [...take(state, question)]);
+    steps(state, query): Iterable<SpaceStep> {
+      const found = madeOnce(results, query, () => new Map<number, readonly SpaceStep[]>());
+      return madeOnce(found, state, () => [...generateSteps(state, query)]);
     },
-    parameters: (question) => {
-      const action = question.action === undefined ? undefined : actions.get(question.action);
-      return action === undefined ? [] : choicesOf(question, action);
+    parameters: (query) => {
+      const action = query.action === undefined ? undefined : actions.get(query.action);
+      return action === undefined ? [] : choicesOf(query, action);
     },
     operator: (name) => operatorOf(system, name, (state) => states.at(state)),
     operators: operatorNames(system),
@@ -75,18 +75,18 @@ export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
   };
 }
 
-/** The invariants of a specification in TypeScript, evaluated in numbered states. */
+/** The invariants of a TypeScript specification, evaluated by state ID. */
 export function systemInvariants(
   system: TransitionSystem,
-  at: (state: number) => unknown,
+  stateAt: (state: number) => unknown,
 ): readonly StateInvariant[] {
   return system.invariants.map((name) => {
-    const value = operatorOf(system, name, at);
+    const value = operatorOf(system, name, stateAt);
     return { name, holds: (state) => value?.(state) === true };
   });
 }
 
-/** The values that an action's parameters may take, by what is said of them. */
+/** The argument tuples of an action that match a query. */
 function parametersFor({ parameters }: StepQuestion, { formals }: Action): readonly (readonly TlaValue[])[] {
   const domains = formals.map(({ domain }, i) => {
     const pattern = parameters[i];
@@ -95,13 +95,13 @@ function parametersFor({ parameters }: StepQuestion, { formals }: Action): reado
   return [...product(domains)];
 }
 
-/** The states met so far, each once. */
-class States<S> {
+/** Interns the states seen so far. */
+class StateTable<S> {
   readonly #system: TransitionSystem<S>;
   readonly #states: S[] = [];
   readonly #values: (readonly TlaValue[])[] = [];
   readonly #numbers = new Map<string, number>();
-  #text = 0;
+  #chars = 0;
 
   constructor(system: TransitionSystem<S>) {
     this.#system = system;
@@ -112,8 +112,8 @@ class States<S> {
     const text = values.map(key).join('\n');
     const known = this.#numbers.get(text);
     if (known !== undefined) return known;
-    this.#text += text.length;
-    if (this.#text > mostText) {
+    this.#chars += text.length;
+    if (this.#chars > maxStateChars) {
       const message = `following the trace takes more memory than there is: ${this.#states.length} states of ${this.#system.name} are possible. Log more of what happens, or give a smaller --max-frontier.`;
       throw new InputError('limit', message);
     }
@@ -132,30 +132,30 @@ class States<S> {
 }
 
 /**
- * An operator without arguments of a specification in TypeScript, or, `V!chosen`, of one above it, seen through the
- * refinement mapping.
+ * Looks up a parameterless operator of a TypeScript specification. A name such as `V!chosen` refers to an abstract
+ * specification, through the refinement mapping.
  *
- * @param at the state with a number
- * @returns undefined if there is none of that name
+ * @param stateAt returns the state with an ID
+ * @returns undefined if there is no such operator
  */
 export function operatorOf(
   system: TransitionSystem,
   name: string,
-  at: (state: number) => unknown,
+  stateAt: (state: number) => unknown,
 ): ((state: number) => TlaValue) | undefined {
   const found = system.operators.find((operator) => operator.name === name);
-  if (found !== undefined && found.formals.length === 0) return (state) => found.value(at(state), []);
+  if (found !== undefined && found.formals.length === 0) return (state) => found.value(stateAt(state), []);
   const mark = name.indexOf('!');
   const refinement = system.refinements.find((candidate) => candidate.name === name.slice(0, mark));
   if (mark < 0 || refinement === undefined) return undefined;
-  return operatorOf(refinement.above, name.slice(mark + 1), (state) => refinement.map(at(state)));
+  return operatorOf(refinement.above, name.slice(mark + 1), (state) => refinement.map(stateAt(state)));
 }
 
-/** The names of the operators without arguments of a specification and of those above it. */
+/** The names of the parameterless operators of a specification and of those that it refines. */
 export function operatorNames(system: TransitionSystem, prefix = ''): readonly string[] {
-  const own = system.operators.filter(({ formals }) => formals.length === 0);
+  const parameterless = system.operators.filter(({ formals }) => formals.length === 0);
   return [
-    ...own.map(({ name }) => prefix + name),
+    ...parameterless.map(({ name }) => prefix + name),
     ...system.refinements.flatMap(({ name, above }) => operatorNames(above, `${prefix}${name}!`)),
   ];
 }

@@ -13,14 +13,14 @@ function timed(process: string, seq: number, start: number, end: number): object
 }
 
 describe('the order of events', () => {
-  it('is that of the lines, unless the header says otherwise', async () => {
+  it('is line order unless the header specifies another', async () => {
     const order = orderEvents(await ticksTrace([{ action: 'Tick' }, { action: 'Strike' }]));
     expect(order.processes).toEqual(['']);
     expect(order.logs[0]?.map(({ action }) => action)).toEqual(['Tick', 'Strike']);
     expect(order.needs(0, 1)).toEqual([1]);
   });
 
-  it('by clocks: an event needs those that its clock has reached, and no others', async () => {
+  it('by clocks: an event depends on exactly the events that its clock has reached', async () => {
     const events = [
       clocked('q', 1, { q: 2, p: 2 }),
       clocked('p', 0, { p: 2 }),
@@ -51,7 +51,7 @@ describe('the order of events', () => {
     expect(orderEvents(trace).processes).toEqual(['p']);
   });
 
-  it('by times: an event needs those that ended before it started; equal times do not order', async () => {
+  it('by times: an event depends on those that ended before it started, but not at the same time', async () => {
     const events = [timed('p', 0, 0, 5), timed('p', 1, 6, 8), timed('q', 0, 5, 9), timed('q', 1, 9, 9)];
     const order = orderEvents(await ticksTrace(events, { order: 'interval' }));
     expect(order.needs(1, 0)).toEqual([0, 0]);
@@ -59,8 +59,8 @@ describe('the order of events', () => {
     expect(order.needs(0, 1)).toEqual([1, 0]);
   });
 
-  it('by times: what comes before a later event of a process comes before nothing else', async () => {
-    // The first event of p ends late; the second, which comes after it, ends before q starts.
+  it('by times: depending on an event implies depending on the earlier events of its process', async () => {
+    // The first event of p ends late. The second follows it by seq, and ends before q starts.
     const events = [timed('p', 0, 0, 9), timed('p', 1, 1, 2), timed('q', 0, 5, 6)];
     const order = orderEvents(await ticksTrace(events, { order: 'interval' }));
     expect(order.needs(1, 0)).toEqual([2, 0]);
@@ -76,7 +76,7 @@ describe('the order of events', () => {
       'nanoseconds with an exponent',
       (time: number) => `1.772442847500000${String(time).padStart(3, '0')}e18`,
     ],
-  ])('by times of any length: %s', (_, write) => {
+  ])('by times with any number of digits: %s', (_, write) => {
     const times = [
       ['p', 0, 0, 50],
       ['q', 0, 50, 99],
@@ -93,7 +93,7 @@ describe('the order of events', () => {
         'log',
       );
       const order = orderEvents(trace);
-      // A trace that was shortened is written again, with all digits.
+      // A shrunk trace is written out again, and must keep all digits.
       const again = readExecutionSync(traceLines(trace).join('\n'), 'log');
       expect(again.events.map(({ exact }) => exact)).toEqual(trace.events.map(({ exact }) => exact));
       return order.logs.map((log, process) => log.map((__, index) => order.needs(process, index)));
@@ -101,13 +101,13 @@ describe('the order of events', () => {
     expect(needs(write)).toEqual(needs(String));
   });
 
-  it('is refused where clocks contradict each other', async () => {
+  it('is rejected if clocks contradict each other', async () => {
     const events = [clocked('p', 0, { p: 1, q: 1 }), clocked('q', 0, { q: 1, p: 1 })];
     const trace = await ticksTrace(events, { order: 'clock' });
     expect(() => orderEvents(trace)).toThrow('event 0 of q each come before the other');
   });
 
-  it('is refused where times contradict seq', async () => {
+  it('is rejected if times contradict seq', async () => {
     const trace = await ticksTrace([timed('p', 0, 5, 6), timed('p', 1, 1, 2)], { order: 'interval' });
     expect(() => orderEvents(trace)).toThrow('began after a later event of its process had ended');
   });

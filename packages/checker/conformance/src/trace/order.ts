@@ -1,28 +1,28 @@
 import { InputError } from '@synod/tla';
 import { didYouMean } from '../nearest.js';
 import { madeOnce } from '../once.js';
-import { printable, shown } from './read/event-object.js';
-import { longText } from './read/scan-json.js';
+import { describeValue, printable } from './read/event-object.js';
+import { longNumberText } from './read/scan-json.js';
 import type { Cut } from './search-options.js';
 import { type ExactTimes, type Trace, type TraceEvent, type TraceOrder } from './trace.js';
 import { eventAt, eventCount } from './trace-events.js';
 
-/** The events of a trace by who logged them, and which must come before which. */
+/** The partial order of a trace: its events by process, and their dependencies. */
 export interface EventOrder {
-  /** The processes, sorted; a single one without a name if the order is total. */
+  /** The sorted process names. A total order has a single unnamed process. */
   readonly processes: readonly string[];
-  /** The log of each process, by `seq`. */
+  /** The events of each process, sorted by `seq`. */
   readonly logs: readonly (readonly TraceEvent[])[];
-  /** How many events each process has. */
+  /** The number of events of each process. */
   readonly counts: readonly number[];
-  /** An event, made if need be: of a long trace this costs less than to go through `logs`. */
+  /** Returns one event, materializing it if necessary. For a long trace this is cheaper than `logs`. */
   readonly event: (process: number, index: number) => TraceEvent | undefined;
-  /** For an event, how many events of each process come before it. Of its own process: all earlier ones. */
+  /** Returns the number of events of each process that precede an event. All earlier events of its own process do. */
   readonly needs: (process: number, index: number) => Cut;
 }
 
 /**
- * Orders the events of a trace.
+ * Computes the partial order of a trace's events.
  *
  * @throws InputError if clocks or times contradict each other, or a clock refers to an event that the trace lacks
  */
@@ -31,7 +31,7 @@ export function orderEvents(trace: Trace): EventOrder {
   if (order === 'total') {
     return {
       processes: [''],
-      // Of a long trace, events are made when somebody asks for one.
+      // The events of a long trace are materialized on demand.
       get logs() {
         return [trace.events];
       },
@@ -47,24 +47,24 @@ export function orderEvents(trace: Trace): EventOrder {
   const processes = [...byProcess.keys()].toSorted();
   const logs = processes.map((process) =>
     (byProcess.get(process) as TraceEvent[]).toSorted(
-      (one, other) => (one.seq as number) - (other.seq as number),
+      (left, other) => (left.seq as number) - (other.seq as number),
     ),
   );
-  if (order === 'clock') refuseMissingEvents(trace.events, processes, logs);
+  if (order === 'clock') assertNoMissingEvents(trace.events, processes, logs);
   const before =
     order === 'clock' ? clockNeeds(processes, logs) : intervalNeeds(logs, comparableTimes(trace.events));
   if (order === 'interval')
-    logs.forEach((log, process) => refuseBackwards(log, (event) => before(event, process)));
-  const known: (Cut | undefined)[][] = logs.map(() => []);
+    logs.forEach((log, process) => assertTimesFollowSeq(log, (event) => before(event, process)));
+  const cached: (Cut | undefined)[][] = logs.map(() => []);
   const needs = (process: number, index: number): Cut => {
-    const found = known[process]?.[index];
+    const found = cached[process]?.[index];
     if (found !== undefined) return found;
     const event = logs[process]?.[index] as TraceEvent;
     const cut = logs.map((_, other) => (other === process ? index : before(event, other)));
-    (known[process] as Cut[])[index] = cut;
+    (cached[process] as Cut[])[index] = cut;
     return cut;
   };
-  refuseCycles({ logs, needs });
+  assertAcyclic({ logs, needs });
   return {
     processes,
     logs,
@@ -74,8 +74,8 @@ export function orderEvents(trace: Trace): EventOrder {
   };
 }
 
-/** Without the events that a clock refers to, neither verdict would be about the whole execution. */
-function refuseMissingEvents(
+/** Without the events that a clock refers to, no verdict would cover the entire execution. */
+function assertNoMissingEvents(
   events: readonly TraceEvent[],
   processes: readonly string[],
   logs: EventOrder['logs'],
@@ -85,7 +85,7 @@ function refuseMissingEvents(
     for (const [process, count] of clock) {
       const last = latest.get(process);
       if (count <= (last ?? 0)) continue;
-      // Process names are often short, and then all look alike: only another capitalization is a likely typo.
+      // Process names are often short and similar, so only a difference in case is a likely typo.
       const respelled = processes.filter((name) => name.toLowerCase() === process.toLowerCase());
       const hint = didYouMean(
         process,
@@ -95,29 +95,29 @@ function refuseMissingEvents(
         last === undefined
           ? `but the trace has no events of that process${hint}. Correct the name, or pass the logs of all processes with --together`
           : `but its last event in the trace is ${last}. Its log is truncated, or one of its files is missing`;
-      const message = `clock: this event depends on event ${count} of process ${shown(process)}, ${problem}.`;
+      const message = `clock: this event depends on event ${count} of process ${describeValue(process)}, ${problem}.`;
       throw new InputError('missing-events', message, place);
     }
   }
 }
 
-/** How many events of a process come before an event of another one. */
-type Before = (event: TraceEvent, process: number) => number;
+/** Returns the number of events of a process that precede an event of another process. */
+type CountBefore = (event: TraceEvent, process: number) => number;
 
-/** An event knows of those whose own entry its clock has reached; own entries rise, so they are a prefix. */
-function clockNeeds(processes: readonly string[], logs: EventOrder['logs']): Before {
+/** An event follows those whose own clock entry it has reached. Own entries increase, so those events form a prefix. */
+function clockNeeds(processes: readonly string[], logs: EventOrder['logs']): CountBefore {
   const entries = logs.map((log, process) =>
     log.map(({ clock }) => clock?.get(processes[process] as string) ?? 0),
   );
   return ({ clock }, process) => {
-    const known = clock?.get(processes[process] as string) ?? 0;
-    return firstBeyond(entries[process] as readonly number[], known);
+    const cached = clock?.get(processes[process] as string) ?? 0;
+    return firstBeyond(entries[process] as readonly number[], cached);
   };
 }
 
-/** Everything up to the last event that ended before this one started: within a process, `seq` orders. */
-function intervalNeeds(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): Before {
-  // From its end backwards, the earliest end: sorted, and an event that ended late hides none that came after it.
+/** An event follows everything up to the last event that ended before it started, because `seq` orders each process. */
+function intervalNeeds(logs: EventOrder['logs'], times: (event: TraceEvent) => Times): CountBefore {
+  // Suffix minima of the end times. They are sorted, and an event that ended late does not hide its successors.
   const ends = logs.map((log) => {
     const earliest = log.map((event) => times(event).end as number);
     for (let i = earliest.length - 2; i >= 0; i--) {
@@ -131,20 +131,20 @@ function intervalNeeds(logs: EventOrder['logs'], times: (event: TraceEvent) => T
   };
 }
 
-/** Refuses a log in which an event has ended before an earlier one began. */
-function refuseBackwards(log: readonly TraceEvent[], before: (event: TraceEvent) => number): void {
+/** Rejects a process in which an event ended before an earlier one started. */
+function assertTimesFollowSeq(log: readonly TraceEvent[], before: (event: TraceEvent) => number): void {
   const index = log.findIndex((event, i) => before(event) > i + 1);
   const event = log[index];
   if (event === undefined) return;
-  const message = `start: this event, ${placeText(event)}, began after a later event of its process had ended: correct seq or the times.`;
+  const message = `start: this event, ${describeEvent(event)}, began after a later event of its process had ended: correct seq or the times.`;
   throw new InputError('trace-order', message, event.place);
 }
 
-/** The index of the first number that is not within a limit; all before it are. */
+/** Binary search for the first number that is not within the limit. All earlier ones must be. */
 export function firstBeyond(
   numbers: readonly number[],
   limit: number,
-  within: (number: number, limit: number) => boolean = (number, most) => number <= most,
+  within: (number: number, limit: number) => boolean = (number, max) => number <= max,
 ): number {
   let low = 0;
   let high = numbers.length;
@@ -156,8 +156,8 @@ export function firstBeyond(
   return low;
 }
 
-/** Takes every event once, each after those that come before it; what is then left waits for itself. */
-function refuseCycles({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): void {
+/** Sorts the events topologically. Any that remain are part of a cycle. */
+function assertAcyclic({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): void {
   const cut = logs.map(() => 0);
   const waits = (process: number): boolean =>
     needs(process, cut[process] as number).some((count, other) => count > (cut[other] as number));
@@ -173,24 +173,24 @@ function refuseCycles({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): void
   const stuck = logs.flatMap((log, process) => log.slice(cut[process], (cut[process] as number) + 1));
   const [first, second] = stuck;
   if (first === undefined) return;
-  const other = second === undefined ? 'a later event of the same process' : placeText(second);
+  const other = second === undefined ? 'a later event of the same process' : describeEvent(second);
   const message = `this event and ${other} each come before the other, by what ${first.clock === undefined ? 'start, end and seq' : 'clock and seq'} say: correct them.`;
   throw new InputError('trace-order', message, first.place);
 }
 
-function placeText({ process, seq }: TraceEvent): string {
+function describeEvent({ process, seq }: TraceEvent): string {
   return `event ${seq} of ${process}`;
 }
 
 /**
- * An event's line as its schema has it, with times as numbers, and the digits of these if they are too long for numbers:
- * nanoseconds since 1970 have 19.
+ * Replaces times that are too precise for a number with approximations for the schema, and returns their exact digits
+ * separately. Nanoseconds since 1970 have 19 digits.
  */
 export function splitTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
   if (typeof json !== 'object' || json === null) return { line: json };
   const { start, end } = json as { readonly start?: unknown; readonly end?: unknown };
   if (start === undefined || end === undefined) return { line: json };
-  const [first, last] = [longText(start), longText(end)];
+  const [first, last] = [longNumberText(start), longNumberText(end)];
   if (first === undefined && last === undefined) return { line: json };
   const line = {
     ...json,
@@ -200,15 +200,17 @@ export function splitTimes(json: unknown): { readonly line: unknown; readonly ex
   return { line, exact: { start: first ?? textOf(start), end: last ?? textOf(end) } };
 }
 
-/** The schema refuses all that is not a number. */
+/** The schema rejects anything that is not a number. */
 function textOf(time: unknown): string {
   return typeof time === 'number' ? String(time) : '0';
 }
 
-/** Times to be compared: numbers whose order is that of the times. */
+/** Numbers with the same order as the actual times. */
 export type Times = Pick<TraceEvent, 'start' | 'end'>;
 
-/** For each event, times that can be compared. Where some are too long for numbers, they are the ranks of all. */
+/**
+ * Returns comparable times for each event. If any time is too precise for a number, all are replaced by their ranks.
+ */
 function comparableTimes(events: readonly TraceEvent[]): (event: TraceEvent) => Times {
   if (events.every(({ exact }) => exact === undefined)) return (event) => event;
   const texts = events.flatMap((event) => [timeText(event, 'start'), timeText(event, 'end')]);
@@ -222,36 +224,36 @@ function comparableTimes(events: readonly TraceEvent[]): (event: TraceEvent) => 
   return (event) => ({ start: ranks.get(timeText(event, 'start')), end: ranks.get(timeText(event, 'end')) });
 }
 
-/** A time as it was written. */
+/** A time exactly as it was written. */
 function timeText(event: Pick<TraceEvent, 'start' | 'end' | 'exact'>, field: keyof ExactTimes): string {
   return event.exact?.[field] ?? String(event[field]);
 }
 
-/** Orders numbers that are written in digits; by their digits only where as numbers they are the same. */
-function compareDecimals(one: string, other: string): number {
-  const [a, b] = [Number(one), Number(other)];
+/** Compares decimal strings, using exact digits only if they are equal as floating-point numbers. */
+function compareDecimals(left: string, right: string): number {
+  const [a, b] = [Number(left), Number(right)];
   if (a !== b) return a < b ? -1 : 1;
-  if (one === other) return 0;
-  const [first, second] = [digitsOf(one), digitsOf(other)];
+  if (left === right) return 0;
+  const [first, second] = [digitsOf(left), digitsOf(right)];
   const scale = Math.max(first.scale, second.scale);
   const difference =
     first.digits * 10n ** BigInt(scale - first.scale) - second.digits * 10n ** BigInt(scale - second.scale);
   return difference < 0n ? -1 : difference > 0n ? 1 : 0;
 }
 
-/** A number as a whole one and how many of its digits stand behind the point. */
+/** Splits a decimal into an integer and its number of fractional digits. */
 function digitsOf(text: string): { readonly digits: bigint; readonly scale: number } {
-  const [, whole = '0', fraction = '', exponent = '0'] =
+  const [, integer = '0', fraction = '', exponent = '0'] =
     /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/.exec(text) ?? [];
   const scale = fraction.length - Number(exponent);
-  const digits = BigInt(whole + fraction);
+  const digits = BigInt(integer + fraction);
   return scale < 0 ? { digits: digits * 10n ** BigInt(-scale), scale: 0 } : { digits, scale };
 }
 
 /**
- * Checks that an event has what the order of its trace needs.
+ * Checks that an event has the fields that the trace's order requires.
  *
- * @throws InputError that names what is missing or wrong
+ * @throws InputError that names the missing or invalid field
  */
 export function checkOrder(event: TraceEvent, order: TraceOrder): void {
   if (order === 'total') return;
@@ -260,10 +262,11 @@ export function checkOrder(event: TraceEvent, order: TraceOrder): void {
   const fail = (message: string): never => {
     throw new InputError('trace-order', message, event.place);
   };
-  if (missing !== undefined) fail(`${missing}: with "order": "${order}", every event needs ${list(fields)}.`);
+  if (missing !== undefined)
+    fail(`${missing}: with "order": "${order}", every event needs ${formatList(fields)}.`);
   const { process = '', clock } = event;
   if (order === 'clock' && clock?.has(process) !== true) {
-    fail(`clock: it lacks the entry of the process that logged the event, ${shown(process)}.`);
+    fail(`clock: it lacks the entry of the process that logged the event, ${describeValue(process)}.`);
   }
   if (order !== 'interval') return;
   const [start, end] = [timeText(event, 'start'), timeText(event, 'end')];
@@ -272,6 +275,6 @@ export function checkOrder(event: TraceEvent, order: TraceOrder): void {
 
 const intervalFields = ['process', 'seq', 'start', 'end'] as const;
 
-function list(fields: readonly string[]): string {
+function formatList(fields: readonly string[]): string {
   return `${fields.slice(0, -1).join(', ')} and ${fields.at(-1)}`;
 }

@@ -23,8 +23,8 @@ const event = fc.record({
   knows: fc.option(fc.nat(), { nil: undefined, freq: 3 }),
 });
 
-/** Events with vector clocks: each may know of one that was logged before it. */
-function logged(events: readonly (typeof event extends fc.Arbitrary<infer T> ? T : never)[]): object[] {
+/** Adds vector clocks to events. Each event may depend on one earlier event. */
+function withClocks(events: readonly (typeof event extends fc.Arbitrary<infer T> ? T : never)[]): object[] {
   const clocks: { [process: string]: { [process: string]: number } } = {};
   const written: { clock: { [process: string]: number } }[] = [];
   return events.map(({ process, action, p, hour, knows }) => {
@@ -47,7 +47,7 @@ function logged(events: readonly (typeof event extends fc.Arbitrary<infer T> ? T
   });
 }
 
-function told({ outcome }: Validation) {
+function summary({ outcome }: Validation) {
   const maximal = outcome.maximal.map(
     ({ cut, states }) => `${cut.join(' ')}: ${states.toSorted().join(' ')}`,
   );
@@ -56,22 +56,22 @@ function told({ outcome }: Validation) {
 }
 
 describe('stubborn sets', () => {
-  it('find the same maximal cuts, with the same states, as taking every event in every order', async () => {
+  it('find the same maximal cuts and states as the unreduced search', async () => {
     let smaller = 0;
     const property = fc.asyncProperty(
       fc.array(event, { minLength: 3, maxLength: 14 }),
       fc.boolean(),
       async (events, hides) => {
         const header = { order: 'clock', ...(hides ? { hidden: ['Strike'] } : {}) };
-        const trace = await ticksTrace(logged(events), header);
+        const trace = await ticksTrace(withClocks(events), header);
         const plain = validateTrace(trace, space);
         const reduced = validateTrace(trace, space, { patience: 0 });
-        expect(told(reduced)).toEqual(told(plain));
+        expect(summary(reduced)).toEqual(summary(plain));
         if (reduced.outcome.visited < plain.outcome.visited) smaller++;
       },
     );
     await fc.assert(property);
-    // They are for nothing if they never leave out an order.
+    // The reduction is useless if it never skips an interleaving.
     expect(smaller).toBeGreaterThan(5);
   });
 
@@ -84,7 +84,7 @@ describe('stubborn sets', () => {
     state: { hands: { a: 1 } },
   });
 
-  it('keep both of two events that make each other impossible', async () => {
+  it('keep both of two events that disable each other', async () => {
     const trace = await ticksTrace([first('a', 0, { a: 1 }), first('b', 0, { b: 1 })], { order: 'clock' });
     const { outcome } = validateTrace(trace, space, { patience: 0 });
     expect(outcome.maximal.map(({ cut }) => cut)).toEqual([
@@ -93,7 +93,7 @@ describe('stubborn sets', () => {
     ]);
   });
 
-  it('keep what an event waits for that has to come before another', async () => {
+  it('keep the predecessors of a conflicting event', async () => {
     const events = [
       first('a', 0, { a: 1 }),
       { process: 'b', seq: 0, clock: { b: 1, c: 1 }, action: 'Tick', params: { p: 'b' } },
@@ -108,7 +108,7 @@ describe('stubborn sets', () => {
     ]);
   });
 
-  it('keep what makes an event possible that has to come before another', async () => {
+  it('keep the events that enable a conflicting event', async () => {
     const signals = modelSpace(signalSystem());
     const events = [
       { process: 'a', seq: 0, clock: { a: 1 }, action: 'Take', params: ['x'] },
@@ -125,7 +125,7 @@ describe('stubborn sets', () => {
   });
 });
 
-/** Once raised, a signal may be used; and it may be taken once. Nothing that becomes possible is undone, but for taking. */
+/** A signal may be used once it is raised, and taken only once. Taking is the only action that disables anything. */
 function signalSystem(): TransitionSystem<TlaSet<string>> {
   const formals = [{ name: 'p', constant: 'Signal', domain: ['x'] }];
   const perform = (state: TlaSet<string>, action: string): readonly TlaSet<string>[] => {

@@ -6,25 +6,25 @@ import {
   type Cut,
   cutSize,
   defaultMaxFrontier,
-  defaultPatience,
-  type Found,
-  limitedAt,
-  limitReached,
+  defaultStrategyThreshold,
+  limitError,
   type MaximalCut,
-  outOfTime,
   type PartialResult,
+  type SearchNode,
   type SearchOptions,
+  timeoutError,
   type Walk,
+  withLimitLocation,
 } from './search-options.js';
 import type { TraceEvent } from './trace.js';
 
 /**
- * Follows a partial order over pairs of a cut and a state. First depth first, which is quick where a behaviour takes
- * every event. If that takes long, level by level with stubborn sets, so that events which commute are taken in one
- * order only: near the order in which things seem to have happened, and if no behaviour is found there, wholly.
+ * Matches a partially ordered trace by searching over (cut, state) pairs. It starts depth first, which is fast if the
+ * trace conforms. If that takes too long, it switches to breadth-first search with stubborn sets, so that commuting
+ * events are tried in only one order: first as a beam search near the apparent order of events, and then exhaustively.
  *
- * @param from the events already taken; none unless given
- * @throws InputError with the code `limit` if it may not go on
+ * @param from the events already matched; none by default
+ * @throws InputError `limit` if a limit is reached
  */
 export function searchPartial(
   events: PartialEvents,
@@ -33,7 +33,7 @@ export function searchPartial(
   from: Cut = events.kinds.map(() => 0),
 ): PartialResult {
   const { matcher, order, kinds } = events;
-  const { patience = defaultPatience, maxFrontier = defaultMaxFrontier } = options;
+  const { patience = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } = options;
   const pairs = starts.map((state) => Int32Array.from([...from, state]));
   const moves = new PartialMoves(events);
   const search = (): PartialResult => {
@@ -41,15 +41,19 @@ export function searchPartial(
     if (found !== undefined) return found;
     const commute = commuting(matcher, starts, [...new Set(kinds.flat())]);
     const reduced = new PartialMoves(events, commute && stubbornSets(events, commute));
-    const narrow = searchByLevels(reduced, pairs, options, nearestIn(order));
-    return narrow.end === undefined ? searchByLevels(reduced, pairs, options) : narrow;
+    const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
+    return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
   };
-  return limitedAt(order.logs[0]?.[0]?.place, () => moves.furthest, search);
+  return withLimitLocation(order.logs[0]?.[0]?.place, () => moves.furthest, search);
 }
 
-/** The maximal cuts among those of pairs that nothing follows, with all states of each. @throws InputError as {@link maximalAmong} does */
+/**
+ * Returns the maximal cuts among the dead-end pairs, each with all of its states.
+ *
+ * @throws InputError as {@link maximalAmong} does
+ */
 export function maximalCuts(
-  stuck: readonly Found[],
+  stuck: readonly SearchNode[],
   options: Pick<SearchOptions, 'expired'> = {},
 ): readonly MaximalCut[] {
   const byCut = new Map<string, { readonly cut: Cut; readonly states: Set<number> }>();
@@ -64,47 +68,45 @@ export function maximalCuts(
 }
 
 /**
- * Those of some different cuts that are within no other; those with most events first, and of as many, those that have fewer of
- * the first process.
+ * Returns the maximal elements of a set of distinct cuts, largest first. Ties go to the cut with fewer events of the
+ * first process.
  *
- * @throws InputError with the code `limit` if the time is over
+ * @throws InputError `limit` if time runs out
  */
 export function maximalAmong(
   reached: Iterable<Cut>,
   { expired }: Pick<SearchOptions, 'expired'> = {},
 ): readonly Cut[] {
-  const sorted = [...reached].toSorted((one, other) => {
-    const index = one.findIndex((count, process) => count !== other[process]);
-    return cutSize(other) - cutSize(one) || (one[index] ?? 0) - (other[index] ?? 0);
+  const sorted = [...reached].toSorted((a, b) => {
+    const index = a.findIndex((count, process) => count !== b[process]);
+    return cutSize(b) - cutSize(a) || (a[index] ?? 0) - (b[index] ?? 0);
   });
   const maximal: Cut[] = [];
   for (const cut of sorted) {
-    if (expired?.() === true) throw outOfTime(cutSize(sorted[0] ?? cut), undefined);
-    const isWithin = maximal.some((larger) => larger.every((count, i) => count >= (cut[i] as number)));
-    if (!isWithin) maximal.push(cut);
+    if (expired?.() === true) throw timeoutError(cutSize(sorted[0] ?? cut), undefined);
+    const isDominated = maximal.some((larger) => larger.every((count, i) => count >= (cut[i] as number)));
+    if (!isDominated) maximal.push(cut);
   }
   return maximal;
 }
 
-/** A pair, and what has not been tried from it. */
+/** A pair on the search stack, and the processes not yet tried from it. */
 interface Branch {
   readonly id: number;
   readonly untried: number[];
-  /** Whether something follows it. */
-  goesOn: boolean;
+  hasSuccessor: boolean;
 }
 
 /**
- * Searches depth first, each pair once, and stops at the first behaviour that takes every event: quick where there is
- * one and the order of the lines is nearly its own.
+ * Searches depth first, visiting each pair once, and stops at the first behaviour that matches every event. This is
+ * fast if such a behaviour exists and nearly follows the line order.
  *
- * @param most how many pairs may be looked at
- * @returns nothing if there are more
+ * @returns undefined if more than `maxPairs` pairs are needed
  */
 function searchDepthFirst(
   moves: PartialMoves,
   starts: readonly Int32Array[],
-  most: number,
+  maxPairs: number,
 ): PartialResult | undefined {
   const { width } = moves;
   const pairs = new TupleTable(width + 1);
@@ -113,7 +115,7 @@ function searchDepthFirst(
   const stack: Branch[] = [];
   const priorities = prioritiesOf(moves.order);
   let end: number | undefined;
-  /** Adds a pair that is new. If its cut has every event, it is the end. */
+  /** Adds a pair if it is new. A cut with every event ends the search. */
   const add = (pair: Int32Array, parent: number): void => {
     const before = pairs.size;
     const id = pairs.add(pair);
@@ -125,15 +127,15 @@ function searchDepthFirst(
     }
     const priority = (process: number): number =>
       (priorities[process] as readonly number[])[pair[process] as number] as number;
-    // The last one is tried first: the event that seems to have come first.
-    const untried = moves.candidates(pair).toSorted((one, other) => priority(other) - priority(one));
-    stack.push({ id, untried, goesOn: false });
+    // The last entry is tried first, so it is the event that seems to have happened first.
+    const untried = moves.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
+    stack.push({ id, untried, hasSuccessor: false });
   };
-  const walkTo = (last: number, longest: number = Number.POSITIVE_INFINITY): Walk => {
+  const walkTo = (last: number, maxSteps: number = Number.POSITIVE_INFINITY): Walk => {
     const steps: { process: number; state: number }[] = [];
     for (let id = last; ; ) {
       const parent = parents.at(id);
-      if (parent < 0 || steps.length >= longest)
+      if (parent < 0 || steps.length >= maxSteps)
         return { start: pairs.at(id, width), steps: steps.toReversed() };
       let process = 0;
       while (pairs.at(id, process) === pairs.at(parent, process)) process++;
@@ -141,75 +143,76 @@ function searchDepthFirst(
       id = parent;
     }
   };
-  const found = (id: number): Found => ({
+  const found = (id: number): SearchNode => ({
     cut: Array.from({ length: width }, (_, process) => pairs.at(id, process)),
     state: pairs.at(id, width),
-    walk: (longest) => walkTo(id, longest),
+    walk: (maxSteps) => walkTo(id, maxSteps),
   });
 
   for (const start of starts) add(start, -1);
   const pair = new Int32Array(width + 1);
-  // What follows a pair is found out one event at a time: mostly the first one will do.
+  // Successors are generated one event at a time, because the first one usually succeeds.
   for (let branch = stack.at(-1); branch !== undefined; branch = stack.at(-1)) {
-    if (pairs.size > most) return undefined;
+    if (pairs.size > maxPairs) return undefined;
     const { id } = branch;
     const process = branch.untried.pop();
     if (process === undefined) {
       stack.pop();
-      if (!branch.goesOn) stuck.push(id);
+      if (!branch.hasSuccessor) stuck.push(id);
       continue;
     }
     for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
     const next: Int32Array[] = [];
     moves.take(pair, process, (target) => next.push(target.slice()));
-    // The last one added is tried first: if possible, the one in which nothing happened.
+    // The last one added is tried first, which favours stuttering.
     for (const target of next.toReversed()) add(target, id);
     if (end !== undefined) break;
-    branch.goesOn ||= next.length > 0;
+    branch.hasSuccessor ||= next.length > 0;
   }
   return end === undefined
     ? { end, stuck: stuck.map(found), visited: pairs.size }
     : { end: found(end), stuck: [], visited: pairs.size };
 }
 
-/** For each event a number that is likely to be smaller if it happened earlier: a guess, which only speed depends on. */
+/** Estimates when each event happened. The estimate affects only speed. */
 function prioritiesOf({ logs }: EventOrder): readonly (readonly number[])[] {
   const files = new Set(logs.flatMap((log) => log.map(({ place }) => place.file)));
-  return logs.map((log) => log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : sumOf(event))));
+  return logs.map((log) =>
+    log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : apparentTime(event))),
+  );
 }
 
-function sumOf({ start, clock }: TraceEvent): number {
+function apparentTime({ start, clock }: TraceEvent): number {
   if (start !== undefined) return start;
   let sum = 0;
   for (const entry of clock?.values() ?? []) sum += entry;
   return sum;
 }
 
-/** So many pairs of a level are kept where not all are. */
+/** The number of pairs per level that the beam search keeps. */
 const narrow = 300;
 
 /**
- * Leaves of a level that is too wide only the cuts that are nearest to the order in which things seem to have happened. So a search
- * can only find a behaviour, not that there is none.
+ * Returns a beam filter that keeps the cuts closest to the apparent order of events. A search with it can find a
+ * behaviour, but cannot prove that there is none.
  */
-function nearestIn(order: EventOrder): (level: TupleTable) => TupleTable {
+function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable {
   const priorities = prioritiesOf(order);
-  const sorted = priorities.flat().toSorted((one, other) => one - other);
+  const sorted = priorities.flat().toSorted((a, b) => a - b);
   const ranks = new Map(sorted.map((priority, rank) => [priority, rank]));
-  // For each process and number of events taken, the sum of the places that they have among all.
+  // For each process, the prefix sums of its events' ranks.
   const sums = priorities.map((log) => {
-    const of = [0];
-    for (const priority of log) of.push((of.at(-1) as number) + (ranks.get(priority) as number));
-    return of;
+    const prefixSums = [0];
+    for (const priority of log)
+      prefixSums.push((prefixSums.at(-1) as number) + (ranks.get(priority) as number));
+    return prefixSums;
   });
   return (level) => {
     if (level.size <= narrow) return level;
     const scores = Float64Array.from({ length: level.size }, (_, row) =>
-      sums.reduce((sum, of, process) => sum + (of[level.at(row, process)] as number), 0),
+      sums.reduce((sum, prefixSums, process) => sum + (prefixSums[level.at(row, process)] as number), 0),
     );
-    const best = Array.from(scores.keys()).toSorted(
-      (one, other) => (scores[one] as number) - (scores[other] as number),
-    );
+    const best = Array.from(scores.keys()).toSorted((a, b) => (scores[a] as number) - (scores[b] as number));
     const kept = new TupleTable(level.width);
     for (const row of best.slice(0, narrow))
       kept.add(Int32Array.from({ length: level.width }, (_, column) => level.at(row, column)));
@@ -218,11 +221,11 @@ function nearestIn(order: EventOrder): (level: TupleTable) => TupleTable {
 }
 
 /**
- * Searches level by level: all cuts with one event, then all with two. Only two levels are kept, so that what it takes
- * depends on how much is concurrent and not on how long the logs are.
+ * Searches breadth first by cut size. Only two levels are stored, so memory depends on the amount of concurrency and
+ * not on the length of the trace.
  *
- * @param keep what is kept of a level
- * @throws InputError with the code `limit` if a level is too large, or the time is over
+ * @param keep selects the pairs of a level to keep
+ * @throws InputError `limit` if a level is too large or time runs out
  */
 function searchByLevels(
   moves: PartialMoves,
@@ -230,10 +233,10 @@ function searchByLevels(
   options: SearchOptions,
   keep: (level: TupleTable) => TupleTable = (level) => level,
 ): PartialResult {
-  const most = options.maxFrontier ?? defaultMaxFrontier;
+  const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
   const place = moves.order.logs[0]?.[0]?.place;
   const pair = new Int32Array(moves.width + 1);
-  const stuck: Found[] = [];
+  const stuck: SearchNode[] = [];
   let visited = 0;
   let level = new TupleTable(moves.width + 1);
   for (const start of starts) level.add(start);
@@ -241,7 +244,8 @@ function searchByLevels(
     const next = new TupleTable(moves.width + 1);
     for (let row = 0; row < level.size; row++) {
       for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
-      if ((++visited & 255) === 0 && options.expired?.() === true) throw outOfTime(moves.size(pair), place);
+      if ((++visited & 255) === 0 && options.expired?.() === true)
+        throw timeoutError(moves.size(pair), place);
       const chosen = moves.choose(pair);
       for (const process of chosen) moves.take(pair, process, (reached) => next.add(reached));
       if (chosen.length > 0) continue;
@@ -250,9 +254,9 @@ function searchByLevels(
       if (moves.size(pair) === moves.events) return { end: found, stuck: [], visited };
       stuck.push(found);
     }
-    if (next.size > most) {
-      const message = `more than ${most} pairs of a cut and a state are possible after ${moves.size(pair) + 1} of ${moves.events} events: give a greater --max-frontier, or log more of what happens.`;
-      throw limitReached(message, place);
+    if (next.size > maxFrontier) {
+      const message = `more than ${maxFrontier} pairs of a cut and a state are possible after ${moves.size(pair) + 1} of ${moves.events} events: give a greater --max-frontier, or log more of what happens.`;
+      throw limitError(message, place);
     }
     level = keep(next);
   }

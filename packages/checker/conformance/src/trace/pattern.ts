@@ -12,29 +12,29 @@ import {
 } from '@synod/tla';
 
 /**
- * The part of a value that a trace tells, or all of it. `readPattern` makes it from the JSON of a trace. A
- * string stands for the model value of that name and for the string.
+ * A constraint on a value, as recorded in a trace: the entire value or a part of it. `readPattern` builds it from JSON.
+ * A string matches both that string and the model value with that name.
  */
 export type Pattern =
-  /** The value is this one. */
+  /** The value equals this one. */
   | {
       readonly type: 'whole';
       readonly value: TlaValue;
       readonly key: string;
-      /** Its key without the types that Apalache adds to names, if it has such. */
+      /** Its key without the type suffixes that Apalache adds to names, if it has any. */
       readonly untyped?: string;
       /** The JSON contains `{}`, which equals both the empty set and the empty function. */
       readonly hasEmptyObject?: true;
       readonly json: Json;
     }
-  /** The value is a function or a record, and has values like these at these arguments. Without entries, the empty set matches too. */
+  /** The value is a function or record that matches at these arguments. Without entries, the empty set matches too. */
   | { readonly type: 'at'; readonly entries: readonly PatternEntry[]; readonly json: Json }
-  /** The value is a set, and for each of these some element of it is like it. */
+  /** The value is a set in which each of these patterns matches some element. */
   | { readonly type: 'contains'; readonly elements: readonly Pattern[]; readonly json: Json }
-  /** The value is one that TLC writes as this in an error trace, where sets and tuples look alike. */
+  /** TLC would write the value as this JSON in an error trace, where sets and tuples look alike. */
   | { readonly type: 'resembles'; readonly json: Json };
 
-/** The value of a function at one argument. */
+/** A pattern for the value of a function at one argument. */
 export interface PatternEntry {
   readonly argument: TlaValue;
   /** The argument's loose key. */
@@ -42,9 +42,9 @@ export interface PatternEntry {
   readonly pattern: Pattern;
 }
 
-/** Where a value is not as a pattern says. */
+/** A point at which a value does not match a pattern. */
 export interface Difference {
-  /** `maxBal[a1]`, after the name of the variable. */
+  /** The path from the variable, such as `maxBal[a1]`. */
   readonly path: string;
   /** The value in the trace, as JSON. */
   readonly trace: Json;
@@ -52,7 +52,7 @@ export interface Difference {
   readonly specification: string | undefined;
 }
 
-/** Whether a value is as a pattern says. */
+/** Whether a value matches a pattern. */
 export function matches(pattern: Pattern, value: TlaValue): boolean {
   switch (pattern.type) {
     case 'whole':
@@ -78,7 +78,7 @@ export function matches(pattern: Pattern, value: TlaValue): boolean {
   }
 }
 
-/** Every place at which a value is not as a pattern says. */
+/** Lists every point at which a value does not match a pattern. */
 export function differences(pattern: Pattern, value: TlaValue, path: string): readonly Difference[] {
   if (matches(pattern, value)) return [];
   const different = [{ path, trace: pattern.json, specification: key(value) }];
@@ -140,8 +140,12 @@ function equalsLogged(logged: TlaValue, value: TlaValue): boolean {
     return (
       logged instanceof TlaSet &&
       value instanceof TlaSet &&
-      logged.elements.every((one) => value.elements.some((other) => equalsLogged(one, other))) &&
-      value.elements.every((other) => logged.elements.some((one) => equalsLogged(one, other)))
+      logged.elements.every((loggedElement) =>
+        value.elements.some((element) => equalsLogged(loggedElement, element)),
+      ) &&
+      value.elements.every((element) =>
+        logged.elements.some((loggedElement) => equalsLogged(loggedElement, element)),
+      )
     );
   }
   const { domain, values } = entriesOf(logged);
@@ -160,7 +164,7 @@ export function entriesOf(value: Exclude<TlaValue, number | bigint | boolean | s
   if (value instanceof TlaFunction) return value;
   if (isTuple(value)) return { domain: value.map((_, i) => i + 1), values: value };
   const entries = Object.entries(value as { readonly [field: string]: TlaValue });
-  entries.sort(([one], [other]) => (one < other ? -1 : 1));
+  entries.sort(([a], [b]) => (a < b ? -1 : 1));
   return { domain: entries.map(([field]) => field), values: entries.map(([, inner]) => inner) };
 }
 
@@ -187,83 +191,84 @@ function apply(value: TlaValue, argument: string): TlaValue | undefined {
   return name === undefined ? undefined : value[name];
 }
 
-/** A pattern that says the whole of a value. */
+/** Creates a pattern that matches exactly one value. */
 export function wholePattern(value: TlaValue, json: Json): Pattern & { readonly type: 'whole' } {
   const loose = loosen(value);
   return { type: 'whole', value: loose, key: key(loose), json };
 }
 
-/** The same for a value of Apalache, which adds their types to names: `m1_OF_PERSON`. */
+/** Like `wholePattern`, for a value from Apalache, which appends types to names: `m1_OF_PERSON`. */
 export function typedPattern(value: TlaValue, json: Json): Pattern {
   const whole = wholePattern(value, json);
   const untyped = untypedKey(whole.value);
   return untyped === whole.key ? whole : { ...whole, untyped };
 }
 
-const known = new WeakMap<object, string>();
+const looseKeys = new WeakMap<object, string>();
 
-/** The key that a value has when model values and strings of one name are the same, as they are in a trace. */
+/** A value's canonical text with model values treated as strings, because a trace does not distinguish them. */
 export function looseKey(value: TlaValue): string {
   if (typeof value !== 'object') return key(loosen(value));
-  const found = known.get(value);
+  const found = looseKeys.get(value);
   if (found !== undefined) return found;
   const loose = key(loosen(value));
-  known.set(value, loose);
+  looseKeys.set(value, loose);
   return loose;
 }
 
-/** The value with a string in place of each model value. */
+/** Replaces each model value with a string. */
 function loosen(value: TlaValue): TlaValue {
-  return renamed(value, (name) => name);
+  return mapNames(value, (name) => name);
 }
 
-/** The name of a value as a model has it: Apalache writes `m1`, of the type PERSON, as `m1_OF_PERSON`. */
+/** Strips Apalache's type suffix: `m1` of the type PERSON is written `m1_OF_PERSON`. */
 export function withoutType(name: string): string {
   return name.replace(/^(\w+)_OF_[A-Z_][A-Z0-9_]*$/, '$1');
 }
 
 const untypedKeys = new WeakMap<object, string>();
 
-/** The loose key of a value whose names may have types: with and without them they are the same. */
+/** The loose key of a value, ignoring Apalache's type suffixes. */
 export function untypedKey(value: TlaValue): string {
-  if (typeof value !== 'object') return key(renamed(value, withoutType));
-  const found = untypedKeys.get(value) ?? key(renamed(value, withoutType));
+  if (typeof value !== 'object') return key(mapNames(value, withoutType));
+  const found = untypedKeys.get(value) ?? key(mapNames(value, withoutType));
   untypedKeys.set(value, found);
   return found;
 }
 
-/** As many strings of a value may be model values as well. */
-const mostNames = 6;
+/** The maximum number of strings in a value that are each tried as both a string and a model value. */
+const maxAmbiguousNames = 6;
 
 /**
- * The values that a loose one may stand for: each of its strings that has the name of a model value is that or a string; if there
- * are many, all of one name are the same. Nothing if there are too many names. The last one has model values only.
+ * Lists the values that a loose value may denote: each string that names a model value may be either. With many
+ * occurrences, all those of one name are resolved alike. The last result has only model values. Returns undefined if
+ * there are too many names.
  */
-export function meanings(
+export function resolveModelValues(
   value: TlaValue,
   modelValue: (name: string) => TlaValue | undefined,
 ): readonly TlaValue[] | undefined {
-  const places: string[] = [];
-  renamed(value, (name) => {
-    if (modelValue(name) !== undefined) places.push(name);
+  const occurrences: string[] = [];
+  mapNames(value, (name) => {
+    if (modelValue(name) !== undefined) occurrences.push(name);
     return name;
   });
-  const names = [...new Set(places)];
-  const isEach = places.length <= mostNames;
-  if (names.length > mostNames) return undefined;
-  return Array.from({ length: 2 ** (isEach ? places : names).length }, (_, chosen) => {
-    let place = 0;
-    return renamed(value, (name) => {
+  const names = [...new Set(occurrences)];
+  const perOccurrence = occurrences.length <= maxAmbiguousNames;
+  if (names.length > maxAmbiguousNames) return undefined;
+  return Array.from({ length: 2 ** (perOccurrence ? occurrences : names).length }, (_, chosen) => {
+    let occurrence = 0;
+    return mapNames(value, (name) => {
       const model = modelValue(name);
       if (model === undefined) return name;
-      const bit = isEach ? place++ : names.indexOf(name);
+      const bit = perOccurrence ? occurrence++ : names.indexOf(name);
       return (chosen >> bit) % 2 === 1 ? model : name;
     });
   });
 }
 
-function renamed(value: TlaValue, rename: (name: string) => TlaValue): TlaValue {
-  const inner = (part: TlaValue): TlaValue => renamed(part, rename);
+function mapNames(value: TlaValue, rename: (name: string) => TlaValue): TlaValue {
+  const inner = (part: TlaValue): TlaValue => mapNames(part, rename);
   if (typeof value === 'symbol') return rename(nameOf(value));
   if (typeof value === 'string') return rename(value);
   if (typeof value !== 'object') return value;

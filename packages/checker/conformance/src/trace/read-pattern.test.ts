@@ -8,8 +8,8 @@ const place = { file: 'log', line: 3 };
 const pattern = (json: string): ReturnType<typeof readPattern> =>
   readPattern(JSON.parse(json) as Json, 'state.x', place);
 
-/** The error for JSON that is not a value. */
-function refusal(json: string): string {
+/** Returns the error message for JSON that is not a valid value. */
+function errorFor(json: string): string {
   try {
     pattern(json);
   } catch (error) {
@@ -20,7 +20,7 @@ function refusal(json: string): string {
   throw new Error(`${json} is read`);
 }
 
-describe('what a trace says of a value', () => {
+describe('a pattern matches the right values', () => {
   it.each([
     ['7', '7', ['8', '"7"']],
     ['true', 'TRUE', ['FALSE', '"TRUE"']],
@@ -31,7 +31,7 @@ describe('what a trace says of a value', () => {
     ['[1,"b"]', '<<1, "b">>', ['<<1>>', '{1, "b"}', '<<"b", 1>>']],
     ['{"#tup":[1]}', '<<1>>', ['<<>>', '<<2>>']],
     ['[]', '<<>>', ['{}', '<<1>>']],
-    // A part: at its keys only.
+    // Partial patterns constrain only the keys that they have.
     ['{"bal":0}', '[bal |-> 0, acc |-> "a1"]', ['[bal |-> 1]', '[acc |-> 0]', '0']],
     ['{"a":{"b":[1]}}', '[a |-> [b |-> <<1>>, c |-> 2]]', ['[a |-> [b |-> <<1, 2>>]]', '[a |-> 1]']],
     ['{}', '{}', ['{1}', '7', '"a"', 'None']],
@@ -49,7 +49,7 @@ describe('what a trace says of a value', () => {
     ['{"#contains":[]}', '{}', ['<<>>', '0']],
     ['{"#contains":[{"bal":1}]}', '{[bal |-> 1, v |-> 2]}', ['{[bal |-> 2, v |-> 2]}']],
     ['{"#contains":[{"#contains":[1]}]}', '{{1, 2}, {3}}', ['{{2}, {3}}']],
-    // Whole again, where only the whole is compared.
+    // Inside sets and tuples, values are compared in full.
     ['{"#set":[{"bal":1}]}', '{[bal |-> 1]}', ['{[bal |-> 1, v |-> 2]}']],
     ['[{"bal":1}]', '<<[bal |-> 1]>>', ['<<[bal |-> 1, v |-> 2]>>']],
     ['{"#tup":[{"bal":1}]}', '<<[bal |-> 1]>>', ['<<[bal |-> 1, v |-> 2]>>']],
@@ -59,7 +59,7 @@ describe('what a trace says of a value', () => {
       expect([other, matches(pattern(json), parseValue(other))]).toEqual([other, false]);
   });
 
-  it('a string stands for the model value too, at every depth', () => {
+  it('a string also matches the model value, at any depth', () => {
     expect(matches(pattern('"a1"'), modelValue('a1'))).toBe(true);
     expect(matches(pattern('{"a1":[["a1"],{"#set":["a1"]}]}'), parseValue('(a1 :> <<<<a1>>, {a1}>>)'))).toBe(
       true,
@@ -76,7 +76,7 @@ describe('what a trace says of a value', () => {
   });
 });
 
-describe('what is not a value is refused at its field', () => {
+describe('an invalid value is rejected with its path', () => {
   it.each([
     [
       'null',
@@ -130,14 +130,14 @@ describe('what is not a value is refused at its field', () => {
       'state.x: #unserializable stands for a value that a checker could not write: leave it out.',
     ],
   ])('%s', (json, message) => {
-    expect(refusal(json)).toBe(message);
+    expect(errorFor(json)).toBe(message);
   });
 });
 
-it('a message is short, whatever is in the file', () => {
+it('error messages stay short for any input', () => {
   const long = 'x'.repeat(1_000_000);
   for (const json of [`{"#${long}":[]}`, `{"${long}":{"${long}":null}}`, `["${long}",{"${long}":[null]}]`]) {
-    expect(refusal(json).length).toBeLessThan(400);
+    expect(errorFor(json).length).toBeLessThan(400);
   }
 });
 
@@ -151,21 +151,21 @@ describe('nesting', () => {
     ['objects, then arrays', (inner) => (inner.length < 600 ? `[${inner}]` : `{"a":${inner}}`), 1],
   ];
 
-  it.each(shapes)('of %s may be as deep as elsewhere, and no deeper', (_, around, levels) => {
+  it.each(shapes)('of %s is allowed up to the common depth limit', (_, around, levels) => {
     const nested = (depth: number): string => {
       let json = '1';
       for (let level = levels; level < depth; level += levels) json = around(json);
       return json;
     };
-    const most = Math.floor((deepestOfTla - 1) / levels) * levels + levels;
-    expect(() => pattern(nested(most))).not.toThrow();
-    expect(refusal(nested(most + levels))).toMatch(/nested deeper than 500 levels/);
+    const maxDepth = Math.floor((deepestOfTla - 1) / levels) * levels + levels;
+    expect(() => pattern(nested(maxDepth))).not.toThrow();
+    expect(errorFor(nested(maxDepth + levels))).toMatch(/nested deeper than 500 levels/);
   });
 
-  it.each(shapes)('of %s that goes on for ever does not overflow the stack', (_, around) => {
+  it.each(shapes)('of %s without bound does not overflow the stack', (_, around) => {
     const [before = '', after = ''] = around('\0').split('\0');
     const times = 50_000;
-    expect(refusal(before.repeat(times) + 1 + after.repeat(times))).toMatch(
+    expect(errorFor(before.repeat(times) + 1 + after.repeat(times))).toMatch(
       /^state\.x.*nested deeper than 500/,
     );
   });

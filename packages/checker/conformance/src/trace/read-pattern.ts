@@ -1,23 +1,23 @@
 import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
 import { countEmptyObjects, type Pattern, type PatternEntry } from './pattern.js';
-import { brief, fieldStep, printable } from './read/event-object.js';
+import { abbreviate, fieldStep, printable } from './read/event-object.js';
 import { isArray } from './read/scan-json.js';
 import type { Observation } from './trace.js';
 
-/** As deep as values may be nested, here as in every reader of them. */
-const deepest = 500;
+/** The same nesting limit as in every other reader of values. */
+const maxDepth = 500;
 
 /**
- * Reads what a trace says of a value. Objects, `#map` and `#contains` say a part of it; inside `#set`, `#tup` and
- * `[…]` everything is said whole.
+ * Parses a pattern from trace JSON. Objects, `#map` and `#contains` constrain part of a value; everything inside
+ * `#set`, `#tup` and `[…]` is compared in full.
  *
- * @param field where in its line it stands, for messages: `state.maxBal`
- * @throws InputError if it is not a value
+ * @param field its path in the line, for messages: `state.maxBal`
+ * @throws InputError if it is not a valid value
  */
 export function readPattern(json: Json, field: string, place: Place): Pattern {
   if (typeof json !== 'object') return readPart(json, field, place);
-  if (nestsDeeper(json, deepest))
-    throw bad(`the value is nested deeper than ${deepest} levels`, field, place);
+  if (nestsDeeper(json, maxDepth))
+    throw invalidValue(`the value is nested deeper than ${maxDepth} levels`, field, place);
   return readPart(json, field, place);
 }
 
@@ -34,9 +34,9 @@ function readPart(json: Json, field: string, place: Place): Pattern {
   }
   const content = json[tag] as Json;
   if (tag !== '#contains' && tag !== '#map') return readWholePattern(json, field, place);
-  if (names.length > 1) throw bad(`an object with ${tag} must have nothing else`, field, place);
+  if (names.length > 1) throw invalidValue(`an object with ${tag} must have nothing else`, field, place);
   const inner = fieldStep(field, tag);
-  if (!isArray(content)) throw bad(`${tag} must have an array`, field, place);
+  if (!isArray(content)) throw invalidValue(`${tag} must have an array`, field, place);
   if (tag === '#map') return { type: 'at', json, entries: readPairs(content, inner, place) };
   const elements = content.map((element, index) => readPart(element, `${inner}[${index}]`, place));
   return { type: 'contains', elements, json };
@@ -45,22 +45,22 @@ function readPart(json: Json, field: string, place: Place): Pattern {
 function readPairs(pairs: readonly Json[], field: string, place: Place): readonly PatternEntry[] {
   const seen = new Set<string>();
   return pairs.map((pair, index) => {
-    const at = `${field}[${index}]`;
-    if (!isArray(pair) || pair.length !== 2) throw bad('#map has pairs only', at, place);
-    const argument = readWhole(pair[0] as Json, `${at}[0]`, place);
-    const found = entry(argument, readPart(pair[1] as Json, `${at}[1]`, place));
-    if (seen.has(found.key)) throw bad('#map has this argument twice', `${at}[0]`, place);
+    const pairPath = `${field}[${index}]`;
+    if (!isArray(pair) || pair.length !== 2) throw invalidValue('#map has pairs only', pairPath, place);
+    const argument = readWhole(pair[0] as Json, `${pairPath}[0]`, place);
+    const found = entry(argument, readPart(pair[1] as Json, `${pairPath}[1]`, place));
+    if (seen.has(found.key)) throw invalidValue('#map has this argument twice', `${pairPath}[0]`, place);
     seen.add(found.key);
     return found;
   });
 }
 
-/** Nothing that is read here has model values in it, so that its key is the loose one. */
+/** Parsed arguments contain no model values, so their key is already the loose key. */
 function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
   return { argument, key: key(argument), pattern };
 }
 
-/** Reads a value that is compared as a whole, even if it is an object. */
+/** Parses a value that is compared in full, even if it is an object. */
 export function readWholePattern(json: Json, field: string, place: Place): Pattern {
   const value = readWhole(json, field, place);
   const pattern = { type: 'whole', value, key: key(value), json } as const;
@@ -68,25 +68,25 @@ export function readWholePattern(json: Json, field: string, place: Place): Patte
 }
 
 /**
- * Reads a value all of which is said.
+ * Parses a complete value.
  *
- * @throws InputError if it is none
+ * @throws InputError if it is invalid
  */
 export function readWhole(json: Json, field: string, place: Place): TlaValue {
   try {
     return fromJson(json, { place });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // It says where in the value it is: that belongs to the field.
+    // Move the path within the value from the end of the message to the field.
     const [, message = error.message, path = ''] = /^(.*?)(?: \(at \$(.*)\))?$/s.exec(error.message) ?? [];
-    const known = noValues.find(([start]) => message.startsWith(start));
-    const what = known?.[1] ?? brief(message);
-    throw bad(what, `${field}${printable(path)}`, place, error);
+    const known = errorAdvice.find(([start]) => message.startsWith(start));
+    const problem = known?.[1] ?? abbreviate(message);
+    throw invalidValue(problem, `${field}${printable(path)}`, place, error);
   }
 }
 
-/** Errors of values, by the beginning of their messages, and what to do about each. */
-const noValues = [
+/** Replacement messages with advice, by the start of the original message. */
+const errorAdvice = [
   [
     'null is',
     'null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None"',
@@ -95,7 +95,7 @@ const noValues = [
   ['#unserializable', '#unserializable stands for a value that a checker could not write: leave it out'],
 ] as const;
 
-/** Whether arrays and objects are nested deeper than this. An object that is a tag is one level with its array. */
+/** Whether a value is nested more deeply than this. A tag object and its array count as one level. */
 function nestsDeeper(json: Json, levels: number): boolean {
   if (typeof json !== 'object' || json === null) return levels < 1;
   if (levels < 1) return true;
@@ -107,15 +107,15 @@ function nestsDeeper(json: Json, levels: number): boolean {
   );
 }
 
-function bad(message: string, field: string, place: Place, cause?: unknown): InputError {
+function invalidValue(message: string, field: string, place: Place, cause?: unknown): InputError {
   return new InputError('trace-value', `${field}: ${message}.`, place, { cause });
 }
 
-/** Reads what the lines of one file say of values. */
+/** Parses the patterns in one file. */
 export interface PatternReader {
-  /** Reads a value that stands in this field of a line, under this name or at this index. */
+  /** Parses the value under a name or index of a field. */
   pattern(json: Json, field: string, step: PropertyKey, place: Place): Pattern;
-  /** Reads values by their names. */
+  /** Parses values by name. */
   observation(values: Values | undefined, field: string, place: Place): Observation;
 }
 
@@ -123,32 +123,31 @@ interface Values {
   readonly [name: string]: unknown;
 }
 
-/** Longer values hardly ever occur twice. */
-const longest = 1000;
+/** Longer values rarely repeat. */
+const maxCachedLength = 1000;
 
-/** How many values are kept at most. */
-const mostKept = 50_000;
+const maxCacheSize = 50_000;
 
-const nothing: Observation = new Map();
+const noObservation: Observation = new Map();
 
-/** Logs say the same of values again and again: what has been said before is the same object, and read only once. */
-export function patternReader(): PatternReader {
-  const known = new Map<unknown, Pattern>();
+/** Traces repeat the same values often, so each distinct one is parsed once and shared. */
+export function createPatternReader(): PatternReader {
+  const cache = new Map<unknown, Pattern>();
   const pattern: PatternReader['pattern'] = (json, field, step, place) => {
     const text = memoKey(json);
-    const before = text === undefined ? undefined : known.get(text);
-    if (before !== undefined) return before;
+    const cached = text === undefined ? undefined : cache.get(text);
+    if (cached !== undefined) return cached;
     const read = readPattern(json, fieldStep(field, step), place);
     if (text === undefined) return read;
-    // Values that recur are soon back in the emptied map.
-    if (known.size >= mostKept) known.clear();
-    known.set(text, read);
+    // Frequent values soon return to the cleared cache.
+    if (cache.size >= maxCacheSize) cache.clear();
+    cache.set(text, read);
     return read;
   };
   return {
     pattern,
     observation(values, field, place) {
-      if (values === undefined) return nothing;
+      if (values === undefined) return noObservation;
       const observation = new Map<string, Pattern>();
       for (const name of Object.keys(values)) {
         observation.set(name, pattern(values[name] as Json, field, name, place));
@@ -158,16 +157,16 @@ export function patternReader(): PatternReader {
   };
 }
 
-/** A key that equal values share; undefined if a value should not be kept. */
+/** A cache key that equal values share; undefined if a value should not be cached. */
 function memoKey(json: Json): unknown {
-  // Texts of arrays and objects begin with a bracket, so that no string that is kept may.
-  if (typeof json === 'string') return json.length > longest || /^[[{]/.test(json) ? undefined : json;
+  // The keys of arrays and objects start with a bracket, so a string that does must not be cached.
+  if (typeof json === 'string') return json.length > maxCachedLength || /^[[{]/.test(json) ? undefined : json;
   if (typeof json !== 'object' || json === null) return json ?? undefined;
   try {
     const text = JSON.stringify(json);
-    return text.length > longest ? undefined : text;
+    return text.length > maxCachedLength ? undefined : text;
   } catch {
-    // It is nested too deep, and will be refused.
+    // It is nested too deeply, and will be rejected.
     return undefined;
   }
 }

@@ -1,111 +1,113 @@
 import { InputError, type Place } from '@synod/tla';
 import type { TraceEvent } from './trace.js';
 
-/** How far a search may go. */
+/** Limits on a trace validation search. */
 export interface SearchOptions {
-  /** The most states that may be possible at one place of a total order, or pairs of a cut and a state in a partial one. */
+  /**
+   * The maximum number of possible states at one position of a total order, or of (cut, state) pairs in one level of a
+   * partial order. Default: 1,000,000.
+   */
   readonly maxFrontier?: number;
   /**
-   * How many pairs of a partial order are looked at before it is worth finding out which events commute; and how many states
-   * that hidden steps lead to, for every 20 events, before those are looked at first that the next event needs.
+   * The threshold for switching search strategy. For a partial order, the number of pairs visited before partial-order
+   * reduction starts. For a total order, the number of states reached by hidden steps, per 20 events, before best-first
+   * search starts. Default: 20,000.
    */
   readonly patience?: number;
-  /** Whether the time is over. Asked often. */
+  /** Polled frequently. The search stops once it returns true. */
   readonly expired?: () => boolean;
 }
 
-/** The limit where none is given. */
 export const defaultMaxFrontier = 1_000_000;
 
-/** The patience where none is given. */
-export const defaultPatience = 20_000;
+export const defaultStrategyThreshold = 20_000;
 
-/** The error of a search that has reached a limit. */
-export function limitReached(what: string, place: Place | undefined): InputError {
-  return new InputError('limit', what, place);
+/** The error for a search that has reached a limit. */
+export function limitError(message: string, place: Place | undefined): InputError {
+  return new InputError('limit', message, place);
 }
 
-/** Says that there is no more time, and where the search was. */
-export function outOfTime(matched: number, place: Place | undefined): InputError {
-  return limitReached(
+/** The timeout error, with the search's progress. */
+export function timeoutError(matched: number, place: Place | undefined): InputError {
+  return limitError(
     `time ran out when ${matched === 1 ? '1 event' : `${matched} events`} had been matched: give a longer --timeout.`,
     place,
   );
 }
 
-/** The error where hidden steps lead to more states than may be possible. */
-export function tooManyHidden(most: number): InputError {
-  const message = `hidden steps lead to more than ${most} states: give a greater --max-frontier, or log more of what happens.`;
-  return limitReached(message, undefined);
+/** The error for hidden steps that exceed the frontier limit. */
+export function hiddenLimitError(maxFrontier: number): InputError {
+  const message = `hidden steps lead to more than ${maxFrontier} states: give a greater --max-frontier, or log more of what happens.`;
+  return limitError(message, undefined);
 }
 
-/** The message where nobody knows yet how far the search was. */
-export const noMoreTime = 'time ran out: give a longer --timeout.';
+/** The timeout message for code that does not know the search's progress. {@link withLimitLocation} replaces it. */
+export const timeoutMessage = 'time ran out: give a longer --timeout.';
 
 /**
- * Does something that may come to a limit, and says where it was if the limit itself does not.
+ * Runs a task, and adds a location to any `limit` error that lacks one.
  *
- * @param matched how many events have been matched by then
+ * @param matched returns the number of events matched so far
  */
-export function limitedAt<T>(place: Place | undefined, matched: () => number, work: () => T): T {
+export function withLimitLocation<T>(place: Place | undefined, matched: () => number, work: () => T): T {
   try {
     return work();
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'limit' || error.place.file !== undefined)
       throw error;
-    if (error.message === noMoreTime) throw outOfTime(matched(), place);
+    if (error.message === timeoutMessage) throw timeoutError(matched(), place);
     throw new InputError(error.code, error.message, place, { cause: error });
   }
 }
 
-/** Events matched so far: how many of each process's log, in the order of the processes. */
+/** A prefix of a partial order: the number of events matched for each process. */
 export type Cut = readonly number[];
 
-/** How many events a cut has. */
+/** The number of events in a cut. */
 export function cutSize(cut: Cut): number {
   return cut.reduce((sum, count) => sum + count, 0);
 }
 
-/** A cut that some behaviour matches and that none goes beyond. */
+/** A cut that some behaviour matches and that no matching cut extends. */
 export interface MaximalCut {
   readonly cut: Cut;
-  /** The states that are possible after it, before any hidden step, as numbers of the space. None if `init` matches no initial state. */
+  /** The IDs of the possible states after it, before any hidden step. Empty if `init` matches no initial state. */
   readonly states: readonly number[];
 }
 
 /** The result of a search. */
 export interface Outcome {
   readonly conforms: boolean;
-  /** The most events that some behaviour matches. */
+  /** The maximum number of events that some behaviour matches. */
   readonly matched: number;
-  /** If it diverges: every maximal cut, those with most events first. */
+  /** For a diverging trace, every maximal cut, largest first. */
   readonly maximal: readonly MaximalCut[];
-  /** If it diverges: the first event that no behaviour matches. */
+  /** For a diverging trace, the first event that no behaviour matches. */
   readonly first: TraceEvent | undefined;
-  /** How many pairs of a cut and a state were looked at. */
+  /** The number of (cut, state) pairs visited. */
   readonly visited: number;
 }
 
 /** The result of searching a partial order. */
 export interface PartialResult {
-  /** The last pair of a behaviour that takes every event; undefined if none does. */
-  readonly end: Found | undefined;
-  /** The pairs that nothing follows, if no behaviour takes every event: every maximal cut is among their cuts. */
-  readonly stuck: readonly Found[];
+  /** The last pair of a behaviour that matches every event; undefined if there is none. */
+  readonly end: SearchNode | undefined;
+  /** The dead-end pairs, if no behaviour matches every event. Their cuts include every maximal cut. */
+  readonly stuck: readonly SearchNode[];
   readonly visited: number;
 }
 
-/** The states that one behaviour goes through: an initial one, then one immediately after each event it takes. */
+/** The states of one matching behaviour: an initial state, then the state directly after each event. */
 export interface Walk {
   readonly start: number;
-  /** The process that each event is of, and the state after it. */
+  /** The process of each event, and the state after it. */
   readonly steps: readonly { readonly process: number; readonly state: number }[];
 }
 
-/** A pair of a cut and a state. */
-export interface Found {
+/** A (cut, state) pair. */
+export interface SearchNode {
   readonly cut: Cut;
   readonly state: number;
-  /** How it was reached, if that was kept: by the last so many events, if a number is given. */
-  walk(most?: number): Walk | undefined;
+  /** Returns the path that reached it, if that was stored; only the last `maxSteps` events if given. */
+  walk(maxSteps?: number): Walk | undefined;
 }

@@ -3,78 +3,84 @@ import type { TlaValue } from '@synod/tla';
 import type { Conjunct } from '../divergence.js';
 import type { Pattern } from './pattern.js';
 
-/** Why there are no more steps that answer a question. */
-export interface Unfound {
-  /** The conditions that values of the log do not meet: they are not in the set that the specification takes them from. */
+/** Why a query has no further transitions. */
+export interface NoStepReason {
+  /**
+   * The membership conditions that the event's values violate: they are not in the set that the specification takes
+   * them from.
+   */
   readonly outside: readonly Conjunct[];
-  /** Whether there were too many steps to look at all. */
+  /** Whether there were too many transitions to enumerate. */
   readonly leftOut: boolean;
 }
 
-/** An action as far as a space knows it. */
+/** An action's signature, as far as a state space knows it. */
 export interface ActionVocabulary {
-  /** The names of its parameters; nothing if they are not known. */
+  /** The names of its parameters; undefined if they are unknown. */
   readonly formals: readonly string[] | undefined;
-  /** How many parameters its steps carry; nothing if they carry none that could be compared. */
+  /** The number of arguments in its labels; undefined if the labels have none that could be compared. */
   readonly arity: number | undefined;
 }
 
-/** A step from a state that is known. */
+/** A transition from a known state: its label and target state ID. */
 export interface SpaceStep {
   readonly label: Label;
   readonly to: number;
 }
 
-/** Which steps are asked for. */
+/** A query for transitions. */
 export interface StepQuestion {
-  /** Any action, if there is none. */
+  /** Undefined matches any action. */
   readonly action: string | undefined;
-  /** The condition on each parameter, by position; undefined if there is none. */
+  /** The pattern for each parameter, by position; undefined matches any value. */
   readonly parameters: readonly (Pattern | undefined)[];
-  /** Steps with these labels answer too, whatever their parameters: see `coarse` of the space. */
+  /** Labels that also match, whatever their parameters. See `StateSpace.coarse`. */
   readonly or?: ReadonlySet<string> | undefined;
-  /** The values of the variables after the step, as far as they are known, in their order: steps that do not fit may be left out. */
+  /** Patterns for the variables after the step, in order. A space may omit transitions that do not match them. */
   readonly after?: readonly (Pattern | undefined)[] | undefined;
-  /** Some of the steps are enough, where there are too many to go through all. */
+  /** Whether a sample is enough if there are too many transitions to enumerate. */
   readonly some?: boolean | undefined;
 }
 
 /**
- * Labels that do not say which action a step is of: none at all, or, as TLC calls some steps, the formula that they are
- * found in. A step so labelled may be one of any action.
+ * Labels that do not identify an action: the empty label, or the enclosing formula after which TLC names some steps. A
+ * transition with such a label may belong to any action.
  */
 export interface CoarseLabels {
   readonly labels: ReadonlySet<string>;
-  /** Whether no step has another label. */
+  /** Whether all transitions have such labels. */
   readonly all: boolean;
 }
 
 /**
- * Where behaviours are searched: the states and steps of a specification, whoever has found them. States are
- * numbers that mean nothing outside of their space.
+ * The states and transitions of a specification, from any source, in which validation searches for behaviours. State
+ * IDs are meaningful only within their space.
  */
 export interface StateSpace {
-  /** The module; empty where that is not known, or looked at elsewhere. */
+  /** The name of the module; empty if it is unknown or checked elsewhere. */
   readonly name: string;
-  /** The name of the space in messages if it has no other (default: `the graph`). */
+  /** The name to use in messages if `name` is empty. Default: `the graph`. */
   readonly called?: string;
   readonly variables: readonly string[];
   readonly actions: ReadonlyMap<string, ActionVocabulary>;
-  /** Nothing where each step says which action it is of. */
+  /** Undefined if every label identifies its action. */
   readonly coarse?: CoarseLabels | undefined;
   readonly initial: readonly number[];
   values(state: number): readonly TlaValue[];
-  /** The steps from a state that answer a question, each once. */
-  steps(state: number, question: StepQuestion): Iterable<SpaceStep>;
-  /** Missing where all steps are looked at, and parameters are not held against sets. */
-  readonly unfound?: ((state: number, question: StepQuestion) => Unfound) | undefined;
-  /** The parameters with which steps of an action may be labelled at all, of those that fit what is said of them. */
-  parameters(question: StepQuestion): Iterable<readonly TlaValue[]>;
-  /** The values that one parameter of an action is taken from, where that is known without looking at steps. */
+  /** Returns the distinct transitions from a state that match a query. */
+  steps(state: number, query: StepQuestion): Iterable<SpaceStep>;
+  /**
+   * Explains a query's missing transitions. Absent if the space enumerates all transitions and does not test parameters
+   * for membership.
+   */
+  readonly unfound?: ((state: number, query: StepQuestion) => NoStepReason) | undefined;
+  /** Returns the argument tuples that may label an action anywhere and that match the query. */
+  parameters(query: StepQuestion): Iterable<readonly TlaValue[]>;
+  /** Returns the set that one parameter of an action ranges over, if that is known without enumerating transitions. */
   readonly range?: ((action: string, parameter: number) => readonly TlaValue[]) | undefined;
-  /** The value of an operator without arguments in a state. Undefined: the space does not know the operator. */
+  /** Looks up a parameterless operator as a function of a state. Returns undefined if it is unknown. */
   operator(name: string): ((state: number) => TlaValue) | undefined;
-  /** The operators it knows; undefined if it knows of none. */
+  /** The names of the known operators; undefined if the space has none. */
   readonly operators: readonly string[] | undefined;
   /** The invariants of the model; undefined if they are not known. */
   readonly invariants?: readonly StateInvariant[] | undefined;

@@ -1,24 +1,24 @@
 import type { Json } from '@synod/tla';
 import type { EventParameters, Observation, Said, Trace, TraceEvent } from './trace.js';
 
-/** An event by its place among the lines. Of a long trace only those are made that somebody asks for. */
+/** Returns an event by index. Events of a long trace are materialized on demand. */
 export function eventAt(trace: Trace, index: number): TraceEvent | undefined {
   const { log } = trace;
   if (log === undefined) return trace.events[index];
   return index < log.length ? log.event(index) : undefined;
 }
 
-/** How many events a trace has, which need not be made for that. */
+/** Returns the number of events in a trace without materializing them. */
 export function eventCount(trace: Trace): number {
   return trace.log?.length ?? trace.events.length;
 }
 
-/** Whether a trace says something of operators. */
+/** Whether any event observes a derived operator. */
 export function asksForOperators(trace: Trace): boolean {
   return (trace.log?.said ?? trace.events).some(({ derived }) => derived.size > 0);
 }
 
-/** A trace as its lines: the header, then an event each. JSON has no field that is undefined. */
+/** Serializes a trace: the header, then one line per event. Undefined fields are omitted. */
 export function traceLines({ header, events }: Trace): readonly string[] {
   const { spec, constants, model, init, hidden, order } = header;
   const first = {
@@ -36,15 +36,15 @@ export function traceLines({ header, events }: Trace): readonly string[] {
 function eventText(event: TraceEvent): string {
   const { process, seq, clock, start, end, exact } = event;
   const clocks = clock && Object.fromEntries(clock);
-  const text = JSON.stringify({ process, seq, clock: clocks, start, end, ...saidJson(event) });
-  // JSON.stringify would write them with zeros for their last digits.
+  const text = JSON.stringify({ process, seq, clock: clocks, start, end, ...payloadJson(event) });
+  // JSON.stringify would round the times.
   return exact === undefined
     ? text
     : text.replace(`"start":${start},"end":${end}`, `"start":${exact.start},"end":${exact.end}`);
 }
 
-/** The content of an event, as a trace writes it. */
-export function saidJson({ action, parameters, state, derived }: Said): {
+/** Serializes the payload of an event. */
+export function payloadJson({ action, parameters, state, derived }: Said): {
   readonly action?: string;
   readonly params?: Json;
   readonly state?: ObservationJson;

@@ -3,25 +3,25 @@ import type { Conjunct } from '../divergence.js';
 import type { Difference } from './pattern.js';
 import type { LeftOut } from './trace.js';
 
-/** The result of validating one execution, as plain data for `--json`. Values of TLA+ are texts. */
+/** The result of validating one trace, as plain data for `--json`. TLA+ values are given as text. */
 export interface TraceReport {
-  /** The files of the execution, as they were named. */
+  /** The files of the trace, as the caller named them. */
   readonly files: readonly string[];
   readonly spec: string;
-  /** The model or the graph it was held against. */
+  /** The model or graph that the trace was validated against. */
   readonly against: string;
   readonly engine: 'graph' | 'model' | 'spec' | 'tlc' | 'window';
   readonly verdict: 'conforms' | 'diverges' | 'could not tell';
-  /** Why it could not be told; or why it diverges, where that is not for one event. */
+  /** Why the result is inconclusive (`could not tell`), or why the trace diverges if no single event is the cause. */
   readonly reason?: string;
-  /** With the engine `model`: ballots are 0 up to this one. */
+  /** With the `model` engine, the largest ballot. */
   readonly ballots?: number;
   readonly order: 'total' | 'clock' | 'interval';
-  /** How many events there are, and the most that a behaviour matches. */
+  /** The number of events. `matched` is the maximum that some behaviour matches. */
   readonly events: number;
   readonly matched: number;
   readonly warnings: readonly string[];
-  /** Lines that may have been meant as events, and of which the verdict does not speak. */
+  /** Skipped lines that may have been meant as events. The verdict does not cover them. */
   readonly leftOut?: readonly LeftOut[];
   readonly divergence?: DivergenceReport;
   /** Invariants that are violated along the trace, or that could not be decided. */
@@ -36,31 +36,31 @@ export interface InvariantReport {
   readonly names: readonly string[];
   readonly file?: string;
   readonly line?: number;
-  /** A sentence that starts with the place. */
+  /** A message that starts with the location. */
   readonly message: string;
 }
 
-/** Why an execution is none of the specification's. */
+/** Why a trace is not a behaviour of the specification. */
 export interface DivergenceReport {
   /** The first event that no behaviour matches. */
   readonly first: EventReport;
-  /** Every longest matching prefix, those with most events first. */
+  /** The longest matching prefixes, largest first. */
   readonly prefixes: readonly PrefixReport[];
-  /** How many there are; not all of very many are explained. */
+  /** The total number of longest prefixes. If there are very many, not all are explained. */
   readonly prefixCount: number;
-  /** The log of each process, in the order of the processes' names. */
+  /** The events of each process, sorted by process name. */
   readonly lanes: readonly LaneReport[];
-  /** Which bound of the model may be the cause, and no mistake of the run: a sentence. */
+  /** A message that names a model bound that may be the cause, rather than a bug. */
   readonly bound?: string;
   readonly suggestions?: readonly SuggestionReport[];
   readonly shrunk?: ShrunkReport;
 }
 
-/** An event as it was logged. */
+/** An event as it was recorded. */
 export interface EventReport {
-  /** Its place among all events, from 0, in the order of the lines. */
+  /** Its index among all events, from 0, in line order. */
   readonly index: number;
-  /** The process that logged it; nothing where the order is total and no process is named. */
+  /** The process that recorded it. Absent in a total order without process names. */
   readonly process?: string;
   readonly seq?: number;
   readonly file?: string;
@@ -69,38 +69,41 @@ export interface EventReport {
   readonly params?: Json;
   readonly state?: { readonly [variable: string]: Json };
   readonly derived?: { readonly [operator: string]: Json };
-  /** `Phase1b(a1)`, or `Phase2a(b = 1)` where not all parameters are said; `any step` without an action. */
+  /** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` if there is no action. */
   readonly text: string;
 }
 
-/** The log of one process. */
+/** The events of one process. */
 export interface LaneReport {
-  /** Nothing for the single lane of a total order without processes. */
+  /** Absent for the single lane of a total order. */
   readonly process?: string;
-  /** All of its events; of a trace with more than 10,000 only those near the longest matching prefixes. */
+  /** All of its events or, if the trace has more than 10,000, those near the longest matching prefixes. */
   readonly events: readonly EventReport[];
-  /** How many events before those are left out; nothing if none is. */
+  /** The number of events omitted before `events`; absent if there are none. */
   readonly earlier?: number;
-  /** How many after them. */
+  /** The number of events omitted after `events`. */
   readonly later?: number;
 }
 
 /** A longest matching prefix, and what the specification allows after it. */
 export interface PrefixReport {
   readonly matched: number;
-  /** How many events of each lane it has, in their order. */
+  /** The number of events matched in each lane. */
   readonly cut: readonly number[];
-  /** A behaviour that takes its events, hidden steps included, if one was kept: the labels in order. */
+  /** The steps of a matching behaviour, including hidden ones, if one was stored. */
   readonly behaviour?: readonly BehaviourStep[];
-  /** How many events of the prefix come before those of `behaviour`; nothing if it is given from its beginning. */
+  /** The number of events of the prefix before `behaviour` starts; absent if it is complete. */
   readonly earlier?: number;
-  /** The states then possible: at most ten of them. */
+  /** At most ten of the possible states after the prefix. */
   readonly states: readonly StateReport[];
-  /** How many there are. */
+  /** The total number of possible states. */
   readonly stateCount: number;
-  /** The steps possible there, after hidden ones too: `Phase1b(a1)`, each once, sorted. Nothing if it is not known. */
+  /**
+   * The distinct, sorted labels that are enabled there, including after hidden steps, such as `Phase1b(a1)`. Absent if
+   * unknown.
+   */
   readonly enabled?: readonly string[];
-  /** Whether there may be more of them, which were too many to look at. */
+  /** Set if there were too many enabled steps to enumerate. */
   readonly enabledMore?: true;
   /** The next event of each process, and why it does not match. */
   readonly next: readonly MismatchReport[];
@@ -109,7 +112,7 @@ export interface PrefixReport {
 /** A step of a behaviour that matches a prefix. */
 export interface BehaviourStep {
   readonly label: string;
-  /** The index of the event it is; nothing for a hidden step. */
+  /** The index of the event that it matches; absent for a hidden step. */
   readonly event?: number;
 }
 
@@ -119,48 +122,48 @@ export type StateReport = { readonly [variable: string]: string };
 /** Why an event does not match after a prefix. */
 export interface MismatchReport {
   readonly event: EventReport;
-  readonly kind: /** No initial state is as `init` says. */
+  readonly kind: /** No initial state matches `init`. */
     | 'init'
-    /** No step of this action is possible. */
+    /** The action is disabled. */
     | 'action'
-    /** It is, but not with these parameters. */
+    /** The action is enabled, but not with these parameters. */
     | 'parameters'
-    /** It is with these parameters too, but no state it leads to is as observed. */
+    /** The step is enabled, but none of its successors matches the observation. */
     | 'observation';
-  /** A sentence that says so. */
+  /** A description of the mismatch. */
   readonly message: string;
-  /** The conjuncts of the action that are false, with their lines in the `.tla`. */
+  /** The action's false conjuncts, with their lines in the TLA+ module. */
   readonly conjuncts: readonly Conjunct[];
-  /** The labels of this action that are possible. */
+  /** The enabled labels of this action. */
   readonly possible: readonly string[];
-  /** The step that comes nearest, and where it is not as observed. */
+  /** The closest step, and how it differs from the observation. */
   readonly nearest?: NearestReport;
 }
 
-/** The step that comes nearest to an event. */
+/** The step that is closest to an event. */
 export interface NearestReport {
-  /** Its label; nothing if it is not a step, or an initial state. */
+  /** Its label; absent for stuttering or an initial state. */
   readonly label?: string;
   readonly differences: readonly Difference[];
 }
 
-/** Steps that, had they happened without being logged, would let the trace go on. */
+/** An unrecorded step that would let the trace continue. */
 export interface SuggestionReport {
-  /** `once`: one such step before the first unmatched event. `hidden`: the action among the hidden ones. */
+  /** `once`: one such step before the first unmatched event. `hidden`: the action added to the hidden ones. */
   readonly type: 'once' | 'hidden';
   /** `Phase1a(1)`, or the name of the action. */
   readonly step: string;
-  /** How many events are then matched. */
+  /** The number of events that would then match. */
   readonly matched: number;
   readonly conforms: boolean;
 }
 
-/** A shortest sub-trace that diverges at the same event for the same reason. */
+/** A shortest subtrace that diverges at the same event for the same reason. */
 export interface ShrunkReport {
-  /** Whether there is certainly no shorter one; otherwise no single event of it can be left out. */
+  /** Whether it is certainly the shortest. Otherwise it is only minimal: no single event can be removed. */
   readonly shortest: boolean;
-  /** The events that remain, the last of them the one that does not match. */
+  /** The remaining events. The last one does not match. */
   readonly events: readonly EventReport[];
-  /** The same as a trace: its lines. */
+  /** The subtrace as trace lines. */
   readonly lines: readonly string[];
 }

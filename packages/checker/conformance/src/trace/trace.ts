@@ -3,109 +3,106 @@ import type { Pattern } from './pattern.js';
 
 /** How the events of a trace are ordered. */
 export type TraceOrder =
-  /** By their lines. */
+  /** By line order. */
   | 'total'
   /** By vector clocks. */
   | 'clock'
-  /** By times on a clock that all processes share. */
+  /** By time intervals on a clock that all processes share. */
   | 'interval';
 
-/** The values of variables or operators that an event, or `init`, tells, by name. */
+/** The values of variables or operators that an event or `init` records, by name. */
 export type Observation = ReadonlyMap<string, Pattern>;
 
 /** The first line of a trace. */
 export interface TraceHeader {
-  /** The format of the source. A trace of TLC names actions less precisely, and tells less about values. */
+  /** The source format. A TLC trace names actions less precisely and has less exact values. */
   readonly format: 'synod' | 'itf' | 'tlc';
-  /** The module that the execution claims to follow; nothing where the format does not say. */
+  /** The module that the trace claims to follow; undefined if the format does not record it. */
   readonly spec: string | undefined;
-  /** Constants of this execution, by name; what is not there is as in the model. */
+  /** The trace's constants, by name. Those that are absent have the model's values. */
   readonly constants: ReadonlyMap<string, Json>;
-  /** The bounded model it was recorded for. */
+  /** The bounded model that it was recorded for. */
   readonly model: string | undefined;
   readonly init: Observation;
-  /** The actions that may happen without being logged. */
+  /** The actions that may occur without being recorded. */
   readonly hidden: readonly string[];
   readonly order: TraceOrder;
-  /** Anything, as it stands there. */
+  /** Arbitrary metadata, unchanged. */
   readonly meta?: Json;
-  /** The header, of this file or of one joined with it, that is marked with `midRun`. */
+  /** The location of the header that is marked with `midRun`, in this file or one joined with it. */
   readonly gap?: Place | undefined;
   readonly place: Place;
 }
 
-/** The parameters of an event: by their formal names, all or some; or all of them by position. */
+/** The parameters of an event: all or some of them by name, or all of them by position. */
 export type EventParameters =
   | { readonly by: 'name'; readonly values: ReadonlyMap<string, Pattern> }
   | { readonly by: 'position'; readonly values: readonly Pattern[] };
 
-/** A line of a trace: one step of an action, or, without one, any step or none. */
+/** An event: one step of an action or, without an action, any single step or stuttering. */
 export interface TraceEvent {
   readonly action: string | undefined;
   readonly parameters: EventParameters | undefined;
   /** The values of variables immediately after the step. */
   readonly state: Observation;
-  /** The values of operators without arguments after the step. */
+  /** The values of parameterless operators after the step. */
   readonly derived: Observation;
   readonly process: string | undefined;
-  /** Position in the log of its process. */
+  /** Its sequence number within its process, from 0. */
   readonly seq: number | undefined;
   readonly clock: ReadonlyMap<string, number> | undefined;
   readonly start: number | undefined;
   readonly end: number | undefined;
-  /** Both of these as they were written, where numbers have fewer digits: nanoseconds since 1970. */
+  /** The exact digits of `start` and `end`, if a number cannot hold them, as with nanoseconds since 1970. */
   readonly exact?: ExactTimes | undefined;
   /** Set if the event is marked with `midRun`: steps before it were not traced. */
   readonly midRun?: true;
-  /** File and line. */
+  /** The source file and line. */
   readonly place: Place;
 }
 
-/** Lines of a file that may have been meant as events, and that no verdict speaks of. */
+/** Skipped lines of a file that may have been meant as events. No verdict covers them. */
 export interface LeftOut {
   readonly file: string;
-  /** How many there are. */
+  /** The number of skipped lines. */
   readonly count: number;
-  /** The first of them, by their numbers. */
+  /** The numbers of the first few. */
   readonly lines: readonly number[];
-  /** Why they were left out: `not JSON`. */
+  /** Why they were skipped, such as `not JSON`. */
   readonly reason: string;
-  /** The first of them that has a piece of JSON in it, and was perhaps meant as an event. */
+  /** The number of the first one that looks like corrupt JSON, and so was probably meant as an event. */
   readonly damaged?: number;
 }
 
-/** One execution, from one file or from several given together. */
+/** A recorded execution, from one file or several joined files. */
 export interface Trace {
   readonly header: TraceHeader;
-  /** In the order of their lines, file by file. Never none. Of a long trace they are made when they are asked for. */
+  /** The events in line order, file by file. Never empty. For a long trace they are materialized on first access. */
   readonly events: readonly TraceEvent[];
-  /** The same in less space, if the trace was read so. */
+  /** A compact representation of the same events, if the reader produced one. */
   readonly log?: EventLog | undefined;
-  /** The parts that were skipped while reading, as sentences for a person. */
+  /** Warnings about what was skipped while reading. */
   readonly warnings: readonly string[];
-  /** The lines among that which may have been meant as events. */
+  /** The skipped lines that may have been meant as events. */
   readonly leftOut?: readonly LeftOut[] | undefined;
 }
 
-/** The content of an event. Events with the same content share one of these objects. */
+/** The payload of an event. Events with equal payloads share one object. */
 export type Said = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived'>;
 
-/** The events of a trace in a few bytes each, in the order of the lines. */
+/** The events of a trace in line order, stored in a few bytes each. */
 export interface EventLog {
   readonly length: number;
-  /**
-   * The contents of all events. Each occurs at least once in the log, and they stand in the order of their
-   * first occurrence.
-   */
+  /** The distinct event payloads, in order of first occurrence. */
   readonly said: readonly Said[];
-  /** The index in `said` of what an event says. */
+  /** Returns the index in `said` of an event's payload. */
   saidBy(index: number): number;
   place(index: number): Place;
-  /** An event as an object: the same one each time. */
+  /** Materializes an event. Repeated calls return the same object. */
   event(index: number): TraceEvent;
 }
 
-/** `start` and `end` of an event with all of their digits. */
+/** The `start` and `end` of an event with all of their digits. */
 export interface ExactTimes {
   readonly start: string;
   readonly end: string;

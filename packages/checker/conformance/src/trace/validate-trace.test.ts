@@ -14,23 +14,23 @@ const spaces: [string, StateSpace][] = [
   ['model', modelSpace(system)],
 ];
 
-async function judge(space: StateSpace, events: readonly object[], header: object = {}) {
+async function validate(space: StateSpace, events: readonly object[], header: object = {}) {
   const { outcome, warnings } = validateTrace(await ticksTrace(events, header), space);
   const { conforms, matched, first } = outcome;
   return { conforms, matched, line: first?.place.line, warnings };
 }
 
-describe.each(spaces)('a trace in a %s', (_, space) => {
-  it('conforms if a behaviour takes its events', async () => {
+describe.each(spaces)('a trace validated against a %s', (_, space) => {
+  it('conforms exactly if a behaviour matches its events', async () => {
     expect(
-      await judge(space, [tick('a', 1), tick('b', 1), tick('a', 2), { action: 'Strike' }]),
+      await validate(space, [tick('a', 1), tick('b', 1), tick('a', 2), { action: 'Strike' }]),
     ).toMatchObject({
       conforms: false,
       matched: 3,
       line: 5,
     });
     expect(
-      await judge(space, [
+      await validate(space, [
         tick('a', 1),
         tick('a', 2),
         tick('a', 0),
@@ -42,42 +42,48 @@ describe.each(spaces)('a trace in a %s', (_, space) => {
     });
   });
 
-  it('takes hidden steps before, between and after, and no others', async () => {
+  it('allows hidden steps of the listed actions only', async () => {
     const events = [tick('a', 2), { action: 'Strike', params: ['a'] }];
-    expect(await judge(space, events, { hidden: ['Tick'] })).toMatchObject({ conforms: true });
-    expect(await judge(space, events)).toMatchObject({ conforms: false, matched: 0, line: 2 });
-    expect(await judge(space, events, { hidden: ['Meet'] })).toMatchObject({ conforms: false, matched: 0 });
+    expect(await validate(space, events, { hidden: ['Tick'] })).toMatchObject({ conforms: true });
+    expect(await validate(space, events)).toMatchObject({ conforms: false, matched: 0, line: 2 });
+    expect(await validate(space, events, { hidden: ['Meet'] })).toMatchObject({
+      conforms: false,
+      matched: 0,
+    });
   });
 
-  it('observes immediately after the step, before any hidden one', async () => {
+  it('observes the state directly after the step, before any hidden step', async () => {
     const events = [{ action: 'Strike', params: ['a'], state: { hands: { a: 1 } } }];
-    expect(await judge(space, events, { hidden: ['Tick'] })).toMatchObject({ conforms: false, matched: 0 });
+    expect(await validate(space, events, { hidden: ['Tick'] })).toMatchObject({
+      conforms: false,
+      matched: 0,
+    });
   });
 
-  it('an event without action is any one step, or none', async () => {
+  it('matches an event without an action with any single step or stuttering', async () => {
     const seen = (a: number, b: number) => ({ state: { hands: { a, b } } });
-    expect(await judge(space, [seen(0, 0), seen(1, 0), seen(1, 1), seen(1, 1)])).toMatchObject({
+    expect(await validate(space, [seen(0, 0), seen(1, 0), seen(1, 1), seen(1, 1)])).toMatchObject({
       conforms: true,
     });
-    expect(await judge(space, [seen(1, 1)])).toMatchObject({ conforms: false, matched: 0 });
+    expect(await validate(space, [seen(1, 1)])).toMatchObject({ conforms: false, matched: 0 });
   });
 
-  it('begins where init says', async () => {
-    expect(await judge(space, [tick('a', 1)], { init: { hands: { a: 0 } } })).toMatchObject({
+  it('starts in a state that matches init', async () => {
+    expect(await validate(space, [tick('a', 1)], { init: { hands: { a: 0 } } })).toMatchObject({
       conforms: true,
     });
-    expect(await judge(space, [tick('a', 1)], { init: { hands: { a: 1 } } })).toMatchObject({
+    expect(await validate(space, [tick('a', 1)], { init: { hands: { a: 1 } } })).toMatchObject({
       conforms: false,
       matched: 0,
       line: 2,
     });
   });
 
-  it('may say some parameters, or none', async () => {
-    expect(await judge(space, [{ action: 'Tick' }, { action: 'Strike', params: {} }])).toMatchObject({
+  it('may give some parameters or none', async () => {
+    expect(await validate(space, [{ action: 'Tick' }, { action: 'Strike', params: {} }])).toMatchObject({
       conforms: true,
     });
-    expect(await judge(space, [{ action: 'Tick' }, { action: 'Meet' }])).toMatchObject({
+    expect(await validate(space, [{ action: 'Tick' }, { action: 'Meet' }])).toMatchObject({
       conforms: false,
       matched: 1,
     });
@@ -91,21 +97,23 @@ describe.each(spaces)('a trace in a %s', (_, space) => {
     ],
     [{ action: 'Tick', params: ['a', 'b'] }, 'params: Tick has 1 parameter, and 2 are given'],
     [{ action: 'Tick', state: { hand: {} } }, 'state.hand: Ticks has no variable hand (did you mean hands?)'],
-  ])('is refused where it names what there is not: %j', async (event, message) => {
-    await expect(judge(space, [event])).rejects.toThrow(message);
+  ])('is rejected if it uses an unknown name: %j', async (event, message) => {
+    await expect(validate(space, [event])).rejects.toThrow(message);
   });
 
-  it('of another specification is refused', async () => {
-    await expect(judge(space, [tick('a')], { spec: 'Tocks' })).rejects.toThrow('this trace is one of Tocks');
+  it('of another specification is rejected', async () => {
+    await expect(validate(space, [tick('a')], { spec: 'Tocks' })).rejects.toThrow(
+      'this trace is one of Tocks',
+    );
   });
 
-  it('is followed event by event, to the same end', async () => {
+  it('gives the same result when validated incrementally', async () => {
     const trace = await ticksTrace([tick('a', 1), tick('b', 1), tick('b', 1), tick('b', 2)]);
     const following = followTrace(trace.header, space);
     expect(trace.events.map((event) => following.push(event))).toEqual([true, true, false, false]);
   });
 
-  it('keeps as many states as it may, and then says where it gave up', async () => {
+  it('throws at the frontier limit or the deadline', async () => {
     const trace = await ticksTrace([{ action: 'Tick' }, { action: 'Tick' }]);
     expect(validateTrace(trace, space, { maxFrontier: 3 }).outcome.conforms).toBe(true);
     expect(() => validateTrace(trace, space, { maxFrontier: 2 })).toThrow('more than 2 states are possible');
@@ -113,32 +121,32 @@ describe.each(spaces)('a trace in a %s', (_, space) => {
   });
 });
 
-describe('a graph that says less', () => {
+describe('a graph with incomplete information', () => {
   const { graph } = explore(system);
 
-  it('without the names of parameters compares them by position only, and says so', async () => {
+  it('compares parameters only by position if their names are unknown, with a warning', async () => {
     const nameless = graphSpace(graph, { parameters: true });
-    expect(await judge(nameless, [tick('z')])).toMatchObject({
+    expect(await validate(nameless, [tick('z')])).toMatchObject({
       conforms: true,
       warnings: [expect.stringContaining('the parameters of Tick are not compared')],
     });
-    expect(await judge(nameless, [{ action: 'Tick', params: ['z'] }])).toMatchObject({
+    expect(await validate(nameless, [{ action: 'Tick', params: ['z'] }])).toMatchObject({
       conforms: false,
       warnings: [],
     });
   });
 
-  it('without parameters compares none, and says so', async () => {
+  it('does not compare parameters if its labels have none, with a warning', async () => {
     const bare = graphSpace(graph, { parameters: false });
-    expect(await judge(bare, [{ action: 'Tick', params: ['z'] }])).toMatchObject({
+    expect(await validate(bare, [{ action: 'Tick', params: ['z'] }])).toMatchObject({
       conforms: true,
       warnings: [expect.stringContaining('the steps of the graph carry none')],
     });
   });
 
-  it('without operators compares none, and says so', async () => {
+  it('does not compare operators if it has none, with a warning', async () => {
     const events = [{ action: 'Tick', derived: { Noon: true } }];
-    expect(await judge(graphSpace(graph, { parameters: true, formals }), events)).toMatchObject({
+    expect(await validate(graphSpace(graph, { parameters: true, formals }), events)).toMatchObject({
       conforms: true,
       warnings: [expect.stringContaining('derived operators are not compared')],
     });
@@ -147,6 +155,6 @@ describe('a graph that says less', () => {
       formals,
       operators: new Map([['V!Noon', () => false]]),
     });
-    expect(await judge(noon, events)).toMatchObject({ conforms: false, matched: 0, warnings: [] });
+    expect(await validate(noon, events)).toMatchObject({ conforms: false, matched: 0, warnings: [] });
   });
 });

@@ -1,5 +1,5 @@
 import { InputError } from '@synod/tla';
-import { Binder, calledIn, isAsObserved, namedExport, withoutActions } from './bind.js';
+import { Binder, describeUnlabelled, isAsObserved, labelledExportAdvice, spaceName } from './bind.js';
 import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './empty-objects.js';
 import { Matcher } from './matcher.js';
 import { type EventOrder, orderEvents } from './order.js';
@@ -17,54 +17,55 @@ import type { StateSpace } from './space.js';
 import { TotalSearch } from './total-search.js';
 import type { EventLog, Said, Trace, TraceEvent, TraceHeader } from './trace.js';
 
-/** An execution held against a space: the outcome, and what it takes to explain it. */
+/** The result of validating a trace against a state space, with the data needed to explain it. */
 export interface Validation {
   readonly trace: Trace;
   readonly space: StateSpace;
   readonly order: EventOrder;
   readonly outcome: Outcome;
-  /** The parts that could not be compared, as sentences for a person. */
+  /** A message for each part that could not be compared. */
   readonly warnings: readonly string[];
   readonly search: SearchContext;
 }
 
-/** The data of a finished search. */
+/** The state of a finished search. */
 export interface SearchContext {
   readonly binder: Binder;
   readonly matcher: Matcher;
   /** The kind of each event, by process. */
   readonly kinds: readonly ArrayLike<number>[];
-  /** The initial states that are as `init` says. */
+  /** The initial states that match `init`. */
   readonly starts: readonly number[];
   /**
-   * States that a behaviour went through to some cut of the outcome, one after each event; undefined if none does.
+   * Returns the states of a behaviour that reaches a cut of the outcome, one after each event. Undefined if none was
+   * stored.
    *
-   * @param most if given, only the last events of it
+   * @param maxSteps if given, only the last events
    */
-  walk(cut: Cut, most?: number): Walk | undefined;
+  walk(cut: Cut, maxSteps?: number): Walk | undefined;
 }
 
 /**
- * Whether an execution is a behaviour of a specification. All states and cuts that the trace allows are kept, so that
- * the answer does not depend on which of them was looked at first.
+ * Checks whether a trace is a behaviour of a specification. It considers every state and cut that the trace allows, so
+ * the result does not depend on the search order.
  *
- * @throws InputError if the trace names what the specification does not have, (code `no-actions`) if the steps do not say
- *   what would be needed to tell, or (code `limit`) a limit is reached
+ * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the labels are too coarse
+ * to decide; `limit` if a limit is reached
  */
 export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
-  refuseOtherSpec(trace, space);
+  assertSameSpec(trace, space);
   const order = orderEvents(trace);
-  const exact = held(trace, order, space, options);
+  const exact = runValidation(trace, order, space, options);
   const { coarse } = space;
-  const asks = exact.search.binder.kinds.some(({ question }) => question?.action !== undefined);
+  const namesActions = exact.search.binder.kinds.some(({ question }) => question?.action !== undefined);
   if (exact.outcome.conforms)
     return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
-  if (coarse === undefined || !asks) return exact;
-  // A step that does not say which action it is of may be the one that was missed.
-  const loose = held(trace, order, space, options, coarse.labels);
+  if (coarse === undefined || !namesActions) return exact;
+  // A transition whose label does not identify its action may be the missing one.
+  const loose = runValidation(trace, order, space, options, coarse.labels);
   if (!loose.outcome.conforms) return loose;
   const { action = 'this event', place = {} } = exact.outcome.first ?? {};
-  const message = `action: whether ${action} is possible here cannot be told: ${withoutActions(calledIn(space), coarse)}. ${namedExport}.`;
+  const message = `action: whether ${action} is possible here cannot be told: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
   throw new InputError('no-actions', message, place);
 }
 
@@ -112,7 +113,7 @@ export function rematch(
   const matched = kinds && searchTotal(trace, kinds, matcher, starts, options).matched;
   if (kinds !== undefined && matched === kinds.length) return undefined;
   if (trace.header.order === 'total') return { event: order.event(0, matched as number) };
-  const { maximal } = partial(
+  const { maximal } = matchPartial(
     { matcher, order, kinds: search.kinds as readonly number[][] },
     starts,
     options,
@@ -126,7 +127,7 @@ export interface Linearization {
   readonly event: (position: number) => TraceEvent | undefined;
 }
 
-/** The matched events in the order in which the search took them; undefined if it did not keep that order. */
+/** The matched events in the order in which the search took them; undefined if it did not store that order. */
 export function linearization({ trace, order, outcome, search }: Validation): Linearization | undefined {
   if (trace.header.order === 'total') {
     const all = search.kinds[0] ?? [];
@@ -147,8 +148,8 @@ export function linearization({ trace, order, outcome, search }: Validation): Li
   );
 }
 
-/** @param or labels whose steps are taken for any action */
-function held(
+/** @param or labels that match any action */
+function runValidation(
   trace: Trace,
   order: EventOrder,
   space: StateSpace,
@@ -162,8 +163,8 @@ function held(
       : order.logs.map((log) => log.map((event) => binder.kind(event)));
   const found =
     trace.header.order === 'total'
-      ? total(trace, bound[0] ?? [], matcher, starts, options)
-      : partial({ matcher, order, kinds: bound as readonly number[][] }, starts, options);
+      ? matchTotal(trace, bound[0] ?? [], matcher, starts, options)
+      : matchPartial({ matcher, order, kinds: bound as readonly number[][] }, starts, options);
   const { matched, visited, maximal, walk } = found;
   const first = maximal && firstUnmatched(order, maximal);
   const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
@@ -171,7 +172,7 @@ function held(
   return { trace, space, order, outcome, warnings: binder.warnings, search };
 }
 
-/** Reads a header in the words of a space. */
+/** Binds a trace's header to a state space. */
 function bindHeader(
   header: Trace['header'],
   space: StateSpace,
@@ -185,31 +186,32 @@ function bindHeader(
   return { binder, matcher: new Matcher(space, binder.kinds, hidden, options), starts };
 }
 
-/** Refuses a trace that claims to follow another module. */
-function refuseOtherSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
+/** Rejects a trace that claims to follow another module. */
+function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
   if (header.spec === undefined || name === '' || header.spec === name) return;
   const message = `spec: this trace is one of ${header.spec}, but is checked against ${name}: name the model or the graph of ${header.spec}.`;
   throw new InputError('other-spec', message, header.place);
 }
 
-/** The kinds of events, of which those that say the same are bound once, where the first of them stands. */
+/** Binds each distinct payload once, at its first occurrence, and returns the kind of each event. */
 function kindsOf(log: EventLog, binder: Binder): Int32Array {
   const kinds = new Int32Array(log.length);
   const known = new Int32Array(log.said.length).fill(-1);
   for (let i = 0; i < log.length; i++) {
-    const said = log.saidBy(i);
-    if (known[said] === -1) known[said] = binder.kind({ ...(log.said[said] as Said), place: log.place(i) });
-    kinds[i] = known[said] as number;
+    const payloadId = log.saidBy(i);
+    if (known[payloadId] === -1)
+      known[payloadId] = binder.kind({ ...(log.said[payloadId] as Said), place: log.place(i) });
+    kinds[i] = known[payloadId] as number;
   }
   return kinds;
 }
 
-/** The end of a search. Without maximal cuts, some behaviour takes every event. */
-interface Searched extends Pick<Outcome, 'matched' | 'visited'>, Pick<SearchContext, 'walk'> {
+/** The result of a search. `maximal` is undefined if some behaviour matches every event. */
+interface SearchResult extends Pick<Outcome, 'matched' | 'visited'>, Pick<SearchContext, 'walk'> {
   readonly maximal: readonly MaximalCut[] | undefined;
 }
 
-/** Follows a total order from an event on, as far as some behaviour does. */
+/** Matches a total order from an event onwards, as far as some behaviour does. */
 export function searchTotal(
   trace: Trace,
   kinds: ArrayLike<number>,
@@ -221,7 +223,7 @@ export function searchTotal(
   const search = new TotalSearch(matcher, starts, options);
   const index = (): number => from + search.matched;
   const event = {
-    // Where an event stands is asked for when the search comes to a limit there.
+    // The location is needed only if the search reaches a limit.
     get place() {
       return trace.log?.place(index()) ?? (trace.events[index()] as TraceEvent).place;
     },
@@ -230,71 +232,75 @@ export function searchTotal(
   return search;
 }
 
-function total(...given: Parameters<typeof searchTotal>): Searched {
-  const search = searchTotal(...given);
+function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
+  const search = searchTotal(...args);
   const { matched, states, visited } = search;
-  const conforms = matched === given[1].length && states.length > 0;
+  const conforms = matched === args[1].length && states.length > 0;
   const maximal = conforms ? undefined : [{ cut: [matched], states }];
-  return { matched, visited, maximal, walk: (_, most) => search.walk(most) };
+  return { matched, visited, maximal, walk: (_, maxSteps) => search.walk(maxSteps) };
 }
 
-function partial(events: PartialEvents, starts: readonly number[], options: SearchOptions): Searched {
+function matchPartial(
+  events: PartialEvents,
+  starts: readonly number[],
+  options: SearchOptions,
+): SearchResult {
   const { end, stuck, visited } = searchPartial(events, starts, options);
-  const nothing = { cut: events.kinds.map(() => 0), states: [] };
-  const maximal = end ? undefined : starts.length === 0 ? [nothing] : maximalCuts(stuck, options);
+  const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
+  const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(stuck, options);
   return {
-    matched: cutSize((end ?? maximal?.[0] ?? nothing).cut),
+    matched: cutSize((end ?? maximal?.[0] ?? emptyCut).cut),
     visited,
     maximal,
-    walk(cut, most) {
+    walk(cut, maxSteps) {
       const name = cut.join(' ');
-      return (end ?? stuck.find((candidate) => candidate.cut.join(' ') === name))?.walk(most);
+      return (end ?? stuck.find((candidate) => candidate.cut.join(' ') === name))?.walk(maxSteps);
     },
   };
 }
 
-/** The next events after a cut: those of each process whose predecessors are all in it. */
+/** The events that may directly follow a cut: each process's next event, if the cut has all its predecessors. */
 export function nextEvents(order: EventOrder, cut: Cut): readonly { process: number; index: number }[] {
   return order.counts.flatMap((count, process) => {
     const index = cut[process] as number;
     if (index >= count) return [];
-    const mayCome = order.needs(process, index).every((needed, other) => needed <= (cut[other] as number));
-    return mayCome ? [{ process, index }] : [];
+    const isReady = order.needs(process, index).every((needed, other) => needed <= (cut[other] as number));
+    return isReady ? [{ process, index }] : [];
   });
 }
 
-/** Among the cuts with most events matched, the least next event by process, then by its place there. */
+/** The first next event of the largest cuts, ordered by process and then by index. */
 export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]): TraceEvent | undefined {
-  const most = maximal.reduce((size, { cut }) => Math.max(size, cutSize(cut)), 0);
-  const [least] = maximal
-    .filter((candidate) => cutSize(candidate.cut) === most)
+  const maxSize = maximal.reduce((size, { cut }) => Math.max(size, cutSize(cut)), 0);
+  const [first] = maximal
+    .filter((candidate) => cutSize(candidate.cut) === maxSize)
     .flatMap(({ cut }) => nextEvents(order, cut))
-    .toSorted((one, other) => one.process - other.process || one.index - other.index);
-  return least && order.event(least.process, least.index);
+    .toSorted((a, b) => a.process - b.process || a.index - b.index);
+  return first && order.event(first.process, first.index);
 }
 
-/** A trace that is judged while it is written. */
+/** An incremental validator for a trace that is still being written. */
 export interface Following {
-  /** Goes on by one event; false if no behaviour does, and then for ever. */
+  /** Matches one more event. Returns false if no behaviour does, and for every later event. */
   push(event: TraceEvent): boolean;
-  /** The parts that could not be compared so far. */
+  /** A message for each part that could not be compared so far. */
   readonly warnings: readonly string[];
 }
 
 /**
- * Follows a trace in total order, event by event.
+ * Validates a totally ordered trace incrementally, event by event.
  *
- * @throws InputError as {@link validateTrace} does, `push` too
+ * @throws InputError as {@link validateTrace} does, from `push` too
  */
 export function followTrace(header: TraceHeader, space: StateSpace, options: SearchOptions = {}): Following {
-  refuseOtherSpec({ header }, space);
+  assertSameSpec({ header }, space);
   const { binder, matcher, starts } = bindHeader(header, space, options);
   const search = new TotalSearch(matcher, starts, options);
-  let goesOn = starts.length > 0;
+  let isMatching = starts.length > 0;
   return {
     push(event) {
-      goesOn &&= search.push(binder.kind(event), event);
-      return goesOn;
+      isMatching &&= search.push(binder.kind(event), event);
+      return isMatching;
     },
     get warnings() {
       return binder.warnings;

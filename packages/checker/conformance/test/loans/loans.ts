@@ -24,9 +24,9 @@ const Shelf: Specification<{ readonly Copies: number }, { readonly there: number
   refinements: [],
 };
 
-/** The mistake that a test puts into the transcription. */
-export interface Mistake {
-  /** Actions that Next does not take. */
+/** A bug that a test seeds in the transcription. */
+export interface SeededBug {
+  /** An action that Next omits. */
   readonly without?: string;
   readonly lend?: (k: Constants, s: State, r: ModelValue) => Iterable<State>;
   readonly must?: (k: Constants, s: State, r: ModelValue) => TlaValue;
@@ -44,8 +44,8 @@ export function* lend(k: Constants, s: State, r: ModelValue): Iterable<State> {
   yield { asked: difference(s.asked, set([r])), lent: including(s.lent, r) };
 }
 
-/** The module Loans in TypeScript, right but for what a test asks for. */
-export function loans(mistake: Mistake = {}): Specification<Constants, State> {
+/** The module Loans in TypeScript, correct except for the seeded bug. */
+export function loans(bug: SeededBug = {}): Specification<Constants, State> {
   const actions: Specification<Constants, State>['actions'] = {
     Ask: {
       formals: { r: 'Reader' },
@@ -53,7 +53,7 @@ export function loans(mistake: Mistake = {}): Specification<Constants, State> {
         if (!s.asked.has(r) && !s.lent.has(r)) yield { ...s, asked: including(s.asked, r) };
       },
     },
-    Lend: { formals: { r: 'Reader' }, next: (k, s, r: ModelValue) => (mistake.lend ?? lend)(k, s, r) },
+    Lend: { formals: { r: 'Reader' }, next: (k, s, r: ModelValue) => (bug.lend ?? lend)(k, s, r) },
     Return: {
       formals: { r: 'Reader' },
       *next(_, s, r: ModelValue) {
@@ -72,17 +72,17 @@ export function loans(mistake: Mistake = {}): Specification<Constants, State> {
     },
     *Next(k, s) {
       for (const [name, action] of Object.entries(actions))
-        if (name !== mistake.without) for (const r of k.Reader) yield* steps(name, [r], action.next(k, s, r));
+        if (name !== bug.without) for (const r of k.Reader) yield* steps(name, [r], action.next(k, s, r));
     },
     actions,
     operators: {
       Free: { formals: {}, value: free },
       Must: {
         formals: { r: 'Reader' },
-        value: mistake.must ?? ((k, s, r: ModelValue) => s.asked.has(r) && free(k, s) === 0),
+        value: bug.must ?? ((k, s, r: ModelValue) => s.asked.has(r) && free(k, s) === 0),
       },
-      Place: { formals: { r: 'Reader' }, value: (_, s, r: ModelValue) => (mistake.place ?? place)(s, r) },
-      Enough: { formals: {}, value: mistake.enough ?? ((k, s) => s.lent.size <= k.Copies) },
+      Place: { formals: { r: 'Reader' }, value: (_, s, r: ModelValue) => (bug.place ?? place)(s, r) },
+      Enough: { formals: {}, value: bug.enough ?? ((k, s) => s.lent.size <= k.Copies) },
     },
     invariants: ['Enough'],
     refinements: [
@@ -90,9 +90,9 @@ export function loans(mistake: Mistake = {}): Specification<Constants, State> {
         name: 'S',
         above: Shelf,
         constants: (k: Constants) => k,
-        mapping: (k: Constants, s: State) => ({ there: (mistake.there ?? free)(k, s) }),
+        mapping: (k: Constants, s: State) => ({ there: (bug.there ?? free)(k, s) }),
       },
     ],
-    ...mistake.specification,
+    ...bug.specification,
   };
 }

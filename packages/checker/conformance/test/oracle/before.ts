@@ -1,24 +1,24 @@
 import type { EventLine, TraceLines } from './lines.js';
 
-/** In a total order there is one next event at most, and nothing to compare. */
-export function byProcessAndSeq(one: number, other: number, events: readonly EventLine[]): number {
-  const [left, right] = [events[one] as EventLine, events[other] as EventLine];
+/** Orders events by process and then by `seq`. A total order has at most one next event, so it needs no tie-break. */
+export function byProcessAndSeq(a: number, b: number, events: readonly EventLine[]): number {
+  const [left, right] = [events[a] as EventLine, events[b] as EventLine];
   const [leftName, rightName] = [left.process ?? '', right.process ?? ''];
   if (leftName !== rightName) return leftName < rightName ? -1 : 1;
-  return (left.seq ?? one) - (right.seq ?? other);
+  return (left.seq ?? a) - (right.seq ?? b);
 }
 
-/** For each event, those that come before it. */
+/** The direct predecessors of each event. */
 export function predecessors(
   files: readonly TraceLines[],
   events: readonly EventLine[],
 ): readonly (readonly number[])[] {
   const order = files[0]?.header.order ?? 'total';
   return events.map((event, index) =>
-    events.flatMap((earlier, at) => {
-      if (at === index) return [];
-      if (order === 'total') return at < index ? [at] : [];
-      return (order === 'clock' ? isBeforeByClock : isBeforeByTime)(earlier, event) ? [at] : [];
+    events.flatMap((earlier, earlierIndex) => {
+      if (earlierIndex === index) return [];
+      if (order === 'total') return earlierIndex < index ? [earlierIndex] : [];
+      return (order === 'clock' ? isBeforeByClock : isBeforeByTime)(earlier, event) ? [earlierIndex] : [];
     }),
   );
 }

@@ -2,34 +2,35 @@ import { byProcessAndSeq, predecessors } from './before.js';
 import type { EventLine, TraceLines } from './lines.js';
 import { initialStates, type OracleSpace, stepper } from './steps.js';
 
-/** The oracle's verdict on an execution. */
+/** The oracle's verdict on a trace. */
 export interface Answer {
   readonly conforms: boolean;
-  /** The most events that some behaviour matches. */
+  /** The maximum number of events that some behaviour matches. */
   readonly matched: number;
-  /** If it diverges: the cuts that no other cut which is reached includes; those with most events first. */
-  readonly maximal: readonly AnswerCut[];
-  /** If it diverges: which event is the first that none matches, counted from 0 in the order of the lines. */
+  /** For a diverging trace, the maximal reached cuts, largest first. */
+  readonly maximal: readonly OracleCut[];
+  /** For a diverging trace, the index of the first unmatched event, in line order. */
   readonly first: number | undefined;
-  /** How many pairs of a cut and a state were reached. */
+  /** The number of (cut, state) pairs reached. */
   readonly visited: number;
 }
 
-export interface AnswerCut {
-  /** Its events, counted from 0 in the order of the lines, rising. */
+export interface OracleCut {
+  /** The indices of its events in line order, ascending. */
   readonly events: readonly number[];
-  /** The states of the graph that are possible after it, before any hidden step, rising. */
+  /** The possible states after it, before any hidden step, ascending. */
   readonly states: readonly number[];
 }
 
-/** A set of events: at each event's place, `x` if it is in and `.` if it is not. */
+/** A set of events, with one character per event: `x` if it is included and `.` if not. */
 type Cut = string;
 
 /**
- * Judges an execution by trying everything: from every cut with every state, every event of which all predecessors are
- * in the cut. Small and slow on purpose, and written from the trace format alone: engines are held against it.
+ * Validates a trace by brute force: from every (cut, state) pair, it tries every event whose predecessors are in the
+ * cut. It is deliberately small and slow, and written from the trace format alone, so that the engines can be tested
+ * against it.
  *
- * @param files the traces that are together one execution
+ * @param files the traces that form one execution
  */
 export function bruteForce(files: readonly TraceLines[], space: OracleSpace): Answer {
   const events = files.flatMap((file) => file.events);
@@ -53,10 +54,10 @@ export function bruteForce(files: readonly TraceLines[], space: OracleSpace): An
     }
     level = following;
   }
-  return answer(reached, events, before);
+  return toVerdict(reached, events, before);
 }
 
-function answer(
+function toVerdict(
   reached: ReadonlyMap<Cut, ReadonlySet<number>>,
   events: readonly EventLine[],
   before: readonly (readonly number[])[],
@@ -70,13 +71,13 @@ function answer(
   const largest = cuts.filter((cut) => size(cut) === matched);
   const unmatched = largest.flatMap((cut) => nextEvents(cut, before));
   const maximal = cuts
-    .filter((cut) => !cuts.some((other) => other !== cut && includes(other, cut)))
+    .filter((cut) => !cuts.some((b) => b !== cut && includes(b, cut)))
     .map((cut) => ({
       events: events.map((_, index) => index).filter((index) => cut[index] === 'x'),
-      states: [...(reached.get(cut) as ReadonlySet<number>)].toSorted((one, other) => one - other),
+      states: [...(reached.get(cut) as ReadonlySet<number>)].toSorted((a, b) => a - b),
     }))
-    .toSorted((one, other) => other.events.length - one.events.length);
-  const first = unmatched.toSorted((one, other) => byProcessAndSeq(one, other, events))[0];
+    .toSorted((a, b) => b.events.length - a.events.length);
+  const first = unmatched.toSorted((a, b) => byProcessAndSeq(a, b, events))[0];
   return { conforms: false, matched, maximal, first, visited };
 }
 
@@ -88,7 +89,7 @@ function includes(large: Cut, small: Cut): boolean {
   return Array.from(small).every((mark, index) => mark === '.' || large[index] === 'x');
 }
 
-/** The events that are not in a cut, and whose predecessors all are. */
+/** The events outside a cut whose predecessors are all in it. */
 function nextEvents(cut: Cut, before: readonly (readonly number[])[]): readonly number[] {
   return before.flatMap((needed, event) =>
     cut[event] === '.' && needed.every((earlier) => cut[earlier] === 'x') ? [event] : [],

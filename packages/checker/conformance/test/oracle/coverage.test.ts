@@ -12,7 +12,7 @@ import { textOf } from './lines.js';
 import { type Material, material } from './material.js';
 import { randomTrace } from './random-trace.js';
 
-/** A graph of a few states, some of them alike in what can be seen of them, with steps as chance makes them. */
+/** A small random graph, in which some states agree on some variables. */
 function randomGraph(random: Random): Material {
   const builder = new GraphBuilder('Chance', ['x', 'y']);
   const size = 2 + random.below(4);
@@ -29,7 +29,7 @@ function randomGraph(random: Random): Material {
   for (let step = 0; step < steps; step++) {
     builder.step(random.below(size), random.pick(labels), random.below(size));
   }
-  // Every action is one.
+  // Give every action at least one transition.
   for (const label of labels) builder.step(random.below(size), label, random.below(size));
   const graph = builder.build();
   return material({
@@ -51,42 +51,45 @@ function marks(coverage: TraceCoverage, kind: 'taken' | 'perhaps'): readonly str
   ].toSorted();
 }
 
-describe.each<Draft['order']>(['total', 'clock', 'interval'])('what traces in %s order exercise', (order) => {
-  it('is what all behaviours have in common, and what only some do', async () => {
-    const count = runs(60);
-    let compared = 0;
-    const seen = { taken: 0, perhaps: 0, hidden: 0, silent: 0, taught: 0 };
-    for (let run = 0; run < count; run++) {
-      const chance = random(21, run);
-      const made = randomGraph(chance);
-      const lines = linesOfDraft(randomTrace(made, chance, { order, steps: 5 }));
-      const expected = everyBehaviour(lines, made, 20_000);
-      if (expected === undefined) continue;
-      compared++;
-      const text = textOf(lines);
-      const space = graphSpace(made.graph, { parameters: true, ...made });
-      const trace = await readTrace({ chunks: [Buffer.from(text)], file: 'trace' });
-      const coverage = traceCoverage(validateTrace(trace, space), made.graph);
-      const said = { taken: marks(coverage, 'taken'), perhaps: marks(coverage, 'perhaps') };
-      expect(said, `run ${run}:\n${text}`).toEqual(expected);
-      expect(coverage).toMatchObject({ conforms: true, exact: true, events: lines.events.length });
+describe.each<Draft['order']>(['total', 'clock', 'interval'])(
+  'the coverage of traces in %s order',
+  (order) => {
+    it('separates what all matching behaviours cover from what only some do', async () => {
+      const count = runs(60);
+      let compared = 0;
+      const seen = { taken: 0, perhaps: 0, hidden: 0, silent: 0, taught: 0 };
+      for (let run = 0; run < count; run++) {
+        const chance = random(21, run);
+        const fixture = randomGraph(chance);
+        const lines = linesOfDraft(randomTrace(fixture, chance, { order, steps: 5 }));
+        const expected = everyBehaviour(lines, fixture, 20_000);
+        if (expected === undefined) continue;
+        compared++;
+        const text = textOf(lines);
+        const space = graphSpace(fixture.graph, { parameters: true, ...fixture });
+        const trace = await readTrace({ chunks: [Buffer.from(text)], file: 'trace' });
+        const coverage = traceCoverage(validateTrace(trace, space), fixture.graph);
+        const actual = { taken: marks(coverage, 'taken'), perhaps: marks(coverage, 'perhaps') };
+        expect(actual, `run ${run}:\n${text}`).toEqual(expected);
+        expect(coverage).toMatchObject({ conforms: true, exact: true, events: lines.events.length });
 
-      const named = new Set(lines.events.map(({ action }) => action));
-      if (coverage.steps.taken.length > 0) seen.taken++;
-      if (coverage.steps.perhaps.length > 0) seen.perhaps++;
-      if (lines.header.hidden?.length) seen.hidden++;
-      if (named.has(undefined)) seen.silent++;
-      if (coverage.actions.taken.some((action) => !named.has(action))) seen.taught++;
+        const named = new Set(lines.events.map(({ action }) => action));
+        if (coverage.steps.taken.length > 0) seen.taken++;
+        if (coverage.steps.perhaps.length > 0) seen.perhaps++;
+        if (lines.header.hidden?.length) seen.hidden++;
+        if (named.has(undefined)) seen.silent++;
+        if (coverage.actions.taken.some((action) => !named.has(action))) seen.taught++;
 
-      // A search with limits must claim no more than the full one.
-      const less = traceCoverage(validateTrace(trace, space), made.graph, { pairs: 0 });
-      expect(less.exact).toBe(false);
-      expect(expected.taken).toEqual(expect.arrayContaining([...marks(less, 'taken')]));
-      expect([...expected.taken, ...expected.perhaps]).toEqual(
-        expect.arrayContaining([...marks(less, 'perhaps')]),
-      );
-    }
-    expect(compared).toBeGreaterThan(count * 0.7);
-    for (const times of Object.values(seen)) expect(times, JSON.stringify(seen)).toBeGreaterThan(1);
-  });
-});
+        // A limited search must not claim more than the full one.
+        const limited = traceCoverage(validateTrace(trace, space), fixture.graph, { pairs: 0 });
+        expect(limited.exact).toBe(false);
+        expect(expected.taken).toEqual(expect.arrayContaining([...marks(limited, 'taken')]));
+        expect([...expected.taken, ...expected.perhaps]).toEqual(
+          expect.arrayContaining([...marks(limited, 'perhaps')]),
+        );
+      }
+      expect(compared).toBeGreaterThan(count * 0.7);
+      for (const times of Object.values(seen)) expect(times, JSON.stringify(seen)).toBeGreaterThan(1);
+    });
+  },
+);

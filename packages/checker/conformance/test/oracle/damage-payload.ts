@@ -1,13 +1,13 @@
 import { key } from '@synod/tla';
 import type { Random } from '../../../tla/fuzz/random.js';
 import { chance } from './chance.js';
-import { otherValue } from './damage-value.js';
+import { mutateValue } from './damage-value.js';
 import type { JsonObject, Payload } from './lines.js';
 import { labelled, type Material, observation } from './material.js';
 import { observe } from './observe.js';
 
-/** The ways to damage the content of an event. */
-export const payloadDamages = [
+/** Mutations of an event's payload. */
+export const payloadMutations = [
   'another parameter',
   'another label of its action',
   'another action',
@@ -16,9 +16,9 @@ export const payloadDamages = [
   'an operator in another state',
 ] as const;
 
-/** An event that says something else of its step; undefined if that cannot be done to it. */
-export function damagePayload(
-  type: (typeof payloadDamages)[number],
+/** Mutates an event's payload. Returns undefined if the mutation does not apply. */
+export function mutatePayload(
+  type: (typeof payloadMutations)[number],
   payload: Payload,
   material: Material,
   random: Random,
@@ -36,7 +36,7 @@ export function damagePayload(
     }
     case 'another value': {
       const { state = {} } = payload;
-      const changed = withOther(random, state, (name) => material.leaves.get(name) ?? []);
+      const changed = mutateField(random, state, (name) => material.leaves.get(name) ?? []);
       return changed && { ...payload, state: changed };
     }
     case 'another state': {
@@ -54,7 +54,7 @@ export function damagePayload(
   }
 }
 
-/** An event of this action, with the parameters of one of its labels. */
+/** Relabels an event with a random label of this action. */
 function relabelled(
   { action: _, params: __, ...payload }: Payload,
   action: string,
@@ -65,28 +65,28 @@ function relabelled(
   return { ...labelled(material, random.pick(labels), random), ...payload };
 }
 
-/** An event with one parameter changed, to one that the model has mostly. */
+/** Changes one parameter, usually to a value that the model has. */
 function otherParameter(payload: Payload, material: Material, random: Random): Payload | undefined {
   const { action, params } = payload;
   if (action === undefined || params === undefined) return undefined;
   const { graph, formals } = material;
-  const valuesAt = (place: number): JsonObject[string][] =>
+  const valuesAt = (position: number): JsonObject[string][] =>
     (material.labelsOf.get(action) ?? []).map((label) =>
-      observe(random, graph.labels[label]?.parameters[place] ?? 0),
+      observe(random, graph.labels[label]?.parameters[position] ?? 0),
     );
   if (Array.isArray(params)) {
     if (params.length === 0) return undefined;
-    const place = random.below(params.length);
-    const value = otherValue(random, params[place] as JsonObject[string], valuesAt(place));
-    return value === undefined ? undefined : { ...payload, params: params.with(place, value) };
+    const position = random.below(params.length);
+    const value = mutateValue(random, params[position] as JsonObject[string], valuesAt(position));
+    return value === undefined ? undefined : { ...payload, params: params.with(position, value) };
   }
-  const changed = withOther(random, params as JsonObject, (name) =>
+  const changed = mutateField(random, params as JsonObject, (name) =>
     valuesAt(formals.get(action)?.indexOf(name) ?? -1),
   );
   return changed && { ...payload, params: changed };
 }
 
-function withOther(
+function mutateField(
   random: Random,
   object: JsonObject,
   leaves: (name: string) => readonly JsonObject[string][],
@@ -94,6 +94,6 @@ function withOther(
   const names = Object.keys(object);
   if (names.length === 0) return undefined;
   const name = random.pick(names);
-  const value = otherValue(random, object[name] ?? {}, leaves(name));
+  const value = mutateValue(random, object[name] ?? {}, leaves(name));
   return value === undefined ? undefined : { ...object, [name]: value };
 }

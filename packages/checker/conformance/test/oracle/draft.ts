@@ -3,40 +3,40 @@ import { shuffled } from './chance.js';
 import type { EventLine, HeaderLine, Payload, TraceLines } from './lines.js';
 
 /**
- * A trace before it is written: its events in an order that extends the order it will say, so that whatever is done to
- * them can be written down without gaps in `seq` and without clocks that contradict each other.
+ * A trace before serialization. Its events are in a linear extension of the intended order, so any mutation can still
+ * be written without gaps in `seq` or contradictory clocks.
  */
 export interface Draft {
   readonly header: Omit<HeaderLine, 'order'>;
   readonly order: 'total' | 'clock' | 'interval';
   readonly events: readonly DraftEvent[];
-  /** In a total order: whether events say who logged them. */
+  /** In a total order, whether events name their process. */
   readonly named: boolean;
-  /** Whether a clock has what the clocks it knows of have. If not, it has their own entries only. */
+  /** Whether clocks are merged transitively. If not, a clock gets only the own entries of its direct dependencies. */
   readonly merged: boolean;
-  /** How many events share a time. */
+  /** The number of events that share a timestamp. */
   readonly ties: number;
-  /** In which order the lines of a partial order stand. */
+  /** The line order of a partially ordered trace. */
   readonly lines: 'as they happened' | 'process by process' | { readonly shuffledBy: number };
-  /** The damages made, for messages. */
+  /** The mutations applied, for messages. */
   readonly damages: readonly string[];
 }
 
-/** An event, and what it needs to be put in order. */
+/** An event and its ordering data. */
 export interface DraftEvent {
-  /** Its own name among the events of the draft. */
+  /** Unique within the draft. */
   readonly id: number;
   readonly payload: Payload;
   readonly process: string;
-  /** Events before it that its process has heard of. */
+  /** The earlier events that it depends on. */
   readonly knows: readonly number[];
-  /** By how much its own entry in the clock rises. */
+  /** The increment of its own clock entry. */
   readonly tick: number;
-  /** How long before, and how long after, its own time it may have happened: twice as long. */
+  /** Twice the extent of its interval before and after its true time. */
   readonly slack: readonly [number, number];
 }
 
-/** The lines of a draft. */
+/** Serializes a draft. */
 export function linesOfDraft(draft: Draft): TraceLines {
   const { header, order, events } = draft;
   const seqs = new Map<string, number>();
@@ -71,8 +71,8 @@ function clockOf(
   const learn = (name: string, entry: number): void => {
     clock.set(name, Math.max(entry, clock.get(name) ?? 0));
   };
-  const own = latest.get(process);
-  for (const [name, entry] of own ?? []) if (merged || name === process) learn(name, entry);
+  const previous = latest.get(process);
+  for (const [name, entry] of previous ?? []) if (merged || name === process) learn(name, entry);
   for (const other of events) {
     if (other.id === id) break;
     if (!knows.includes(other.id)) continue;
@@ -80,25 +80,25 @@ function clockOf(
       if (merged || name === other.process) learn(name, entry);
     }
   }
-  return clock.set(process, (own?.get(process) ?? 0) + tick);
+  return clock.set(process, (previous?.get(process) ?? 0) + tick);
 }
 
-function inLineOrder({ lines: how }: Draft, lines: readonly EventLine[]): readonly EventLine[] {
-  if (how === 'as they happened') return lines;
-  if (how === 'process by process') {
+function inLineOrder({ lines: layout }: Draft, lines: readonly EventLine[]): readonly EventLine[] {
+  if (layout === 'as they happened') return lines;
+  if (layout === 'process by process') {
     const names = [...new Set(lines.map(({ process }) => process))];
     return names.flatMap((name) => lines.filter(({ process }) => process === name));
   }
-  return shuffled(seeded(how.shuffledBy, 0), lines);
+  return shuffled(seeded(layout.shuffledBy, 0), lines);
 }
 
-/** One process's own log in a trace of its own, each with the same header: they are to be judged together. */
+/** Splits a trace into one file per process, each with the same header. */
 export function split({ header, events }: TraceLines): readonly TraceLines[] {
   const names = [...new Set(events.map(({ process }) => process))];
   return names.map((name) => ({ header, events: events.filter(({ process }) => process === name) }));
 }
 
-/** A random number generator's next seed. */
+/** Draws a seed for another random number generator. */
 export function seedFrom(random: Random): number {
   return random.below(2 ** 31);
 }

@@ -2,43 +2,47 @@ import type { Label, StateGraph } from '@synod/spec';
 import type { Json, TlaValue } from '@synod/tla';
 import { predecessors } from './before.js';
 import type { EventLine, TraceLines } from './lines.js';
-import { says } from './says.js';
+import { matchesJson } from './says.js';
 import { initialStates, type OracleSpace } from './steps.js';
 
-/** The parts that all behaviours take that a trace allows, and those that only some take. */
-export interface Answer {
+/** The parts that all behaviours of a trace cover, and those that only some cover. */
+export interface OracleCoverage {
   readonly taken: readonly string[];
   readonly perhaps: readonly string[];
 }
 
-/** A behaviour so far: the events it has taken, where it is, and all that it has gone through. */
-interface Partway {
+/** A partial behaviour: its cut, its state, and everything that it has covered. */
+interface PartialBehaviour {
   readonly cut: string;
   readonly state: number;
   readonly marks: ReadonlySet<string>;
 }
 
 /**
- * Follows every behaviour that a trace allows, and remembers of each what it went through: `step 3`, `state 0`, `action
- * A`. Behaviours that have come to the same place through the same things go on as one, so that cycles end. Small and
- * slow on purpose, and written from the trace format alone.
+ * Enumerates every behaviour that a trace allows, and records what each covers: `step 3`, `state 0`, `action A`.
+ * Behaviours with the same cut, state and coverage are merged, so cycles terminate. It is deliberately small and slow,
+ * and written from the trace format alone.
  *
- * @returns nothing if there is no such behaviour, or if there are more than so many places
+ * @returns undefined if there is no such behaviour, or more than `maxNodes` partial ones
  */
-export function everyBehaviour(lines: TraceLines, space: OracleSpace, most: number): Answer | undefined {
+export function everyBehaviour(
+  lines: TraceLines,
+  space: OracleSpace,
+  maxNodes: number,
+): OracleCoverage | undefined {
   const { header, events } = lines;
   const { graph } = space;
   const before = predecessors([lines], events);
   const hidden = new Set(header.hidden);
-  const found = new Map<string, Partway>();
+  const found = new Map<string, PartialBehaviour>();
   const reach = (cut: string, state: number, marks: readonly string[]): void => {
     const sorted = [...new Set([...marks, `state ${state}`])].toSorted();
     found.set(`${cut}|${state}|${sorted.join()}`, { cut, state, marks: new Set(sorted) });
   };
   for (const state of initialStates([lines], space)) reach('.'.repeat(events.length), state, []);
-  // A map that grows while it is walked is walked to its end.
+  // Entries added during the iteration are visited too.
   for (const { cut, state, marks } of found.values()) {
-    if (found.size > most) return undefined;
+    if (found.size > maxNodes) return undefined;
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       const { action, parameters } = labelOf(graph, step);
       const to = graph.targets[step] as number;
@@ -46,24 +50,24 @@ export function everyBehaviour(lines: TraceLines, space: OracleSpace, most: numb
       if (hidden.has(action)) reach(cut, to, now);
       for (const next of nextEvents(cut, before)) {
         const event = events[next] as EventLine;
-        const isIt = event.action === undefined || isLabelled(event, action, parameters, space);
-        if (isIt && isSeen(event, to, space)) reach(withEvent(cut, next), to, now);
+        const isMatch = event.action === undefined || isLabelled(event, action, parameters, space);
+        if (isMatch && isObserved(event, to, space)) reach(withEvent(cut, next), to, now);
       }
     }
     for (const next of nextEvents(cut, before)) {
       const event = events[next] as EventLine;
-      if (event.action === undefined && isSeen(event, state, space)) {
+      if (event.action === undefined && isObserved(event, state, space)) {
         reach(withEvent(cut, next), state, [...marks]);
       }
     }
   }
   const ends = [...found.values()].filter(({ cut }) => !cut.includes('.'));
-  const some = new Set(ends.flatMap(({ marks }) => [...marks]));
+  const possible = new Set(ends.flatMap(({ marks }) => [...marks]));
   if (ends.length === 0) return undefined;
-  const taken = [...some].filter((mark) => ends.every(({ marks }) => marks.has(mark)));
+  const taken = [...possible].filter((mark) => ends.every(({ marks }) => marks.has(mark)));
   return {
     taken: taken.toSorted(),
-    perhaps: [...some].filter((mark) => !taken.includes(mark)).toSorted(),
+    perhaps: [...possible].filter((mark) => !taken.includes(mark)).toSorted(),
   };
 }
 
@@ -73,7 +77,7 @@ function labelOf({ labels, stepLabels }: StateGraph, step: number): Label {
 
 function nextEvents(cut: string, before: readonly (readonly number[])[]): readonly number[] {
   return before.flatMap((needed, event) =>
-    cut[event] === '.' && needed.every((one) => cut[one] === 'x') ? [event] : [],
+    cut[event] === '.' && needed.every((earlier) => cut[earlier] === 'x') ? [event] : [],
   );
 }
 
@@ -82,27 +86,27 @@ function withEvent(cut: string, event: number): string {
 }
 
 function isLabelled(
-  { action: said, params = {} }: EventLine,
+  { action: eventAction, params = {} }: EventLine,
   action: string,
   parameters: readonly TlaValue[],
   { formals }: OracleSpace,
 ): boolean {
-  if (said !== action) return false;
+  if (eventAction !== action) return false;
   return Object.entries(params as { [name: string]: Json }).every(([name, json]) => {
-    const place = Array.isArray(params) ? Number(name) : (formals.get(action) ?? []).indexOf(name);
-    return says(json, parameters[place] as TlaValue);
+    const position = Array.isArray(params) ? Number(name) : (formals.get(action) ?? []).indexOf(name);
+    return matchesJson(json, parameters[position] as TlaValue);
   });
 }
 
-function isSeen({ state = {}, derived = {} }: EventLine, after: number, space: OracleSpace): boolean {
+function isObserved({ state = {}, derived = {} }: EventLine, after: number, space: OracleSpace): boolean {
   const { graph, operators } = space;
   const values = graph.values(after);
   return (
     Object.entries(state).every(([name, json]) =>
-      says(json, values[graph.variables.indexOf(name)] as TlaValue),
+      matchesJson(json, values[graph.variables.indexOf(name)] as TlaValue),
     ) &&
     Object.entries(derived).every(([name, json]) =>
-      says(json, (operators.get(name) as (state: number) => TlaValue)(after)),
+      matchesJson(json, (operators.get(name) as (state: number) => TlaValue)(after)),
     )
   );
 }

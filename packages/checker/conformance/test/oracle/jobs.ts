@@ -11,8 +11,8 @@ interface Jobs {
 const [x, y] = [modelValue('x'), modelValue('y')];
 
 /**
- * A small specification with values of every kind, none of Paxos: two jobs are put into a queue and taken from it by two
- * workers, each once; a worker may look at what was done last.
+ * A small specification with values of every type, unrelated to Paxos. Two jobs are each queued once and taken by one
+ * of two workers, and a worker may look at the last job done.
  */
 export function jobs(): Material {
   const builder = new GraphBuilder('Jobs', ['queue', 'done', 'last']);

@@ -1,9 +1,9 @@
 import type { Json } from '@synod/tla';
 
-/** Values by name, as a trace has them: of variables, operators, parameters. */
+/** Variables, operators or parameters by name, as trace JSON. */
 export type JsonObject = { readonly [name: string]: Json };
 
-/** The first line of a trace, as JSON.parse gives it. */
+/** The first line of a trace, as JSON.parse returns it. */
 export interface HeaderLine {
   readonly trace: 1;
   readonly spec: string;
@@ -15,7 +15,7 @@ export interface HeaderLine {
   readonly meta?: Json;
 }
 
-/** The content of an event about a step. */
+/** The fields of an event that describe its step. */
 export interface Payload {
   readonly action?: string;
   readonly params?: JsonObject | readonly Json[];
@@ -24,7 +24,7 @@ export interface Payload {
   readonly meta?: Json;
 }
 
-/** Every later line. */
+/** Any later line. */
 export interface EventLine extends Payload {
   readonly process?: string;
   readonly seq?: number;
@@ -33,7 +33,7 @@ export interface EventLine extends Payload {
   readonly end?: number;
 }
 
-/** A trace as its lines are, nothing made of them yet. */
+/** A trace as raw JSON lines. */
 export interface TraceLines {
   readonly header: HeaderLine;
   readonly events: readonly EventLine[];
@@ -44,7 +44,7 @@ export function textOf({ header, events }: TraceLines): string {
   return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-/** The lines of a text that {@link textOf} wrote. */
+/** The inverse of {@link textOf}. */
 export function linesOf(text: string): TraceLines {
   const [header, ...events] = text
     .trimEnd()

@@ -6,19 +6,18 @@ import type { JsonObject, Payload } from './lines.js';
 import { observe } from './observe.js';
 import type { OracleSpace } from './steps.js';
 
-/** The data for random traces: a specification, and examples of its values. */
+/** The input for generating random traces: a specification and sample values. */
 export interface Material extends OracleSpace {
-  /** The module, as a trace names it. */
+  /** The module name in trace headers. */
   readonly spec: string;
   readonly constants?: JsonObject;
   readonly model?: string;
-  /** The numbers of the labels of each action. */
+  /** The label IDs of each action. */
   readonly labelsOf: ReadonlyMap<string, readonly number[]>;
-  /** The numbers, names and truth values within each variable, as JSON: some of them. */
+  /** A sample of the scalars within each variable, as JSON. */
   readonly leaves: ReadonlyMap<string, readonly Json[]>;
 }
 
-/** The data that is needed to make traces of a graph. */
 export interface MaterialSource extends OracleSpace {
   readonly constants?: JsonObject;
   readonly model?: string;
@@ -33,7 +32,7 @@ export function material(source: MaterialSource): Material {
   return { ...source, spec: graph.name, labelsOf, leaves: leavesOf(graph) };
 }
 
-/** From a hundred states, evenly spread. */
+/** Samples about 100 evenly spaced states. */
 function leavesOf(graph: StateGraph): ReadonlyMap<string, readonly Json[]> {
   const found = graph.variables.map(() => new Set<Json>());
   const stride = Math.max(1, Math.floor(graph.size / 100));
@@ -56,11 +55,11 @@ function collect(value: TlaValue, into: Set<Json>): void {
           : isTuple(value)
             ? value
             : Object.values(value);
-    for (const one of inner) collect(one, into);
+    for (const child of inner) collect(child, into);
   }
 }
 
-/** The steps from a state. */
+/** The transitions from a state. */
 export function stepsOf(
   graph: StateGraph,
   state: number,
@@ -72,7 +71,7 @@ export function stepsOf(
   }));
 }
 
-/** The action of a label, and all of its parameters, some or none. */
+/** The action of a label, with all, some or none of its parameters. */
 export function labelled(
   { graph, formals }: Material,
   label: number,
@@ -84,7 +83,10 @@ export function labelled(
   if (chance(random, 15)) return { action };
   if (names === undefined || chance(random, 20)) return { action, params: values };
   const seen = some(random, shuffled(random, [...names.entries()]), 80);
-  return { action, params: Object.fromEntries(seen.map(([place, name]) => [name, values[place] ?? 0])) };
+  return {
+    action,
+    params: Object.fromEntries(seen.map(([position, name]) => [name, values[position] ?? 0])),
+  };
 }
 
 /** Observes some variables, at least one. */

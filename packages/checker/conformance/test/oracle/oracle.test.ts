@@ -3,10 +3,10 @@ import { type Json, mapping, modelValue, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type Answer, bruteForce } from './brute-force.js';
 import type { EventLine, HeaderLine } from './lines.js';
-import { says } from './says.js';
+import { matchesJson } from './says.js';
 import type { OracleSpace } from './steps.js';
 
-/** A graph of one variable `n`, given by its initial states and its steps: `['A(1)', 0, 1]`. */
+/** A graph with one variable `n`, from its initial states and transitions such as `['A(1)', 0, 1]`. */
 function numbers(
   initial: readonly number[],
   steps: readonly (readonly [string, number, number])[],
@@ -25,7 +25,7 @@ function numbers(
   return { graph, formals, operators: new Map([['Even', even]]) };
 }
 
-function judge(space: OracleSpace, header: Partial<HeaderLine>, ...events: EventLine[]): Answer {
+function runOracle(space: OracleSpace, header: Partial<HeaderLine>, ...events: EventLine[]): Answer {
   return bruteForce([{ header: { trace: 1, spec: 'Numbers', ...header }, events }], space);
 }
 
@@ -47,40 +47,43 @@ const line = numbers(
 );
 
 describe('in a total order', () => {
-  it('a trace conforms if some choice of what it leaves open does: A is A(1), since only then B follows', () => {
-    expect(judge(line, {}, { action: 'A' }, { action: 'B' })).toMatchObject({ conforms: true, matched: 2 });
-    expect(judge(line, {}, { action: 'A', params: { p: 1 } }, { action: 'B' }).conforms).toBe(true);
-    const other = judge(line, {}, { action: 'A', params: [2] }, { action: 'B' });
+  it('a trace conforms if some choice of its missing parameters does', () => {
+    expect(runOracle(line, {}, { action: 'A' }, { action: 'B' })).toMatchObject({
+      conforms: true,
+      matched: 2,
+    });
+    expect(runOracle(line, {}, { action: 'A', params: { p: 1 } }, { action: 'B' }).conforms).toBe(true);
+    const other = runOracle(line, {}, { action: 'A', params: [2] }, { action: 'B' });
     expect(other).toMatchObject({ conforms: false, matched: 1, first: 1 });
     expect(statesOf(other, line)).toEqual([[2]]);
   });
 
-  it('a step that changes nothing is a step of its action, and not none: B again, but never A again', () => {
-    expect(judge(line, {}, { action: 'A' }, { action: 'B' }, { action: 'B' }).conforms).toBe(true);
-    expect(judge(line, {}, { action: 'A' }, { action: 'A' })).toMatchObject({ matched: 1, first: 1 });
+  it('a self-loop is a step of its action, which must be enabled', () => {
+    expect(runOracle(line, {}, { action: 'A' }, { action: 'B' }, { action: 'B' }).conforms).toBe(true);
+    expect(runOracle(line, {}, { action: 'A' }, { action: 'A' })).toMatchObject({ matched: 1, first: 1 });
   });
 
-  it('hidden steps come before an event, and what is observed is from before those after it', () => {
+  it('hidden steps precede an event, and its observation precedes later hidden steps', () => {
     const hidden = { hidden: ['H'] };
-    expect(judge(line, {}, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(false);
-    expect(judge(line, hidden, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(true);
-    // After B it is 3, and after the hidden H that may follow it is 4: only 3 is "immediately after the step".
+    expect(runOracle(line, {}, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(false);
+    expect(runOracle(line, hidden, { action: 'A', params: [2] }, { action: 'B' }).conforms).toBe(true);
+    // n is 3 after B, and 4 after the hidden H that may follow. Only 3 is directly after the step.
     const [a, b] = [{ action: 'A' }, { action: 'B' }];
-    expect(judge(line, hidden, a, { ...b, state: { n: 3 } }).conforms).toBe(true);
-    const late = judge(line, hidden, a, { ...b, state: { n: 4 } });
+    expect(runOracle(line, hidden, a, { ...b, state: { n: 3 } }).conforms).toBe(true);
+    const late = runOracle(line, hidden, a, { ...b, state: { n: 4 } });
     expect(late).toMatchObject({ conforms: false, matched: 1, first: 1 });
     expect(statesOf(late, line)).toEqual([[1, 2]]);
-    expect(judge(line, hidden, a, b, { state: { n: 4 } }).conforms).toBe(true);
-    expect(judge(line, hidden, a, b, { action: 'H', state: { n: 4 } }).conforms).toBe(true);
+    expect(runOracle(line, hidden, a, b, { state: { n: 4 } }).conforms).toBe(true);
+    expect(runOracle(line, hidden, a, b, { action: 'H', state: { n: 4 } }).conforms).toBe(true);
   });
 
   it('the states after a cut are those before any hidden step', () => {
-    const found = judge(line, { hidden: ['H'] }, { action: 'A', params: [2] }, { action: 'A' });
+    const found = runOracle(line, { hidden: ['H'] }, { action: 'A', params: [2] }, { action: 'A' });
     expect(found).toMatchObject({ conforms: false, matched: 1 });
     expect(statesOf(found, line)).toEqual([[2]]);
   });
 
-  it('hidden steps may come before the first event, but `init` is about what is before them', () => {
+  it('hidden steps may precede the first event, but `init` describes the state before them', () => {
     const space = numbers(
       [0],
       [
@@ -88,19 +91,21 @@ describe('in a total order', () => {
         ['A', 5, 6],
       ],
     );
-    expect(judge(space, { hidden: ['H'], init: { n: 0 } }, { action: 'A' }).conforms).toBe(true);
-    expect(judge(space, { hidden: ['H'], init: { n: 5 } }, { action: 'A' }).conforms).toBe(false);
+    expect(runOracle(space, { hidden: ['H'], init: { n: 0 } }, { action: 'A' }).conforms).toBe(true);
+    expect(runOracle(space, { hidden: ['H'], init: { n: 5 } }, { action: 'A' }).conforms).toBe(false);
   });
 
-  it('an event without an action is one step or none, never two', () => {
-    expect(judge(line, {}, { state: { n: 0 } }, { action: 'A' }).conforms).toBe(true);
-    expect(judge(line, {}, { state: { n: 1 } }, { action: 'B' }).conforms).toBe(true);
-    expect(judge(line, {}, { state: { n: 3 } }).conforms).toBe(false);
-    expect(judge(line, {}, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(false);
-    expect(judge(line, { hidden: ['H'] }, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(true);
+  it('an event without an action matches one step or stuttering, never two steps', () => {
+    expect(runOracle(line, {}, { state: { n: 0 } }, { action: 'A' }).conforms).toBe(true);
+    expect(runOracle(line, {}, { state: { n: 1 } }, { action: 'B' }).conforms).toBe(true);
+    expect(runOracle(line, {}, { state: { n: 3 } }).conforms).toBe(false);
+    expect(runOracle(line, {}, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(false);
+    expect(runOracle(line, { hidden: ['H'] }, { derived: { Even: true } }, { action: 'B' }).conforms).toBe(
+      true,
+    );
   });
 
-  it('without an initial state that `init` allows nothing is matched, and the first event is the first unmatched', () => {
+  it('if no initial state matches `init`, the first event is unmatched', () => {
     const space = numbers(
       [0, 1],
       [
@@ -108,12 +113,12 @@ describe('in a total order', () => {
         ['A', 1, 3],
       ],
     );
-    expect(judge(space, { init: { n: 1 } }, { action: 'A', state: { n: 3 } }).conforms).toBe(true);
-    expect(judge(space, { init: { n: 1 } }, { action: 'A', state: { n: 2 } })).toMatchObject({
+    expect(runOracle(space, { init: { n: 1 } }, { action: 'A', state: { n: 3 } }).conforms).toBe(true);
+    expect(runOracle(space, { init: { n: 1 } }, { action: 'A', state: { n: 2 } })).toMatchObject({
       matched: 0,
       maximal: [{ events: [], states: [1] }],
     });
-    expect(judge(space, { init: { n: 7 } }, { action: 'A' })).toEqual({
+    expect(runOracle(space, { init: { n: 7 } }, { action: 'A' })).toEqual({
       conforms: false,
       matched: 0,
       maximal: [{ events: [], states: [] }],
@@ -124,7 +129,7 @@ describe('in a total order', () => {
 });
 
 describe('in a partial order', () => {
-  /** A and B exclude each other; C follows B. */
+  /** A and B disable each other, and C follows B. */
   const fork = numbers(
     [0],
     [
@@ -148,9 +153,9 @@ describe('in a partial order', () => {
   });
   const clock = { order: 'clock' } as const;
 
-  it('two concurrent events that exclude each other are two maximal cuts; the least next of the larger is first', () => {
-    // Lines are not in the order of the processes: `p` is less than `q`, and its event is what does not follow B, C.
-    const found = judge(fork, clock, event('q', 0, 'B'), event('p', 0, 'A'), event('q', 1, 'C'));
+  it('two concurrent events that disable each other give two maximal cuts, and the larger determines `first`', () => {
+    // The lines are not in process order. `p` sorts before `q`, and its event cannot follow B, C.
+    const found = runOracle(fork, clock, event('q', 0, 'B'), event('p', 0, 'A'), event('q', 1, 'C'));
     expect(found).toMatchObject({
       matched: 2,
       maximal: [{ events: [0, 2] }, { events: [1] }],
@@ -159,25 +164,31 @@ describe('in a partial order', () => {
     expect(statesOf(found, fork)).toEqual([[3], [1]]);
   });
 
-  it('of two maximal cuts with equally many events, the least of all their next events is first', () => {
-    const found = judge(fork, clock, event('q', 0, 'A'), event('r', 0, 'B'), event('p', 0, 'C', { r: 1 }));
-    // {A}: next is B of r. {B, C}: next is A of q.
+  it('for two maximal cuts of equal size, `first` is the least of all their next events', () => {
+    const found = runOracle(
+      fork,
+      clock,
+      event('q', 0, 'A'),
+      event('r', 0, 'B'),
+      event('p', 0, 'C', { r: 1 }),
+    );
+    // After {A}, the next event is r's B. After {B, C}, it is q's A.
     expect(found).toMatchObject({ matched: 2, maximal: [{ events: [1, 2] }, { events: [0] }], first: 0 });
-    const even = judge(fork, clock, event('q', 0, 'A'), event('r', 0, 'B'));
-    // {A}: next is r's. {B}: next is q's, which is less.
+    const even = runOracle(fork, clock, event('q', 0, 'A'), event('r', 0, 'B'));
+    // After {A}, the next event is r's. After {B} it is q's, which sorts first.
     expect(even).toMatchObject({ matched: 1, maximal: [{ events: [0] }, { events: [1] }], first: 0 });
   });
 
-  it('a cut from which nothing follows is not maximal if a larger one is reached in another order', () => {
-    // After B no D is possible, but after D, B is: {B} is within {D, B}.
-    expect(judge(fork, clock, event('p', 0, 'B'), event('q', 0, 'D'), event('q', 1, 'C'))).toMatchObject({
+  it('a dead-end cut is not maximal if another order reaches a larger one', () => {
+    // B disables D, but D does not disable B, so {B} is contained in {D, B}.
+    expect(runOracle(fork, clock, event('p', 0, 'B'), event('q', 0, 'D'), event('q', 1, 'C'))).toMatchObject({
       matched: 2,
       maximal: [{ events: [0, 1] }],
       first: 2,
     });
   });
 
-  it('nor if the larger one has two events more, and none with one more is reached', () => {
+  it('nor if the larger cut has two more events and no cut in between is reached', () => {
     const space = numbers(
       [0],
       [
@@ -188,7 +199,7 @@ describe('in a partial order', () => {
       ],
     );
     expect(
-      judge(space, clock, event('p', 0, 'B'), event('q', 0, 'D'), event('q', 1, 'E'), event('q', 2, 'E')),
+      runOracle(space, clock, event('p', 0, 'B'), event('q', 0, 'D'), event('q', 1, 'E'), event('q', 2, 'E')),
     ).toMatchObject({
       matched: 3,
       maximal: [{ events: [0, 1, 2] }],
@@ -196,18 +207,18 @@ describe('in a partial order', () => {
     });
   });
 
-  it('a clock that has reached an event puts it before, even one that forgets what that event knew', () => {
+  it('clock dependencies are transitive even if the clocks are not merged', () => {
     const [d, b] = [event('p', 0, 'D'), event('q', 0, 'B', { p: 1 })];
-    expect(judge(fork, clock, b, d).conforms).toBe(true);
-    expect(judge(fork, clock, { ...b, clock: { q: 1, p: 1 } }, { ...d, clock: { p: 2 } })).toMatchObject({
+    expect(runOracle(fork, clock, b, d).conforms).toBe(true);
+    expect(runOracle(fork, clock, { ...b, clock: { q: 1, p: 1 } }, { ...d, clock: { p: 2 } })).toMatchObject({
       conforms: true,
     });
-    // C knows B, and B knows D: D comes before C though its clock does not say so.
-    const far = judge(fork, clock, event('r', 0, 'C', { q: 1 }), b, d);
+    // C depends on B and B on D, so D precedes C although C's clock omits it.
+    const far = runOracle(fork, clock, event('r', 0, 'C', { q: 1 }), b, d);
     expect(far).toMatchObject({ conforms: false, matched: 2, maximal: [{ events: [1, 2] }], first: 0 });
   });
 
-  it('times order what ends before it starts, equal ones do not, and within a process seq does', () => {
+  it('an event precedes those that start strictly after it ends, and seq orders each process', () => {
     const timed = (process: string, seq: number, action: string, start: number, end: number): EventLine => ({
       process,
       seq,
@@ -216,16 +227,16 @@ describe('in a partial order', () => {
       end,
     });
     const interval = { order: 'interval' } as const;
-    const judgeTwo = (end: number): Answer =>
-      judge(fork, interval, timed('p', 0, 'C', 0, end), timed('q', 0, 'B', 5, 6));
-    expect(judgeTwo(5).conforms).toBe(true);
-    expect(judgeTwo(4)).toMatchObject({ conforms: false, matched: 0, maximal: [{ events: [] }], first: 0 });
-    // The later of one process may end first: it still comes second, and what waits for it waits for both.
+    const runWithEnd = (end: number): Answer =>
+      runOracle(fork, interval, timed('p', 0, 'C', 0, end), timed('q', 0, 'B', 5, 6));
+    expect(runWithEnd(5).conforms).toBe(true);
+    expect(runWithEnd(4)).toMatchObject({ conforms: false, matched: 0, maximal: [{ events: [] }], first: 0 });
+    // A later event of a process may end first. It still comes second, so its dependants wait for both.
     const within = [timed('p', 0, 'D', 0, 9), timed('p', 1, 'B', 1, 2), timed('a', 0, 'C', 5, 7)];
-    expect(judge(fork, interval, ...within)).toMatchObject({ matched: 2, maximal: [{ events: [0, 1] }] });
+    expect(runOracle(fork, interval, ...within)).toMatchObject({ matched: 2, maximal: [{ events: [0, 1] }] });
   });
 
-  it('several traces are one execution: what any of them hides is hidden, what each says of the start holds', () => {
+  it('several files form one execution, with the union of hidden actions and every init', () => {
     const file = (header: Partial<HeaderLine>, ...events: EventLine[]) => ({
       header: { trace: 1, spec: 'Numbers', ...clock, ...header } as const,
       events,
@@ -290,6 +301,6 @@ describe('values', () => {
     ['the empty function', [], {}, true],
     ['a set is not a tuple', [1, 2], set([1, 2]), false],
   ])('%s', (_, json, value, expected) => {
-    expect(says(json, value)).toBe(expected);
+    expect(matchesJson(json, value)).toBe(expected);
   });
 });

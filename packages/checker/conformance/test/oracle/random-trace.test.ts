@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { random, runs as times } from '../../../tla/fuzz/random.js';
 import { byProcessAndSeq, predecessors } from './before.js';
 import { bruteForce } from './brute-force.js';
-import { damage, damageBy, damages } from './damage.js';
+import { applyMutation, mutateTrace, mutations } from './damage.js';
 import { type Draft, linesOfDraft, split } from './draft.js';
 import { jobs } from './jobs.js';
 import { type EventLine, linesOf, type TraceLines, textOf } from './lines.js';
@@ -11,14 +11,14 @@ import { randomTrace } from './random-trace.js';
 const material = jobs();
 const runs = Array.from({ length: times(60) }, (_, run) => run);
 
-/** The trace of a run, and what became of it. */
+/** The conforming trace of a run, and its mutant. */
 function drafts(run: number): { readonly good: Draft; readonly bad: Draft } {
-  const chance = random(4, run);
-  const good = randomTrace(material, chance);
-  return { good, bad: damage(good, material, chance) };
+  const rng = random(4, run);
+  const good = randomTrace(material, rng);
+  return { good, bad: mutateTrace(good, material, rng) };
 }
 
-/** Checks the rules of the trace format for the events of a partial order. */
+/** Checks the trace format's rules for events. Returns the first violation. */
 function wellFormed({ header, events }: TraceLines): string | undefined {
   if (events.length === 0) return 'no events';
   for (const { action, params, state, derived } of events) {
@@ -27,7 +27,7 @@ function wellFormed({ header, events }: TraceLines): string | undefined {
   }
   for (const name of new Set(events.map(({ process }) => process))) {
     const log = events.filter((event) => event.process === name);
-    const sorted = log.toSorted((one, other) => (one.seq ?? 0) - (other.seq ?? 0));
+    const sorted = log.toSorted((a, b) => (a.seq ?? 0) - (b.seq ?? 0));
     if (name !== undefined && sorted.some(({ seq }, index) => seq !== index)) return 'a gap in seq';
     const own = sorted.map(({ clock }) => clock?.[name ?? ''] ?? 0);
     if (header.order === 'clock' && own.some((entry, index) => entry <= (own[index - 1] ?? 0))) {
@@ -45,14 +45,14 @@ function isCyclic(before: readonly (readonly number[])[]): boolean {
   for (let size = -1; size < taken.size; ) {
     size = taken.size;
     before.forEach((needed, event) => {
-      if (needed.every((one) => taken.has(one))) taken.add(event);
+      if (needed.every((a) => taken.has(a))) taken.add(event);
     });
   }
   return taken.size < before.length;
 }
 
 describe('a random trace', () => {
-  it('conforms, whatever it leaves unsaid and however it is ordered', () => {
+  it('conforms, whatever it omits and however it is ordered', () => {
     for (const run of runs) {
       const lines = linesOfDraft(drafts(run).good);
       const { conforms } = bruteForce([lines], material);
@@ -60,7 +60,7 @@ describe('a random trace', () => {
     }
   });
 
-  it('is as the format asks, damaged or not', () => {
+  it('is well formed, with or without mutations', () => {
     for (const run of runs) {
       const { good, bad } = drafts(run);
       expect(wellFormed(linesOfDraft(good)), `run ${run}`).toBeUndefined();
@@ -68,14 +68,14 @@ describe('a random trace', () => {
     }
   });
 
-  it('is the same for the same seed, and is read back from its text', () => {
+  it('is deterministic for a seed, and round-trips through text', () => {
     const texts = runs.map((run) => textOf(linesOfDraft(drafts(run).bad)));
     expect(runs.map((run) => textOf(linesOfDraft(drafts(run).bad)))).toEqual(texts);
     expect(new Set(texts).size).toBeGreaterThan(runs.length * 0.9);
     for (const text of texts) expect(textOf(linesOf(text))).toBe(text);
   });
 
-  it('has everything that the format has, somewhere', () => {
+  it('uses every feature of the format in some run', () => {
     const all = runs.map((run) => linesOfDraft(drafts(run).good));
     const text = all.map(textOf).join('');
     for (const word of ['#set', '#contains', '#map', '#tup', 'init', 'hidden', 'derived', 'meta']) {
@@ -92,41 +92,41 @@ describe('a random trace', () => {
   });
 });
 
-describe('a damaged trace', () => {
-  it('diverges in 30 to 80 of 100 cases, in all places, and some in several at once', () => {
-    const answers = runs.map((run) => bruteForce([linesOfDraft(drafts(run).bad)], material));
-    const bad = answers.filter(({ conforms }) => !conforms);
+describe('a mutated trace', () => {
+  it('diverges in 30% to 80% of runs, at varied positions, sometimes with several maximal cuts', () => {
+    const verdicts = runs.map((run) => bruteForce([linesOfDraft(drafts(run).bad)], material));
+    const bad = verdicts.filter(({ conforms }) => !conforms);
     expect(bad.length / runs.length).toBeGreaterThan(0.3);
     expect(bad.length / runs.length).toBeLessThan(0.8);
     expect(new Set(bad.map(({ matched }) => matched)).size).toBeGreaterThan(5);
     expect(bad.filter(({ maximal }) => maximal.length > 1).length).toBeGreaterThan(0);
   });
 
-  it.each(damages)('may have: %s', (type) => {
+  it.each(mutations)('is changed by the mutation: %s', (type) => {
     const changed = runs.flatMap((run) => {
       const { good } = drafts(run);
-      const bad = damageBy(type, good, material, random(5, run));
+      const bad = applyMutation(type, good, material, random(5, run));
       return bad === undefined || textOf(linesOfDraft(bad)) === textOf(linesOfDraft(good)) ? [] : [bad];
     });
     expect(changed.length).toBeGreaterThan(runs.length / 20);
   });
 
-  it('is judged the same when each process has a file of its own', () => {
+  it('gets the same verdict when split into one file per process', () => {
     const partial = runs.map((run) => linesOfDraft(drafts(run).bad)).filter(({ header }) => header.order);
     expect(partial.length).toBeGreaterThan(runs.length / 3);
-    for (const whole of partial) {
-      const files = split(whole);
-      // The events are counted in the order of the lines, and that is another one.
+    for (const joined of partial) {
+      const files = split(joined);
+      // Event indices follow line order, which splitting changes.
       const events = files.flatMap((file) => file.events);
       const apart = bruteForce(files, material);
-      const together = bruteForce([whole], material);
+      const together = bruteForce([joined], material);
       expect({
         ...apart,
         first: apart.first === undefined ? undefined : events[apart.first],
         maximal: 0,
       }).toEqual({
         ...together,
-        first: together.first === undefined ? undefined : whole.events[together.first],
+        first: together.first === undefined ? undefined : joined.events[together.first],
         maximal: 0,
       });
       expect(apart.maximal.length).toBe(together.maximal.length);
@@ -134,7 +134,7 @@ describe('a damaged trace', () => {
   });
 });
 
-it('names are compared as text: 10 comes before 9, and -1 before both', () => {
+it('process names are compared as strings: -1, then 10, then 9', () => {
   const events = ['9', '10', '-1'].map((process): EventLine => ({ process, seq: 0 }));
-  expect([0, 1, 2].toSorted((one, other) => byProcessAndSeq(one, other, events))).toEqual([2, 1, 0]);
+  expect([0, 1, 2].toSorted((a, b) => byProcessAndSeq(a, b, events))).toEqual([2, 1, 0]);
 });

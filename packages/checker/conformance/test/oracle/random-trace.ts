@@ -6,23 +6,22 @@ import type { Payload } from './lines.js';
 import { labelled, type Material, observation, stepsOf } from './material.js';
 import { observe } from './observe.js';
 
-/** Options for random traces. Everything else is left to chance. */
+/** Options for random traces. Everything else is random. */
 export interface TraceOptions {
   readonly order?: Draft['order'];
-  /** At most so many steps, 20 unless given. */
+  /** The maximum number of steps. Default: 20. */
   readonly steps?: number;
-  /** At most so many hidden actions, 2 unless given. */
+  /** The maximum number of hidden actions. Default: 2. */
   readonly hidden?: number;
 }
 
-/** A step that was taken. */
-interface Taken {
-  /** Nothing for an observation between two steps. */
+interface WalkStep {
+  /** Undefined for an observation between two steps. */
   readonly label: number | undefined;
   readonly to: number;
 }
 
-/** A trace of a random behaviour: it conforms. */
+/** Generates a conforming trace from a random behaviour. */
 export function randomTrace(material: Material, random: Random, options: TraceOptions = {}): Draft {
   const { graph, spec, model, constants } = material;
   const initial = random.pick(graph.initial);
@@ -36,7 +35,7 @@ export function randomTrace(material: Material, random: Random, options: TraceOp
     ({ label }) => label === undefined || !hidden.includes(actionOf(graph, label)) || chance(random, 40),
   );
   const init = chance(random, 30) ? observation(material, initial, random) : undefined;
-  // A trace without events is refused.
+  // A trace without events is invalid.
   const taken = logged.length > 0 ? logged : [{ label: undefined, to: initial }];
   const order = options.order ?? random.pick(['total', 'clock', 'interval'] as const);
   return {
@@ -50,7 +49,7 @@ export function randomTrace(material: Material, random: Random, options: TraceOp
       ...(chance(random, 10) && { meta: { seed: 1 } }),
     },
     order,
-    events: placed(
+    events: assignProcesses(
       taken.map((step) => payloadOf(material, step, random)),
       order,
       random,
@@ -63,8 +62,8 @@ export function randomTrace(material: Material, random: Random, options: TraceOp
   };
 }
 
-function walk(graph: StateGraph, initial: number, length: number, random: Random): Taken[] {
-  const taken: Taken[] = [];
+function walk(graph: StateGraph, initial: number, length: number, random: Random): WalkStep[] {
+  const taken: WalkStep[] = [];
   let state = initial;
   while (taken.length < length) {
     const steps = stepsOf(graph, state);
@@ -85,8 +84,8 @@ function actionOf(graph: StateGraph, label: number): string {
   return (graph.labels[label] as StateGraph['labels'][number]).action;
 }
 
-/** The content of the event for a step. */
-function payloadOf(material: Material, { label, to }: Taken, random: Random): Payload {
+/** Generates the payload of a step's event. */
+function payloadOf(material: Material, { label, to }: WalkStep, random: Random): Payload {
   const isSilent = label === undefined || chance(random, 10);
   const state = isSilent || chance(random, 50) ? observation(material, to, random) : undefined;
   const known = [...material.operators];
@@ -104,18 +103,22 @@ function payloadOf(material: Material, { label, to }: Taken, random: Random): Pa
   };
 }
 
-/** Names that are sorted in other ways by those who take them for numbers or look at letters only. */
+/** Process names whose order changes if they are sorted numerically or case-insensitively. */
 const names = [
   ['a1', 'a2', 'a3', 'p0'],
   ['9', '10', '-1', '010'],
   ['b', 'B', 'aé', 'a'],
 ] as const;
 
-/** Gives the events to processes, in a partial order by who could have known of what. */
-function placed(payloads: readonly Payload[], order: Draft['order'], random: Random): readonly DraftEvent[] {
+/** Assigns events to processes, with random dependencies. */
+function assignProcesses(
+  payloads: readonly Payload[],
+  order: Draft['order'],
+  random: Random,
+): readonly DraftEvent[] {
   const processes = shuffled(random, random.pick(names)).slice(0, 2 + random.below(3));
   const density = random.pick([0, 0, 1, 2, 4]);
-  const longest = random.pick([0, 8, 25, 60, 200]);
+  const maxSlack = random.pick([0, 8, 25, 60, 200]);
   return payloads.map((payload, id) => ({
     id,
     payload,
@@ -125,6 +128,6 @@ function placed(payloads: readonly Payload[], order: Draft['order'], random: Ran
         ? Array.from({ length: random.below(density + 1) }, () => random.below(id))
         : [],
     tick: chance(random, 90) ? 1 : 2 + random.below(3),
-    slack: [random.below(longest + 1), random.below(longest + 1)],
+    slack: [random.below(maxSlack + 1), random.below(maxSlack + 1)],
   }));
 }

@@ -1,31 +1,35 @@
 import { type Json, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { JsonObject } from './lines.js';
 
-/** Whether a value is as an observation says: the section "Values" of the trace format, sentence by sentence. */
-export function says(json: Json, value: TlaValue): boolean {
-  if (!isObject(json)) return is(json, value);
+/** Whether a value matches an observation. It follows the section "Values" of the trace format sentence by sentence. */
+export function matchesJson(json: Json, value: TlaValue): boolean {
+  if (!isObject(json)) return equalsJson(json, value);
   if ('#contains' in json) {
     return (
       value instanceof TlaSet &&
-      list(json['#contains']).every((wanted) => value.elements.some((element) => says(wanted, element)))
+      list(json['#contains']).every((required) =>
+        value.elements.some((element) => matchesJson(required, element)),
+      )
     );
   }
   if (Object.keys(json).length === 0) return isEmptySet(value) || pairs(value) !== undefined;
   if ('#map' in json) {
-    if (list(json['#map']).length === 0) return says({}, value);
-    return list(json['#map']).every((pair) => saysAt(value, list(pair)[0] as Json, list(pair)[1] as Json));
+    if (list(json['#map']).length === 0) return matchesJson({}, value);
+    return list(json['#map']).every((pair) => matchesAt(value, list(pair)[0] as Json, list(pair)[1] as Json));
   }
-  if (hasTag(json)) return is(json, value);
-  return Object.entries(json).every(([name, inner]) => saysAt(value, name, inner));
+  if (hasTag(json)) return equalsJson(json, value);
+  return Object.entries(json).every(([name, inner]) => matchesAt(value, name, inner));
 }
 
-/** Whether a function is as an observation says at one argument. */
-function saysAt(value: TlaValue, argument: Json, inner: Json): boolean {
-  return pairs(value)?.some(([at, found]) => is(argument, at) && says(inner, found)) === true;
+/** Whether a function matches an observation at one argument. */
+function matchesAt(value: TlaValue, argument: Json, inner: Json): boolean {
+  return (
+    pairs(value)?.some(([arg, found]) => equalsJson(argument, arg) && matchesJson(inner, found)) === true
+  );
 }
 
-/** Whether a value is exactly the one that is written. */
-function is(json: Json, value: TlaValue): boolean {
+/** Whether a value equals the complete value that the JSON encodes. */
+function equalsJson(json: Json, value: TlaValue): boolean {
   if (typeof json === 'string') {
     return typeof value === 'symbol' ? value.description === json : value === json;
   }
@@ -40,8 +44,8 @@ function is(json: Json, value: TlaValue): boolean {
     if (!(value instanceof TlaSet)) return false;
     const written = list(object['#set']);
     return (
-      written.every((one) => value.elements.some((element) => is(one, element))) &&
-      value.elements.every((element) => written.some((one) => is(one, element)))
+      written.every((item) => value.elements.some((element) => equalsJson(item, element))) &&
+      value.elements.every((element) => written.some((item) => equalsJson(item, element)))
     );
   }
   if ('#map' in object) return isFunction(list(object['#map']) as readonly [Json, Json][], value);
@@ -60,15 +64,17 @@ function isFunction(written: readonly (readonly [Json, Json])[], value: TlaValue
   return (
     found !== undefined &&
     found.length === written.length &&
-    written.every(([argument, inner]) => found.some(([at, one]) => is(argument, at) && is(inner, one)))
+    written.every(([argument, inner]) =>
+      found.some(([arg, item]) => equalsJson(argument, arg) && equalsJson(inner, item)),
+    )
   );
 }
 
-/** A function, tuple or record as its pairs of argument and value. */
+/** The entries of a function, tuple or record. */
 function pairs(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] | undefined {
   if (typeof value !== 'object' || value instanceof TlaSet) return undefined;
   if (value instanceof TlaFunction)
-    return value.domain.map((at, i) => [at, value.values[i] as TlaValue] as const);
+    return value.domain.map((arg, i) => [arg, value.values[i] as TlaValue] as const);
   if (Array.isArray(value)) return value.map((element: TlaValue, index) => [index + 1, element] as const);
   return Object.entries(value);
 }

@@ -1,22 +1,24 @@
 import type { StateGraph } from '@synod/spec';
 import type { Json, TlaValue } from '@synod/tla';
 import type { EventLine, TraceLines } from './lines.js';
-import { says } from './says.js';
+import { matchesJson } from './says.js';
 
 /** The specification as the oracle sees it. */
 export interface OracleSpace {
   readonly graph: StateGraph;
-  /** The formal parameters of each action that is known. */
+  /** The parameter names of each known action. */
   readonly formals: ReadonlyMap<string, readonly string[]>;
-  /** The operators without arguments: their values in each state. */
+  /** The parameterless operators, as functions of a state. */
   readonly operators: ReadonlyMap<string, (state: number) => TlaValue>;
 }
 
-/** The initial states that are as every `init` says. */
+/** The initial states that match every `init`. */
 export function initialStates(files: readonly TraceLines[], { graph }: OracleSpace): Set<number> {
   const inits = files.flatMap(({ header }) => Object.entries(header.init ?? {}));
   return new Set(
-    graph.initial.filter((state) => inits.every(([name, json]) => says(json, variable(graph, state, name)))),
+    graph.initial.filter((state) =>
+      inits.every(([name, json]) => matchesJson(json, variable(graph, state, name))),
+    ),
   );
 }
 
@@ -28,9 +30,9 @@ function variable(graph: StateGraph, state: number, name: string): TlaValue {
 
 /** Computes the successors of states. */
 export interface Stepper {
-  /** The states, and all that hidden steps lead to from them. */
+  /** The closure of the states under hidden steps. */
   readonly withHidden: (states: ReadonlySet<number>) => ReadonlySet<number>;
-  /** The states immediately after one event. */
+  /** The states directly after one event. */
   readonly after: (states: ReadonlySet<number>, event: number) => ReadonlySet<number>;
 }
 
@@ -40,27 +42,27 @@ export function stepper(
   { graph, formals, operators }: OracleSpace,
 ): Stepper {
   const hidden = new Set(files.flatMap(({ header }) => header.hidden ?? []));
-  const observed = remembered((event, state) => {
+  const observed = memoize((event, state) => {
     const { state: variables = {}, derived = {} } = events[event] as EventLine;
     return (
-      Object.entries(variables).every(([name, json]) => says(json, variable(graph, state, name))) &&
-      Object.entries(derived).every(([name, json]) => says(json, operator(operators, name)(state)))
+      Object.entries(variables).every(([name, json]) => matchesJson(json, variable(graph, state, name))) &&
+      Object.entries(derived).every(([name, json]) => matchesJson(json, operator(operators, name)(state)))
     );
   });
-  const labelled = remembered((event, label) => {
+  const labelled = memoize((event, label) => {
     const { action, params = {} } = events[event] as EventLine;
     if (action === undefined) return true;
     const { action: taken, parameters } = graph.labels[label] as StateGraph['labels'][number];
     if (taken !== action) return false;
-    const places = Array.isArray(params)
-      ? (params as readonly Json[]).map((json, place) => [place, json] as const)
+    const byPosition = Array.isArray(params)
+      ? (params as readonly Json[]).map((json, position) => [position, json] as const)
       : Object.entries(params).map(([name, json]) => [formal(formals, action, name), json as Json] as const);
-    return places.every(([place, json]) => says(json, parameters[place] as TlaValue));
+    return byPosition.every(([position, json]) => matchesJson(json, parameters[position] as TlaValue));
   });
   return {
     withHidden(states) {
       const found = new Set(states);
-      // A set that grows while it is walked is walked to its end.
+      // Elements added during the iteration are visited too.
       for (const state of found) {
         for (const { label, to } of stepsFrom(graph, state)) {
           if (hidden.has((graph.labels[label] as StateGraph['labels'][number]).action)) found.add(to);
@@ -74,7 +76,7 @@ export function stepper(
         for (const { label, to } of stepsFrom(graph, state)) {
           if (labelled(event, label) && observed(event, to)) found.add(to);
         }
-        // An event without an action may be no step at all.
+        // An event without an action may match by stuttering.
         if (events[event]?.action === undefined && observed(event, state)) found.add(state);
       }
       return found;
@@ -89,9 +91,9 @@ function operator(operators: OracleSpace['operators'], name: string): (state: nu
 }
 
 function formal(formals: OracleSpace['formals'], action: string, name: string): number {
-  const place = formals.get(action)?.indexOf(name) ?? -1;
-  if (place < 0) throw new Error(`the oracle knows no parameter ${name} of ${action}`);
-  return place;
+  const position = formals.get(action)?.indexOf(name) ?? -1;
+  if (position < 0) throw new Error(`the oracle knows no parameter ${name} of ${action}`);
+  return position;
 }
 
 function stepsFrom(graph: StateGraph, state: number): readonly { label: number; to: number }[] {
@@ -102,15 +104,15 @@ function stepsFrom(graph: StateGraph, state: number): readonly { label: number; 
   }));
 }
 
-/** The same answers, each found once: values are compared slowly here. */
-function remembered(
-  question: (event: number, number: number) => boolean,
+/** Memoizes a predicate, because the oracle compares values slowly. */
+function memoize(
+  predicate: (event: number, number: number) => boolean,
 ): (event: number, number: number) => boolean {
-  const answers = new Map<string, boolean>();
+  const cache = new Map<string, boolean>();
   return (event, number) => {
-    const place = `${event} ${number}`;
-    const known = answers.get(place) ?? question(event, number);
-    answers.set(place, known);
+    const cacheKey = `${event} ${number}`;
+    const known = cache.get(cacheKey) ?? predicate(event, number);
+    cache.set(cacheKey, known);
     return known;
   };
 }

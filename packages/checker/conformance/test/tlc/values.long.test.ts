@@ -217,11 +217,11 @@ const never = { state: { n: -1 } };
 describe.skipIf(tlc === undefined)('TLC matches an observation with the values', { timeout: 60_000 }, () => {
   it('that the other engines match, for every type', async () => {
     const traces = await Promise.all(patterns.map((json) => traceOf({}, { state: { x: json } }, never)));
-    const said = await found(traces);
+    const actual = await found(traces);
     let count = 0;
     for (const [i, json] of patterns.entries()) {
       const pattern = traces[i]?.events[0]?.state.get('x') as Pattern;
-      expect(said[i], JSON.stringify(json)).toEqual(expected(pattern));
+      expect(actual[i], JSON.stringify(json)).toEqual(expected(pattern));
       count += expected(pattern).length;
     }
     expect(count).toBeGreaterThan(130);
@@ -236,9 +236,9 @@ describe.skipIf(tlc === undefined)('TLC matches an observation with the values',
         events: [{ ...first, state: new Map([['x', { type: 'resembles', json }]]) }, ...rest],
       };
     });
-    const said = await found(traces);
+    const actual = await found(traces);
     for (const [i, json] of resembling.entries()) {
-      expect(said[i], JSON.stringify(json)).toEqual(expected({ type: 'resembles', json }));
+      expect(actual[i], JSON.stringify(json)).toEqual(expected({ type: 'resembles', json }));
     }
   });
 });

@@ -158,22 +158,32 @@ describe.skipIf((tlc as TlcRunner | undefined) === undefined)(
         clock('p', 0, {}, write('a', 3)),
         clock('p', 1, {}, forget),
       );
-      const [one, other] = await validateWithTlc({ ...storeModel(), traces: [total, order], tlc });
+      const [totalOutcome, partialOutcome] = await validateWithTlc({
+        ...storeModel(),
+        traces: [total, order],
+        tlc,
+      });
       const states = (outcome: TlcTraceOutcome | undefined): readonly (readonly string[])[] | undefined =>
         outcome?.maximal.map((cut) => cut.states.map((values) => values.map(key).join(' ')).toSorted());
-      expect(one).toMatchObject({ conforms: false, matched: 1, variables: ['log', 'trace', 'open'] });
-      expect(one?.maximal.map(({ cut }) => cut)).toEqual([[1]]);
-      expect(states(one)).toEqual([['(a :> <<1>> @@ b :> <<>>) {[by |-> Any, key |-> 1, node |-> a]} TRUE']]);
-      expect(one?.first).toBe(total.events[1]);
-      expect(other?.maximal.map(({ cut }) => cut)).toEqual([
+      expect(totalOutcome).toMatchObject({
+        conforms: false,
+        matched: 1,
+        variables: ['log', 'trace', 'open'],
+      });
+      expect(totalOutcome?.maximal.map(({ cut }) => cut)).toEqual([[1]]);
+      expect(states(totalOutcome)).toEqual([
+        ['(a :> <<1>> @@ b :> <<>>) {[by |-> Any, key |-> 1, node |-> a]} TRUE'],
+      ]);
+      expect(totalOutcome?.first).toBe(total.events[1]);
+      expect(partialOutcome?.maximal.map(({ cut }) => cut)).toEqual([
         [0, 1],
         [1, 0],
       ]);
-      expect(states(other)).toEqual([
+      expect(states(partialOutcome)).toEqual([
         ['(a :> <<>> @@ b :> <<>>) {} FALSE'],
         ['(a :> <<3>> @@ b :> <<>>) {[by |-> Any, key |-> 3, node |-> a]} TRUE'],
       ]);
-      expect(other?.first).toBe(order.events[1]);
+      expect(partialOutcome?.first).toBe(order.events[1]);
     });
 
     it('lets constants override those of the cfg file', async () => {

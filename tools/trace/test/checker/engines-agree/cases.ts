@@ -1,4 +1,4 @@
-import { damage } from '../../../../../packages/checker/conformance/test/oracle/damage.js';
+import { mutateTrace } from '../../../../../packages/checker/conformance/test/oracle/damage.js';
 import { linesOfDraft, split } from '../../../../../packages/checker/conformance/test/oracle/draft.js';
 import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
 import type { Material } from '../../../../../packages/checker/conformance/test/oracle/material.js';
@@ -24,7 +24,7 @@ export interface Case {
 export function cases(material: Material, count: number, seed: number, hidden: number): readonly Case[] {
   return Array.from({ length: count }, (_, run) => {
     const chance = random(seed, run);
-    const draft = damage(randomTrace(material, chance, { hidden }), material, chance);
+    const draft = mutateTrace(randomTrace(material, chance, { hidden }), material, chance);
     const lines = linesOfDraft(draft);
     const isApart = draft.order !== 'total' && chance.below(4) === 0;
     return { seed, run, damages: draft.damages, files: isApart ? split(lines) : [lines] };

@@ -1,6 +1,6 @@
 import { set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { lend, loans, type Mistake } from '../../../test/loans/loans.js';
+import { lend, loans, type SeededBug } from '../../../test/loans/loans.js';
 import { Lock } from '../../../test/lock/lock-specification.js';
 import { checkTranscription } from './check-transcription.js';
 import type { TranscriptionOptions } from './transcription-report.js';
@@ -8,7 +8,7 @@ import type { TranscriptionOptions } from './transcription-report.js';
 const file = (name: string): URL => new URL(`../../../test/${name}`, import.meta.url);
 
 /** Returns the verdict and the report text, with directories removed from paths. */
-async function reportText(bug: Mistake, options?: TranscriptionOptions, module = 'Loans'): Promise<string> {
+async function reportText(bug: SeededBug, options?: TranscriptionOptions, module = 'Loans'): Promise<string> {
   const path = file(`loans/${module}.tla`);
   const { verdict, text } = await checkTranscription(loans(bug), path, options);
   return `${verdict}: ${text.replaceAll(/[^ (]*\/(?=\w+\.\w+)/g, '')}`;
@@ -21,7 +21,7 @@ describe('checkTranscription', () => {
     );
   });
 
-  it.each<[string, Mistake, object]>([
+  it.each<[string, SeededBug, object]>([
     [
       'a missing step',
       {
@@ -95,7 +95,7 @@ describe('checkTranscription', () => {
 });
 
 describe('parts that were not compared', () => {
-  const bare: Mistake = { specification: { operators: {}, invariants: [], refinements: [] } };
+  const bare: SeededBug = { specification: { operators: {}, invariants: [], refinements: [] } };
 
   it('make the verdict inconclusive and are listed', async () => {
     const text = await reportText(bare);
@@ -113,7 +113,7 @@ describe('parts that were not compared', () => {
     expect(await reportText({}, { except: ['Plaec'] })).toMatch(/^could not tell: .*did you mean Place\?/);
   });
 
-  it.each<[string, Mistake, TranscriptionOptions, RegExp]>([
+  it.each<[string, SeededBug, TranscriptionOptions, RegExp]>([
     ['another module', { specification: { name: 'Loan' } }, {}, /is named Loan, and this is Loans/],
     ['other variables', { specification: { variables: ['lent'] } }, {}, /declares the variables asked, lent/],
     ['a constant too many', { specification: { constantNames: ['Readers'] } }, {}, /did you mean Reader\?/],

@@ -15,7 +15,7 @@ const space = graphSpace(explore(system).graph, {
 });
 const constants = { Name: set(['a', 'b']), Other: set([modelValue('a'), 'b', 'z', 'x']), Hours: 3 };
 
-const told = async (events: readonly object[], header: object = {}) =>
+const outOfBoundsReason = async (events: readonly object[], header: object = {}) =>
   beyondModel(validateTrace(await ticksTrace(events, header), space), constants);
 
 const logged = (process: string, seq: number, clock: object, event: object) => ({
@@ -25,30 +25,32 @@ const logged = (process: string, seq: number, clock: object, event: object) => (
   ...event,
 });
 
-describe('a run that diverges', () => {
-  it('where it leaves the bounds of the model tells nothing: the bound is named', async () => {
-    expect(await told([tick('a', 1), tick('z', 1), tick('a', 2)])).toBe(
+describe('a diverging trace', () => {
+  it('is inconclusive if it leaves the bounds of the model, and the bound is named', async () => {
+    expect(await outOfBoundsReason([tick('a', 1), tick('z', 1), tick('a', 2)])).toBe(
       'the run goes beyond the model at run.ndjson:3: Tick has p = z, and Name is {"a", "b"} there. Up to there it conforms. Check it against a model with a larger Name, or, if the specification is a bundled one, against --engine model.',
     );
   });
 
-  it('within the bounds is wrong, whatever comes later', async () => {
-    expect(await told([tick('a', 2), tick('z', 1)])).toBeUndefined();
-    expect(await told([tick('a', 1), tick('a', 1)])).toBeUndefined();
+  it('diverges if it fails within the bounds, whatever follows', async () => {
+    expect(await outOfBoundsReason([tick('a', 2), tick('z', 1)])).toBeUndefined();
+    expect(await outOfBoundsReason([tick('a', 1), tick('a', 1)])).toBeUndefined();
   });
 
-  it('of several processes is held to all that does not follow what is beyond', async () => {
+  it('of several processes is checked on all events that do not follow an out-of-bounds one', async () => {
     const beyond = logged('p', 0, {}, tick('z'));
     const follower = logged('q', 1, { p: 1 }, tick('a', 2));
     const order = { order: 'clock' };
     const fine = logged('q', 0, {}, tick('a', 1));
-    expect(await told([beyond, fine, follower], order)).toContain('run.ndjson:2: Tick has p = z');
+    expect(await outOfBoundsReason([beyond, fine, follower], order)).toContain(
+      'run.ndjson:2: Tick has p = z',
+    );
     const wrong = logged('q', 0, {}, tick('a', 2));
-    expect(await told([beyond, wrong, follower], order)).toBeUndefined();
+    expect(await outOfBoundsReason([beyond, wrong, follower], order)).toBeUndefined();
   });
 });
 
-it('a number of the model in the conjunct that is false is named as what may be the cause', async () => {
+it('a numeric constant in the failing conjunct is suggested as the cause', async () => {
   const validation = validateTrace(
     await ticksTrace([{ action: 'Strike', params: ['a'] }, tick('a'), { action: 'Strike', params: ['a'] }]),
     space,

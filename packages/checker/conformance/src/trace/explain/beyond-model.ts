@@ -10,8 +10,8 @@ import { nextEvents, type Validation } from '../validate-trace.js';
 import { mistypedInit, mistypedParameter, mistypedState, rangeOf } from './mistyped-event.js';
 import { entriesOf, firstOf, spelledType, typeMismatch } from './type-mismatch.js';
 
-/** A parameter that an event has and that the model has not. */
-interface Beyond {
+/** A value in an event that lies outside the model's bounds. */
+interface OutOfBoundsValue {
   readonly constant: string;
   /** The value that the constant lacks. */
   readonly value: TlaValue;
@@ -19,70 +19,72 @@ interface Beyond {
 }
 
 /**
- * Why a run that diverges tells nothing of its program: it matches up to where it leaves the bounds of the model. An event
- * does if it has a parameter that the model takes from a constant set, and a value that this set does not have. Nothing is
- * said if the run diverges within the bounds too.
+ * Explains why a divergence is inconclusive, if the trace matches up to the point where it leaves the model's bounds.
+ * An event is out of bounds if it has a parameter value that is missing from the constant set that the parameter ranges
+ * over. Returns undefined if the trace also diverges within the bounds.
  *
- * @param constants of the model
- * @param advice what to do about a constant that lacks a value
- * @returns a sentence
+ * @param constants the model's constants
+ * @param advice formats the advice for a constant that lacks a value
+ * @returns the message
  */
 export function beyondModel(
   validation: Validation,
   constants: Constants | undefined,
-  advice: (constant: string, value: TlaValue) => string = largerModel,
+  advice: (constant: string, value: TlaValue) => string = largerModelAdvice,
 ): string | undefined {
   const { outcome, search, space, order } = validation;
   if (outcome.conforms || constants === undefined) return undefined;
-  const domainOf = domains(space);
+  const domainOf = createDomainLookup(space);
   const byKind = search.binder.kinds.map(
-    (kind) => beyondIn(kind, space, constants, domainOf) ?? unknownKey(kind, space, constants),
+    (kind) => outOfBoundsParameter(kind, space, constants, domainOf) ?? unknownKey(kind, space, constants),
   );
-  const within = order.counts.map((count, process) => {
+  const inBounds = order.counts.map((count, process) => {
     const kinds = search.kinds[process] ?? [];
     let index = 0;
     while (index < count && byKind[kinds[index] as number] === undefined) index++;
     return index;
   });
-  const firsts = within.map((index, process) => byKind[search.kinds[process]?.[index] ?? -1]);
-  const leaving = firsts.findIndex((found) => found !== undefined);
-  const found = firsts[leaving];
+  const firsts = inBounds.map((index, process) => byKind[search.kinds[process]?.[index] ?? -1]);
+  const firstOutside = firsts.findIndex((found) => found !== undefined);
+  const found = firsts[firstOutside];
   if (found === undefined) return undefined;
-  const { place } = order.event(leaving, within[leaving] as number) ?? {};
-  withoutFollowers(within, order.needs);
-  const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === within[i]));
+  const { place } = order.event(firstOutside, inBounds[firstOutside] as number) ?? {};
+  excludeDependants(inBounds, order.needs);
+  const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === inBounds[i]));
   if (!matchesUpTo) return undefined;
-  return `the run goes beyond the model${atPlace(place)}: ${found.text}. Up to there it conforms. ${advice(found.constant, found.value)}`;
+  return `the run goes beyond the model${formatLocation(place)}: ${found.text}. Up to there it conforms. ${advice(found.constant, found.value)}`;
 }
 
-function atPlace(place: Place | undefined): string {
+function formatLocation(place: Place | undefined): string {
   if (place?.line === undefined) return '';
   return ` at ${place.file === undefined ? 'line ' : `${place.file}:`}${place.line}`;
 }
 
-function largerModel(constant: string): string {
+function largerModelAdvice(constant: string): string {
   return `Check it against a model with a larger ${constant}, or, if the specification is a bundled one, against --engine model.`;
 }
 
-/** Leaves out what comes after an event that was left out. */
-function withoutFollowers(within: number[], needs: Validation['order']['needs']): void {
+/** Shrinks a cut to exclude every event that depends on an excluded one. */
+function excludeDependants(inBounds: number[], needs: Validation['order']['needs']): void {
   for (let changed = true; changed; ) {
     changed = false;
-    for (let process = 0; process < within.length; process++) {
+    for (let process = 0; process < inBounds.length; process++) {
       const waits = (): boolean =>
-        needs(process, (within[process] as number) - 1).some(
-          (count, other) => count > (within[other] as number),
+        needs(process, (inBounds[process] as number) - 1).some(
+          (count, other) => count > (inBounds[other] as number),
         );
-      while ((within[process] as number) > 0 && waits()) {
-        within[process] = (within[process] as number) - 1;
+      while ((inBounds[process] as number) > 0 && waits()) {
+        inBounds[process] = (inBounds[process] as number) - 1;
         changed = true;
       }
     }
   }
 }
 
-/** The values that a parameter of an action may have, by their loose keys. */
-function domains(space: StateSpace): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
+/** Returns a cached lookup of the values that an action's parameter ranges over, by loose key. */
+function createDomainLookup(
+  space: StateSpace,
+): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
   const known = new Map<string, ReadonlyMap<string, TlaValue>>();
   return (action, parameter) =>
     madeOnce(known, `${action} ${parameter}`, () => {
@@ -90,12 +92,12 @@ function domains(space: StateSpace): (action: string, parameter: number) => Read
     });
 }
 
-function beyondIn(
+function outOfBoundsParameter(
   { question }: EventKind,
   space: StateSpace,
   constants: Constants,
-  domainOf: ReturnType<typeof domains>,
-): Beyond | undefined {
+  domainOf: ReturnType<typeof createDomainLookup>,
+): OutOfBoundsValue | undefined {
   if (question?.action === undefined) return undefined;
   const { action, parameters } = question;
   for (const [i, pattern] of parameters.entries()) {
@@ -106,7 +108,7 @@ function beyondIn(
     if ([...values.values()].some((value) => typeMismatch(pattern, value, '') !== undefined)) continue;
     const domain = new Set(values.keys());
     const from =
-      constantWith(domain, pattern.key, constants) ?? numberBelow(domain, pattern.value, constants);
+      boundingSet(domain, pattern.key, constants) ?? exceededBound(domain, pattern.value, constants);
     if (from === undefined) continue;
     const formal = space.actions.get(action)?.formals?.[i] ?? `parameter ${i + 1}`;
     const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, and ${from[0]} is ${key(from[1])} there`;
@@ -116,7 +118,11 @@ function beyondIn(
 }
 
 /** A name that the logged state uses as an argument of a function on a constant set, and that no constant contains. */
-function unknownKey({ steps }: EventKind, space: StateSpace, constants: Constants): Beyond | undefined {
+function unknownKey(
+  { steps }: EventKind,
+  space: StateSpace,
+  constants: Constants,
+): OutOfBoundsValue | undefined {
   const [initial] = space.initial;
   if (initial === undefined) return undefined;
   for (const [index, pattern] of (steps.after ?? []).entries()) {
@@ -125,7 +131,7 @@ function unknownKey({ steps }: EventKind, space: StateSpace, constants: Constant
     const domain = new Set(entries.map(([argument]) => looseKey(argument)));
     for (const { argument, key: name } of pattern.entries) {
       if (domain.has(name) || typeof argument !== 'string' || spelledType(argument) !== undefined) continue;
-      const from = constantWith(domain, name, constants);
+      const from = boundingSet(domain, name, constants);
       if (from === undefined || from[1].elements.length !== domain.size) continue;
       if (Object.values(constants).some((value) => looseKey(value).includes(name))) continue;
       const text = `${space.variables[index]} has the key ${argument}, and ${from[0]} is ${key(from[1])} there`;
@@ -136,12 +142,12 @@ function unknownKey({ steps }: EventKind, space: StateSpace, constants: Constant
 }
 
 /**
- * Why a run that diverges may be right: the first event that does not match has a JSON object where the specification has a
- * function on integers. Most languages write such a map that way, and its values were not compared.
+ * Explains why a divergence is inconclusive, if the first unmatched event has a JSON object where the specification has
+ * a function on integers. Most languages serialize such a map that way, and its values were not compared.
  *
- * @returns a sentence
+ * @returns the message
  */
-export function textKeys(validation: Validation): string | undefined {
+export function stringKeysReason(validation: Validation): string | undefined {
   const { outcome, order, search, space, trace } = validation;
   const { first } = outcome;
   if (first === undefined) return undefined;
@@ -153,11 +159,11 @@ export function textKeys(validation: Validation): string | undefined {
   const inHeader = mistypedInit(validation);
   const [found, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
   if (found?.kind !== 'keys') return undefined;
-  return `a logged value${atPlace(place)} cannot be compared: ${found.message}.`;
+  return `a logged value${formatLocation(place)} cannot be compared: ${found.message}.`;
 }
 
-/** The smallest constant set that has all of these values, if it has not the one that is looked for. */
-function constantWith(
+/** Returns the smallest constant set that contains the domain, unless it also contains the value. */
+function boundingSet(
   domain: ReadonlySet<string>,
   value: string,
   constants: Constants,
@@ -167,33 +173,30 @@ function constantWith(
     const elements = new Set(set.elements.map(looseKey));
     return [...domain].every((element) => elements.has(element)) ? [{ name, set, elements }] : [];
   });
-  const [least] = sets.toSorted((one, other) => one.elements.size - other.elements.size);
-  return least === undefined || least.elements.has(value) ? undefined : [least.name, least.set];
+  const [smallest] = sets.toSorted((a, b) => a.elements.size - b.elements.size);
+  return smallest === undefined || smallest.elements.has(value) ? undefined : [smallest.name, smallest.set];
 }
 
 /**
- * The constant number that a range ends with, as in `0..MaxBallot` and `0..(N - 1)`, if the value that is looked for lies
- * above it.
+ * Returns the numeric constant that bounds a range, as in `0..MaxBallot` or `0..(N - 1)`, if the value exceeds the
+ * range.
  */
-function numberBelow(
+function exceededBound(
   domain: ReadonlySet<string>,
   value: TlaValue,
   constants: Constants,
 ): readonly [name: string, number: number] | undefined {
   const numbers = [...domain].map(Number);
-  const [least, most] = [Math.min(...numbers), Math.max(...numbers)];
-  const isRange = Number.isInteger(most - least) && most - least === numbers.length - 1;
-  if (!isRange || typeof value !== 'number' || value <= most) return undefined;
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  const isRange = Number.isInteger(max - min) && max - min === numbers.length - 1;
+  if (!isRange || typeof value !== 'number' || value <= max) return undefined;
   for (const [name, number] of Object.entries(constants))
-    if (typeof number === 'number' && (number === most || (least === 0 && number === most + 1)))
+    if (typeof number === 'number' && (number === max || (min === 0 && number === max + 1)))
       return [name, number];
   return undefined;
 }
 
-/**
- * Which bound of the model may be why a run diverges: the conjunct that is false has a number in it that is a constant of
- * the model.
- */
+/** Suggests a model bound as the cause of a divergence, if the failing conjunct mentions a numeric constant. */
 export function nearBound(
   { first, prefixes }: Pick<DivergenceReport, 'first' | 'prefixes'>,
   constants: Constants = {},
@@ -213,10 +216,10 @@ export function nearBound(
 }
 
 /**
- * Why a run that diverges may be right: before the event that does not match, a line of the log was left out that has a
- * piece of JSON in it. It may have been the step that is missing.
+ * Explains why a divergence is inconclusive, if a corrupt line of JSON was skipped before the unmatched event. That
+ * line may have been the missing step.
  *
- * @returns a sentence
+ * @returns the message
  */
 export function damagedBefore(
   { outcome: { first } }: Pick<Validation, 'outcome'>,
@@ -225,15 +228,15 @@ export function damagedBefore(
   if (first === undefined) return undefined;
   const { file, line = 0 } = first.place;
   const missing = leftOut.find(
-    ({ damaged, file: its }) => damaged !== undefined && (its !== file || damaged < line),
+    ({ damaged, file: skippedFile }) => damaged !== undefined && (skippedFile !== file || damaged < line),
   );
   if (missing === undefined) return undefined;
   return `the run matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was left out before, a damaged piece of JSON that may be the step that is missing: mend that line, or take it out if it is not an event.`;
 }
 
-/** The kind of a mismatch, and what decides it: the same for the same reason. */
-export function reasonText({ kind, conjuncts, nearest }: MismatchReport): string {
-  const decides = conjuncts.map(({ file, line, text }) => `${file}:${line}: ${text}`).toSorted();
+/** A key for the kind and cause of a mismatch, which is equal for mismatches with the same reason. */
+export function reasonKey({ kind, conjuncts, nearest }: MismatchReport): string {
+  const causes = conjuncts.map(({ file, line, text }) => `${file}:${line}: ${text}`).toSorted();
   const paths = nearest?.differences.map(({ path }) => path).toSorted();
-  return JSON.stringify([kind, decides, paths]);
+  return JSON.stringify([kind, causes, paths]);
 }

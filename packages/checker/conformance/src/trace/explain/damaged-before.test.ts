@@ -17,10 +17,10 @@ it.each([
   ],
   ['after it, it is wrong', ['{"hour":1}', '{"hour":0}', '{"hour":2,"took":NaN}'], 'wrong'],
   ['nowhere, it is wrong', ['{"hour":1}', 'open "a": no such file', '{"hour":0}'], 'wrong'],
-])('a run that diverges, with a damaged line %s', async (_, lines, expected) => {
+])('a diverging trace with a corrupt line %s', async (_, lines, expected) => {
   const rule = { action: 'Tick', params: ['a'], state: { hands: { a: '$.hour' } } };
   const ticking = mapping({ spec: 'Ticks', lines: [rule] });
   const trace = await readMappedLog(ticking, { chunks: [`${lines.join('\n')}\n`], file: 'log' });
-  const told = damagedBefore(validateTrace(trace, space), trace);
-  expect(told ?? 'wrong').toContain(expected);
+  const reason = damagedBefore(validateTrace(trace, space), trace);
+  expect(reason ?? 'wrong').toContain(expected);
 });

@@ -1,12 +1,12 @@
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { madeOnce } from '../../once.js';
 import { type EventKind, isAsObserved } from '../bind.js';
-import { someStep } from '../matcher.js';
+import { sampleStep } from '../matcher.js';
 import { differences, type Pattern } from '../pattern.js';
 import { type Cut, cutSize, type SearchOptions } from '../search-options.js';
 import type { StateSpace, StepQuestion } from '../space.js';
 import { type TraceEvent } from '../trace.js';
-import { saidJson } from '../trace-events.js';
+import { payloadJson } from '../trace-events.js';
 import type {
   BehaviourStep,
   DivergenceReport,
@@ -18,23 +18,23 @@ import type {
   StateReport,
 } from '../trace-report.js';
 import { nextEvents, type SearchContext, type Validation } from '../validate-trace.js';
-import { type ExplainGuards, isLeftOut, labelsOf, mismatch } from './mismatch.js';
+import { type ExplainGuards, explainMismatch, isTruncated, labelsOf } from './mismatch.js';
 import { mistypedInit } from './mistyped-event.js';
 import { spelledType } from './type-mismatch.js';
 
-/** How many states of a prefix are shown, and how many prefixes are explained. */
-const shownStates = 10;
-const shownPrefixes = 100;
+/** The maximum number of states shown per prefix, and of prefixes explained. */
+const maxStates = 10;
+const maxPrefixes = 100;
 
-/** For how many prefixes the behaviour that leads there is given. */
-const walkedPrefixes = 10;
+/** The maximum number of prefixes that get a matching behaviour. */
+const maxBehaviours = 10;
 
 /**
- * Why an execution diverges: every longest matching prefix, the states possible after it, what they allow, and why no
- * next event is among that.
+ * Explains why a trace diverges. For every longest matching prefix it reports the possible states, the steps enabled in
+ * them, and why no next event matches.
  *
- * @param guards evaluates the guards of the module's own text, where there is one
- * @param options when its time is over, no more is looked for than the first longest prefix needs
+ * @param guards evaluates guards in the TLA+ module, if there is one
+ * @param options after the deadline, only the first longest prefix is explained
  */
 export function explainTrace(
   validation: Validation,
@@ -42,25 +42,25 @@ export function explainTrace(
   { expired = () => false }: Pick<SearchOptions, 'expired'> = {},
 ): DivergenceReport {
   const { outcome, space } = validation;
-  const report = eventReporter(validation);
-  const inTime: ExplainGuards | undefined =
-    guards && ((...given) => (expired() ? undefined : guards(...given)));
+  const report = createEventReporter(validation);
+  const guardsUntilDeadline: ExplainGuards | undefined =
+    guards && ((...args) => (expired() ? undefined : guards(...args)));
   const prefixes: PrefixReport[] = [];
-  for (const maximal of outcome.maximal.slice(0, shownPrefixes)) {
+  for (const maximal of outcome.maximal.slice(0, maxPrefixes)) {
     if (prefixes.length > 0 && expired()) break;
     const { cut, states } = maximal;
-    const behaviour = prefixes.length < walkedPrefixes ? behaviourTo(validation, cut, report) : undefined;
-    // With those that hidden steps lead to, as far as the search may still go.
+    const behaviour = prefixes.length < maxBehaviours ? behaviourTo(validation, cut, report) : undefined;
+    // Include the states that hidden steps reach, unless that exceeds a search limit.
     const reachable = withinLimits(() => validation.search.matcher.closures(states)) ?? states;
     prefixes.push({
       matched: cutSize(cut),
       cut,
       ...behaviour,
-      states: states.slice(0, shownStates).map((state) => stateReport(space, state)),
+      states: states.slice(0, maxStates).map((state) => stateReport(space, state)),
       stateCount: states.length,
-      enabled: labelsOf(space, reachable, someStep),
-      ...(isLeftOut(space, reachable, someStep) ? { enabledMore: true } : {}),
-      next: mismatches(validation, cut, reachable, report, inTime),
+      enabled: labelsOf(space, reachable, sampleStep),
+      ...(isTruncated(space, reachable, sampleStep) ? { enabledMore: true } : {}),
+      next: mismatches(validation, cut, reachable, report, guardsUntilDeadline),
     });
   }
   const cuts = prefixes.map(({ cut }) => cut);
@@ -72,7 +72,7 @@ export function explainTrace(
   };
 }
 
-/** The report on the first event that does not match: it is next after one of the longest prefixes. */
+/** Reports the first unmatched event, which directly follows one of the longest prefixes. */
 function firstReport({ outcome, order }: Validation, report: EventReporter): EventReport {
   for (const { cut } of outcome.maximal) {
     const first = nextEvents(order, cut).find(
@@ -83,7 +83,7 @@ function firstReport({ outcome, order }: Validation, report: EventReporter): Eve
   throw new Error('the first event that does not match is next after no longest prefix');
 }
 
-/** Why each of the next events does not match. */
+/** Explains why each next event does not match. */
 function mismatches(
   validation: Validation,
   cut: Cut,
@@ -94,7 +94,7 @@ function mismatches(
   const { order, space, search } = validation;
   return nextEvents(order, cut).map(({ process, index }): MismatchReport => {
     const kind = kindAt(search, process, index);
-    const found = mismatch(space, reachable, kind, report(process, index), guards);
+    const found = explainMismatch(space, reachable, kind, report(process, index), guards);
     if (found.kind !== 'init') return found;
     const mistyped = mistypedInit(validation);
     const message = mistyped === undefined ? found.message : `${found.message}: ${mistyped.message}`;
@@ -102,7 +102,7 @@ function mismatches(
   });
 }
 
-/** Nothing, if what is found comes to a limit: that the trace diverges is known without it. */
+/** Returns undefined if the computation reaches a search limit, because the divergence is already established. */
 function withinLimits<T>(find: () => T): T | undefined {
   try {
     return find();
@@ -116,13 +116,13 @@ function kindAt({ binder, kinds }: SearchContext, process: number, index: number
   return binder.kinds[kinds[process]?.[index] as number] as EventKind;
 }
 
-/** The values of a state as texts. */
+/** The values of a state as TLA+ text. */
 function stateReport(space: StateSpace, state: number): StateReport {
   const values = space.values(state);
   return Object.fromEntries(space.variables.map((variable, i) => [variable, key(values[i] as TlaValue)]));
 }
 
-/** The labels of a behaviour that takes the events of a cut: of a long one, the last. */
+/** The labels of a behaviour that matches the events of a cut. For a long trace, only the last ones. */
 function behaviourTo(
   validation: Validation,
   cut: Cut,
@@ -149,8 +149,8 @@ function behaviourTo(
 }
 
 /**
- * The labels of the steps from one state to the state after an event: hidden ones, as few as possible, then the event's
- * own. The last is undefined where the event, without an action, is not a step.
+ * The labels of a shortest path between two states: hidden steps, then the event's own step. `own` is undefined if an
+ * event without an action matches by stuttering.
  */
 function stepsBetween(
   space: StateSpace,
@@ -166,8 +166,8 @@ function stepsBetween(
     for (const step of space.steps(state, steps)) {
       if (step.to === to) return { hidden: path, own: step.label.key };
     }
-    for (const one of hidden) {
-      for (const step of space.steps(state, one)) {
+    for (const query of hidden) {
+      for (const step of space.steps(state, query)) {
         if (!labels.has(step.to)) labels.set(step.to, [...path, step.label.key]);
       }
     }
@@ -175,7 +175,7 @@ function stepsBetween(
   return { hidden: [], own: undefined };
 }
 
-/** The initial state that comes nearest to what `init` says. */
+/** Finds the initial state that is closest to the header's `init`. */
 function nearestInitial({ trace, space }: Validation): { readonly nearest?: NearestReport } {
   const found = space.initial.map((state) => {
     const values = space.values(state);
@@ -183,37 +183,40 @@ function nearestInitial({ trace, space }: Validation): { readonly nearest?: Near
       differences(pattern, values[space.variables.indexOf(name)] as TlaValue, name),
     );
   });
-  const [best] = found.toSorted((one, other) => one.length - other.length);
+  const [best] = found.toSorted((a, b) => a.length - b.length);
   return best === undefined ? {} : { nearest: { differences: best } };
 }
 
-/** All events of a trace are listed up to this many; of a longer one, so many on either side of where it diverges. */
-const [listedWhole, listedAround] = [10_000, 1000];
+/**
+ * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
+ * the divergence.
+ */
+const [maxListedEvents, contextEvents] = [10_000, 1000];
 
-/** How many events before a cut are told of. */
+/** The number of events to report before a cut. */
 function listedBefore({ order }: Pick<Validation, 'order'>): number {
   const events = order.counts.reduce((sum, count) => sum + count, 0);
-  return events > listedWhole ? listedAround : Number.POSITIVE_INFINITY;
+  return events > maxListedEvents ? contextEvents : Number.POSITIVE_INFINITY;
 }
 
-/** Reports on events, each made when it is first asked for. */
+/** Creates event reports lazily. */
 export type EventReporter = (process: number, index: number) => EventReport;
 
-export function eventReporter({ trace, order, space }: Validation): EventReporter {
+export function createEventReporter({ trace, order, space }: Validation): EventReporter {
   let numbers: ReadonlyMap<TraceEvent, number> | undefined;
   const numberOf = (event: TraceEvent, index: number): number => {
     if (trace.header.order === 'total') return index;
-    numbers ??= new Map(trace.events.map((one, number) => [one, number]));
+    numbers ??= new Map(trace.events.map((item, number) => [item, number]));
     return numbers.get(event) as number;
   };
-  const known = new Map<TraceEvent, EventReport>();
+  const cache = new Map<TraceEvent, EventReport>();
   return (process, index) => {
     const event = order.event(process, index) as TraceEvent;
-    return madeOnce(known, event, () => eventReport(event, numberOf(event, index), space));
+    return madeOnce(cache, event, () => eventReport(event, numberOf(event, index), space));
   };
 }
 
-/** The log of each process, as far as it is near the cuts that are explained. */
+/** Each process's events near the cuts that are explained. */
 function laneReports(
   validation: Validation,
   cuts: readonly (readonly number[])[],
@@ -235,10 +238,10 @@ function laneReports(
 }
 
 /**
- * An event as a report has it.
+ * Converts an event to its report.
  *
- * @param index its place among all events, by the order of the lines
- * @param space knows the parameters of actions; without it they are shown with their names
+ * @param index its index among all events, in line order
+ * @param space provides the parameter order of actions; without it, parameters are shown with their names
  */
 export function eventReport(event: TraceEvent, index: number, space: StateSpace | undefined): EventReport {
   const { process, seq, place } = event;
@@ -249,18 +252,18 @@ export function eventReport(event: TraceEvent, index: number, space: StateSpace 
     ...(seq === undefined ? {} : { seq }),
     ...(place.file === undefined ? {} : { file: place.file }),
     ...(place.line === undefined ? {} : { line: place.line }),
-    ...saidJson(event),
+    ...payloadJson(event),
   };
 }
 
-/** `Phase1b(a1)`; `Phase2a(b = 1)` where not all parameters are said; `any step` where there is no action. */
+/** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` if there is no action. */
 function eventText({ action, parameters }: TraceEvent, space: StateSpace | undefined): string {
   if (action === undefined) return 'any step';
   if (parameters === undefined) return action;
   if (parameters.by === 'position') return call(action, parameters.values.map(patternText));
   const formals = space?.actions.get(action)?.formals;
-  const isWhole = formals?.every((formal) => parameters.values.has(formal)) === true;
-  const values = isWhole
+  const hasAllParameters = formals?.every((formal) => parameters.values.has(formal)) === true;
+  const values = hasAllParameters
     ? formals.map((formal) => patternText(parameters.values.get(formal) as Pattern))
     : Array.from(parameters.values, ([name, pattern]) => `${name} = ${patternText(pattern)}`);
   return call(action, values);
@@ -270,7 +273,10 @@ function call(action: string, values: readonly string[]): string {
   return values.length === 0 ? action : `${action}(${values.join(', ')})`;
 }
 
-/** A string of the trace may be a model value: it is shown as one, as the specification's own labels are, unless it could be taken for a number. */
+/**
+ * A string in a trace may be a model value, so it is shown unquoted like the specification's labels, unless it looks
+ * like a number.
+ */
 function patternText(pattern: Pattern): string {
   if (pattern.type !== 'whole') return JSON.stringify(pattern.json);
   const { value } = pattern;

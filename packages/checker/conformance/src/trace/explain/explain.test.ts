@@ -17,39 +17,39 @@ const space = graphSpace(explore(system).graph, {
   formals: new Map(system.actions.map(({ name }) => [name, ['p']])),
 });
 
-async function judged(events: readonly object[], header: object = {}): Promise<Validation> {
+async function validate(events: readonly object[], header: object = {}): Promise<Validation> {
   return validateTrace(await ticksTrace(events, header), space);
 }
 
 const strike = (p: string) => ({ action: 'Strike', params: { p } });
 const meet = (p: string) => ({ action: 'Meet', params: { p } });
 
-describe('why an event does not match', () => {
-  it('no step of the action is possible: the guards that are false, for the parameters said', async () => {
-    const asked: string[] = [];
+describe('explaining a mismatch', () => {
+  it('reports the failing guards for the given parameters if the action is disabled', async () => {
+    const calls: string[] = [];
     const guards: ExplainGuards = (action, parameters, state) => {
-      asked.push(`${action}(${parameters.map(String).join()}) in ${state}`);
+      calls.push(`${action}(${parameters.map(String).join()}) in ${state}`);
       return { holds: false, satisfied: 0, conjuncts: [{ text: 'all meet', file: 'Ticks.tla', line: 7 }] };
     };
-    const { prefixes, first } = explainTrace(await judged([tick('a'), meet('b')]), guards);
+    const { prefixes, first } = explainTrace(await validate([tick('a'), meet('b')]), guards);
     expect(first).toMatchObject({ index: 1, line: 3, text: 'Meet(b)' });
     expect(prefixes[0]?.next).toMatchObject([
       { kind: 'action', possible: [], conjuncts: [{ text: 'all meet', line: 7 }] },
     ]);
-    expect(asked).toHaveLength(1);
-    expect(asked[0]).toMatch(/^Meet\(b\) in \d+$/);
+    expect(calls).toHaveLength(1);
+    expect(calls[0]).toMatch(/^Meet\(b\) in \d+$/);
   });
 
-  it('others of the action are possible, not with these parameters', async () => {
-    const { prefixes } = explainTrace(await judged([tick('a'), strike('a')]));
+  it('lists the enabled steps if only the parameters are wrong', async () => {
+    const { prefixes } = explainTrace(await validate([tick('a'), strike('a')]));
     expect(prefixes[0]?.next).toMatchObject([
       { kind: 'parameters', possible: ['Strike("b")'], conjuncts: [] },
     ]);
   });
 
-  it('the step is possible, but not as observed: the step that comes nearest, and where it differs', async () => {
+  it('reports the closest step and its differences if the observed state is wrong', async () => {
     const event = { ...tick('a'), state: { hands: { a: 1, b: 2 } } };
-    const { prefixes } = explainTrace(await judged([event]));
+    const { prefixes } = explainTrace(await validate([event]));
     expect(prefixes[0]?.next).toMatchObject([
       {
         kind: 'observation',
@@ -61,15 +61,15 @@ describe('why an event does not match', () => {
     ]);
   });
 
-  it('without an action, neither this state nor a next one is as observed', async () => {
-    const { prefixes } = explainTrace(await judged([{ state: { hands: { a: 1, b: 1 } } }]));
+  it('reports the closest state for an event without an action', async () => {
+    const { prefixes } = explainTrace(await validate([{ state: { hands: { a: 1, b: 1 } } }]));
     const [next] = prefixes[0]?.next ?? [];
     expect(next).toMatchObject({ kind: 'observation', event: { text: 'any step' } });
     expect(next?.nearest?.differences).toHaveLength(1);
   });
 
-  it('no initial state has the values that "init" gives', async () => {
-    const { prefixes, first } = explainTrace(await judged([tick('a')], { init: { hands: { a: 2 } } }));
+  it('reports that no initial state matches "init"', async () => {
+    const { prefixes, first } = explainTrace(await validate([tick('a')], { init: { hands: { a: 2 } } }));
     expect(first.index).toBe(0);
     expect(prefixes).toMatchObject([
       {
@@ -82,8 +82,8 @@ describe('why an event does not match', () => {
     ]);
   });
 
-  it('shows the states possible, what they allow after hidden steps too, and a behaviour that leads there', async () => {
-    const broken = await judged([tick('a', 2), { ...strike('a'), state: { hands: { a: 1 } } }], {
+  it('shows the possible states, the steps enabled after hidden ones, and a matching behaviour', async () => {
+    const broken = await validate([tick('a', 2), { ...strike('a'), state: { hands: { a: 1 } } }], {
       hidden: ['Tick'],
     });
     const [prefix] = explainTrace(broken).prefixes;
@@ -102,7 +102,7 @@ describe('a partial order', () => {
 
   it('is explained after every longest prefix', async () => {
     const events = [log('p', 0, tick('a', 1)), log('q', 0, tick('a', 1))];
-    const { prefixes, prefixCount, first, lanes } = explainTrace(await judged(events, { order: 'clock' }));
+    const { prefixes, prefixCount, first, lanes } = explainTrace(await validate(events, { order: 'clock' }));
     expect(prefixCount).toBe(2);
     expect(prefixes.map(({ cut, next }) => [cut, next.map(({ event }) => event.process)])).toEqual([
       [[0, 1], ['p']],
@@ -115,16 +115,16 @@ describe('a partial order', () => {
     ]);
   });
 
-  it('is shrunk to events of which none can be left out', async () => {
+  it('is shrunk until no single event can be removed', async () => {
     const events = [
       log('p', 0, tick('b', 1)),
       log('p', 1, tick('b', 2)),
       log('q', 0, tick('a', 1)),
       { ...log('q', 1, strike('a')), clock: { q: 2, p: 2 } },
     ];
-    const shrunk = shrinkTrace(await judged(events, { order: 'clock' }), undefined);
+    const shrunk = shrinkTrace(await validate(events, { order: 'clock' }), undefined);
     expect(shrunk.shortest).toBe(false);
-    // Without any tick of b, Strike(b) would be possible: another reason.
+    // Without any tick of b, Strike(b) would be enabled, which is a different reason.
     expect(shrunk.events.map(({ text }) => text)).toEqual(['Tick(b)', 'Tick(a)', 'Strike(a)']);
     const again = validateTrace(
       await readTrace({ chunks: shrunk.lines.map((line) => `${line}\n`), file: 'x' }),
@@ -134,37 +134,38 @@ describe('a partial order', () => {
   });
 });
 
-describe('a step that was not logged', () => {
-  it('is suggested if with it the trace goes on, that which gets furthest first', async () => {
-    const found = suggestHidden(await judged([tick('a'), meet('a'), strike('b')]));
+describe('an unrecorded step', () => {
+  it('is suggested if it lets the trace continue, furthest first', async () => {
+    const found = suggestHidden(await validate([tick('a'), meet('a'), strike('b')]));
     expect(found).toMatchObject([
       { type: 'hidden', step: 'Tick', matched: 3, conforms: true },
       { type: 'once', step: 'Tick("b")', matched: 2, conforms: false },
     ]);
   });
 
-  it('is not suggested where none would help', async () => {
-    expect(suggestHidden(await judged([{ ...tick('a'), state: { hands: { a: 7 } } }]))).toEqual([]);
+  it('is not suggested if none would help', async () => {
+    expect(suggestHidden(await validate([{ ...tick('a'), state: { hands: { a: 7 } } }]))).toEqual([]);
   });
 });
 
-describe('a shortest sub-trace', () => {
+describe('a shortest subtrace', () => {
   const kinds = [tick('a'), tick('b'), strike('a'), strike('b'), meet('a')];
 
-  it('diverges at the same event for the same kind of reason, and there is none shorter', async () => {
+  it('diverges at the same event for the same kind of reason, and no shorter one does', async () => {
     let smaller = 0;
     const property = fc.asyncProperty(
       fc.array(fc.constantFrom(...kinds), { minLength: 2, maxLength: 8 }),
       async (events) => {
-        const validation = await judged(events);
+        const validation = await validate(events);
         if (validation.outcome.conforms) return;
         const { matched } = validation.outcome;
-        const kindOf = (one: Validation) => explainTrace(one).prefixes[0]?.next[0]?.kind;
+        const kindOf = (result: Validation) => explainTrace(result).prefixes[0]?.next[0]?.kind;
         const shrunk = shrinkTrace(validation, undefined);
         expect(shrunk.shortest).toBe(true);
         const length = async (chosen: readonly object[]): Promise<number> => {
-          const tried = await judged([...chosen, events[matched] as object]);
-          const same = tried.outcome.matched === chosen.length && kindOf(tried) === kindOf(validation);
+          const candidate = await validate([...chosen, events[matched] as object]);
+          const same =
+            candidate.outcome.matched === chosen.length && kindOf(candidate) === kindOf(validation);
           return same ? chosen.length + 1 : Number.POSITIVE_INFINITY;
         };
         let shortest = matched + 1;

@@ -19,12 +19,12 @@ const space = graphSpace(explore(system).graph, {
 const length = 20_000;
 const ticking = Array.from({ length }, (_, i) => tick('a', (i + 1) % 3));
 
-/** The trace, and how many of its events were made as objects. To ask for all of them is an error. */
+/** Wraps a trace to count the events that are materialized. Materializing all of them throws. */
 async function counted(events: readonly object[]): Promise<{ trace: Trace; made: () => number }> {
   const { header, log, warnings } = await ticksTrace(events);
   if (log === undefined) throw new Error('a trace in total order is kept as a log');
   const made = new Set<number>();
-  const few = {
+  const countingLog = {
     length: log.length,
     said: log.said,
     saidBy: (index: number) => log.saidBy(index),
@@ -37,7 +37,7 @@ async function counted(events: readonly object[]): Promise<{ trace: Trace; made:
   const trace: Trace = {
     header,
     warnings,
-    log: few,
+    log: countingLog,
     get events(): never {
       throw new Error('all events were asked for');
     },
@@ -46,7 +46,7 @@ async function counted(events: readonly object[]): Promise<{ trace: Trace; made:
 }
 
 describe('a long trace that diverges at its end', () => {
-  it('is explained by the events near the end: no others are looked at again', async () => {
+  it('is explained without materializing events far from the end', async () => {
     const { trace, made } = await counted([...ticking, tick('a', 1)]);
     const validation = validateTrace(trace, space);
     expect(made()).toBeLessThan(2);
@@ -75,7 +75,7 @@ describe('a long trace that diverges at its end', () => {
     expect(text).toContain('  20002  x Tick(a)\n');
   });
 
-  it('is shrunk, and a lost step is found, without the others too', async () => {
+  it('is shrunk and gets suggestions without materializing the other events', async () => {
     const { trace, made } = await counted([...ticking, tick('a', 1)]);
     const validation = validateTrace(trace, space);
     const shrunk = shrinkTrace(validation, undefined);
@@ -89,7 +89,7 @@ describe('a long trace that diverges at its end', () => {
     expect(made()).toBeLessThan(10);
   });
 
-  it('is told whole if it has no more than 10,000 events', async () => {
+  it('is listed in full if it has at most 10,000 events', async () => {
     const trace = await ticksTrace([...ticking.slice(0, 9999), tick('b', 0)]);
     const { lanes, prefixes } = explainTrace(validateTrace(trace, space));
     expect(lanes).toEqual([{ events: expect.objectContaining({ length: 10_000 }) }]);
@@ -97,7 +97,7 @@ describe('a long trace that diverges at its end', () => {
     expect(prefixes[0]).not.toHaveProperty('earlier');
   });
 
-  it('is explained likewise where several processes logged', async () => {
+  it('is explained in the same way for several processes', async () => {
     const logged = [...ticking.slice(0, 12_000), tick('a', 2)].map((event, seq) => ({
       ...event,
       process: 'p',

@@ -8,7 +8,7 @@ import type { StateSpace, StepQuestion } from '../space.js';
 import type { EventReport, MismatchReport, NearestReport } from '../trace-report.js';
 import { mistypedParameter, mistypedState } from './mistyped-event.js';
 
-/** How many conjuncts of an action's guards hold in a state, and which do not. */
+/** The result of evaluating an action's guards in a state: how many conjuncts hold, and which are false. */
 export interface Guards {
   readonly holds: boolean;
   readonly satisfied: number;
@@ -18,9 +18,9 @@ export interface Guards {
 }
 
 /**
- * Evaluates the guards of an action in a state of the space; undefined where that is not possible.
+ * Evaluates the guards of an action in a state of the space. Returns undefined if they cannot be evaluated.
  *
- * @param logged what the event says of each variable after the step, for choosing the witnesses that fit it best
+ * @param logged the event's observation of each variable after the step, for choosing the witnesses that fit it best
  */
 export type ExplainGuards = (
   action: string,
@@ -29,16 +29,16 @@ export type ExplainGuards = (
   logged?: StepQuestion['after'],
 ) => Guards | undefined;
 
-/** How many steps are looked at for the nearest one, and how many guards evaluated. */
-const mostSteps = 20_000;
-const mostGuards = 500;
+/** The maximum number of transitions examined for the closest step, and of guard evaluations. */
+const maxSteps = 20_000;
+const maxGuardEvaluations = 500;
 
 /**
- * Why an event does not match after a prefix.
+ * Explains why an event does not match after a prefix.
  *
- * @param states those possible after the prefix, hidden steps included
+ * @param states the possible states after the prefix, including those that hidden steps reach
  */
-export function mismatch(
+export function explainMismatch(
   space: StateSpace,
   states: readonly number[],
   kind: EventKind,
@@ -67,7 +67,7 @@ function stepMismatch(
     return { event, kind: 'init', message, conjuncts: [], possible: [] };
   }
   if (question === undefined) {
-    const message = `neither ${here(states)} nor any state that a step leads to has the logged values`;
+    const message = `neither ${describeStates(states)} nor any state that a step leads to has the logged values`;
     return {
       event,
       kind: 'observation',
@@ -77,31 +77,31 @@ function stepMismatch(
       ...nearest(space, states, kind),
     };
   }
-  const asked: StepQuestion = { ...question, after: undefined, some: true };
-  const any: StepQuestion = { ...asked, parameters: [] };
-  const possible = labelsOf(space, states, any);
-  const leftOut = isLeftOut(space, states, any);
-  const why = (): readonly Conjunct[] => [
-    ...outside(space, states, steps),
+  const exactQuery: StepQuestion = { ...question, after: undefined, some: true };
+  const actionQuery: StepQuestion = { ...exactQuery, parameters: [] };
+  const possible = labelsOf(space, states, actionQuery);
+  const leftOut = isTruncated(space, states, actionQuery);
+  const failingConjuncts = (): readonly Conjunct[] => [
+    ...membershipViolations(space, states, steps),
     ...(nearestGuards(space, states, steps, guards, ({ holds }) => !holds)?.conjuncts ?? []),
   ];
   const action = question.action ?? 'a step';
   if (possible.length === 0 && !leftOut) {
-    const message = `${action} is not possible in ${here(states)}`;
-    return { event, kind: 'action', message, conjuncts: why(), possible };
+    const message = `${action} is not possible in ${describeStates(states)}`;
+    return { event, kind: 'action', message, conjuncts: failingConjuncts(), possible };
   }
-  if (labelsOf(space, states, asked).length === 0) {
-    if (leftOut && !isWhole(space, question)) {
-      const message = `whatever its parameters are, ${action} does not lead from ${here(states)} to the logged state`;
-      return { event, kind: 'observation', message, conjuncts: why(), possible };
+  if (labelsOf(space, states, exactQuery).length === 0) {
+    if (leftOut && !hasAllParameters(space, question)) {
+      const message = `whatever its parameters are, ${action} does not lead from ${describeStates(states)} to the logged state`;
+      return { event, kind: 'observation', message, conjuncts: failingConjuncts(), possible };
     }
     const message =
       possible.length > 0
-        ? `${action} is possible in ${here(states)}, but not with these parameters`
-        : `${action} is not possible in ${here(states)} with these parameters; there are too many others to look at`;
-    return { event, kind: 'parameters', message, conjuncts: why(), possible };
+        ? `${action} is possible in ${describeStates(states)}, but not with these parameters`
+        : `${action} is not possible in ${describeStates(states)} with these parameters; there are too many others to look at`;
+    return { event, kind: 'parameters', message, conjuncts: failingConjuncts(), possible };
   }
-  const message = `${event.text} is possible in ${here(states)}, but does not lead to the logged state`;
+  const message = `${event.text} is possible in ${describeStates(states)}, but does not lead to the logged state`;
   // The program may have taken the action with a witness that a guard rules out, while other witnesses are allowed.
   const exact = nearestGuards(space, states, steps, guards, ({ mismatches }) => mismatches === 0);
   return {
@@ -114,62 +114,69 @@ function stepMismatch(
   };
 }
 
-/** Whether the log gives each parameter. */
-function isWhole({ actions }: StateSpace, { action = '', parameters }: StepQuestion): boolean {
-  return parameters.filter((one) => one !== undefined).length === actions.get(action)?.arity;
+/** Whether the event gives every parameter. */
+function hasAllParameters({ actions }: StateSpace, { action = '', parameters }: StepQuestion): boolean {
+  return parameters.filter((pattern) => pattern !== undefined).length === actions.get(action)?.arity;
 }
 
-/** The sets that parameters would have to be in, and are not. */
-function outside(space: StateSpace, states: readonly number[], question: StepQuestion): readonly Conjunct[] {
+/** The membership conditions that the event's parameters violate. */
+function membershipViolations(
+  space: StateSpace,
+  states: readonly number[],
+  query: StepQuestion,
+): readonly Conjunct[] {
   const [state] = states;
-  return state === undefined ? [] : (space.unfound?.(state, question).outside ?? []);
+  return state === undefined ? [] : (space.unfound?.(state, query).outside ?? []);
 }
 
-function here(states: readonly number[]): string {
+function describeStates(states: readonly number[]): string {
   return states.length === 1 ? 'this state' : `any of the ${states.length} states`;
 }
 
-/** Whether there are too many steps that answer a question to look at all. */
-export function isLeftOut(space: StateSpace, states: readonly number[], question: StepQuestion): boolean {
-  return states.some((state) => space.unfound?.(state, question).leftOut === true);
+/** Whether a query has too many transitions to enumerate. */
+export function isTruncated(space: StateSpace, states: readonly number[], query: StepQuestion): boolean {
+  return states.some((state) => space.unfound?.(state, query).leftOut === true);
 }
 
-/** The labels of the steps that answer a question, each once, sorted. */
+/** The distinct, sorted labels of the transitions that match a query. */
 export function labelsOf(
   space: StateSpace,
   states: readonly number[],
-  question: StepQuestion,
+  query: StepQuestion,
 ): readonly string[] {
   const labels = new Set<string>();
-  let looked = 0;
+  let examined = 0;
   for (const state of states) {
-    for (const { label } of space.steps(state, question)) {
+    for (const { label } of space.steps(state, query)) {
       labels.add(label.key);
-      if (++looked > mostSteps) return [...labels].toSorted();
+      if (++examined > maxSteps) return [...labels].toSorted();
     }
   }
   return [...labels].toSorted();
 }
 
-/** The guards for the state and parameters that best fit the logged state, and of these the nearest to being enabled. */
+/**
+ * Evaluates the guards for the state and parameters that best fit the observed state and, among those, are closest to
+ * being enabled.
+ */
 function nearestGuards(
   space: StateSpace,
   states: readonly number[],
-  question: StepQuestion,
+  query: StepQuestion,
   guards: ExplainGuards | undefined,
   isCandidate: (found: Guards) => boolean,
 ): Guards | undefined {
-  if (guards === undefined || question.action === undefined) return undefined;
-  const order = (one: Guards, other: Guards): number =>
-    (one.mismatches ?? 0) - (other.mismatches ?? 0) ||
-    Number(other.holds) - Number(one.holds) ||
-    other.satisfied - one.satisfied;
+  if (guards === undefined || query.action === undefined) return undefined;
+  const order = (a: Guards, b: Guards): number =>
+    (a.mismatches ?? 0) - (b.mismatches ?? 0) ||
+    Number(b.holds) - Number(a.holds) ||
+    b.satisfied - a.satisfied;
   let best: Guards | undefined;
-  let tried = 0;
-  for (const parameters of space.parameters(question)) {
+  let evaluations = 0;
+  for (const parameters of space.parameters(query)) {
     for (const state of states) {
-      if (++tried > mostGuards) return best;
-      const found = guards(question.action, parameters, state, question.after);
+      if (++evaluations > maxGuardEvaluations) return best;
+      const found = guards(query.action, parameters, state, query.after);
       if (found !== undefined && isCandidate(found) && (best === undefined || order(found, best) < 0))
         best = found;
     }
@@ -177,15 +184,15 @@ function nearestGuards(
   return best;
 }
 
-/** The step, or the state itself, with the fewest places where it is not as observed. */
+/** Finds the successor, or the state itself, with the fewest differences from the observation. */
 function nearest(
   space: StateSpace,
   states: readonly number[],
   { question, steps, checks }: EventKind,
 ): { readonly nearest?: NearestReport } {
-  const some: StepQuestion = { ...steps, after: undefined, some: true };
+  const sampleQuery: StepQuestion = { ...steps, after: undefined, some: true };
   let best: NearestReport | undefined;
-  let looked = 0;
+  let examined = 0;
   const consider = (state: number, label: string | undefined): void => {
     if (isAsObserved(checks, state)) return;
     const found = checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name));
@@ -194,18 +201,21 @@ function nearest(
   };
   for (const state of states) {
     if (question === undefined) consider(state, undefined);
-    for (const { label, to } of space.steps(state, some)) {
-      if (++looked > mostSteps) break;
+    for (const { label, to } of space.steps(state, sampleQuery)) {
+      if (++examined > maxSteps) break;
       consider(to, label.key);
     }
   }
   return best === undefined ? {} : { nearest: best };
 }
 
-/** Evaluates guards in the text of the module. What it cannot evaluate, such as an action of no such name, it leaves. */
+/**
+ * Creates a guard explainer from a module's evaluator. It returns undefined for anything that it cannot evaluate, such
+ * as an unknown action.
+ */
 export function guardsOf(text: Evaluator, space: StateSpace): ExplainGuards {
   return (action, parameters, state, logged = []) => {
-    // A variable that the step leaves without a value cannot confirm what the event logged.
+    // A variable that the step leaves unassigned cannot confirm the event's observation.
     const count = (next: readonly (TlaValue | undefined)[]): number =>
       logged.reduce((sum, pattern, index) => {
         if (pattern === undefined) return sum;
@@ -228,30 +238,30 @@ export function guardsOf(text: Evaluator, space: StateSpace): ExplainGuards {
   };
 }
 
-/** A conjunct with its file as somebody who stands in the current folder names it. */
+/** Makes a conjunct's file path relative to the working directory. */
 export function located<C extends { readonly file: string }>(conjunct: C): C {
-  // A browser has no current folder.
+  // A browser has no working directory.
   const host: { readonly process?: Partial<NodeJS.Process> } = globalThis;
   const path = host.process?.getBuiltinModule?.('node:path');
   return path === undefined ? conjunct : { ...conjunct, file: path.relative('.', conjunct.file) };
 }
 
 /** More conjuncts than this would hide the one that matters. */
-const most = 4;
+const maxConjuncts = 4;
 
-/** Conjuncts of the module's text as they are shown: what decides within the definitions that decide, each once. */
+/** Selects the conjuncts to report: the distinct innermost ones that cause the failure. */
 export function shownConjuncts(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
-  return shown(leaves(conjuncts));
+  return toReported(leaves(conjuncts));
 }
 
-/** The conjuncts that decide inside the definitions that decide. */
+/** The innermost failing conjuncts, after expanding definitions. */
 function leaves(conjuncts: readonly SpecificationConjunct[]): readonly SpecificationConjunct[] {
   return conjuncts.flatMap((conjunct) =>
     conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
   );
 }
 
-function shown(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
+function toReported(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
   const distinct = new Map<string, Conjunct>();
   for (const { text, place, bindings, note, sides } of conjuncts) {
     const { file = '', line = 0 } = place;
@@ -267,5 +277,5 @@ function shown(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[]
       ...(sides === undefined ? {} : { sides }),
     });
   }
-  return [...distinct.values()].slice(0, most);
+  return [...distinct.values()].slice(0, maxConjuncts);
 }

@@ -5,17 +5,17 @@ import type { SpaceStep, StateSpace, StepQuestion } from '../space.js';
 import type { Validation } from '../validate-trace.js';
 import { firstOf, type TypeMismatch, typeMismatch } from './type-mismatch.js';
 
-/** How many steps are compared with an event for their types. */
+/** The maximum number of transitions whose types are compared with an event. */
 const maxTypedSteps = 200;
 
-function* someSteps(
+function* sampleSteps(
   space: StateSpace,
   states: readonly number[],
-  question: StepQuestion,
+  query: StepQuestion,
 ): Iterable<SpaceStep> {
   let count = 0;
   for (const state of states) {
-    for (const step of space.steps(state, { ...question, after: undefined, some: true })) {
+    for (const step of space.steps(state, { ...query, after: undefined, some: true })) {
       if (++count > maxTypedSteps) return;
       yield step;
     }
@@ -30,8 +30,8 @@ export function mistypedParameter(
 ): TypeMismatch | undefined {
   if (question?.action === undefined) return undefined;
   const { action, parameters } = question;
-  const any: StepQuestion = { action, parameters: [] };
-  const labels = Array.from(someSteps(space, states, any), ({ label }) => label);
+  const actionQuery: StepQuestion = { action, parameters: [] };
+  const labels = Array.from(sampleSteps(space, states, actionQuery), ({ label }) => label);
   return firstOf(parameters.entries(), ([index, pattern]) => {
     if (pattern === undefined) return undefined;
     const values = [
@@ -56,7 +56,7 @@ export function mistypedState(
   states: readonly number[],
   { question, steps, checks }: EventKind,
 ): TypeMismatch | undefined {
-  const targets = Array.from(someSteps(space, states, steps), ({ to }) => to);
+  const targets = Array.from(sampleSteps(space, states, steps), ({ to }) => to);
   const candidates = question === undefined ? [...states.slice(0, maxTypedSteps), ...targets] : targets;
   return firstOf(checks, ({ name, pattern, read }) => mistyped(pattern, candidates.map(read), name));
 }

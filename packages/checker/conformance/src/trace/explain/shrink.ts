@@ -1,20 +1,21 @@
 import { InputError } from '@synod/tla';
 import { madeOnce } from '../../once.js';
 import { firstBeyond } from '../order.js';
-import { limitedAt, outOfTime, type SearchOptions } from '../search-options.js';
+import { type SearchOptions, timeoutError, withLimitLocation } from '../search-options.js';
 import { type Trace, type TraceEvent } from '../trace.js';
 import { traceLines } from '../trace-events.js';
 import type { ShrunkReport } from '../trace-report.js';
 import { nextEvents, type Validation, validateTrace } from '../validate-trace.js';
-import { reasonText } from './beyond-model.js';
-import { eventReport, eventReporter } from './explain-trace.js';
-import { type ExplainGuards, mismatch } from './mismatch.js';
+import { reasonKey } from './beyond-model.js';
+import { createEventReporter, eventReport } from './explain-trace.js';
+import { type ExplainGuards, explainMismatch } from './mismatch.js';
 
 /**
- * A shortest sub-trace that diverges in the same way: at the same event, for the same reason. (To diverge at all, a
- * trace of one event would mostly do, and say nothing.) In a partial order: one of which no event can be left out.
+ * Finds a shortest subtrace that diverges in the same way: at the same event and for the same reason. (Almost any
+ * single event diverges on its own, which would explain nothing.) For a partial order, the result is only minimal: no
+ * single event can be removed.
  *
- * @param validation one that diverges
+ * @param validation the validation of a diverging trace
  */
 export function shrinkTrace(
   validation: Validation,
@@ -25,19 +26,19 @@ export function shrinkTrace(
   const first = outcome.first as TraceEvent;
   const exact =
     trace.header.order === 'total'
-      ? limitedAt(
+      ? withLimitLocation(
           first.place,
           () => outcome.matched,
-          () => shortestTotal(validation, guards, options),
+          () => shortestSubsequence(validation, guards, options),
         )
       : undefined;
   const kept =
     exact?.map((index) => [order.event(0, index) as TraceEvent, index] as const) ??
-    numbered(trace, leaveOut(validation, first, guards, options));
+    withIndices(trace, deltaDebug(validation, first, guards, options));
   const isWritable = trace.header.format === 'synod';
   const lines = isWritable
     ? traceLines(
-        renumbered(
+        subtrace(
           trace,
           kept.map(([event]) => event),
         ),
@@ -47,56 +48,58 @@ export function shrinkTrace(
   return { shortest: exact !== undefined, events, lines };
 }
 
-/** Events with their places among all, in that order. */
-function numbered(
+/** Pairs events with their indices in the trace, in trace order. */
+function withIndices(
   trace: Trace,
   kept: readonly TraceEvent[],
 ): readonly (readonly [event: TraceEvent, index: number])[] {
-  const wanted = new Set(kept);
-  return trace.events.flatMap((event, index) => (wanted.has(event) ? [[event, index] as const] : []));
+  const selected = new Set(kept);
+  return trace.events.flatMap((event, index) => (selected.has(event) ? [[event, index] as const] : []));
 }
 
 /**
- * Leaves out ever smaller pieces, as long as the same divergence remains (Zeller and Hildebrandt 2002, ddmin). When the
- * time is over, what is left by then remains.
+ * Delta debugging (ddmin, Zeller and Hildebrandt 2002): removes ever smaller chunks while the same divergence remains.
+ * On timeout it returns the result so far.
  *
- * @throws InputError with the code `limit` if nothing could be left out by then
+ * @throws InputError `limit` if time runs out before anything was removed
  */
-function leaveOut(
+function deltaDebug(
   validation: Validation,
   first: TraceEvent,
   guards: ExplainGuards | undefined,
   options: SearchOptions,
 ): readonly TraceEvent[] {
   const { trace, outcome, order, space } = validation;
-  const wanted = reasonOf(validation, first, guards);
+  const originalReason = reasonOf(validation, first, guards);
   const diverges = (events: readonly TraceEvent[]): boolean => {
     const chosen = new Set([...events, first]);
-    const smaller = renumbered(
+    const smaller = subtrace(
       trace,
       trace.events.filter((event) => chosen.has(event)),
     );
     try {
-      const tried = validateTrace(smaller, space, options);
-      const found = tried.outcome.first;
-      return found?.place === first.place && reasonOf(tried, found, guards) === wanted;
+      const attempt = validateTrace(smaller, space, options);
+      const found = attempt.outcome.first;
+      return found?.place === first.place && reasonOf(attempt, found, guards) === originalReason;
     } catch (error) {
-      // Without some events, what is left may contradict itself, or take too long.
+      // Without some events, the rest may be inconsistent or take too long.
       if (error instanceof InputError) return false;
       throw error;
     }
   };
-  const within = outcome.maximal.find(({ cut }) =>
+  const matchedCut = outcome.maximal.find(({ cut }) =>
     nextEvents(order, cut).some(({ process, index }) => order.logs[process]?.[index] === first),
   )?.cut;
-  const prefix = new Set(order.logs.flatMap((log, process) => log.slice(0, within?.[process])));
+  const prefix = new Set(
+    order.logs.flatMap((processEvents, process) => processEvents.slice(0, matchedCut?.[process])),
+  );
   let kept = trace.events.filter((event) => prefix.has(event) && event !== first);
   const all = kept.length;
   for (let size = Math.ceil(kept.length / 2); size >= 1; ) {
     let removed = false;
     for (let start = kept.length - size; start > -size; start -= size) {
       if (options.expired?.() === true) {
-        if (kept.length === all) throw outOfTime(outcome.matched, first.place);
+        if (kept.length === all) throw timeoutError(outcome.matched, first.place);
         return [...kept, first];
       }
       const without = [...kept.slice(0, Math.max(0, start)), ...kept.slice(start + size)];
@@ -110,28 +113,28 @@ function leaveOut(
   return [...kept, first];
 }
 
-/** Why an event does not match after the largest prefixes that it is next to. */
+/** The reason why an event does not match after the longest prefix that it directly follows. */
 function reasonOf(validation: Validation, event: TraceEvent, guards: ExplainGuards | undefined): string {
   const { order, outcome, search, space } = validation;
-  const report = eventReporter(validation);
+  const report = createEventReporter(validation);
   for (const { cut, states } of outcome.maximal) {
     for (const { process, index } of nextEvents(order, cut)) {
       if (order.event(process, index) !== event) continue;
       const reachable = search.matcher.closures(states);
       const kind = search.binder.kinds[search.kinds[process]?.[index] as number];
       if (kind !== undefined)
-        return reasonText(mismatch(space, reachable, kind, report(process, index), guards));
+        return reasonKey(explainMismatch(space, reachable, kind, report(process, index), guards));
     }
   }
   return '';
 }
 
-/** The trace with some of its events only, in their order, `seq` counted anew. Events keep their places. */
-function renumbered({ header, warnings }: Trace, events: readonly TraceEvent[]): Trace {
+/** The trace restricted to some of its events, with `seq` renumbered. Events keep their source locations. */
+function subtrace({ header, warnings }: Trace, events: readonly TraceEvent[]): Trace {
   const counts = new Map<string, number>();
-  const bySeq = events.toSorted((one, other) => (one.seq ?? 0) - (other.seq ?? 0));
+  const bySeq = events.toSorted((a, b) => (a.seq ?? 0) - (b.seq ?? 0));
   const latest = new Map(bySeq.map(({ process = '', clock }) => [process, clock?.get(process) ?? 0]));
-  // A clock must not refer to an event that was removed from the end of a log. Capping it preserves the order.
+  // A clock must not refer to an event that was removed from the end of a process. Capping it preserves the order.
   const capped = (clock: ReadonlyMap<string, number>): ReadonlyMap<string, number> =>
     new Map(Array.from(clock, ([name, count]) => [name, Math.min(count, latest.get(name) ?? 0)]));
   const changed = new Map<TraceEvent, TraceEvent>();
@@ -144,25 +147,25 @@ function renumbered({ header, warnings }: Trace, events: readonly TraceEvent[]):
   return { header, warnings, events: events.map((event) => changed.get(event) ?? event) };
 }
 
-/** How many choices of events are looked at before it is given up. */
-const mostChoices = 200_000;
+/** The exact search gives up after this many subsequences. */
+const maxChoices = 200_000;
 
-/** Some events taken in their order, and the states possible after them. */
+/** A subsequence of the events, and the possible states after it. */
 interface Choice {
   readonly states: readonly number[];
-  /** The index of the event after the last one taken: 0 if none is. */
+  /** The index after the last event taken; 0 if none was taken. */
   readonly next: number;
   readonly before: Choice | undefined;
 }
 
 /**
- * The fewest events of a total order after which the first unmatched one fails for the same reason: breadth first over
- * the sets of states that choices of events lead to. Of events that say the same, only the next one is looked at: a
- * later one leads to the same states, and leaves fewer events.
+ * Finds the shortest subsequence of a total order after which the first unmatched event fails for the same reason, by
+ * breadth-first search over sets of possible states. Only the next event of each kind is tried, because a later one
+ * leads to the same states and leaves fewer events.
  *
- * @returns the indexes of the events, that of the unmatched one last; undefined if there are too many choices
+ * @returns the event indices, ending with the unmatched event; undefined if there are too many subsequences
  */
-function shortestTotal(
+function shortestSubsequence(
   validation: Validation,
   guards: ExplainGuards | undefined,
   options: SearchOptions,
@@ -170,37 +173,37 @@ function shortestTotal(
   const { order, outcome, search, space } = validation;
   const [kinds = []] = search.kinds;
   const [cut] = outcome.maximal;
-  const bad = outcome.matched;
-  const first = order.event(0, bad) as TraceEvent;
-  const report = eventReporter(validation)(0, bad);
-  const kind = search.binder.kinds[kinds[bad] as number] as (typeof search.binder.kinds)[number];
+  const failing = outcome.matched;
+  const first = order.event(0, failing) as TraceEvent;
+  const report = createEventReporter(validation)(0, failing);
+  const kind = search.binder.kinds[kinds[failing] as number] as (typeof search.binder.kinds)[number];
   const reason = (states: readonly number[]): string => {
     const reachable = search.matcher.closures(states);
-    return reasonText(mismatch(space, reachable, kind, report, guards));
+    return reasonKey(explainMismatch(space, reachable, kind, report, guards));
   };
-  const wanted = reason(cut?.states ?? []);
+  const originalReason = reason(cut?.states ?? []);
   const fails = (states: readonly number[]): boolean =>
-    states.every((state) => search.matcher.after(kinds[bad] as number, state).length === 0) &&
-    reason(states) === wanted;
+    states.every((state) => search.matcher.after(kinds[failing] as number, state).length === 0) &&
+    reason(states) === originalReason;
 
-  const nextOfEach = nextOfKinds(kinds, bad);
+  const nextOfEach = nextOfKinds(kinds, failing);
   const earliest = new Map<string, number>();
-  let looked = 0;
+  let examined = 0;
   let choices: Choice[] = [{ states: search.starts, next: 0, before: undefined }];
-  if (fails(search.starts)) return [bad];
+  if (fails(search.starts)) return [failing];
   while (choices.length > 0) {
     const longer: Choice[] = [];
     for (const choice of choices) {
-      if (options.expired?.() === true) throw outOfTime(bad, first.place);
+      if (options.expired?.() === true) throw timeoutError(failing, first.place);
       for (const i of nextOfEach(choice.next)) {
-        if (++looked > mostChoices) return undefined;
-        const states = after(search.matcher, kinds[i] as number, choice.states);
+        if (++examined > maxChoices) return undefined;
+        const states = successors(search.matcher, kinds[i] as number, choice.states);
         if (states.length === 0) continue;
         const name = states.join(' ');
         const known = earliest.get(name);
         if (known !== undefined && known <= i) continue;
         const taken = { states, next: i + 1, before: choice };
-        if (known === undefined && fails(states)) return [...eventsOf(taken), bad];
+        if (known === undefined && fails(states)) return [...eventsOf(taken), failing];
         earliest.set(name, i);
         longer.push(taken);
       }
@@ -210,23 +213,24 @@ function shortestTotal(
   return undefined;
 }
 
-function after(
+function successors(
   matcher: Validation['search']['matcher'],
   kind: number,
   states: readonly number[],
 ): readonly number[] {
   const reached = new Set<number>();
   for (const state of states) for (const next of matcher.after(kind, state)) reached.add(next);
-  return [...reached].toSorted((one, other) => one - other);
+  return [...reached].toSorted((a, b) => a - b);
 }
 
 function eventsOf(choice: Choice): readonly number[] {
   const events: number[] = [];
-  for (let at = choice; at.before !== undefined; at = at.before) events.push(at.next - 1);
+  for (let current = choice; current.before !== undefined; current = current.before)
+    events.push(current.next - 1);
   return events.toReversed();
 }
 
-/** Finds the next event of each kind from an index on, in their order. */
+/** Returns a lookup of the next event of each kind at or after an index, in trace order. */
 function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => readonly number[] {
   const byKind = new Map<number, number[]>();
   for (let i = 0; i < end; i++) {
@@ -235,9 +239,9 @@ function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => r
   return (from) => {
     const next: number[] = [];
     for (const indexes of byKind.values()) {
-      const index = indexes[firstBeyond(indexes, from, (one, least) => one < least)];
+      const index = indexes[firstBeyond(indexes, from, (one, start) => one < start)];
       if (index !== undefined) next.push(index);
     }
-    return next.toSorted((one, other) => one - other);
+    return next.toSorted((one, b) => one - b);
   };
 }

@@ -1,18 +1,18 @@
 import { madeOnce } from '../../once.js';
-import { Matcher, someStep } from '../matcher.js';
+import { Matcher, sampleStep } from '../matcher.js';
 import { searchPartial } from '../partial-search.js';
 import { type Cut, cutSize, type SearchOptions } from '../search-options.js';
 import { eventCount } from '../trace-events.js';
 import type { SuggestionReport } from '../trace-report.js';
 import { nextEvents, searchTotal, type Validation } from '../validate-trace.js';
 
-/** How many longest prefixes are tried, and how many suggestions are made. */
-const triedPrefixes = 20;
-const mostSuggestions = 10;
+/** The maximum number of longest prefixes tried, and of suggestions. */
+const maxPrefixes = 20;
+const maxSuggestions = 10;
 
 /**
- * Which steps, had they happened without being logged, would let a diverging trace go on: a single step before the
- * first event that does not match, or an action added to the hidden ones. Those that get furthest come first.
+ * Suggests unrecorded steps that would let a diverging trace continue: a single step before the first unmatched event,
+ * or an action added to the hidden ones. Suggestions that match the most events come first.
  */
 export function suggestHidden(
   validation: Validation,
@@ -22,22 +22,19 @@ export function suggestHidden(
   const found = [...lostSteps(validation, options), ...hiddenActions(validation, options)];
   return found
     .filter(({ matched }) => matched > outcome.matched)
-    .toSorted(
-      (one, other) =>
-        other.matched - one.matched || Number(other.type === 'once') - Number(one.type === 'once'),
-    )
-    .slice(0, mostSuggestions);
+    .toSorted((a, b) => b.matched - a.matched || Number(b.type === 'once') - Number(a.type === 'once'))
+    .slice(0, maxSuggestions);
 }
 
-/** Each step possible after a longest prefix that makes one of the next events possible. */
+/** Suggests each step that is enabled after a longest prefix and enables one of the next events. */
 function lostSteps(validation: Validation, options: SearchOptions): readonly SuggestionReport[] {
   const { outcome, order, search, space, trace } = validation;
   const best = new Map<string, SuggestionReport>();
-  for (const { cut, states } of outcome.maximal.slice(0, triedPrefixes)) {
+  for (const { cut, states } of outcome.maximal.slice(0, maxPrefixes)) {
     const next = nextEvents(order, cut).map(({ process, index }) => search.kinds[process]?.[index] as number);
     const targets = new Map<string, Set<number>>();
     for (const state of search.matcher.closures(states)) {
-      for (const { label, to } of space.steps(state, someStep)) {
+      for (const { label, to } of space.steps(state, sampleStep)) {
         if (trace.header.hidden.includes(label.action)) continue;
         if (!next.some((kind) => search.matcher.after(kind, to).length > 0)) continue;
         madeOnce(targets, label.key, () => new Set()).add(to);
@@ -52,15 +49,15 @@ function lostSteps(validation: Validation, options: SearchOptions): readonly Sug
   return [...best.values()];
 }
 
-/** Each action that is not hidden, made so. */
+/** Tries making each visible action hidden. */
 function hiddenActions(validation: Validation, options: SearchOptions): readonly SuggestionReport[] {
   const { search, space, trace, order } = validation;
   const { hidden } = trace.header;
   return [...space.actions.keys()]
     .filter((action) => !hidden.includes(action))
     .map((action) => {
-      const questions = [...hidden, action].map((name) => ({ action: name, parameters: [], some: true }));
-      const matcher = new Matcher(space, search.binder.kinds, questions, options);
+      const queries = [...hidden, action].map((name) => ({ action: name, parameters: [], some: true }));
+      const matcher = new Matcher(space, search.binder.kinds, queries, options);
       const matched = furthest(
         validation,
         matcher,
@@ -72,7 +69,7 @@ function hiddenActions(validation: Validation, options: SearchOptions): readonly
     });
 }
 
-/** The most events that can be matched from a cut and states on. */
+/** The maximum number of events that can be matched, starting from a cut and states. */
 function furthest(
   { order, search, trace }: Validation,
   matcher: Matcher,
@@ -85,9 +82,9 @@ function furthest(
     const [first = 0] = cut;
     return first + searchTotal(trace, search.kinds[0] ?? [], matcher, states, options, first).matched;
   }
-  const kinds = search.kinds.map((log) => Array.from(log));
+  const kinds = search.kinds.map((processKinds) => Array.from(processKinds));
   const { end, stuck } = searchPartial({ matcher, order, kinds }, states, options, cut);
   return end === undefined
-    ? stuck.reduce((most, found) => Math.max(most, cutSize(found.cut)), 0)
+    ? stuck.reduce((max, found) => Math.max(max, cutSize(found.cut)), 0)
     : eventCount(trace);
 }

@@ -1,15 +1,15 @@
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import { looseKey, type Pattern } from '../pattern.js';
 
-/** A place where a trace has a value of the wrong type, which no step can match. */
+/** A value of the wrong type in a trace, which no step can match. */
 export interface TypeMismatch {
-  /** `keys`: a JSON object stands for a function whose arguments are not strings. */
+  /** `keys`: a JSON object represents a function whose arguments are not strings. */
   readonly kind: 'keys' | 'scalar' | 'array';
-  /** A sentence that names the place and both types. */
+  /** Names the path and both types. */
   readonly message: string;
 }
 
-/** Longer sets are compared only by their first elements, since every pair is tried. */
+/** Only this many elements of a set are compared, because every pair is tried. */
 const maxElements = 50;
 
 /** The first type mismatch between a logged value and a value of the specification. Other differences are ignored. */
@@ -17,7 +17,9 @@ export function typeMismatch(pattern: Pattern, value: TlaValue, path: string): T
   if (pattern.type === 'whole') return compare(pattern.value, value, path);
   if (pattern.type === 'at') {
     return firstOf(pattern.entries, (entry) =>
-      compareEntry(entry.argument, value, path, (inner, at) => typeMismatch(entry.pattern, inner, at)),
+      compareEntry(entry.argument, value, path, (inner, innerPath) =>
+        typeMismatch(entry.pattern, inner, innerPath),
+      ),
     );
   }
   if (pattern.type !== 'contains' || !(value instanceof TlaSet)) return undefined;
@@ -50,7 +52,7 @@ function compare(logged: TlaValue, value: TlaValue, path: string): TypeMismatch 
     );
   }
   return firstOf(entriesOf(logged), ([argument, element]) =>
-    compareEntry(argument, value, path, (inner, at) => compare(element, inner, at)),
+    compareEntry(argument, value, path, (inner, innerPath) => compare(element, inner, innerPath)),
   );
 }
 
@@ -72,7 +74,7 @@ function compareScalars(logged: TlaValue, value: TlaValue, path: string): TypeMi
   return { kind: 'scalar', message };
 }
 
-/** The type of a number or a boolean, or of the one that a string spells. */
+/** The type of a number or boolean, or of the one that a string spells. */
 export function spelledType(value: TlaValue): 'number' | 'boolean' | undefined {
   if (typeof value === 'object' || typeof value === 'symbol') return undefined;
   if (/^-?\d+$/.test(String(value))) return 'number';
@@ -86,8 +88,8 @@ function compareEntry(
   compareValues: (inner: TlaValue, path: string) => TypeMismatch | undefined,
 ): TypeMismatch | undefined {
   const entries = entriesOf(value);
-  const wanted = looseKey(argument);
-  const same = entries.find(([candidate]) => looseKey(candidate) === wanted);
+  const argumentKey = looseKey(argument);
+  const same = entries.find(([candidate]) => looseKey(candidate) === argumentKey);
   if (same !== undefined) return compareValues(same[1], `${path}[${textOf(argument)}]`);
   if (typeof argument !== 'string') {
     return firstOf(entries, ([candidate]) => compareScalars(argument, candidate, `a key of ${path}`));
@@ -105,7 +107,7 @@ function textOf(argument: TlaValue): string {
   return typeof argument === 'string' && spelledType(argument) === undefined ? argument : key(argument);
 }
 
-/** The pairs of a function, tuple or record; none for any other value. */
+/** The entries of a function, tuple or record; none for any other value. */
 export function entriesOf(value: TlaValue): readonly (readonly [TlaValue, TlaValue])[] {
   if (typeof value !== 'object' || value instanceof TlaSet) return [];
   if (value instanceof TlaFunction) return value.domain.map((argument, i) => [argument, value.valueAt(i)]);

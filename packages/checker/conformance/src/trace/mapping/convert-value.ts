@@ -1,10 +1,10 @@
 import { InputError, type Json } from '@synod/tla';
-import { shown } from '../read/event-object.js';
-import { isArray, longText } from '../read/scan-json.js';
+import { describeValue } from '../read/event-object.js';
+import { isArray, longNumberText } from '../read/scan-json.js';
 import { readPattern } from '../read-pattern.js';
-import type { Refuse } from './path.js';
+import type { Fail } from './path.js';
 
-/** The conversions for a value of a log. */
+/** The conversions that a mapping can apply to a value. */
 export const conversions = [
   'int',
   'string',
@@ -19,11 +19,11 @@ export const conversions = [
 /** See {@link conversions}. */
 export type Conversion = (typeof conversions)[number];
 
-/** Something that a line does not have. */
+/** A value that is missing from a line. */
 export class Absent {
-  /** Why, for a message. */
+  /** The reason, for messages. */
   readonly reason: string;
-  /** Whether the mapping allows it: then what would have held it is left out. */
+  /** Whether the mapping marks it optional, in which case its field or element is omitted. */
   readonly allowed: boolean;
 
   constructor(reason: string, allowed = false) {
@@ -32,26 +32,26 @@ export class Absent {
   }
 }
 
-/** Makes a value into what is asked for, if that can be. */
+/** Converts a value, or returns why it cannot be converted. */
 export function convert(json: Json, as: Conversion): Json | Absent {
   switch (as) {
     case 'int':
       return toInt(json);
     case 'string':
-      return toText(json) ?? new Absent(`${shown(json)} ${notText(json)}`);
+      return toText(json) ?? new Absent(`${describeValue(json)} ${notTextReason(json)}`);
     case 'boolean':
       if (json === true || json === 'true') return true;
       return json === false || json === 'false'
         ? false
-        : new Absent(`${shown(json)} is neither true nor false`);
+        : new Absent(`${describeValue(json)} is neither true nor false`);
     case 'set':
       return isArray(json)
         ? { '#set': json }
-        : new Absent(`a set is made of an array, and this is ${shown(json)}`);
+        : new Absent(`a set is made of an array, and this is ${describeValue(json)}`);
     case 'contains':
       return isArray(json)
         ? { '#contains': json }
-        : new Absent(`"contains" is made of an array, and this is ${shown(json)}`);
+        : new Absent(`"contains" is made of an array, and this is ${describeValue(json)}`);
     case 'function':
       return isArray(json) && json.every(isPair)
         ? functionOf(json)
@@ -63,14 +63,14 @@ export function convert(json: Json, as: Conversion): Json | Absent {
   }
 }
 
-/** The text of a string, a number or a truth value; nothing for others, and for numbers that were rounded. */
+/** The text of a string, number or boolean. Undefined for other values and for numbers that were rounded. */
 export function toText(json: Json): string | undefined {
   if (typeof json === 'number' && Number.isInteger(json) && !Number.isSafeInteger(json)) return undefined;
-  return typeof json === 'object' ? longText(json) : String(json);
+  return typeof json === 'object' ? longNumberText(json) : String(json);
 }
 
-/** Why a value has no text of its own. */
-export function notText(json: Json): string {
+/** Explains why `toText` failed. */
+export function notTextReason(json: Json): string {
   return typeof json === 'number'
     ? 'is beyond 2^53 and was written with an exponent: the log has to write all of its digits'
     : 'is not a string or number';
@@ -78,18 +78,18 @@ export function notText(json: Json): string {
 
 function toInt(json: Json): Json | Absent {
   if (typeof json === 'number' && Number.isSafeInteger(json)) return json;
-  const text = typeof json === 'string' ? json : (longText(json) ?? '');
-  if (!/^[+-]?\d{1,1000}$/.test(text)) return new Absent(`${shown(json)} is not an integer`);
+  const text = typeof json === 'string' ? json : (longNumberText(json) ?? '');
+  if (!/^[+-]?\d{1,1000}$/.test(text)) return new Absent(`${describeValue(json)} is not an integer`);
   return integer(text.replace(/^\+/, ''));
 }
 
-/** A whole number as traces have it. */
+/** Encodes an integer for a trace. */
 function integer(digits: string): Json {
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : { '#bigint': String(BigInt(digits)) };
 }
 
-/** A function from pairs: an object where all arguments are texts. */
+/** Encodes pairs as a function: an object if all arguments are distinct plain strings, otherwise a `#map`. */
 export function functionOf(pairs: readonly (readonly [Json, Json])[]): Json {
   const named = pairs.every(([argument]) => typeof argument === 'string' && !argument.startsWith('#'));
   if (!named || pairs.length === 0) return { '#map': pairs };
@@ -98,22 +98,22 @@ export function functionOf(pairs: readonly (readonly [Json, Json])[]): Json {
     : (Object.fromEntries(pairs) as Json);
 }
 
-const time = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,12}))?(Z|[+-]\d\d:?\d\d)$/;
+const timestampPattern = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,12}))?(Z|[+-]\d\d:?\d\d)$/;
 
 /**
- * A time with its zone, as a whole number since 1970: of milliseconds at least, and as many digits behind the second as asked
- * for. What is finer is cut off, which leaves no order of times wrong.
+ * Converts a timestamp with a time zone to an integer since the Unix epoch, with the given number of fractional digits.
+ * Extra digits are truncated, which never reverses the order of two times.
  */
 function toTime(json: Json, digits: number): Json | Absent {
-  const unfit = new Absent(`${shown(json)} is not a time like "2024-05-01T12:00:00.123456Z"`);
-  const parts = typeof json === 'string' ? time.exec(json) : null;
-  if (parts === null) return unfit;
+  const invalid = new Absent(`${describeValue(json)} is not a time like "2024-05-01T12:00:00.123456Z"`);
+  const parts = typeof json === 'string' ? timestampPattern.exec(json) : null;
+  if (parts === null) return invalid;
   const [, date = '', clock = '', fraction = '', zone = ''] = parts;
   const offset = zone === 'Z' ? zone : `${zone.slice(0, 3)}:${zone.slice(-2)}`;
   const milliseconds = Date.parse(`${date}T${clock}${offset}`);
-  if (Number.isNaN(milliseconds)) return unfit;
-  const behind = BigInt(fraction.padEnd(digits, '0').slice(0, digits));
-  return integer(String(BigInt(milliseconds / 1000) * 10n ** BigInt(digits) + behind));
+  if (Number.isNaN(milliseconds)) return invalid;
+  const subseconds = BigInt(fraction.padEnd(digits, '0').slice(0, digits));
+  return integer(String(BigInt(milliseconds / 1000) * 10n ** BigInt(digits) + subseconds));
 }
 
 function isPair(json: Json): json is readonly [Json, Json] {
@@ -121,17 +121,17 @@ function isPair(json: Json): json is readonly [Json, Json] {
 }
 
 /**
- * A constant of a mapping, if it is a value of the trace format.
+ * Validates a constant in a mapping as a value of the trace format.
  *
- * @throws what `fail` throws
+ * @throws the error of `fail`
  */
-export function readConstant(json: unknown, where: string, fail: Refuse): Json {
+export function readConstant(json: unknown, where: string, fail: Fail): Json {
   try {
     readPattern(json as Json, where, {});
     return json as Json;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // The message begins with the place in the value, and that with the place of the value.
+    // The message starts with the constant's path, followed by the path within the value.
     const end = error.message.indexOf(': ', where.length);
     return fail(error.message.slice(0, end), error.message.slice(end + 2));
   }

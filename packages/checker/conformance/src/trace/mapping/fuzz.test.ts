@@ -5,7 +5,7 @@ import { wholeMapping } from '../../../test/mapping-schema.js';
 import { readMappedLog } from './read-mapped-log.js';
 import { readMapping } from './read-mapping.js';
 
-/** Values that mean something to a mapping, in any order and nesting. */
+/** Tokens that are meaningful in a mapping, to be combined and nested at random. */
 const word = fc.constantFrom(
   ...'$ $.a $.a[0] $["a"] $.. @ @.a @[0] $<n> x$<n>$<g> $<g> count A a'.split(' '),
   ...'(?<g>a)? ( int string boolean set contains function microseconds t __proto__'.split(' '),
@@ -28,7 +28,7 @@ const { tree: value } = fc.letrec((tie) => ({
 const path = fc.constantFrom('$', '$.a', '$.a[0]', '$["a"]', '$.x', '@', '@[0]', 'A', 'a');
 const conversion = fc.constantFrom('int', 'string', 'boolean', 'set', 'contains', 'function', 'microseconds');
 const expression = fc.constantFrom('a', '(.)', '^.*$', '(x)?');
-/** Templates, most of which read. */
+/** Mostly valid templates. */
 const { template } = fc.letrec<{ template: unknown }>((tie) => ({
   template: fc.oneof(
     { maxDepth: 4 },
@@ -90,15 +90,15 @@ const mapping = fc.record(
 );
 const line = fc.oneof(value, fc.record({ a: value, x: value }, { requiredKeys: [] }));
 
-describe('any mapping with any log', () => {
-  it('is a trace, or refused in one line', { timeout: 60_000 }, async () => {
+describe('an arbitrary mapping applied to an arbitrary log', () => {
+  it('yields a trace or a one-line error', { timeout: 60_000 }, async () => {
     const seen = { traces: 0, mapping: 0, line: 0 };
     await fc.assert(
       fc.asyncProperty(mapping, fc.array(line, { maxLength: 4 }), async (json, lines) => {
         const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
         try {
           const read = readMapping(JSON.stringify(json), 'm');
-          // Every mapping that can be read must fit the published schema.
+          // Every mapping that is accepted must match the published schema.
           const { error } = wholeMapping.safeParse(JSON.parse(JSON.stringify(json)));
           if (error !== undefined) throw error;
           await readMappedLog(read, { chunks: [text], file: 'log' });
@@ -109,7 +109,7 @@ describe('any mapping with any log', () => {
         }
       }),
     );
-    // About half come as far as the lines of the log.
+    // About half of the mappings are valid and get applied to the log.
     if (seen.line < 5 || seen.mapping < 5) throw new Error(JSON.stringify(seen));
   });
 });

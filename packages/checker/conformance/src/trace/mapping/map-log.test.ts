@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { log, mapped, mapping, refusal, traced } from '../../../test/mapping-log.js';
+import { log, mapped, mapping, rejectionOf, traced } from '../../../test/mapping-log.js';
 import { mapLog } from './map-log.js';
 import { readMappedLog, streamMappedLog } from './read-mapped-log.js';
 
@@ -33,19 +33,19 @@ describe('a rule', () => {
     ['all of it', { '$.n': 1, '$.name': 'A' }, true],
     ['all of it, and more', { '$.n': 1, '$.name': 'B' }, false],
     ['nothing', {}, true],
-  ])('that asks for %s', async (_, when, fits) => {
+  ])('with a condition on %s', async (_, when, fits) => {
     const lines = [{ when, action: 'Fits' }, { action: 'Other' }].slice(
       Object.keys(when).length === 0 ? 1 : 0,
     );
     expect(await mapped({ lines }, line)).toEqual([{ action: fits && lines.length > 1 ? 'Fits' : 'Other' }]);
   });
 
-  it('counts if it is the first that fits', async () => {
+  it('applies if it is the first that matches', async () => {
     const lines = [byName('A', { params: [1] }), byName('A', { params: [2] })];
     expect(await mapped({ lines }, line)).toEqual([{ action: 'A', params: [1] }]);
   });
 
-  it('says what every rule says, unless it says it itself', async () => {
+  it('inherits the fields of "every" unless it overrides them', async () => {
     const every = {
       process: '$.name',
       seq: '$.n',
@@ -55,12 +55,12 @@ describe('a rule', () => {
       end: 2,
       derived: { d: 1 },
     };
-    const own = { process: 'p', state: { y: 2 } };
+    const overrides = { process: 'p', state: { y: 2 } };
     expect(await mapped({ every, lines: [byName('A')] }, line)).toEqual([
       { action: 'A', ...every, process: 'A', seq: 1 },
     ]);
-    expect(await mapped({ every, lines: [byName('A', own)] }, line)).toEqual([
-      { action: 'A', ...every, seq: 1, ...own },
+    expect(await mapped({ every, lines: [byName('A', overrides)] }, line)).toEqual([
+      { action: 'A', ...every, seq: 1, ...overrides },
     ]);
   });
 });
@@ -68,7 +68,7 @@ describe('a rule', () => {
 describe('a log', () => {
   const lines = [byName('A'), byName('B')];
 
-  it('is a trace whose events stand at their lines', async () => {
+  it('becomes a trace whose events keep their line numbers', async () => {
     const trace = await traced({ lines }, { name: 'A' }, '', 'panic: oh', { name: 'C' }, { name: 'B' });
     expect(trace.events.map(({ action, place }) => [action, place])).toEqual([
       ['A', { file: 'log', line: 1 }],
@@ -81,7 +81,7 @@ describe('a log', () => {
     ]);
   });
 
-  it('says how many lines were left out, and which rules were of no use', async () => {
+  it('produces warnings for skipped lines and unused rules', async () => {
     const trace = await traced(
       { lines: [...lines, byName('X')] },
       { name: 'A' },
@@ -98,7 +98,7 @@ describe('a log', () => {
     ]);
   });
 
-  it('says nothing of lines that are ignored', async () => {
+  it('produces no warning for ignored lines', async () => {
     const ignoring = [...lines, { when: { '$.name': 'never' }, ignore: true }, { ignore: true }];
     const { warnings, events } = await traced(
       { lines: ignoring },
@@ -110,7 +110,7 @@ describe('a log', () => {
     expect(events).toHaveLength(2);
   });
 
-  it('says that long texts were held to match nothing', async () => {
+  it('produces a warning if a string is too long for regular expressions', async () => {
     const match = { when: { '$.t': { match: '^(a+)+$' } }, action: 'A' };
     const { warnings } = await traced(
       { lines: [match, byName('B')] },
@@ -122,9 +122,9 @@ describe('a log', () => {
     ]);
   });
 
-  it('whose lines are refused if they are not JSON', async () => {
+  it('is rejected for a non-JSON line if otherLines is "refuse"', async () => {
     const fields = { lines, otherLines: 'refuse' };
-    expect(await refusal(() => traced(fields, { name: 'A' }, 'panic: oh', { name: 'B' }))).toBe(
+    expect(await rejectionOf(() => traced(fields, { name: 'A' }, 'panic: oh', { name: 'B' }))).toBe(
       'log:2: this line is not JSON, and "otherLines" of m.json refuses such: take it out of the log, or that out of the mapping.',
     );
     const cut = { chunks: ['{"name":"A"}\n{"name":"B"'], file: 'log' };
@@ -147,31 +147,31 @@ describe('a log', () => {
       [{ name: 'ignored' }],
       'its first line has name; rule 1 (A) asks for "A" at $.name, where it has "ignored". Check',
     ],
-  ])('that has %s is refused', async (_, content, says) => {
+  ])('that contains %s is rejected', async (_, content, message) => {
     const ignoring = [...lines, { when: { '$.name': 'ignored' }, ignore: true }];
-    expect(await refusal(() => traced({ lines: ignoring }, ...content))).toContain(says);
+    expect(await rejectionOf(() => traced({ lines: ignoring }, ...content))).toContain(message);
   });
 
-  it('all of which a rule ignores before others see it is refused', async () => {
+  it('is rejected if an earlier rule ignores all of its lines', async () => {
     const ignoring = [{ when: { '$.name': 'A' }, ignore: true }, byName('A')];
-    expect(await refusal(() => traced({ lines: ignoring }, { name: 'A' }))).toContain(
+    expect(await rejectionOf(() => traced({ lines: ignoring }, { name: 'A' }))).toContain(
       'its first line has name; a rule that ignores it stands before all others. Check',
     );
   });
 
-  it('with a value that is none is refused at its line, with the rule', async () => {
+  it('with an invalid value is rejected with the line and the rule', async () => {
     const value = [byName('A', { state: { x: '$.x' } })];
     expect(
-      await refusal(() => traced({ lines: value }, { name: 'A', x: 1 }, { name: 'A', x: null })),
+      await rejectionOf(() => traced({ lines: value }, { name: 'A', x: 1 }, { name: 'A', x: null })),
     ).toMatch(
       /^log:2: state\.x: .*null.* \(rule 1 \(A\) of m\.json made this of the line\. .*"map": \{"null": "None"\}.*\)$/,
     );
     const deep = `{"name":"A","x":${'['.repeat(9999)}${']'.repeat(9999)}}`;
-    expect(await refusal(() => traced({ lines: value }, deep))).toContain(
+    expect(await rejectionOf(() => traced({ lines: value }, deep))).toContain(
       'log:1: state.x: the value is nested deeper',
     );
     const process = [byName('A', { process: '$.x' })];
-    expect(await refusal(() => traced({ lines: process }, { name: 'A', x: 1 }))).toContain(
+    expect(await rejectionOf(() => traced({ lines: process }, { name: 'A', x: 1 }))).toContain(
       'log:1: process must be a name',
     );
   });
@@ -180,7 +180,7 @@ describe('a log', () => {
 describe('a log of several processes', () => {
   const every = { process: '$.p', seq: 'count' };
 
-  it('has its events counted by process', async () => {
+  it('has its events numbered per process', async () => {
     const events = await mapped(
       { every, lines: [byName('A')] },
       ...['p', 'q', 'p', 'p', 'q'].map((p) => ({ name: 'A', p })),
@@ -194,13 +194,13 @@ describe('a log of several processes', () => {
     ]);
   });
 
-  it('goes on counting where another file has ended', async () => {
+  it('continues the numbering of a previous file', async () => {
     const counts = new Map<string, number>();
-    const one = mapping({ every, lines: [byName('A')] });
+    const countingMapping = mapping({ every, lines: [byName('A')] });
     const seqs: unknown[] = [];
     for (const _ of [1, 2]) {
-      for await (const piece of mapLog(one, { ...log({ name: 'A', p: 'p' }), counts }).pieces)
-        for (const { json } of piece) seqs.push(json['seq']);
+      for await (const batch of mapLog(countingMapping, { ...log({ name: 'A', p: 'p' }), counts }).batches)
+        for (const { json } of batch) seqs.push(json['seq']);
     }
     expect(seqs).toEqual([0, 1]);
   });
@@ -220,12 +220,12 @@ describe('a log of several processes', () => {
     });
     expect(events[0]).toMatchObject({ process: 'p', seq: 0, start: 1, end: 1_000_000 });
     const late = { name: 'A', p: 'p', t: '1970-01-01T00:00:02Z', u: '1970-01-01T00:00:01Z' };
-    expect(await refusal(() => traced(fields, late))).toBe(
+    expect(await rejectionOf(() => traced(fields, late))).toBe(
       'log:1: start: 2000000 is after "end", which is 1000000.',
     );
   });
 
-  it('can be ordered by clocks, whose processes are given other names', async () => {
+  it('can be ordered by clocks with renamed processes', async () => {
     const clock = { '#from': '$.vc', each: [{ '#from': '@[0]', map: 'node' }, '@[1]'], as: 'function' };
     const node = { '#from': '$.p', map: 'node' };
     const fields = {
@@ -243,19 +243,19 @@ describe('a log of several processes', () => {
       ]),
     });
     expect(
-      await refusal(() =>
+      await rejectionOf(() =>
         traced(fields, { name: 'A', p: 2, vc: { '2': 1 } }, { name: 'A', p: 2, vc: { '2': 1 } }),
       ),
     ).toContain('log:2: clock: ');
   });
 
-  it('is refused if its own numbers have a gap', async () => {
+  it('is rejected if its sequence numbers have a gap', async () => {
     const fields = {
       every: { process: '$.p', seq: '$.n' },
       order: 'interval',
       lines: [byName('A', { start: 0, end: 1 })],
     };
-    expect(await refusal(() => traced(fields, { name: 'A', p: 'p', n: 1 }))).toContain(
+    expect(await rejectionOf(() => traced(fields, { name: 'A', p: 'p', n: 1 }))).toContain(
       'log:1: seq: process p begins with 1',
     );
     const part = { ...log({ name: 'A', p: 'p', n: 1 }), part: true };
@@ -263,8 +263,8 @@ describe('a log of several processes', () => {
   });
 });
 
-describe('a log that grows', () => {
-  it('gives each event as soon as its line has ended', async () => {
+describe('a growing log', () => {
+  it('yields each event as soon as its line is complete', async () => {
     const written: string[] = [];
     async function* chunks(): AsyncGenerator<string> {
       for (const text of ['{"name":"A"}\n{"na', 'me":"B"}', '\n']) {

@@ -1,9 +1,10 @@
 import * as z from 'zod';
 import type { TraceOrder } from '../trace.js';
 
-// The mapping file, version 1, as docs/mapping.md describes it. It is read with what the JSON Schema is made from.
+// The mapping file format, version 1 (docs/mapping.md). Both the parser and the published JSON Schema use these
+// schemas.
 
-/** A mapping file, as JSON. Templates, conditions and values are of any type until they are read. */
+/** A mapping file as JSON. Templates, conditions and values are untyped until they are compiled. */
 export interface MappingFile {
   readonly map: 1;
   readonly $schema?: unknown;
@@ -21,7 +22,7 @@ export interface MappingFile {
   readonly otherLines?: 'count' | 'refuse' | 'ignore' | undefined;
 }
 
-/** A rule of it. */
+/** A rule in a mapping file. */
 export interface RuleFile extends CommonFields {
   readonly comment?: unknown;
   readonly when?: { readonly [path: string]: unknown } | undefined;
@@ -30,13 +31,12 @@ export interface RuleFile extends CommonFields {
   readonly params?: unknown;
 }
 
-/** The names of the fields that a rule may have, and the rules together. */
+/** The fields that are allowed both in a rule and in `every`. */
 export const commonNames = ['state', 'derived', 'process', 'seq', 'clock', 'start', 'end'] as const;
 
-/** Some of these fields. */
 export type CommonFields = { readonly [name in (typeof commonNames)[number]]?: unknown };
 
-/** The schemas of what functions of their own read, and refuse, while a mapping is read. */
+/** The schemas of the parts that dedicated functions compile and validate. */
 export interface PartSchemas {
   readonly template: z.ZodType;
   readonly condition: z.ZodType;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parsePath, valueAt, whyMissing } from './path.js';
+import { describeMissing, parsePath, valueAt } from './path.js';
 
 const line = { a: { 'b.c': [{ d: null }, 7] }, '': 1, 'x-y': 2, length: 3 };
 
@@ -18,19 +18,19 @@ describe('a path', () => {
     ['$.a[0]', undefined],
     ['$.toString', undefined],
     ['$.__proto__', undefined],
-  ])('%s leads to what stands there', (text, value) => {
+  ])('%s selects the value', (text, value) => {
     const path = parsePath(text);
     expect(path && valueAt(line, path)).toEqual(value);
     expect(path?.text).toBe(text);
   });
 
-  it('with an index leads to a field of that name too', () => {
+  it('with an index also selects a field with that name', () => {
     const path = parsePath('$[1]');
     expect(path && valueAt({ '1': 'one' }, path)).toBe('one');
   });
 
   it.each(['', 'a', '$a', '$.', '$..a', '$.a.', '$[', '$[a]', '$[-1]', '$["a]', '$["\\x"]', '$.a b]', '.a'])(
-    'is not %j',
+    '%j is invalid',
     (text) => {
       expect(parsePath(text)).toBeUndefined();
     },
@@ -41,8 +41,8 @@ describe('a path', () => {
     ['$.a.b', 'there is no $.a.b ($.a has b.c)'],
     ['$.a["b.c"][5].d', 'there is no $.a["b.c"][5].d ($.a["b.c"] is an array of 2)'],
     ['$.a["b.c"][1].d', 'there is no $.a["b.c"][1].d ($.a["b.c"][1] is 7)'],
-  ])('%s that leads nowhere says where it ends', (text, says) => {
+  ])('%s that selects nothing reports where the lookup failed', (text, message) => {
     const path = parsePath(text);
-    expect(path && whyMissing(line, path)).toBe(says);
+    expect(path && describeMissing(line, path)).toBe(message);
   });
 });

@@ -1,33 +1,33 @@
 import { InputError, type Json, type Place } from '@synod/tla';
-import { shown } from '../read/event-object.js';
+import { describeValue } from '../read/event-object.js';
 import { elements, linesOf, members } from '../read/scan-json.js';
 
-/** Where in a line of a log something stands: `$.event.conf[0]`, `$["field.with.dots"].a`. */
+/** A path to a value in a log line: `$.event.conf[0]`, `$["field.with.dots"].a`. */
 export interface FieldPath {
   readonly text: string;
-  /** `$`: of the line; `@`: of the element that is looked at. */
+  /** `$` is the line, and `@` is the current element of an `each`. */
   readonly root: '$' | '@';
-  /** Names of fields, and indices from 0. */
+  /** Field names and zero-based indices. */
   readonly steps: readonly (string | number)[];
 }
 
-const step = /\.([^.[\]]+)|\[(\d{1,9})\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']*)'\]/y;
+const stepPattern = /\.([^.[\]]+)|\[(\d{1,9})\]|\[("(?:[^"\\]|\\.)*")\]|\['([^']*)'\]/y;
 
-/** Reads a path; undefined if the text is none. */
+/** Parses a path. Returns undefined if it is invalid. */
 export function parsePath(text: string): FieldPath | undefined {
   const [root] = text;
   if (root !== '$' && root !== '@') return undefined;
   const steps: (string | number)[] = [];
-  let at = 1;
-  while (at < text.length) {
-    step.lastIndex = at;
-    const found = step.exec(text);
+  let offset = 1;
+  while (offset < text.length) {
+    stepPattern.lastIndex = offset;
+    const found = stepPattern.exec(text);
     if (found === null) return undefined;
-    const [whole, name, index, quoted, plain] = found;
+    const [matched, name, index, quoted, plain] = found;
     const key = name ?? plain ?? (index === undefined ? unquoted(quoted ?? '') : Number(index));
     if (key === undefined) return undefined;
     steps.push(key);
-    at += whole.length;
+    offset += matched.length;
   }
   return { text, root, steps };
 }
@@ -57,8 +57,8 @@ function stepInto(json: Json, key: string | number): Json | undefined {
   return Object.hasOwn(json, name) ? (json as { readonly [name: string]: Json })[name] : undefined;
 }
 
-/** Why nothing stands at a path: `there is no $.event.msg ($.event has name, nid, state)`. */
-export function whyMissing(json: Json, path: FieldPath): string {
+/** Explains why a path selects nothing: `there is no $.event.msg ($.event has name, nid, state)`. */
+export function describeMissing(json: Json, path: FieldPath): string {
   let found: Json = json;
   let text: string = path.root;
   for (const key of path.steps) {
@@ -72,10 +72,10 @@ export function whyMissing(json: Json, path: FieldPath): string {
 
 function description(json: Json): string {
   if (Array.isArray(json)) return `is an array of ${json.length}`;
-  return typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${shown(json)}`;
+  return typeof json === 'object' && json !== null ? `has ${fieldNames(json)}` : `is ${describeValue(json)}`;
 }
 
-/** The names of an object's fields, in a few words. */
+/** An abbreviated list of an object's field names. */
 export function fieldNames(json: { readonly [name: string]: Json } | readonly Json[]): string {
   const names = Object.keys(json);
   if (names.length === 0) return 'no fields';
@@ -86,37 +86,37 @@ export function fieldNames(json: { readonly [name: string]: Json } | readonly Js
   return names.length > 12 ? `${text}, …` : text;
 }
 
-/** Refuses a mapping for what is wrong at a place in it, such as `let.node` or `rule 3: action`. */
-export type Refuse = (where: string, message: string) => never;
+/** Throws an error for a part of a mapping, such as `let.node` or `rule 3: action`. */
+export type Fail = (where: string, message: string) => never;
 
-/** Refuses the mapping with this text. */
-export function refuse(text: string, file: string): Refuse {
+/** Creates the error reporter for the mapping file with this text. */
+export function createFail(text: string, file: string): Fail {
   return (where, message) => {
-    throw new InputError('mapping', oneLine(`${where}: ${message}`), placeIn(text, file, where));
+    throw new InputError('mapping', oneLine(`${where}: ${message}`), locate(text, file, where));
   };
 }
 
-/** The line on which a rule or a field of the mapping begins. */
-function placeIn(text: string, file: string, where: string): Place {
+/** Finds the line on which a rule or top-level field starts. */
+function locate(text: string, file: string, where: string): Place {
   const fields = members(text);
   const [, rule] = /^rule (\d+)/.exec(where) ?? [];
   const name = rule === undefined ? /^\w+/.exec(where)?.[0] : 'lines';
-  const field = fields.find((candidate) => candidate.name === name)?.at;
+  const field = fields.find((candidate) => candidate.name === name)?.offset;
   if (field === undefined) return { file };
-  const at = rule === undefined ? field : elements(text, field)[Number(rule) - 1];
-  const [line] = at === undefined ? [] : linesOf(text, [at]);
+  const offset = rule === undefined ? field : elements(text, field)[Number(rule) - 1];
+  const [line] = offset === undefined ? [] : linesOf(text, [offset]);
   return { file, line };
 }
 
-/** A message in one line, whatever is quoted in it. */
+/** Replaces control characters, so that a message stays on one line whatever it quotes. */
 export function oneLine(message: string): string {
   return message.replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ');
 }
 
-/** No regular expression is run on a text of more characters than these: some take for ever on long ones. */
-export const longestText = 10_000;
+/** Regular expressions are not run on longer strings, because some take extremely long on them. */
+export const maxRegexInputLength = 10_000;
 
-/** A regular expression of a mapping. */
+/** A regular expression in a mapping. */
 export interface Regex {
   readonly expression: RegExp;
   /** The names of its groups. */
@@ -124,14 +124,14 @@ export interface Regex {
 }
 
 /**
- * Reads a regular expression of JavaScript, with its flag `u`.
+ * Compiles a JavaScript regular expression with the `u` flag.
  *
- * @returns a message if it is none
+ * @returns an error message if it is invalid
  */
 export function readRegex(text: string): Regex | string {
   try {
     const expression = new RegExp(text, 'u');
-    // With an empty alternative it matches anything, and then tells what groups there are.
+    // With an empty alternative the expression always matches, which reveals its group names.
     const names = Object.keys(new RegExp(`${text}|`, 'u').exec('')?.groups ?? {});
     return { expression, names };
   } catch (error) {

@@ -3,40 +3,42 @@ import { checkOrder } from '../order.js';
 import { logPositions } from '../read/log-positions.js';
 import type { TraceStream } from '../read/stream-trace.js';
 import { readEvent } from '../read/trace-line.js';
-import { patternReader } from '../read-pattern.js';
+import { createPatternReader } from '../read-pattern.js';
 import type { Trace, TraceEvent } from '../trace.js';
 import { type LogSource, type MappedLine, mapLog } from './map-log.js';
 import type { Mapping } from './read-mapping.js';
 
 /**
- * Reads a log as the trace that a mapping makes of it. The place of an event is its line of the log.
+ * Reads an application log as a trace, using a mapping. Each event's location is its line in the log.
  *
- * @throws InputError for a line that lacks what its rule takes, or whose event is not in the trace format; if no line
- *   is an event; and for all that is wrong with a trace
+ * @throws InputError if a line lacks a field that its rule needs, if no line is an event, or if the result is not a
+ * valid trace
  */
 export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
-  const { pieces, warnings, leftOut } = mapLog(mapping, source);
-  const reader = eventReader(mapping, source);
+  const { batches, warnings, leftOut } = mapLog(mapping, source);
+  const reader = createEventReader(mapping, source);
   const events: TraceEvent[] = [];
-  for await (const piece of pieces) for (const line of piece) events.push(reader.read(line));
+  for await (const batch of batches) for (const line of batch) events.push(reader.read(line));
   reader.finish();
   return { header: mapping.header, events, warnings, leftOut };
 }
 
-/** The same as the log comes: each event as soon as its line has ended. What was passed over is known at the end. */
+/**
+ * Like `readMappedLog`, but yields each event as soon as its line is complete. Skipped lines are known only at the end.
+ */
 export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
-  const { pieces, warnings, leftOut } = mapLog(mapping, source);
-  const reader = eventReader(mapping, source);
+  const { batches, warnings, leftOut } = mapLog(mapping, source);
+  const reader = createEventReader(mapping, source);
   async function* events(): AsyncGenerator<TraceEvent> {
-    for await (const piece of pieces) for (const line of piece) yield reader.read(line);
+    for await (const batch of batches) for (const line of batch) yield reader.read(line);
     reader.finish();
   }
   return { header: mapping.header, warnings, leftOut, events: events() };
 }
 
-/** Reads events, and checks their places in the logs of their processes. */
-function eventReader({ header, file }: Mapping, { part }: LogSource) {
-  const values = patternReader();
+/** Parses mapped events and checks their sequence numbers. */
+function createEventReader({ header, file }: Mapping, { part }: LogSource) {
+  const values = createPatternReader();
   const positions = part === true ? undefined : logPositions(header.order);
   return {
     read({ json, place, rule }: MappedLine): TraceEvent {
@@ -55,7 +57,7 @@ function eventReader({ header, file }: Mapping, { part }: LogSource) {
       positions?.add(event);
       return event;
     },
-    /** After the last one. */
+    /** Call after the last event. */
     finish: (): void => positions?.finish(),
   };
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { mapping, mappingText, refusal } from '../../../test/mapping-log.js';
+import { mapping, mappingText, rejectionOf } from '../../../test/mapping-log.js';
 import { readMapping } from './read-mapping.js';
 
 const rule = { action: 'A' };
 const nested = (levels: number): string => `${'['.repeat(levels)}${']'.repeat(levels)}`;
 
 describe('a mapping file', () => {
-  it('has what the header of a trace has', () => {
+  it('has the fields of a trace header', () => {
     const fields = {
       $schema: 'mapping.schema.json',
       comment: ['for people'],
@@ -34,7 +34,7 @@ describe('a mapping file', () => {
     });
   });
 
-  it('may begin with a mark of the byte order', () => {
+  it('may start with a byte order mark', () => {
     expect(readMapping(`\ufeff${mappingText({ lines: [rule] })}`, 'm.json').rules).toHaveLength(1);
   });
 
@@ -56,8 +56,8 @@ describe('a mapping file', () => {
       'm.json:1: line: there is no such field (did you mean lines?)',
     ],
     ['rules that are none', '{"map":1,"spec":"S","lines":[[]]}', 'm.json:1: rule 1: '],
-  ])('that is %s is refused', async (_, text, says) => {
-    expect(await refusal(() => readMapping(text, 'm.json'))).toContain(says);
+  ])('that is %s is rejected', async (_, text, message) => {
+    expect(await rejectionOf(() => readMapping(text, 'm.json'))).toContain(message);
   });
 
   it.each([
@@ -107,8 +107,8 @@ describe('a mapping file', () => {
       'let.a: $<b> is neither in "let" above it nor a group (?<b>…) of the rule: there is none.',
     ],
     ['a name of itself', { let: { a: '$<a>' } }, 'let.a: $<a> is neither'],
-  ])('with %s is refused', async (_, fields, says) => {
-    expect(await refusal(() => mapping({ lines: [rule], ...fields }))).toContain(says);
+  ])('with %s is rejected', async (_, fields, message) => {
+    expect(await rejectionOf(() => mapping({ lines: [rule], ...fields }))).toContain(message);
   });
 
   it.each([
@@ -200,13 +200,13 @@ describe('a mapping file', () => {
       { action: { '#from': '@.a' }, state: { x: { '#from': '$.a', each: '@..' } } },
       'rule 2: state.x.each: @.. does not read as a path',
     ],
-  ])('with a rule that has %s is refused', async (_, second, says) => {
+  ])('with a rule that has %s is rejected', async (_, second, message) => {
     const fields = {
       tables: { node: {} },
       let: { id: '$.id' },
       lines: [rule, second].map((each) => ({ when: { '$.a': 1 }, ...each })),
     };
-    expect(await refusal(() => mapping(fields))).toContain(says);
+    expect(await rejectionOf(() => mapping(fields))).toContain(message);
   });
 
   it.each([
@@ -238,28 +238,30 @@ describe('a mapping file', () => {
     ],
     ['two things', { '$.a': { match: 'a', exists: true } }, 'what is asked must be a constant'],
     ['nothing', { '$.a': {} }, 'what is asked must be a constant'],
-  ])('that asks for %s is refused', async (_, when, says) => {
-    expect(await refusal(() => mapping({ lines: [rule, { ...rule, when }] }))).toContain(
+  ])('with a condition that has %s is rejected', async (_, when, message) => {
+    expect(await rejectionOf(() => mapping({ lines: [rule, { ...rule, when }] }))).toContain(
       `m.json:1: rule 2: `,
     );
-    expect(await refusal(() => mapping({ lines: [{ ...rule, when }] }))).toContain(says);
+    expect(await rejectionOf(() => mapping({ lines: [{ ...rule, when }] }))).toContain(message);
   });
 
-  it('with a name given twice is refused', async () => {
+  it('with a duplicate name is rejected', async () => {
     const twice = { '$.a': { match: '(?<x>a)' }, '$.b': { match: '(?<x>a)' } };
-    const says = 'rule 1: the name x is given twice: by two groups, or by "let" and a group.';
-    expect(await refusal(() => mapping({ lines: [{ ...rule, when: twice }] }))).toContain(says);
+    const message = 'rule 1: the name x is given twice: by two groups, or by "let" and a group.';
+    expect(await rejectionOf(() => mapping({ lines: [{ ...rule, when: twice }] }))).toContain(message);
     const once = { '$.a': { match: '(?<x>a)' } };
-    expect(await refusal(() => mapping({ let: { x: 1 }, lines: [{ ...rule, when: once }] }))).toContain(says);
+    expect(await rejectionOf(() => mapping({ let: { x: 1 }, lines: [{ ...rule, when: once }] }))).toContain(
+      message,
+    );
   });
 
-  it('with rules behind one that fits every line is refused', async () => {
-    expect(await refusal(() => mapping({ lines: [{ ignore: true }, rule] }))).toContain(
+  it('with rules after a catch-all rule is rejected', async () => {
+    expect(await rejectionOf(() => mapping({ lines: [{ ignore: true }, rule] }))).toContain(
       'rule 1: it has no "when" and so fits every line, which leaves none to the rules behind it: make it the last.',
     );
   });
 
-  it('is refused with the line on which the mistake begins', async () => {
+  it('is rejected with the line on which the error starts', async () => {
     const text = [
       '{ "map": 1, "spec": "S", "let": {',
       '  "a": "$..a" },',
@@ -268,13 +270,13 @@ describe('a mapping file', () => {
       '    {',
       '      "action": "$<b>" } ] }',
     ].join('\n');
-    expect(await refusal(() => readMapping(text, 'm.json'))).toMatch(/^m\.json:1: let\.a: /);
-    expect(await refusal(() => readMapping(text.replace('..', '.'), 'm.json'))).toMatch(
+    expect(await rejectionOf(() => readMapping(text, 'm.json'))).toMatch(/^m\.json:1: let\.a: /);
+    expect(await rejectionOf(() => readMapping(text.replace('..', '.'), 'm.json'))).toMatch(
       /^m\.json:5: rule 2: action: /,
     );
     const unknown = text.replace('"action": "$<b>"', '"act": "B"');
-    expect(await refusal(() => readMapping(unknown, 'm.json'))).toMatch(/^m\.json:5: rule 2: act: /);
-    expect(await refusal(() => readMapping(text.slice(0, -1), 'm.json'))).toMatch(
+    expect(await rejectionOf(() => readMapping(unknown, 'm.json'))).toMatch(/^m\.json:5: rule 2: act: /);
+    expect(await rejectionOf(() => readMapping(text.slice(0, -1), 'm.json'))).toMatch(
       /^m\.json:.* This is not JSON/,
     );
   });

@@ -1,10 +1,10 @@
 import { InputError, type Json, type Place } from '@synod/tla';
 import { didYouMean } from '../../nearest.js';
-import { shown } from '../read/event-object.js';
-import { longText } from '../read/scan-json.js';
+import { describeValue } from '../read/event-object.js';
+import { longNumberText } from '../read/scan-json.js';
 import { Absent, toText } from './convert-value.js';
-import { type FieldPath, longestText, oneLine, parsePath, readRegex, valueAt } from './path.js';
-import type { Filling, Template } from './template.js';
+import { type FieldPath, maxRegexInputLength, oneLine, parsePath, readRegex, valueAt } from './path.js';
+import type { Template, TemplateContext } from './template.js';
 
 /** A rule of a mapping. */
 export interface Rule {
@@ -19,45 +19,45 @@ export interface Rule {
   readonly counted: boolean;
 }
 
-/** The groups of a rule's regular expressions; undefined where one has found nothing. */
+/** The named groups of a rule's regular expressions. A group that did not participate is undefined. */
 export type Groups = ReadonlyMap<string, string | undefined>;
 
-/** The result of comparing a line with a rule. */
+/** The result of matching a line against a rule. */
 export type Match =
   | { readonly type: 'fits'; readonly groups: Groups }
   | { readonly type: 'not'; readonly condition: Condition; readonly tooLong: boolean };
 
 const noGroups: Groups = new Map();
 
-/** Holds a line against a rule. */
 export function matchRule({ conditions }: Rule, line: Json): Match {
   let groups = noGroups;
   for (const condition of conditions) {
-    const held = condition.holds(valueAt(line, condition.path));
-    if (held === false || held === 'too long') return { type: 'not', condition, tooLong: held !== false };
-    if (held !== true) groups = new Map([...groups, ...Object.entries(held)]);
+    const result = condition.holds(valueAt(line, condition.path));
+    if (result === false || result === 'too long')
+      return { type: 'not', condition, tooLong: result !== false };
+    if (result !== true) groups = new Map([...groups, ...Object.entries(result)]);
   }
   return { type: 'fits', groups };
 }
 
-/** Why a line does not fit a rule: `rule 1 (Vote) asks for "trace" at $.msg, where it has "boot"`. */
-export function whyNot({ title }: Rule, { path, text }: Condition, line: Json): string {
-  return `${title} asks for ${text} at ${path.text}, where it has ${shown(valueAt(line, path)).replace('missing', 'nothing')}`;
+/** Explains why a line does not match a rule: `rule 1 (Vote) asks for "trace" at $.msg, where it has "boot"`. */
+export function describeNonMatch({ title }: Rule, { path, text }: Condition, line: Json): string {
+  return `${title} asks for ${text} at ${path.text}, where it has ${describeValue(valueAt(line, path)).replace('missing', 'nothing')}`;
 }
 
 /**
- * The event that a line is, as JSON of the trace format, without `seq` where that is counted.
+ * Builds a line's event as trace JSON, without `seq` if that is counted.
  *
- * @throws InputError with the line's place, for what the line lacks
+ * @throws InputError at the line if it lacks a required value
  */
-export function eventOf(
+export function buildEvent(
   { title, fields }: Rule,
-  filling: Filling,
+  context: TemplateContext,
   { file, place }: { readonly file: string; readonly place: Place },
 ): { readonly [field: string]: Json } {
   const event: [string, Json][] = [];
   for (const [field, template] of fields) {
-    const value = template(filling);
+    const value = template(context);
     if (!(value instanceof Absent)) event.push([field, value]);
     else if (!value.allowed) {
       const message = `${value.reason}, which ${title} of ${file} takes for ${field}: correct the rule, or say there what to do without it ("when", "else", "optional").`;
@@ -67,23 +67,23 @@ export function eventOf(
   return Object.fromEntries(event);
 }
 
-/** The condition of a rule on one field of a line. */
+/** A rule's condition on one field of a line. */
 export interface Condition {
   readonly path: FieldPath;
-  /** The condition in a few words, for messages. */
+  /** A short description, for messages. */
   readonly text: string;
   /** The names of the groups of its regular expression. */
   readonly names: readonly string[];
-  holds(value: Json | undefined): Held;
+  holds(value: Json | undefined): ConditionResult;
 }
 
-/** Whether a condition holds, and what its groups have found. */
-export type Held = boolean | 'too long' | { readonly [group: string]: string | undefined };
+/** Whether a condition holds or, for a regular expression, its named groups. */
+export type ConditionResult = boolean | 'too long' | { readonly [group: string]: string | undefined };
 
 /**
- * Reads what a rule asks of a field: a constant, one of several, `{"match": "…"}` or `{"exists": true}`.
+ * Compiles a condition: a constant, a list of constants, `{"match": "…"}` or `{"exists": true}`.
  *
- * @throws what `fail` throws
+ * @throws the error of `fail`
  */
 export function readCondition(field: string, json: unknown, fail: (message: string) => never): Condition {
   const path = parsePath(field);
@@ -93,23 +93,23 @@ export function readCondition(field: string, json: unknown, fail: (message: stri
   }
   if (Array.isArray(json)) {
     const values = json as readonly unknown[];
-    const odd = values.find((value) => !isScalar(value));
-    if (odd !== undefined || values.length === 0)
+    const nonScalar = values.find((value) => !isScalar(value));
+    if (nonScalar !== undefined || values.length === 0)
       return fail('an array here lists the values of which one is asked.');
-    return constant(path, values, `one of ${values.map(shown).join(', ')}`);
+    return constantCondition(path, values, `one of ${values.map(describeValue).join(', ')}`);
   }
-  if (isScalar(json)) return constant(path, [json], shown(json));
-  return special(path, json as { readonly [name: string]: unknown }, fail);
+  if (isScalar(json)) return constantCondition(path, [json], describeValue(json));
+  return operatorCondition(path, json as { readonly [name: string]: unknown }, fail);
 }
 
-function constant(path: FieldPath, values: readonly unknown[], text: string): Condition {
-  const longer = new Set(values.map(longText));
+function constantCondition(path: FieldPath, values: readonly unknown[], text: string): Condition {
+  const longNumbers = new Set(values.map(longNumberText));
   const holds = (value: Json | undefined): boolean =>
-    value !== undefined && (values.includes(value) || longer.has(longText(value) ?? ''));
+    value !== undefined && (values.includes(value) || longNumbers.has(longNumberText(value) ?? ''));
   return { path, text, names: [], holds };
 }
 
-function special(
+function operatorCondition(
   path: FieldPath,
   json: { readonly [name: string]: unknown },
   fail: (message: string) => never,
@@ -121,27 +121,29 @@ function special(
       `what is asked must be a constant, an array of them, {"match": …} or {"exists": …}${advice}.`,
     );
   }
-  const asked = json[key];
+  const operand = json[key];
   if (key === 'exists') {
-    if (typeof asked !== 'boolean') return fail(`"exists" must be true or false, and is ${shown(asked)}.`);
+    if (typeof operand !== 'boolean')
+      return fail(`"exists" must be true or false, and is ${describeValue(operand)}.`);
     return {
       path,
-      text: asked ? 'anything' : 'nothing',
+      text: operand ? 'anything' : 'nothing',
       names: [],
-      holds: (value) => (value !== undefined) === asked,
+      holds: (value) => (value !== undefined) === operand,
     };
   }
-  if (typeof asked !== 'string') return fail(`"match" must be a regular expression, and is ${shown(asked)}.`);
-  const regex = readRegex(asked);
+  if (typeof operand !== 'string')
+    return fail(`"match" must be a regular expression, and is ${describeValue(operand)}.`);
+  const regex = readRegex(operand);
   if (typeof regex === 'string') return fail(`this regular expression does not read: ${regex}.`);
   return {
     path,
-    text: `a match of ${asked}`,
+    text: `a match of ${operand}`,
     names: regex.names,
     holds(value) {
       const text = value === undefined ? undefined : toText(value);
       if (text === undefined) return false;
-      if (text.length > longestText) return 'too long';
+      if (text.length > maxRegexInputLength) return 'too long';
       const found = regex.expression.exec(text);
       return found === null ? false : (found.groups ?? true);
     },
@@ -150,6 +152,8 @@ function special(
 
 function isScalar(json: unknown): boolean {
   return (
-    json === null || ['string', 'number', 'boolean'].includes(typeof json) || longText(json) !== undefined
+    json === null ||
+    ['string', 'number', 'boolean'].includes(typeof json) ||
+    longNumberText(json) !== undefined
   );
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { log, mapped, refusal } from '../../../test/mapping-log.js';
+import { log, mapped, rejectionOf } from '../../../test/mapping-log.js';
 import { readMappedLog } from './read-mapped-log.js';
 import { readMapping } from './read-mapping.js';
 
 /** The value that a template gives for a line. */
-async function made(template: unknown, line: unknown, more: object = {}): Promise<unknown> {
+async function evaluate(template: unknown, line: unknown, more: object = {}): Promise<unknown> {
   const [event] = await mapped({ lines: [{ state: { x: template }, ...more }] }, line);
   return (event as { readonly state: { readonly x: unknown } }).state.x;
 }
@@ -58,8 +58,8 @@ describe('a template', () => {
     ['a text of the line that looks like a path', '$.from', '$.id'],
     ['a text with a sign', '$5', '$5'],
     ['an @ outside of each', '@.id', '@.id'],
-  ])('is %s', async (_, template, value) => {
-    expect(await made(template, line)).toEqual(value);
+  ])('may be %s', async (_, template, value) => {
+    expect(await evaluate(template, line)).toEqual(value);
   });
 
   it.each([
@@ -110,8 +110,8 @@ describe('a template', () => {
       { '#from': { '#constant': [[1], [2, 3]] }, each: { '#from': '@', as: 'set' } },
       [{ '#set': [1] }, { '#set': [2, 3] }],
     ],
-  ])('makes %s', async (_, template, value) => {
-    expect(await made(template, line)).toEqual(value);
+  ])('with #from produces %s', async (_, template, value) => {
+    expect(await evaluate(template, line)).toEqual(value);
   });
 
   it.each([
@@ -119,11 +119,11 @@ describe('a template', () => {
     ['2024-05-01T12:00:00.5Z', 1_714_564_800_500_000],
     ['2024-05-01T14:00:00.123456789+0200', 1_714_564_800_123_456],
     ['2024-05-01 05:30:00,000001-06:30', 1_714_564_800_000_001],
-  ])('makes microseconds of %s', async (text, value) => {
-    expect(await made({ '#from': '$.t', as: 'microseconds' }, { t: text })).toBe(value);
+  ])('converts %s to microseconds', async (text, value) => {
+    expect(await evaluate({ '#from': '$.t', as: 'microseconds' }, { t: text })).toBe(value);
   });
 
-  it('uses names of let, and of groups', async () => {
+  it('uses names from let and from groups', async () => {
     const fields = {
       tables: { node: { '12': 'n12' } },
       let: { prefix: '$.node', both: ['$<prefix>', '$.id'] },
@@ -146,10 +146,10 @@ describe('a template', () => {
 
   it('omits an object whose fields are all missing, instead of writing {}', async () => {
     const missing = { '#from': '$.nothing', optional: true };
-    expect(await made({ a: { b: { c: missing } }, d: 1, e: {} }, line)).toEqual({ d: 1, e: {} });
+    expect(await evaluate({ a: { b: { c: missing } }, d: 1, e: {} }, line)).toEqual({ d: 1, e: {} });
   });
 
-  it('leaves out what is optional and missing', async () => {
+  it('omits optional values that are missing', async () => {
     const missing = { '#from': '$.nothing', optional: true };
     const state = {
       a: missing,
@@ -171,7 +171,7 @@ describe('a template', () => {
   });
 });
 
-describe('a line that lacks what its rule takes is refused', () => {
+describe('a line is rejected if its rule cannot get', () => {
   it.each([
     [
       'a field',
@@ -237,29 +237,29 @@ describe('a line that lacks what its rule takes is refused', () => {
       'an array is not a string or number, and cannot be mapped: for elements, use "each"',
     ],
     ['elements', { '#from': '$.id', each: '@' }, '3 has no elements for "each"'],
-  ])('%s', async (_, template, says) => {
-    const text = await refusal(() => made(template, line));
-    expect(text).toContain(`log:1: ${says}`);
+  ])('%s', async (_, template, message) => {
+    const text = await rejectionOf(() => evaluate(template, line));
+    expect(text).toContain(`log:1: ${message}`);
     expect(text).toContain('which rule 1 of m.json takes for state: ');
   });
 
-  it('a text longer than expressions are run on', async () => {
-    const text = await refusal(() => made({ '#from': '$.t', match: 'x' }, { t: 'x'.repeat(10_001) }));
+  it('a match on a string that is too long for regular expressions', async () => {
+    const text = await rejectionOf(() => evaluate({ '#from': '$.t', match: 'x' }, { t: 'x'.repeat(10_001) }));
     expect(text).toContain('log:1: no expression is run on a text of more than 10000 characters');
   });
 
-  it('a number whose last digits nobody knows', async () => {
-    const text = await refusal(() => made({ '#from': '$.n', as: 'string' }, '{"n":1e22}'));
+  it('the digits of a number that was written with an exponent', async () => {
+    const text = await rejectionOf(() => evaluate({ '#from': '$.n', as: 'string' }, '{"n":1e22}'));
     expect(text).toContain('1e+22 is beyond 2^53 and was written with an exponent');
   });
 
-  it('a name that has nothing', async () => {
+  it('a string value for a name', async () => {
     const lines = [{ when: { '$.node': { match: 'x?(?<g>y)?' } }, action: 'A$<g>' }];
-    expect(await refusal(() => mapped({ lines }, line))).toContain(
+    expect(await rejectionOf(() => mapped({ lines }, line))).toContain(
       'the group g has found nothing, which rule 1 of m.json takes for action',
     );
     const list = { let: { l: '$.list' }, lines: [{ action: 'A$<l>' }] };
-    expect(await refusal(() => mapped(list, line))).toContain(
+    expect(await rejectionOf(() => mapped(list, line))).toContain(
       '$<l> is not a text that could stand in "A$<l>"',
     );
   });
@@ -274,11 +274,11 @@ describe('a number with more digits than JavaScript keeps', () => {
     [{ '#from': '$.id', as: 'string' }, '9007199254740993'],
     [{ '#from': '$.id', match: '3$' }, '3'],
     [{ '#from': '$.id', map: Object.fromEntries([['9007199254740993', 'exact']]) }, 'exact'],
-  ])('is taken with all of them by %j', async (template, value) => {
-    expect(await made(template, long)).toEqual(value);
+  ])('keeps all its digits in %j', async (template, value) => {
+    expect(await evaluate(template, long)).toEqual(value);
   });
 
-  it('fits its own condition, and not that of its neighbour', async () => {
+  it('matches its own condition and not that of the adjacent integer', async () => {
     const [neighbour, own] = ['9007199254740992', '9007199254740993'].map(
       (id) => `{"when":{"$.id":${id}},"action":"A${id.slice(-1)}"}`,
     );
@@ -287,12 +287,12 @@ describe('a number with more digits than JavaScript keeps', () => {
     expect(events.map(({ action }) => action)).toEqual(['A3']);
   });
 
-  it('is a time in nanoseconds, as a text with its zone is', async () => {
+  it('represents a timestamp in nanoseconds', async () => {
     const at = { '#from': '$.at', as: 'nanoseconds' };
-    expect(await made(at, { at: '2026-03-02T09:14:07.5000001Z' })).toEqual({
+    expect(await evaluate(at, { at: '2026-03-02T09:14:07.5000001Z' })).toEqual({
       '#bigint': '1772442847500000100',
     });
-    expect(await made({ ...at, as: 'microseconds' }, { at: '2026-03-02T09:14:07.5000001Z' })).toBe(
+    expect(await evaluate({ ...at, as: 'microseconds' }, { at: '2026-03-02T09:14:07.5000001Z' })).toBe(
       1772442847500000,
     );
   });

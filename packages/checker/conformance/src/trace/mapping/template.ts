@@ -1,42 +1,50 @@
 import type { Json } from '@synod/tla';
 import { didYouMean } from '../../nearest.js';
-import { fieldStep, shown } from '../read/event-object.js';
-import { longText } from '../read/scan-json.js';
-import { Absent, conversions, convert, functionOf, notText, readConstant, toText } from './convert-value.js';
-import { longestText, parsePath, type Refuse, readRegex, valueAt, whyMissing } from './path.js';
+import { describeValue, fieldStep } from '../read/event-object.js';
+import { longNumberText } from '../read/scan-json.js';
+import {
+  Absent,
+  conversions,
+  convert,
+  functionOf,
+  notTextReason,
+  readConstant,
+  toText,
+} from './convert-value.js';
+import { describeMissing, type Fail, maxRegexInputLength, parsePath, readRegex, valueAt } from './path.js';
 
-/** The data with which a template is filled. */
-export interface Filling {
+/** The values that a template can refer to. */
+export interface TemplateContext {
   readonly line: Json;
-  /** The element that an `each` looks at. */
+  /** The current element of an `each`. */
   readonly element: Json;
-  /** The value of `$<name>`: a group of the rule's regular expressions, or a value of `let`. */
+  /** The value of `$<name>`: a group of the rule's regular expressions, or a `let` binding. */
   name(name: string): Json | Absent;
 }
 
-/** Makes a value of a line. */
-export type Template = (filling: Filling) => Json | Absent;
+/** Computes a value from a line. */
+export type Template = (context: TemplateContext) => Json | Absent;
 
-/** The names that a template may refer to, and the function that refuses it. */
+/** The names that a template may refer to, and the function that reports its errors. */
 export interface Scope {
   readonly names: ReadonlySet<string>;
   readonly tables: ReadonlyMap<string, ValueTable>;
-  /** Whether it stands in an `each`, so that `@` means something. */
+  /** Whether the template is inside an `each`, so that `@` is defined. */
   readonly inEach: boolean;
-  readonly fail: Refuse;
+  readonly fail: Fail;
 }
 
-/** New values by the texts of old ones. */
+/** Replacement values, keyed by the text of the original. */
 export type ValueTable = ReadonlyMap<string, Json>;
 
 const tags = ['#from', '#constant', '#set', '#contains', '#tup', '#map', '#bigint'] as const;
 
 /**
- * Reads a template: JSON of the trace format, in which a string that is a path (`$.a.b`) or a name (`$<node>`) stands
- * for what the line has there, and `{"#from": …}` for something made of it.
+ * Compiles a template: trace JSON in which a path (`$.a.b`) or a name (`$<node>`) is replaced by the line's value, and
+ * `{"#from": …}` by a value derived from it.
  *
- * @param where it stands in the mapping, for messages
- * @throws what `scope.fail` throws
+ * @param where the template's path in the mapping, for messages
+ * @throws the error of `scope.fail`
  */
 export function compileTemplate(json: unknown, where: string, scope: Scope): Template {
   if (typeof json === 'string') return compileText(json, where, scope);
@@ -71,18 +79,18 @@ function compileTagged(
   if (!Array.isArray(content)) return scope.fail(where, `${tag} must have an array.`);
   const inner = content.map((element, index) => compileTemplate(element, `${where}.${tag}[${index}]`, scope));
   if (tag === '#tup') return arrayOf(inner);
-  return (filling) => {
-    const elements = present(inner.map((template) => template(filling)));
+  return (context) => {
+    const elements = present(inner.map((template) => template(context)));
     return elements instanceof Absent ? elements : { [tag]: elements };
   };
 }
 
-/** A sequence, or nothing of it if an element is absent. */
+/** A sequence, which is absent if any of its elements is. */
 function arrayOf(elements: readonly Template[]): Template {
-  return (filling) => {
+  return (context) => {
     const values: Json[] = [];
     for (const element of elements) {
-      const value = element(filling);
+      const value = element(context);
       if (value instanceof Absent) return value;
       values.push(value);
     }
@@ -90,7 +98,7 @@ function arrayOf(elements: readonly Template[]): Template {
   };
 }
 
-/** The values that are present, if the missing ones may be left out. */
+/** Drops optional absent values. Returns the first required one that is absent, if any. */
 function present(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
   const result: Json[] = [];
   for (const value of values) {
@@ -103,17 +111,17 @@ function present(values: readonly (Json | Absent)[]): readonly Json[] | Absent {
 /** An object whose fields were all optional and absent. The enclosing object omits it, because it is not a logged `{}`. */
 const allOmitted: Json = {};
 
-/** An object; one whose field names come from the line is a function. */
+/** Compiles an object. If its field names come from the line, the result is a function. */
 function compileObject(object: { readonly [name: string]: unknown }, where: string, scope: Scope): Template {
   const fields = Object.entries(object).map(
     ([name, value]) =>
       [compileText(name, where, scope), compileTemplate(value, `${where}.${name}`, scope)] as const,
   );
-  return (filling) => {
+  return (context) => {
     const pairs: (readonly [Json, Json])[] = [];
     for (const [name, field] of fields) {
-      const argument = name(filling);
-      const value = argument instanceof Absent ? argument : field(filling);
+      const argument = name(context);
+      const value = argument instanceof Absent ? argument : field(context);
       if (value === allOmitted) continue;
       if (!(value instanceof Absent) && !(argument instanceof Absent)) pairs.push([argument, value]);
       else if (value instanceof Absent && !value.allowed) return value;
@@ -123,7 +131,7 @@ function compileObject(object: { readonly [name: string]: unknown }, where: stri
   };
 }
 
-/** The form of a path or a name. Everything else is text, perhaps with names in it. */
+/** The syntax of paths and names. Any other string is literal text, possibly with names interpolated. */
 const reference = /^\$(?:$|[.[])/;
 const elementReference = /^@(?:$|[.[])/;
 const nameReference = /\$<(\w*)>/;
@@ -133,20 +141,20 @@ function compileText(text: string, where: string, scope: Scope): Template {
     return compilePath(text, where, scope);
   const parts = text.split(nameReference);
   if (parts.length === 1) return () => text;
-  // Names are at odd places, the text around them at even ones.
+  // Names are at odd indices, and the surrounding text at even ones.
   const names = parts.filter((_, index) => index % 2 === 1);
   const unknown = names.find((name) => !scope.names.has(name));
   if (unknown !== undefined) {
-    const there = scope.names.size === 0 ? 'there is none' : `there are ${[...scope.names].join(', ')}`;
-    const message = `$<${unknown}> is neither in "let" above it nor a group (?<${unknown}>…) of the rule: ${there}.`;
+    const available = scope.names.size === 0 ? 'there is none' : `there are ${[...scope.names].join(', ')}`;
+    const message = `$<${unknown}> is neither in "let" above it nor a group (?<${unknown}>…) of the rule: ${available}.`;
     return scope.fail(where, message);
   }
   const [only = ''] = names;
-  if (text === `$<${only}>`) return (filling) => filling.name(only);
-  return (filling) => {
+  if (text === `$<${only}>`) return (context) => context.name(only);
+  return (context) => {
     let result = '';
     for (const [index, part] of parts.entries()) {
-      const value = index % 2 === 0 ? part : filling.name(part);
+      const value = index % 2 === 0 ? part : context.name(part);
       if (value instanceof Absent) return value;
       const inner = toText(value);
       if (inner === undefined) return new Absent(`$<${part}> is not a text that could stand in "${text}"`);
@@ -162,38 +170,37 @@ function compilePath(text: string, where: string, scope: Scope): Template {
     const message = `${text} does not read as a path like $.a.b[0] or $["a.b"]: correct it, or write {"#constant": …} if it is text.`;
     return scope.fail(where, message);
   }
-  return (filling) => {
-    const root = path.root === '$' ? filling.line : filling.element;
+  return (context) => {
+    const root = path.root === '$' ? context.line : context.element;
     const found = valueAt(root, path);
-    return found === undefined ? new Absent(whyMissing(root, path)) : found;
+    return found === undefined ? new Absent(describeMissing(root, path)) : found;
   };
 }
 
-/**
- * The fields that may stand beside `#from`, in the order in which they apply. The last two apply if there is
- * no value.
- */
-export const steps = ['match', 'each', 'map', 'as', 'else', 'optional'] as const;
+/** The fields allowed next to `#from`, in the order in which they apply. The last two apply if there is no value. */
+export const transformNames = ['match', 'each', 'map', 'as', 'else', 'optional'] as const;
 
-type Step = (json: Json, filling: Filling) => Json | Absent;
+type Step = (json: Json, context: TemplateContext) => Json | Absent;
 
 /**
- * Reads `{"#from": …}`: a value of a line, and what becomes of it.
+ * Compiles `{"#from": …}`: a value from the line and its transformations.
  *
- * @throws what `scope.fail` throws
+ * @throws the error of `scope.fail`
  */
 function compileFrom(from: { readonly [name: string]: unknown }, where: string, scope: Scope): Template {
-  const unknown = Object.keys(from).find((name) => name !== '#from' && !steps.some((step) => step === name));
+  const unknown = Object.keys(from).find(
+    (name) => name !== '#from' && !transformNames.some((step) => step === name),
+  );
   if (unknown !== undefined) {
-    const message = `${JSON.stringify(unknown)} is not known beside #from${didYouMean(unknown, steps)}: ${steps.join(', ')} are.`;
+    const message = `${JSON.stringify(unknown)} is not known beside #from${didYouMean(unknown, transformNames)}: ${transformNames.join(', ')} are.`;
     return scope.fail(where, message);
   }
   const part = <T>(name: string, read: (json: unknown, where: string, scope: Scope) => T): T | undefined =>
     from[name] === undefined ? undefined : read(from[name], `${where}.${name}`, scope);
   const source = compileTemplate(from['#from'], `${where}.#from`, scope);
-  const taken = [
+  const pipeline = [
     part('match', matchStep),
-    part('each', (json, at) => eachStep(compileTemplate(json, at, { ...scope, inEach: true }))),
+    part('each', (json, path) => eachStep(compileTemplate(json, path, { ...scope, inEach: true }))),
     part('map', mapStep),
   ].filter((step) => step !== undefined);
   const as = part('as', asStep);
@@ -201,49 +208,50 @@ function compileFrom(from: { readonly [name: string]: unknown }, where: string, 
   const optional = part('optional', flag) === true;
   if (optional && otherwise !== undefined)
     return scope.fail(where, '"else" and "optional" exclude each other.');
-  return (filling) => {
-    let value = source(filling);
-    for (const step of taken) if (!(value instanceof Absent)) value = step(value, filling);
-    if (!(value instanceof Absent)) return as === undefined ? value : as(value, filling);
-    if (otherwise !== undefined) return otherwise(filling);
+  return (context) => {
+    let value = source(context);
+    for (const step of pipeline) if (!(value instanceof Absent)) value = step(value, context);
+    if (!(value instanceof Absent)) return as === undefined ? value : as(value, context);
+    if (otherwise !== undefined) return otherwise(context);
     return optional ? new Absent(value.reason, true) : value;
   };
 }
 
 function matchStep(json: unknown, where: string, scope: Scope): Step {
   if (typeof json !== 'string')
-    return scope.fail(where, `it must be a regular expression, and is ${shown(json)}.`);
+    return scope.fail(where, `it must be a regular expression, and is ${describeValue(json)}.`);
   const regex = readRegex(json);
   if (typeof regex === 'string') return scope.fail(where, `this regular expression does not read: ${regex}.`);
   return (value) => {
     const text = toText(value);
-    if (text === undefined) return new Absent(`${shown(value)} ${notText(value)}, and cannot be matched`);
-    if (text.length > longestText)
-      return new Absent(`no expression is run on a text of more than ${longestText} characters`);
+    if (text === undefined)
+      return new Absent(`${describeValue(value)} ${notTextReason(value)}, and cannot be matched`);
+    if (text.length > maxRegexInputLength)
+      return new Absent(`no expression is run on a text of more than ${maxRegexInputLength} characters`);
     const found = regex.expression.exec(text);
-    if (found === null) return new Absent(`${shown(value)} does not match ${json}`);
-    // The text of the first group or, without groups, all that was found.
+    if (found === null) return new Absent(`${describeValue(value)} does not match ${json}`);
+    // The first group or, without groups, the entire match.
     return (
       (found.length > 1 ? found[1] : found[0]) ??
-      new Absent(`${shown(value)} leaves the group of ${json} empty`)
+      new Absent(`${describeValue(value)} leaves the group of ${json} empty`)
     );
   };
 }
 
 function eachStep(element: Template): Step {
-  return (value, filling) => {
-    if (typeof value !== 'object' || value === null || longText(value) !== undefined) {
-      return new Absent(`${shown(value)} has no elements for "each"`);
+  return (value, context) => {
+    if (typeof value !== 'object' || value === null || longNumberText(value) !== undefined) {
+      return new Absent(`${describeValue(value)} has no elements for "each"`);
     }
-    // The elements of an object are its fields: [name, value].
+    // The elements of an object are its [name, value] entries.
     const elements: readonly Json[] = Array.isArray(value)
       ? (value as readonly Json[])
       : Object.entries(value);
     const result: Json[] = [];
-    for (const one of elements) {
-      const made = element({ ...filling, element: one });
-      if (!(made instanceof Absent)) result.push(made);
-      else if (!made.allowed) return made;
+    for (const item of elements) {
+      const mapped = element({ ...context, element: item });
+      if (!(mapped instanceof Absent)) result.push(mapped);
+      else if (!mapped.allowed) return mapped;
     }
     return result;
   };
@@ -253,26 +261,31 @@ function mapStep(json: unknown, where: string, scope: Scope): Step {
   const table = typeof json === 'string' ? scope.tables.get(json) : readTable(json, where, scope.fail);
   if (table === undefined) {
     const advice = didYouMean(json as string, [...scope.tables.keys()]);
-    return scope.fail(where, `there is no ${shown(json)} in "tables"${advice}.`);
+    return scope.fail(where, `there is no ${describeValue(json)} in "tables"${advice}.`);
   }
   return (value) => {
     const text = value === null ? 'null' : toText(value);
     if (text === undefined) {
-      return new Absent(`${shown(value)} ${notText(value)}, and cannot be mapped: for elements, use "each"`);
+      return new Absent(
+        `${describeValue(value)} ${notTextReason(value)}, and cannot be mapped: for elements, use "each"`,
+      );
     }
     const known = [...table.keys()].slice(0, 12).join(', ');
-    return table.get(text) ?? new Absent(`${shown(value)} is not among what is mapped (${known})`);
+    return table.get(text) ?? new Absent(`${describeValue(value)} is not among what is mapped (${known})`);
   };
 }
 
 /**
- * Reads a table of new values by the texts of old ones.
+ * Reads a table of replacement values.
  *
- * @throws what `fail` throws
+ * @throws the error of `fail`
  */
-export function readTable(json: unknown, where: string, fail: Refuse): ValueTable {
+export function readTable(json: unknown, where: string, fail: Fail): ValueTable {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
-    return fail(where, `a table is an object from old values to new ones, and this is ${shown(json)}.`);
+    return fail(
+      where,
+      `a table is an object from old values to new ones, and this is ${describeValue(json)}.`,
+    );
   }
   const entries = Object.entries(json as { readonly [name: string]: unknown });
   return new Map(entries.map(([old, value]) => [old, readConstant(value, fieldStep(where, old), fail)]));
@@ -280,10 +293,11 @@ export function readTable(json: unknown, where: string, fail: Refuse): ValueTabl
 
 function asStep(json: unknown, where: string, scope: Scope): Step {
   const as = conversions.find((name) => name === json);
-  if (as === undefined) return scope.fail(where, `${shown(json)} is none of ${conversions.join(', ')}.`);
+  if (as === undefined)
+    return scope.fail(where, `${describeValue(json)} is none of ${conversions.join(', ')}.`);
   return (value) => convert(value, as);
 }
 
 function flag(json: unknown, where: string, scope: Scope): true {
-  return json === true ? true : scope.fail(where, `it must be true, and is ${shown(json)}.`);
+  return json === true ? true : scope.fail(where, `it must be true, and is ${describeValue(json)}.`);
 }

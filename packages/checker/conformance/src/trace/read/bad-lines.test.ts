@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileOf, refusal } from '../../../test/traces.js';
+import { fileOf, rejectionOf } from '../../../test/traces.js';
 import { readTrace } from './bytes/trace-bytes.js';
 
 const total = '{"trace":1,"spec":"Paxos"}';
@@ -8,7 +8,7 @@ const step = '{"action":"Phase1a"}';
 const read = (...lines: string[]): ReturnType<typeof readTrace> =>
   readTrace({ chunks: [fileOf(...lines)], file: 'log' });
 
-describe('a file that is not a trace is refused', () => {
+describe('a file that is not a trace is rejected', () => {
   const header = (fields: string): [string, string] => [`{"trace":1,"spec":"P",${fields}}`, step];
   it.each<[string, string[], string]>([
     ['nothing', [], 'log: the file is empty: expected is a trace, with a header as its first line.'],
@@ -107,21 +107,21 @@ describe('a file that is not a trace is refused', () => {
     ],
     ['a model that is none', header('"model":null'), 'log:1: model must be a name, in quotes; it is null.'],
   ])('%s', async (_, lines, message) => {
-    expect(await refusal(() => read(...lines))).toBe(message);
+    expect(await rejectionOf(() => read(...lines))).toBe(message);
   });
 
-  it('a header that is all there is, and cut', async () => {
+  it('a truncated header and nothing else', async () => {
     const reading = readTrace({ chunks: ['{"trace":1,"sp'], file: 'log' });
-    expect(await refusal(() => reading)).toMatch(/^log:1: this line is not JSON, or it was cut/);
+    expect(await rejectionOf(() => reading)).toMatch(/^log:1: this line is not JSON, or it was cut/);
   });
 
-  it('a trace whose only event is cut', async () => {
+  it('a trace whose only event is truncated', async () => {
     const reading = readTrace({ chunks: [`${total}\n{"acti`], file: 'log' });
-    expect(await refusal(() => reading)).toMatch(/^log: the trace has no events/);
+    expect(await rejectionOf(() => reading)).toMatch(/^log: the trace has no events/);
   });
 });
 
-describe('a line that is not an event is refused', () => {
+describe('a line that is not an event is rejected', () => {
   const nothing =
     'log:3: there is nothing in this event: it needs at least one of "action", "state" and "derived", not empty.';
   it.each<[string, string]>([
@@ -193,10 +193,10 @@ describe('a line that is not an event is refused', () => {
     ['{"action":"A","start":"now"}', 'log:3: start must be a number; it is "now".'],
     ['{"action":"A","end":1e999}', 'log:3: end must be a number; it is Infinity.'],
   ])('%s', async (line, message) => {
-    expect(await refusal(() => read(total, step, line))).toBe(message);
+    expect(await rejectionOf(() => read(total, step, line))).toBe(message);
   });
 
-  it('however long its names and values are', async () => {
+  it('with a short message, however long its names and values are', async () => {
     const long = 'x\\n'.repeat(1_000_000);
     const lines = [
       `{"${long}":1}`,
@@ -204,18 +204,18 @@ describe('a line that is not an event is refused', () => {
       `{"state":{"${long}":null}}`,
       `{"state":{"x":{"${long}":null}}}`,
     ];
-    for (const line of lines) expect((await refusal(() => read(total, line))).length).toBeLessThan(300);
+    for (const line of lines) expect((await rejectionOf(() => read(total, line))).length).toBeLessThan(300);
   });
 
-  it('however deep it is nested', async () => {
+  it('however deeply it is nested', async () => {
     const deep = `${'['.repeat(50_000)}${']'.repeat(50_000)}`;
-    expect(await refusal(() => read(total, deep))).toBe(
+    expect(await rejectionOf(() => read(total, deep))).toBe(
       'log:2: the event must be an object; it is an array.',
     );
-    expect(await refusal(() => read(total, `{"action":${deep}}`))).toBe(
+    expect(await rejectionOf(() => read(total, `{"action":${deep}}`))).toBe(
       'log:2: action must be a name, in quotes; it is an array.',
     );
-    expect(await refusal(() => read(total, `{"state":{"x":${deep}}}`))).toMatch(
+    expect(await rejectionOf(() => read(total, `{"state":{"x":${deep}}}`))).toMatch(
       /^log:2: state\.x: the value is nested deeper/i,
     );
     expect((await read(total, `{"action":"A","meta":${deep}}`)).events).toHaveLength(1);

@@ -12,7 +12,10 @@ import {
 } from 'zod';
 import type { Zod } from './line-schema.js';
 
-/** The parts of zod that lines need. A bundle for a browser has this file for `#zod`: it can load nothing later. */
+/**
+ * The parts of zod that trace lines need. Browser bundles resolve `#zod` to this file, because they cannot load it
+ * lazily.
+ */
 export function zod(): Zod {
   return { array, enum: oneOf, int, literal, number, record, strictObject, string, union, unknown };
 }

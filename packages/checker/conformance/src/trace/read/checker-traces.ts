@@ -3,56 +3,57 @@ import * as z from 'zod';
 import { type Pattern, typedPattern } from '../pattern.js';
 import { readWhole } from '../read-pattern.js';
 import type { Observation, Trace, TraceEvent, TraceHeader } from '../trace.js';
-import { brief, checkFields, fieldStep, printable } from './event-object.js';
+import { abbreviate, checkFields, fieldStep, printable } from './event-object.js';
 import { elements, linesOf, members, parseExactly } from './scan-json.js';
 
 /**
- * Reads a trace in the Informal Trace Format: the first state is the initial one, and each further state an event
- * without action that observes all of it. A lasso has one event more, which returns.
+ * Reads a trace in the Informal Trace Format. The first state is the initial state, and each later state becomes an
+ * event without an action that observes all variables. A lasso gets one more event, which closes the cycle.
  *
- * @throws InputError for what is not in that format
+ * @throws InputError if the text is not in that format
  */
 export function readItf(text: string, file: string): Trace {
   const place: Place = { file };
   const itf = readItfFile(text, place);
-  const addedBy = adderOf(itf.vars);
+  const addedBy = addedByTool(itf.vars);
   const variables = new Set(itf.vars.filter((name) => addedBy(name) === undefined));
-  const places = placesOfStates(text, place);
+  const locations = stateLocations(text, place);
   const observed = itf.states.map((state, index) => {
-    const at = places[index] ?? place;
-    const own = Object.keys(state).filter((name) => addedBy(name) === undefined);
-    checkNames(own, [...variables, ...(itf.params ?? [])], `states[${index}]`, at);
-    return { state: observe(state, variables, `states[${index}]`, at), place: at };
+    const location = locations[index] ?? place;
+    const specVariables = Object.keys(state).filter((name) => addedBy(name) === undefined);
+    checkNames(specVariables, [...variables, ...(itf.params ?? [])], `states[${index}]`, location);
+    return { state: observe(state, variables, `states[${index}]`, location), place: location };
   });
   const [initial = { state: new Map(), place }, ...later] = observed;
-  const back = itf.loop === undefined ? undefined : observed[itf.loop];
-  return traceOf({
+  const loopTarget = itf.loop === undefined ? undefined : observed[itf.loop];
+  return toTrace({
     format: 'itf',
     spec: moduleOf(itf),
     constants: constantsOf(itf, initial.place),
     initial: initial.state,
-    steps: [...later, ...(back === undefined ? [] : [back])].map((step) => ({
+    steps: [...later, ...(loopTarget === undefined ? [] : [loopTarget])].map((step) => ({
       action: undefined,
       parameters: undefined,
       ...step,
     })),
     place: initial.place,
     warnings: ['Quint', 'Apalache'].flatMap((tool) => {
-      const left = new Set(itf.vars.filter((name) => addedBy(name) === tool));
-      if (left.size === 0) return [];
+      const added = new Set(itf.vars.filter((name) => addedBy(name) === tool));
+      if (added.size === 0) return [];
       return [
-        `${file}: ${[...left].map(printable).join(', ')}: not compared, since ${tool} adds them to a trace.`,
+        `${file}: ${[...added].map(printable).join(', ')}: not compared, since ${tool} adds them to a trace.`,
       ];
     }),
   });
 }
 
 /**
- * Who has added a variable to those of the specification. Quint tells by some which action was taken, and how it chose. Apalache has
- * `__InLoop` in the counterexample to a temporal property, with a copy `__saved_x` of each variable `x` as it was where the loop began, and
- * more that begin with `__`; a variable of the specification that begins so has a copy too.
+ * Returns a lookup of the tool that added a variable to those of the specification. Quint adds `mbt::` variables for
+ * the action taken and its choices. In a temporal counterexample, Apalache adds `__InLoop`, a copy `__saved_x` of each
+ * variable `x` at the start of the loop, and others that start with `__`. A specification's own `__` variable is
+ * recognized by its copy.
  */
-function adderOf(variables: readonly string[]): (name: string) => 'Quint' | 'Apalache' | undefined {
+function addedByTool(variables: readonly string[]): (name: string) => 'Quint' | 'Apalache' | undefined {
   const all = new Set(variables);
   const isOwn = (name: string): boolean => all.has(`__saved_${name}`) && !name.startsWith('__temporal_');
   return (name) => {
@@ -79,18 +80,18 @@ function observe(
 }
 
 function checkNames(names: readonly string[], known: readonly string[], field: string, place: Place): void {
-  const other = names.find((name) => !name.startsWith('#') && !known.includes(name));
-  if (other === undefined) return;
-  throw new InputError('itf', `${field} has ${printable(other)}, which "vars" does not name.`, place);
+  const unknown = names.find((name) => !name.startsWith('#') && !known.includes(name));
+  if (unknown === undefined) return;
+  throw new InputError('itf', `${field} has ${printable(unknown)}, which "vars" does not name.`, place);
 }
 
 function constantsOf(
   { params = [], states: [first = {}] }: ItfFile,
   place: Place,
 ): ReadonlyMap<string, Json> {
-  const given = params.filter((name) => Object.hasOwn(first, name));
+  const present = params.filter((name) => Object.hasOwn(first, name));
   return new Map(
-    given.map((name) => {
+    present.map((name) => {
       const json = first[name] as Json;
       readWhole(json, fieldStep('states[0]', name), place);
       return [name, json];
@@ -99,8 +100,8 @@ function constantsOf(
 }
 
 /**
- * The module, if the file names it: as `synod graph` does, or by the `.tla` that it comes from. By convention a name
- * that begins with MC is a model's, and says nothing of the module that it is a model of.
+ * The module's name, if the file gives it directly (as `synod graph` does) or through its `.tla` source. By convention,
+ * a name that starts with MC is a model and does not identify the specification.
  */
 function moduleOf({ '#meta': meta }: ItfFile): string | undefined {
   if (typeof meta !== 'object' || meta === null) return undefined;
@@ -111,14 +112,14 @@ function moduleOf({ '#meta': meta }: ItfFile): string | undefined {
   return name === undefined || name.startsWith('MC') ? undefined : name;
 }
 
-const aName = z.string('must be a name, in quotes').min(1, 'must not be empty');
-/** The shape of a file in the Informal Trace Format; its values are not checked by it. */
+const nameSchema = z.string('must be a name, in quotes').min(1, 'must not be empty');
+/** The structure of an ITF file. Values are not checked here. */
 const schema = z.looseObject(
   {
-    // Quint names some of them twice.
-    vars: z.array(aName, 'must be an array of names').min(1, 'must not be empty'),
-    // Constants, whose values stand in the first state.
-    params: z.array(aName, 'must be an array of names').optional(),
+    // Quint lists some variables twice.
+    vars: z.array(nameSchema, 'must be an array of names').min(1, 'must not be empty'),
+    // Constants, whose values are in the first state.
+    params: z.array(nameSchema, 'must be an array of names').optional(),
     states: z
       .array(z.record(z.string(), z.unknown(), 'must be an object'), 'must be an array of states')
       .min(1, 'must not be empty'),
@@ -131,9 +132,9 @@ const schema = z.looseObject(
 type ItfFile = z.infer<typeof schema>;
 
 /**
- * Reads the shape of such a file.
+ * Parses an ITF file and checks its structure.
  *
- * @throws InputError that names the field which is wrong
+ * @throws InputError that names the invalid field
  */
 function readItfFile(text: string, place: Place): ItfFile {
   const file = checkFields(parse(text, place), schema, { what: 'the trace', known: [], place });
@@ -154,24 +155,24 @@ function parse(text: string, place: Place): Json {
   }
 }
 
-/** The places of the states in the file that has this text. */
-function placesOfStates(text: string, { file }: Place): readonly Place[] {
+/** The source location of each state in the file. */
+function stateLocations(text: string, { file }: Place): readonly Place[] {
   const states = members(text).findLast((member) => member.name === 'states');
-  const lines = linesOf(text, elements(text, states?.at ?? text.length));
+  const lines = linesOf(text, elements(text, states?.offset ?? text.length));
   return lines.map((line) => ({ file, line }));
 }
 
 /**
- * Reads an error trace that TLC wrote with `-dumpTrace json`. Its values are recognised among those of a
- * specification, since its JSON says less than a value. The module is not said: actions may come from any.
+ * Reads an error trace from TLC's `-dumpTrace json`. Its JSON is lossy, so its values become patterns that are matched
+ * against the specification's. It does not name a module, because its actions may come from any.
  *
- * @throws InputError if it is no such trace
+ * @throws InputError if the text is not such a trace
  */
 export function readTlcTrace(text: string, file: string): Trace {
   const place: Place = { file };
   const { states, steps } = parseTlc(text, file);
   const observations = states.map(({ values, number }) => patterns(values, `state ${number}`, place));
-  return traceOf({
+  return toTrace({
     format: 'tlc',
     spec: undefined,
     initial: observations[0] ?? new Map(),
@@ -186,7 +187,7 @@ export function readTlcTrace(text: string, file: string): Trace {
   });
 }
 
-/** The name of an action. TLC has a name even for steps whose action has none; that one is dropped. */
+/** The name of an action. TLC's placeholder for an unnamed action is dropped. */
 function actionOf({ action }: TraceStep): string | undefined {
   return action === 'UnnamedAction' || !/^[\w!]+$/.test(action) ? undefined : action;
 }
@@ -205,7 +206,7 @@ function patterns(
 ): ReadonlyMap<string, Pattern> {
   return new Map(
     Object.entries(values).map(([name, json]): [string, Pattern] => {
-      // Refuse JSON that can be no value here too, as other readers do.
+      // Reject JSON that cannot be a value, as the other readers do.
       readWhole(json, fieldStep(field, name), place);
       return [name, { type: 'resembles', json }];
     }),
@@ -217,24 +218,24 @@ function parseTlc(text: string, file: string): ReturnType<typeof parseErrorTrace
     return parseErrorTrace(text, file);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, brief(error.message), error.place, { cause: error });
+    throw new InputError(error.code, abbreviate(error.message), error.place, { cause: error });
   }
 }
 
-/** A trace of whole states, as model checkers write them. */
+/** A trace of complete states, as model checkers write them. */
 interface CheckerTrace extends Pick<Trace, 'warnings'>, Pick<TraceHeader, 'spec' | 'place'> {
   readonly format: 'itf' | 'tlc';
   readonly constants?: TraceHeader['constants'];
   readonly initial: Observation;
-  /** The steps, and what is said of the state after each. */
+  /** The steps, each with the state after it. */
   readonly steps: readonly Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'place'>[];
 }
 
 /**
- * The trace that such a trace is. Without steps, its only state is one event too: an event without action, which a
- * behaviour that has not moved matches.
+ * Converts a model checker's trace. If it has no steps, its only state also becomes an event without an action, which
+ * matches by stuttering.
  */
-function traceOf({ format, spec, constants, initial, steps, place, warnings }: CheckerTrace): Trace {
+function toTrace({ format, spec, constants, initial, steps, place, warnings }: CheckerTrace): Trace {
   const header: TraceHeader = {
     format,
     spec,
@@ -246,11 +247,11 @@ function traceOf({ format, spec, constants, initial, steps, place, warnings }: C
     place,
   };
   const only = { action: undefined, parameters: undefined, state: initial, place };
-  const events = (steps.length === 0 ? [only] : steps).map((step) => ({ ...nothingElse, ...step }));
+  const events = (steps.length === 0 ? [only] : steps).map((step) => ({ ...eventDefaults, ...step }));
   return { header, events, warnings };
 }
 
-const nothingElse = {
+const eventDefaults = {
   derived: new Map(),
   process: undefined,
   seq: undefined,

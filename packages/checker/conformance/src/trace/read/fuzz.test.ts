@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../../tla/fuzz/random.js';
 import { fuzzExecutions } from '../../../test/trace-fuzz.js';
 
-/** Enough to reach every reader; `npm run fuzz` goes on. */
+/** Enough to reach every reader. `npm run fuzz` runs more. */
 const count = runs(150);
 
-it('executions that are almost right are read, or refused with an InputError in one line', async () => {
+it('mutated traces are either read or rejected with a one-line InputError', async () => {
   const { read, refused } = await fuzzExecutions(count, 13);
-  // Both ends are reached, or the inputs are of no use.
+  // The inputs are useful only if both outcomes occur.
   expect(Math.min(read, refused)).toBeGreaterThan(count / 10);
 });

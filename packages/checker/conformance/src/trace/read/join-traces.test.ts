@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileOf, refusal, said } from '../../../test/traces.js';
+import { fileOf, observedJson, rejectionOf } from '../../../test/traces.js';
 import type { Trace } from '../trace.js';
 import { readTrace } from './bytes/trace-bytes.js';
 import { joinTraces } from './join-traces.js';
@@ -11,7 +11,7 @@ const event = (process: string, seq: number, own: number = seq + 1): object => (
   clock: { [process]: own },
 });
 
-/** A file of one execution, with these fields in its header. */
+/** One file of an execution, with these header fields. */
 function part(file: string, header: object, ...events: readonly object[]): Promise<Trace> {
   const lines = [{ trace: 1, spec: 'P', order: 'clock', ...header }, ...events].map((line) =>
     JSON.stringify(line),
@@ -22,20 +22,20 @@ const join = async (...parts: readonly Promise<Trace>[]): Promise<Trace> =>
   joinTraces(await Promise.all(parts));
 const numbered = 'for a log is numbered from 0 without gaps or repeats.';
 
-describe('several files as one execution', () => {
-  it('have all events, file by file, and one header', async () => {
+describe('joined traces', () => {
+  it('have one header and all events, file by file', async () => {
     const { header, events } = await join(
       part('one', { hidden: ['H', 'I'], model: 'M', init: { x: 1, m: { a: 0 } } }, event('a', 0)),
       part('two', { hidden: ['I', 'J'], init: { m: { b: 0 } } }, event('b', 0), event('a', 1)),
     );
     expect(events.map(({ place }) => `${place.file}:${place.line}`)).toEqual(['one:2', 'two:2', 'two:3']);
     expect(header).toMatchObject({ spec: 'P', order: 'clock', hidden: ['H', 'I', 'J'], model: 'M' });
-    expect(said(header.init)).toEqual({ x: 1, m: { a: 0, b: 0 } });
+    expect(observedJson(header.init)).toEqual({ x: 1, m: { a: 0, b: 0 } });
   });
 
-  it('may be one file', async () => {
+  it('may be a single file', async () => {
     expect((await join(part('one', {}, event('a', 0)))).events).toHaveLength(1);
-    expect(await refusal(() => joinTraces([]))).toBe('There are no traces to be joined.');
+    expect(await rejectionOf(() => joinTraces([]))).toBe('There are no traces to be joined.');
   });
 
   it('have no model if they name several', async () => {
@@ -44,7 +44,7 @@ describe('several files as one execution', () => {
     expect([await models('M', 'M'), await models('M', 'N')]).toEqual(['M', undefined]);
   });
 
-  it('may say the same constants in another way', async () => {
+  it('may write the same constants differently', async () => {
     const constants = [
       { V: ['v1', 'v2'], Q: [['a', 'b'], ['c']], N: 3 },
       { N: { '#bigint': '3' }, Q: { '#set': [['c'], { '#set': ['b', 'a'] }] }, V: ['v2', 'v1'] },
@@ -53,7 +53,7 @@ describe('several files as one execution', () => {
     expect((await join(...parts)).header.constants.get('V')).toEqual(['v1', 'v2']);
   });
 
-  it('keep what was passed over in each', async () => {
+  it('keep the warnings of each file', async () => {
     const cut = readTrace({
       chunks: [fileOf('{"trace":1,"spec":"P","order":"clock"}', JSON.stringify(event('b', 0))), '{"'],
       file: 'two',
@@ -64,7 +64,7 @@ describe('several files as one execution', () => {
   });
 });
 
-describe('files that do not fit together are refused', () => {
+describe('incompatible files are rejected', () => {
   const agree = 'files that are one execution agree on it.';
   it.each<[string, object, object, string]>([
     ['modules', {}, { spec: 'Q' }, `two:1: spec: it is Q here and P in one; ${agree}`],
@@ -99,27 +99,29 @@ describe('files that do not fit together are refused', () => {
       { init: { x: { b: 1, a: 2 } } },
       'two:1: init.x: it contradicts one.',
     ],
-  ])('other %s', async (_, one, two, message) => {
+  ])('different %s', async (_, one, two, message) => {
     const time = { process: 'b', seq: 0, start: 0, end: 0, action: 'A', clock: { b: 1 } };
-    expect(await refusal(() => join(part('one', one, event('a', 0)), part('two', two, time)))).toBe(message);
+    expect(await rejectionOf(() => join(part('one', one, event('a', 0)), part('two', two, time)))).toBe(
+      message,
+    );
   });
 
   it('total orders', async () => {
     const parts = ['one', 'two'].map((file) => part(file, { order: 'total' }, event(file, 0)));
-    expect(await refusal(() => join(...parts))).toBe(
+    expect(await rejectionOf(() => join(...parts))).toBe(
       'two:1: order: with "total", the steps of this file and of one cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -".',
     );
   });
 
-  it('initial states of which it is not the first file that contradicts', async () => {
+  it('contradicting initial states, naming the right file', async () => {
     const inits = [{ x: {} }, { x: { a: 1 } }, { x: { b: 1 } }, { x: { a: 2 } }];
     const parts = inits.map((init, i) => part(`${i}`, { init }, event(`p${i}`, 0)));
-    expect(await refusal(() => join(...parts))).toBe('3:1: init.x: it contradicts 1.');
+    expect(await rejectionOf(() => join(...parts))).toBe('3:1: init.x: it contradicts 1.');
   });
 });
 
-describe('the log of a process that is in several files', () => {
-  it('is joined by seq, in whatever order the files are given', async () => {
+describe('a process whose events are in several files', () => {
+  it('is joined by seq, in any order of files', async () => {
     const old = part('old', {}, event('a', 0), event('a', 1), event('b', 0));
     const recent = part('new', {}, event('a', 2), event('a', 3));
     for (const parts of [[old, recent] as const, [recent, old] as const]) {
@@ -158,16 +160,16 @@ describe('the log of a process that is in several files', () => {
       [event('a', 1, 4)],
       'two:2: clock: the own entry of process a is 4 at seq 1, and 5 at seq 0 (one:2): it must rise with every event.',
     ],
-  ])('is refused if it %s', async (_, one, two, message) => {
-    expect(await refusal(() => join(part('one', {}, ...one), part('two', {}, ...two)))).toBe(message);
+  ])('is rejected if it %s', async (_, one, two, message) => {
+    expect(await rejectionOf(() => join(part('one', {}, ...one), part('two', {}, ...two)))).toBe(message);
   });
 
-  it('is not checked before all is there', async () => {
+  it('is checked only after joining', async () => {
     expect((await part('one', {}, event('a', 7))).events).toHaveLength(1);
     const alone = readTrace({
       chunks: [fileOf('{"trace":1,"spec":"P","order":"clock"}', JSON.stringify(event('a', 7)))],
       file: 'one',
     });
-    expect(await refusal(() => alone)).toMatch(/begins with 7/);
+    expect(await rejectionOf(() => alone)).toMatch(/begins with 7/);
   });
 });

@@ -16,20 +16,20 @@ import { fieldText, printable } from './event-object.js';
 import { type FindPosition, logPositions } from './log-positions.js';
 
 /**
- * The traces of several files as one execution. Their headers must agree on `spec`, `constants` and `order`, which is
- * not `"total"`. What they hide is hidden in the whole; what they say of the initial state is said together. A process
- * may have logged to several of them: its log is joined by `seq`.
+ * Joins the traces of several files into one execution. Their headers must agree on `spec`, `constants` and `order`,
+ * which must not be `"total"`. Hidden actions are united, and the constraints on the initial state are conjoined. A
+ * process may span several files; its events are joined by `seq`.
  *
- * @param traces as `readTrace` gives them when it is told that they are parts
- * @throws InputError that names two files, for headers that do not fit together, for a `seq` that is missing or there
- *   twice, and for clocks that do not rise
+ * @param traces traces that were read with `part: true`
+ * @throws InputError, naming both files, for incompatible headers, a missing or duplicate `seq`, or a clock that does
+ * not increase
  */
 export function joinTraces(traces: readonly Trace[]): Trace {
   const [first, ...others] = traces;
   if (first === undefined) throw new InputError('no-files', 'There are no traces to be joined.');
   for (const part of others) {
     checkAgreement(first.header, part.header);
-    refuseTotalOrder(first, part);
+    assertPartialOrder(first, part);
   }
   const events = traces.flatMap((trace) => trace.events);
   const find: FindPosition = (process, seq) =>
@@ -39,7 +39,7 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   positions.finish();
   const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
   const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
-  // Files that name several name none.
+  // If the files name different models, none is used.
   return {
     header: {
       ...first.header,
@@ -54,37 +54,37 @@ export function joinTraces(traces: readonly Trace[]): Trace {
   };
 }
 
-function refuseTotalOrder(first: Trace, part: Trace): void {
+function assertPartialOrder(first: Trace, part: Trace): void {
   if (part.header.order !== 'total') return;
-  const other = logPlace(first).file ?? 'the other file';
-  const message = `with "total", the steps of this file and of ${other} cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
-  throw disagreement(['order'], message, logPlace(part));
+  const firstFile = sourceLocation(first).file ?? 'the other file';
+  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
+  throw disagreement(['order'], message, sourceLocation(part));
 }
 
-/** The place of the header, or the log file if the header is in a mapping. */
-function logPlace({ header: { place }, events }: Trace): Place {
+/** The location of the header, or the log file if the header comes from a mapping. */
+function sourceLocation({ header: { place }, events }: Trace): Place {
   const file = events[0]?.place.file ?? place.file;
   return file === place.file ? place : { file };
 }
 
-function checkAgreement(whole: TraceHeader, part: TraceHeader): void {
+function checkAgreement(first: TraceHeader, part: TraceHeader): void {
   const { place } = part;
-  const other = whole.place.file ?? 'the other file';
+  const firstFile = first.place.file ?? 'the other file';
   const agree = 'files that are one execution agree on it';
-  if (part.order !== whole.order) {
+  if (part.order !== first.order) {
     throw disagreement(
       ['order'],
-      `it is "${part.order}" here and "${whole.order}" in ${other}; ${agree}`,
+      `it is "${part.order}" here and "${first.order}" in ${firstFile}; ${agree}`,
       place,
     );
   }
-  const [here, there] = [part.spec, whole.spec].map((spec) => printable(spec ?? 'not given'));
-  if (here !== there)
-    throw disagreement(['spec'], `it is ${here} here and ${there} in ${other}; ${agree}`, place);
-  for (const name of new Set([...whole.constants.keys(), ...part.constants.keys()])) {
-    const [value, before] = [constantText(part, name), constantText(whole, name)];
+  const [partSpec, firstSpec] = [part.spec, first.spec].map((spec) => printable(spec ?? 'not given'));
+  if (partSpec !== firstSpec)
+    throw disagreement(['spec'], `it is ${partSpec} here and ${firstSpec} in ${firstFile}; ${agree}`, place);
+  for (const name of new Set([...first.constants.keys(), ...part.constants.keys()])) {
+    const [value, before] = [constantText(part, name), constantText(first, name)];
     if (value === before) continue;
-    const message = `it is ${printable(value)} here and ${printable(before)} in ${other}; ${agree}`;
+    const message = `it is ${printable(value)} here and ${printable(before)} in ${firstFile}; ${agree}`;
     throw disagreement(['constants', name], message, place);
   }
 }
@@ -96,13 +96,13 @@ function constantText({ constants, place }: TraceHeader, name: string): string {
     : key(asSets(readWhole(value, fieldText(['constants', name]), place)));
 }
 
-/** In constants, an array may stand for a set, whose elements come in any order. */
+/** In constants, an array may denote a set, whose elements may come in any order. */
 function asSets(value: TlaValue): TlaValue {
   if (value instanceof TlaSet) return set(value.elements.map(asSets));
   return isTuple(value) ? set(value.map(asSets)) : value;
 }
 
-/** Joins the facts that all files tell about the initial state. */
+/** Conjoins the constraints of all files on the initial state. */
 function joinInit(traces: readonly Trace[]): Observation {
   const joined = new Map<string, Pattern>();
   traces.forEach(({ header: { init, place } }, index) => {
@@ -110,10 +110,10 @@ function joinInit(traces: readonly Trace[]): Observation {
       const before = joined.get(name);
       const both = before === undefined ? pattern : mergePatterns(before, pattern);
       if (both === undefined) {
-        const other = traces
+        const conflicting = traces
           .slice(0, index)
           .findLast(({ header }) => contradicts(header.init.get(name), pattern));
-        const file = other?.header.place.file ?? 'what the files before';
+        const file = conflicting?.header.place.file ?? 'what the files before';
         throw disagreement(['init', name], `it contradicts ${file}`, place);
       }
       joined.set(name, both);
@@ -122,35 +122,35 @@ function joinInit(traces: readonly Trace[]): Observation {
   return joined;
 }
 
-function contradicts(one: Pattern | undefined, other: Pattern): boolean {
-  return one !== undefined && mergePatterns(one, other) === undefined;
+function contradicts(a: Pattern | undefined, b: Pattern): boolean {
+  return a !== undefined && mergePatterns(a, b) === undefined;
 }
 
 function disagreement(field: readonly string[], message: string, place: Place): InputError {
   return new InputError('together', `${fieldText(field)}: ${message}.`, place);
 }
 
-/** A pattern that says what two patterns say. Undefined if they contradict each other. */
-export function mergePatterns(one: Pattern, other: Pattern): Pattern | undefined {
-  if (one.type === 'whole') return fits(other, one) ? one : undefined;
-  if (other.type === 'whole') return fits(one, other) ? other : undefined;
-  if (one.type === 'at' && other.type === 'at') return mergeEntries(one.entries, other.entries);
-  if (one.type === 'contains' && other.type === 'contains') {
-    const elements = [...one.elements, ...other.elements];
+/** Returns a pattern that matches exactly when both patterns do, or undefined if they contradict each other. */
+export function mergePatterns(a: Pattern, b: Pattern): Pattern | undefined {
+  if (a.type === 'whole') return fits(b, a) ? a : undefined;
+  if (b.type === 'whole') return fits(a, b) ? b : undefined;
+  if (a.type === 'at' && b.type === 'at') return mergeEntries(a.entries, b.entries);
+  if (a.type === 'contains' && b.type === 'contains') {
+    const elements = [...a.elements, ...b.elements];
     return { type: 'contains', elements, json: { '#contains': elements.map(({ json }) => json) } };
   }
   // The only value that can match both an object and `#contains` is the empty set.
   const emptySet = wholePattern(set([]), { '#set': [] });
-  return fits(one, emptySet) && fits(other, emptySet) ? emptySet : undefined;
+  return fits(a, emptySet) && fits(b, emptySet) ? emptySet : undefined;
 }
 
-function fits(pattern: Pattern, whole: Pattern & { readonly type: 'whole' }): boolean {
-  return matches(pattern, whole.value);
+function fits(pattern: Pattern, exact: Pattern & { readonly type: 'whole' }): boolean {
+  return matches(pattern, exact.value);
 }
 
-function mergeEntries(one: readonly PatternEntry[], other: readonly PatternEntry[]): Pattern | undefined {
-  const entries = new Map(one.map((entry) => [entry.key, entry]));
-  for (const entry of other) {
+function mergeEntries(a: readonly PatternEntry[], b: readonly PatternEntry[]): Pattern | undefined {
+  const entries = new Map(a.map((entry) => [entry.key, entry]));
+  for (const entry of b) {
     const before = entries.get(entry.key);
     const pattern = before === undefined ? entry.pattern : mergePatterns(before.pattern, entry.pattern);
     if (pattern === undefined) return undefined;

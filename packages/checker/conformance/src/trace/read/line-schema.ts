@@ -1,10 +1,9 @@
 import type * as z from 'zod';
 import type { TraceOrder } from '../trace.js';
 
-// The execution trace format, version 1, as docs/trace-format.md describes it. Lines are read with what the JSON
-// Schema is made from.
+// The trace format, version 1 (docs/trace-format.md). Both the parser and the published JSON Schema use these schemas.
 
-/** The first line of a trace, as JSON. Values are of a type that its maker decides. */
+/** The first line of a trace, as JSON. Values are not typed here. */
 export interface HeaderLine {
   readonly trace: 1;
   readonly spec: string;
@@ -30,36 +29,36 @@ export interface EventLine {
   readonly meta?: unknown;
 }
 
-/** Values by the names of what they are said of. */
+/** Values by name. */
 interface Named {
   readonly [name: string]: unknown;
 }
 
-/** The schemas of values: of constants, and of observations. */
+/** The schemas for complete values (constants) and partial ones (observations). */
 interface ValueSchemas {
   readonly whole: z.ZodType;
   readonly observed: z.ZodType;
 }
 
-/** The parts of zod that are used here. It is loaded where a schema is wanted. */
+/** The parts of zod used here. It is loaded only when a schema is needed. */
 export type Zod = Pick<
   typeof z,
   'array' | 'enum' | 'int' | 'literal' | 'number' | 'record' | 'strictObject' | 'string' | 'union' | 'unknown'
 >;
 
-/** Makes the parts of the fields of both kinds of lines. */
-function parts(z: Zod) {
+/** The field schemas that headers and events share. */
+function sharedFields(z: Zod) {
   return {
     name: z.string('must be a name, in quotes').min(1, 'must not be empty'),
-    byName: (value: z.ZodType, what: string): z.ZodRecord<z.ZodString, z.ZodType> =>
-      z.record(z.string(), value, `must be an object: values by the names of ${what}`),
+    byName: (value: z.ZodType, noun: string): z.ZodRecord<z.ZodString, z.ZodType> =>
+      z.record(z.string(), value, `must be an object: values by the names of ${noun}`),
     meta: z.unknown().optional().describe('Anything. Never compared.'),
   };
 }
 
 /** The schema of the first line. */
 export function headerSchema(z: Zod, { whole, observed }: ValueSchemas): z.ZodType<HeaderLine> {
-  const { name, byName, meta } = parts(z);
+  const { name, byName, meta } = sharedFields(z);
   return z
     .strictObject(
       {
@@ -85,12 +84,12 @@ export function headerSchema(z: Zod, { whole, observed }: ValueSchemas): z.ZodTy
     .meta({ id: 'header', description: 'The first line.' });
 }
 
-/** The names of an event's fields that say something of a step; one of them at least must be there. */
-const saying = ['action', 'state', 'derived'] as const;
+/** The fields that constrain a step. An event needs at least one. */
+const payloadFields = ['action', 'state', 'derived'] as const;
 
 /** The schema of every later line. */
 export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<EventLine> {
-  const { name, byName, meta } = parts(z);
+  const { name, byName, meta } = sharedFields(z);
   const count = z.int('must be a whole number').min(0, 'must not be negative').max(Number.MAX_SAFE_INTEGER);
   const time = z.number('must be a number');
   return z
@@ -117,7 +116,7 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
       },
       'must be an object',
     )
-    .refine((event) => saying.some((field) => saysSomething(event[field])), {
+    .refine((event) => payloadFields.some((field) => isNonEmpty(event[field])), {
       error:
         'there is nothing in this event: it needs at least one of "action", "state" and "derived", not empty.',
     })
@@ -127,7 +126,7 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
     .meta({
       id: 'event',
       description: 'Any later line: a step of an action, or, without one, any step or none.',
-      // The rules of the refinements above, for JSON Schema.
+      // The refinements above, restated for JSON Schema.
       anyOf: [
         { required: ['action'] },
         { required: ['state'], properties: { state: { minProperties: 1 } } },
@@ -137,6 +136,6 @@ export function eventSchema(z: Zod, { observed }: ValueSchemas): z.ZodType<Event
     });
 }
 
-function saysSomething(field: string | Named | undefined): boolean {
+function isNonEmpty(field: string | Named | undefined): boolean {
   return typeof field === 'string' || (field !== undefined && Object.keys(field).length > 0);
 }

@@ -1,29 +1,27 @@
 import { type Chunks, InputError, type Place } from '@synod/tla';
 
-/** A line with something in it. */
+/** A non-blank line. */
 export interface Line {
   readonly text: string;
   readonly place: Place;
-  /** Whether it is the last one and does not end in a newline: its writer may have died while writing it. */
+  /** Whether it is the last line and has no newline, so its writer may have died while writing it. */
   readonly open: boolean;
   /** Set on the first line after a log rotation. */
   readonly rotated?: true;
 }
 
-/** No line may be longer than this many bytes. */
-export const longestLine: number = 16 * 1024 * 1024;
+export const maxLineBytes: number = 16 * 1024 * 1024;
 
-/** Chunks are looked at in pieces of this size, so that only a line's own length decides what is kept. */
-const pieceSize = 1024 * 1024;
+/** Chunks are processed in slices of this size, so that memory use depends only on line length. */
+const sliceBytes = 1024 * 1024;
 
 const newline = 10;
 
 /**
- * The lines of a file, as soon as their newlines arrive; blank ones are passed over. Nothing longer than the longest
- * line is kept.
+ * Yields the non-blank lines of a file as their newlines arrive. Memory is bounded by the maximum line length.
  *
  * @param file its name, for messages
- * @throws InputError, with the line, for a line that is too long or is not UTF-8
+ * @throws InputError with the line number if a line is too long or not UTF-8
  */
 export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<Line> {
   const lines = rotatingLines(file);
@@ -31,7 +29,7 @@ export async function* readLines(chunks: Chunks, file: string): AsyncGenerator<L
   yield* lines.end();
 }
 
-/** Does the same as `readLines`, for a caller that has the pieces at hand. */
+/** The push-based equivalent of `readLines`. */
 export const splitLines = (file: string): LineSplitter => new LineSplitter(file);
 
 /** A chunk, recognized by identity, that marks a log rotation: the following chunks belong to a new file. */
@@ -84,19 +82,19 @@ function endsInObject(text: string): boolean {
   }
 }
 
-/** Takes a file in pieces, and finds its lines in their bytes. */
+/** Splits chunks of a file into lines, at the byte level. */
 export class LineSplitter {
-  // All lines are parts of one array that is always of one class: what reads them is compiled for that.
+  // All lines are ranges of one array of a fixed class, which keeps the code that reads them monomorphic.
   buffer: Uint8Array = new Uint8Array(64 * 1024);
-  /** The line found last: where it stands in the buffer, and its number, from 1. */
+  /** The current line: its range in the buffer, and its number, from 1. */
   from = 0;
   to = 0;
   line = 0;
-  /** How much of the buffer is filled, where the last whole line in it ends, and where the next one begins. */
+  /** The bytes used in the buffer, the end of its last complete line, and the start of the next line. */
   #length = 0;
-  #cut = 0;
+  #completeEnd = 0;
   #next = 0;
-  #piece: Uint8Array = new Uint8Array();
+  #chunk: Uint8Array = new Uint8Array();
   readonly #file: string;
   readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
@@ -104,7 +102,7 @@ export class LineSplitter {
     this.#file = file;
   }
 
-  /** The lines that end in the next piece of the file, to be gone through before another is given. */
+  /** Yields the lines that end in a chunk. Consume them all before pushing another. */
   *push(chunk: Uint8Array | string): Generator<Line> {
     this.take(chunk);
     while (this.next()) {
@@ -113,33 +111,35 @@ export class LineSplitter {
     }
   }
 
-  /** Takes the next piece of the file, when there is no next line in those before. */
+  /** Supplies the next chunk. Call it only after `next` has returned false. */
   take(chunk: Uint8Array | string): void {
-    this.#piece = typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk;
+    this.#chunk = typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk;
   }
 
-  /** Finds the next line that has ended. False if there is none yet. */
+  /** Advances to the next complete line. Returns false if there is none yet. */
   next(): boolean {
-    while (this.#next === this.#cut) if (!this.#fill()) return false;
+    while (this.#next === this.#completeEnd) if (!this.#fill()) return false;
     this.from = this.#next;
     this.to = this.buffer.indexOf(newline, this.from);
     this.#next = this.to + 1;
     this.line += 1;
-    if (this.to - this.from > longestLine) throw tooLong(this.place());
+    if (this.to - this.from > maxLineBytes) throw tooLongError(this.place());
     return true;
   }
 
-  /** Takes more of the piece into the buffer, in place of the lines that were found. False if there is no more. */
+  /**
+   * Discards the consumed lines and copies more of the chunk into the buffer. Returns false if the chunk is exhausted.
+   */
   #fill(): boolean {
-    this.buffer.copyWithin(0, this.#cut, this.#length);
-    const from = this.#length - this.#cut;
+    this.buffer.copyWithin(0, this.#completeEnd, this.#length);
+    const from = this.#length - this.#completeEnd;
     this.#next = 0;
-    this.#cut = 0;
+    this.#completeEnd = 0;
     this.#length = from;
-    if (from > longestLine) throw tooLong({ file: this.#file, line: this.line + 1 });
-    if (this.#piece.length === 0) return false;
-    const bytes = this.#piece.subarray(0, pieceSize);
-    this.#piece = this.#piece.subarray(pieceSize);
+    if (from > maxLineBytes) throw tooLongError({ file: this.#file, line: this.line + 1 });
+    if (this.#chunk.length === 0) return false;
+    const bytes = this.#chunk.subarray(0, sliceBytes);
+    this.#chunk = this.#chunk.subarray(sliceBytes);
     this.#length += bytes.length;
     if (this.#length > this.buffer.length) {
       const larger = new Uint8Array(Math.max(this.#length, this.buffer.length * 2));
@@ -147,8 +147,8 @@ export class LineSplitter {
       this.buffer = larger;
     }
     this.buffer.set(bytes, from);
-    this.#cut = from + bytes.lastIndexOf(newline) + 1;
-    if (this.#cut === from) this.#cut = 0;
+    this.#completeEnd = from + bytes.lastIndexOf(newline) + 1;
+    if (this.#completeEnd === from) this.#completeEnd = 0;
     return true;
   }
 
@@ -156,29 +156,29 @@ export class LineSplitter {
     return { file: this.#file, line: this.line };
   }
 
-  /** The line found last as text; undefined if it is blank. */
+  /** Decodes the current line. Returns undefined if it is blank. */
   text(): Line | undefined {
     const text = this.#decode(this.buffer.subarray(this.from, this.to));
-    if (text === undefined) throw noText(this.place());
+    if (text === undefined) throw encodingError(this.place());
     return this.#lineOf(text, false);
   }
 
-  /** After the last piece: the line that stands behind the last newline, if there is one. */
+  /** Returns the unterminated last line, if there is one. Call it after the last chunk. */
   end(): readonly Line[] {
     if (this.#length === 0) return [];
     this.line += 1;
     const bytes = this.buffer.subarray(0, this.#length);
-    // A character cut in two is a line cut in two: what stands for it keeps the line from being parsed.
-    const whole = this.#decode(bytes);
-    const begun = whole ?? this.#decode(bytes, { stream: true });
-    if (begun === undefined) throw noText(this.place());
-    const text = whole ?? `${begun}\ufffd`;
+    // A split character means that the line is truncated. The replacement character keeps it from parsing.
+    const complete = this.#decode(bytes);
+    const decoded = complete ?? this.#decode(bytes, { stream: true });
+    if (decoded === undefined) throw encodingError(this.place());
+    const text = complete ?? `${decoded}\ufffd`;
     const line = this.#lineOf(text, true);
     return line === undefined ? [] : [line];
   }
 
   #lineOf(text: string, open: boolean): Line | undefined {
-    // The mark that some editors put before a text says nothing.
+    // Drop the byte order mark that some editors write.
     const content = this.line === 1 && text.startsWith('\ufeff') ? text.slice(1) : text;
     return content.trim() === '' ? undefined : { text: content, place: this.place(), open };
   }
@@ -192,14 +192,12 @@ export class LineSplitter {
   }
 }
 
-/** For a line that is not UTF-8. */
-function noText(place: Place): InputError {
+function encodingError(place: Place): InputError {
   const message = 'this line is not UTF-8: a trace is UTF-8 text, one JSON object a line, not compressed.';
   return new InputError('encoding', message, place);
 }
 
-/** For a line that is too long. */
-function tooLong(place: Place): InputError {
-  const message = `this line is longer than ${longestLine / 1024 / 1024} MiB: a trace has one event a line.`;
+function tooLongError(place: Place): InputError {
+  const message = `this line is longer than ${maxLineBytes / 1024 / 1024} MiB: a trace has one event a line.`;
   return new InputError('long-line', message, place);
 }

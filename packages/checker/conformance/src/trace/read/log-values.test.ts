@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { splitLines } from './lines.js';
-import { LogValues } from './log-values.js';
+import { JsonValueScanner } from './log-values.js';
 
-/** Each value with its line, and the lines that have none: `!` damaged, `…` cut. */
+/** Each value with its line number, and the lines without one: `!` corrupt, `…` truncated, `-` other. */
 function found(text: string, spread = true): readonly string[] {
   const lines = splitLines('log');
-  const values = new LogValues({ spread });
+  const values = new JsonValueScanner({ spread });
   const all = [...lines.push(text), ...lines.end()].flatMap((line) => values.line(line));
-  return [...all, ...values.end()].map((one) => {
-    const what =
-      one.json === undefined ? (one.cut ? '…' : one.damaged ? '!' : '-') : JSON.stringify(one.json);
-    return `${one.place.line} ${what}`;
+  return [...all, ...values.end()].map((item) => {
+    const summary =
+      item.json === undefined ? (item.cut ? '…' : item.damaged ? '!' : '-') : JSON.stringify(item.json);
+    return `${item.place.line} ${summary}`;
   });
 }
 
-describe('the values of a log are found', () => {
+describe('JSON values in a log are found', () => {
   const both = ['1 {"a":1}', '2 {"b":"}"}'];
 
   it.each([
@@ -58,7 +58,7 @@ describe('the values of a log are found', () => {
     '{} ',
     '{node1} ',
     'I0302 09:14:07.5 12 door.go:7] ',
-  ])('behind the prefix %j, which is never a value itself', (prefix) => {
+  ])('after the prefix %j, which is never a value itself', (prefix) => {
     expect(found(`{"a":1}\n${prefix}{"b":"}"}\n`)).toEqual(both);
     expect(found(`${prefix}{\n${prefix}  "a": 1\n${prefix}}\n${prefix}{"b": 2}\n`)).toEqual([
       '1 {"a":1}',
@@ -66,13 +66,13 @@ describe('the values of a log are found', () => {
     ]);
   });
 
-  it('whatever lines stand between them', () => {
+  it('between arbitrary other lines', () => {
     const text = 'panic: no {\n\tat door.go:12 {}\n}\n{"a":1}\nfunc () {\n{"b":2}\n[\n{"c":3}\n]\ndone';
     expect(found(text)).toEqual(['1 -', '2 -', '3 -', '4 {"a":1}', '5 -', '6 {"b":2}', '8 {"c":3}', '10 -']);
   });
 });
 
-it('prose with quotes is not a damaged value, an object as Python or a text writes it is one', () => {
+it('prose with quotes is not a corrupt value, but a Python dict or an escaped object is', () => {
   const prose = 'open "a.txt": no such file\n{node1} up\n';
   expect(found(`${prose}{'a': 1}\nsaid "{\\"a\\":1}"\n{"a":1}\n`)).toEqual([
     '1 -',
@@ -83,7 +83,7 @@ it('prose with quotes is not a damaged value, an object as Python or a text writ
   ]);
 });
 
-describe('a part of a value is never one itself', () => {
+describe('a fragment of a value is never a value itself', () => {
   it.each([
     ['a line cut at its end', '{"a":{"b":1}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
     ['a line cut in a text', '{"a":"b\n{"c":3}\n', ['1 !', '2 {"c":3}']],
@@ -104,22 +104,22 @@ describe('a part of a value is never one itself', () => {
     expect(found(text)).toEqual(expected);
   });
 
-  it('and a file that ends within one was cut, wherever that is', () => {
-    const whole = '[\n{"a":1},\n{"b":\n{"c":"x"}}';
-    for (let length = whole.indexOf('{"b"') + 1; length < whole.length; length++) {
-      // A newline is the last thing that is written.
-      if (whole[length - 1] === '\n') continue;
-      expect(found(whole.slice(0, length)), whole.slice(0, length)).toEqual(['2 {"a":1}', '3 …']);
+  it('and a file that ends anywhere within a value is truncated', () => {
+    const complete = '[\n{"a":1},\n{"b":\n{"c":"x"}}';
+    for (let length = complete.indexOf('{"b"') + 1; length < complete.length; length++) {
+      // The newline is written last.
+      if (complete[length - 1] === '\n') continue;
+      expect(found(complete.slice(0, length)), complete.slice(0, length)).toEqual(['2 {"a":1}', '3 …']);
     }
-    expect(found(whole)).toEqual(['2 {"a":1}', '3 {"b":{"c":"x"}}', '4 …']);
+    expect(found(complete)).toEqual(['2 {"a":1}', '3 {"b":{"c":"x"}}', '4 …']);
   });
 });
 
-it('lines that are arrays stay so where a mapping looks into them', () => {
+it('lines that are arrays stay arrays if a mapping indexes into them', () => {
   expect(found('[{"a":1}]\n["b",2]\n', false)).toEqual(['1 [{"a":1}]', '2 ["b",2]']);
 });
 
-it('a log of brackets that never close is read in a time that grows with its length', () => {
+it('a log of brackets that never close is read in linear time', () => {
   const lines = 5000;
   expect(found(`${'{"a":[\n'.repeat(lines)}x\n`).length).toBeGreaterThan(lines / 2);
 });

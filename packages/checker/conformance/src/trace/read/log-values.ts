@@ -2,178 +2,183 @@ import { type Json, JsonScanner, jsonFault, type Place } from '@synod/tla';
 import type { Line } from './lines.js';
 import { isArray, parseExactly } from './scan-json.js';
 
-/** A value of JSON that stands in a log, and the line where it begins. */
+/** A JSON value in a log, and the line on which it starts. */
 export interface LogValue {
   readonly json: Json;
   readonly place: Place;
 }
 
-/** A line that has none. */
-export interface OtherLine {
+/** A line without a JSON value. */
+export interface NonJsonLine {
   readonly json?: undefined;
   readonly place: Place;
   readonly text: string;
-  /** Whether it may have been meant as a value: a piece of JSON, not prose. */
+  /** Whether it looks like corrupt JSON rather than prose. */
   readonly damaged: boolean;
-  /** Whether it is the end of the file, and the value would have gone on: its writer was stopped. */
+  /** Whether the file ends in the middle of the value, because its writer was stopped. */
   readonly cut: boolean;
-  /** Why it is not JSON, where that has a name. */
+  /** Why it is not JSON, if the cause is recognized. */
   readonly cause: string | undefined;
 }
 
-/** Something that stands in the lines of a log. */
-export type Found = LogValue | OtherLine;
+export type LogItem = LogValue | NonJsonLine;
 
-/** A value that has begun in a line. */
-interface Begun {
+/** A value that has started but not yet ended. */
+interface PendingValue {
   readonly scanner: JsonScanner;
-  /** The lines it stands in so far, and what of them is its text. */
+  /** The lines that it spans so far, and its text in each. */
   readonly lines: Line[];
   readonly parts: string[];
-  /** The text before it in its first line, and perhaps in the others. */
+  /** The text before it on its first line, which may be repeated on the others. */
   readonly prefix: string;
   length: number;
 }
 
-/** No value over several lines is longer, in characters. */
-const longest = 16 * 1024 * 1024;
+/** The maximum length of a multi-line value, in characters. */
+const maxValueLength = 16 * 1024 * 1024;
 
-/** So deep in arrays are objects looked for. */
-const mostArrays = 10;
-
-/** So often a line is looked at again when a value that it seemed to belong to turns out to be none. */
-const mostTries = 3;
+/** The maximum nesting of arrays that are searched for objects. */
+const maxArrayDepth = 10;
 
 /**
- * Finds the values of JSON in the lines of a log, however it was written: one a line, over several lines, one after the other, as
- * elements of an array, behind a prefix. Lines without a value are given too: whoever reads the log says so.
+ * The maximum number of times that a line is rescanned after a value that seemed to contain it turns out to be invalid.
  */
-export class LogValues {
+const maxRescans = 3;
+
+/**
+ * Finds the JSON values in the lines of a log, in any layout: one per line, spanning lines, concatenated, as array
+ * elements, or after a prefix. Lines without a value are returned too, so that the caller can report them.
+ */
+export class JsonValueScanner {
   readonly #spread: boolean;
-  /** In how many arrays the next value stands. */
+  /** The number of arrays that enclose the next value. */
   #arrays = 0;
-  #begun: Begun | undefined;
-  /** Where a value stood that turned out to be none: deeper lines belonged to it, and are not values of their own. */
+  #pending: PendingValue | undefined;
+  /**
+   * The indentation of an invalid value. More deeply indented lines belonged to it, and are not values of their own.
+   */
   #broken: { readonly prefix: string; readonly depth: number } | undefined;
   #last: Line | undefined;
 
-  /** @param spread whether an array in one line stands for its elements, if they are objects */
+  /** @param spread whether a one-line array of objects is expanded to its elements */
   constructor({ spread }: { readonly spread: boolean }) {
     this.#spread = spread;
   }
 
-  /** Whether the next line is perhaps no value by itself, though it looks like one. */
+  /** Whether the next line may be part of a larger value, even if it looks complete. */
   get inside(): boolean {
-    return this.#arrays > 0 || this.#begun !== undefined || this.#broken !== undefined;
+    return this.#arrays > 0 || this.#pending !== undefined || this.#broken !== undefined;
   }
 
-  /** Takes the next line: gives the values that end in it, and lines that are now known to have none. */
-  line(line: Line): readonly Found[] {
+  /** Consumes a line. Returns the values that end in it, and the lines now known to have none. */
+  line(line: Line): readonly LogItem[] {
     this.#last = line;
     return this.#take(line, 0);
   }
 
-  /** After the last line. */
-  end(): readonly Found[] {
-    const [begun, last] = [this.#begun, this.#last];
-    if (begun !== undefined) return [otherLines(begun, last?.open === true)];
+  /** Call after the last line. */
+  end(): readonly LogItem[] {
+    const [pending, last] = [this.#pending, this.#last];
+    if (pending !== undefined) return [invalidValueLine(pending, last?.open === true)];
     if (this.#arrays === 0 || last === undefined) return [];
     const cause = 'the array has no end';
     return [{ place: last.place, text: last.text, damaged: true, cut: true, cause }];
   }
 
-  #take(line: Line, tries: number): readonly Found[] {
+  #take(line: Line, rescans: number): readonly LogItem[] {
     if (this.#broken !== undefined) {
       const depth = indentation(line.text, this.#broken.prefix) - this.#broken.depth;
       const isEnd = depth === 0 && /^\s*[}\]]+,?\s*$/.test(line.text);
       if (depth <= 0) this.#broken = undefined;
-      if (depth > 0 || isEnd) return [otherLine(line, false)];
+      if (depth > 0 || isEnd) return [nonJsonLine(line, false)];
     }
     if (!this.inside) {
-      const json = parsed(line.text);
-      if (json !== undefined) return this.#whole(json, line.place);
+      const json = tryParse(line.text);
+      if (json !== undefined) return this.#expand(json, line.place);
     }
-    return this.#search(line, tries);
+    return this.#search(line, rescans);
   }
 
-  /** A value, or the objects of an array, which may stand in arrays themselves. */
-  #whole(json: Json, place: Place): readonly Found[] {
-    const elements = this.#spread && isArray(json) ? (json as readonly unknown[]).flat(mostArrays) : [];
+  /** Returns a value or, for a possibly nested array of objects, the objects. */
+  #expand(json: Json, place: Place): readonly LogItem[] {
+    const elements = this.#spread && isArray(json) ? (json as readonly unknown[]).flat(maxArrayDepth) : [];
     const isList = elements.length > 0 && (elements as readonly Json[]).every(isObject);
     return isList
       ? (elements as readonly Json[]).map((element) => ({ json: element, place }))
       : [{ json, place }];
   }
 
-  #search(line: Line, tries: number): readonly Found[] {
+  #search(line: Line, rescans: number): readonly LogItem[] {
     const { text } = line;
-    const found: Found[] = [];
-    for (let at = 0; ; ) {
-      if (this.#begun === undefined) {
-        at = this.#between(line, at);
-        if (at >= text.length) return found;
-        const isNext = this.#arrays > 0 || (found.length > 0 && text[at] === '{');
-        const start = isNext ? at : behindPrefix(text, at);
-        if (start === undefined) return [...found, this.#other(line)];
-        const prefix = start === at ? '' : text.slice(0, start);
-        this.#begun = { scanner: new JsonScanner(), lines: [], parts: [], prefix, length: 0 };
-        at = start;
+    const found: LogItem[] = [];
+    for (let offset = 0; ; ) {
+      if (this.#pending === undefined) {
+        offset = this.#skipSeparators(line, offset);
+        if (offset >= text.length) return found;
+        const isNext = this.#arrays > 0 || (found.length > 0 && text[offset] === '{');
+        const start = isNext ? offset : startAfterPrefix(text, offset);
+        if (start === undefined) return [...found, this.#nonJson(line)];
+        const prefix = start === offset ? '' : text.slice(0, start);
+        this.#pending = { scanner: new JsonScanner(), lines: [], parts: [], prefix, length: 0 };
+        offset = start;
       }
-      const begun = this.#begun;
-      if (begun.lines.length > 0 && at === 0 && text.startsWith(begun.prefix)) at = begun.prefix.length;
-      const scanned = begun.scanner.scan(text, at);
+      const pending = this.#pending;
+      if (pending.lines.length > 0 && offset === 0 && text.startsWith(pending.prefix))
+        offset = pending.prefix.length;
+      const scanned = pending.scanner.scan(text, offset);
       const end = scanned.type === 'end' ? scanned.at : text.length;
-      begun.lines.push(line);
-      begun.parts.push(text.slice(at, end));
-      begun.length += end - at;
-      if (scanned.type === 'more' && tries < mostTries && begun.length <= longest) return found;
-      this.#begun = undefined;
-      if (scanned.type === 'cut' && line.open) return [...found, this.#cut(otherLines(begun, true))];
-      if (scanned.type !== 'end') return [...found, ...this.#giveUp(begun, tries)];
-      const json = parsed(begun.parts.join('\n'));
-      const place = (begun.lines[0] as Line).place;
-      found.push(...(json === undefined ? [otherLines(begun, false)] : this.#whole(json, place)));
-      at = end;
+      pending.lines.push(line);
+      pending.parts.push(text.slice(offset, end));
+      pending.length += end - offset;
+      if (scanned.type === 'more' && rescans < maxRescans && pending.length <= maxValueLength) return found;
+      this.#pending = undefined;
+      if (scanned.type === 'cut' && line.open)
+        return [...found, this.#endTruncated(invalidValueLine(pending, true))];
+      if (scanned.type !== 'end') return [...found, ...this.#abandon(pending, rescans)];
+      const json = tryParse(pending.parts.join('\n'));
+      const place = (pending.lines[0] as Line).place;
+      found.push(...(json === undefined ? [invalidValueLine(pending, false)] : this.#expand(json, place)));
+      offset = end;
     }
   }
 
-  /** Passes over what stands between values. Returns the end of the text if nothing else does. */
-  #between({ text, open }: Line, start: number): number {
-    const goesOn = (at: number): boolean => {
-      const { type } = new JsonScanner().scan(text, at);
+  /** Skips the separators between values. Returns the end of the text if nothing else follows. */
+  #skipSeparators({ text, open }: Line, start: number): number {
+    const continues = (offset: number): boolean => {
+      const { type } = new JsonScanner().scan(text, offset);
       return type === 'more' || (type === 'cut' && open);
     };
-    for (let at = start; ; at += 1) {
-      at = skipBlanks(text, at);
-      const c = text[at];
-      if (c === '[' && (this.#arrays === 0 || this.#spread) && goesOn(at)) this.#arrays += 1;
+    for (let offset = start; ; offset += 1) {
+      offset = skipBlanks(text, offset);
+      const c = text[offset];
+      if (c === '[' && (this.#arrays === 0 || this.#spread) && continues(offset)) this.#arrays += 1;
       else if (c === ']' && this.#arrays > 0) this.#arrays -= 1;
-      else if (c !== ',') return at;
+      else if (c !== ',') return offset;
     }
   }
 
-  /** The value is none. Its first line is left out, and the others may have values of their own. */
-  #giveUp(begun: Begun, tries: number): readonly Found[] {
-    const [first, ...others] = begun.lines as [Line, ...Line[]];
-    this.#broken = { prefix: begun.prefix, depth: indentation(first.text, begun.prefix) };
-    return [otherLines(begun, false), ...others.flatMap((line) => this.#take(line, tries + 1))];
+  /** Abandons an invalid value. Its first line is skipped, and the others are rescanned. */
+  #abandon(pending: PendingValue, rescans: number): readonly LogItem[] {
+    const [first, ...others] = pending.lines as [Line, ...Line[]];
+    this.#broken = { prefix: pending.prefix, depth: indentation(first.text, pending.prefix) };
+    return [invalidValueLine(pending, false), ...others.flatMap((line) => this.#take(line, rescans + 1))];
   }
 
-  /** Nothing else is missing at the end of a file that was cut. */
-  #cut(other: OtherLine): OtherLine {
+  /** After a truncated last line, unclosed arrays are not reported separately. */
+  #endTruncated(skipped: NonJsonLine): NonJsonLine {
     this.#arrays = 0;
-    return other;
+    return skipped;
   }
 
-  #other(line: Line): OtherLine {
-    const other = otherLine(line, line.open);
-    if (other.cut) return this.#cut(other);
-    if (other.damaged) this.#broken = { prefix: '', depth: indentation(line.text, '') };
-    return other;
+  #nonJson(line: Line): NonJsonLine {
+    const skipped = nonJsonLine(line, line.open);
+    if (skipped.cut) return this.#endTruncated(skipped);
+    if (skipped.damaged) this.#broken = { prefix: '', depth: indentation(line.text, '') };
+    return skipped;
   }
 }
 
-function parsed(text: string): Json | undefined {
+function tryParse(text: string): Json | undefined {
   try {
     return parseExactly(text);
   } catch {
@@ -181,34 +186,34 @@ function parsed(text: string): Json | undefined {
   }
 }
 
-/** How far a line is indented, behind a prefix if it has that. */
+/** A line's indentation, after the prefix if it has one. */
 function indentation(text: string, prefix: string): number {
-  const own = text.startsWith(prefix) ? text.slice(prefix.length) : text;
-  return own.length - own.trimStart().length;
+  const rest = text.startsWith(prefix) ? text.slice(prefix.length) : text;
+  return rest.length - rest.trimStart().length;
 }
 
-/** The first line of a value that is none; where its cause has a name, the line where that stands. */
-function otherLines({ lines, parts }: Begun, isEnd: boolean): OtherLine {
+/** Reports an invalid value at the line of its error if the cause is recognized, or else at its first line. */
+function invalidValueLine({ lines, parts }: PendingValue, isEnd: boolean): NonJsonLine {
   const text = parts.join('\n');
   const fault = jsonFault(text);
   const index = fault?.cause === undefined ? 0 : text.slice(0, fault.at).split('\n').length - 1;
   const line = (lines[index] ?? lines[0]) as Line;
   const cut = isEnd && fault?.cut === true;
-  const damaged = isDamaged(text.slice(0, fault?.at));
+  const damaged = looksLikeJson(text.slice(0, fault?.at));
   return { place: line.place, text: line.text, damaged, cut, cause: fault?.cause };
 }
 
-/** A line in which no value begins. */
-function otherLine({ text, place }: Line, isEnd: boolean): OtherLine {
-  const at = text.indexOf('{');
-  const damaged = isDamaged(text);
+/** Reports a line in which no value starts. */
+function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
+  const offset = text.indexOf('{');
+  const damaged = looksLikeJson(text);
   const isComment = /^\s*(?:\/[/*]|#)/.test(text);
-  const fault = isComment ? jsonFault(text) : at < 0 || !damaged ? undefined : jsonFault(text, at);
+  const fault = isComment ? jsonFault(text) : offset < 0 || !damaged ? undefined : jsonFault(text, offset);
   return { place, text, damaged, cut: isEnd && (fault?.cut ?? false), cause: fault?.cause };
 }
 
-/** Whether a text that is not JSON has a piece of an object in it. Prose has not: `open "a.txt": no such file`. */
-function isDamaged(text: string): boolean {
+/** Whether non-JSON text contains a fragment of an object. Prose such as `open "a.txt": no such file` does not. */
+function looksLikeJson(text: string): boolean {
   return /\{\s*\\?["']|^[^"]*"\s*:|(?:^|,)\s*"[^"]*"\s*:/m.test(text);
 }
 
@@ -216,41 +221,50 @@ function isObject(json: Json): boolean {
   return typeof json === 'object' && json !== null && !Array.isArray(json);
 }
 
-/** Only so much of a line is searched for the end of a prefix, in characters, and so many brackets are tried. */
-const [longestPrefix, mostBrackets] = [1000, 20];
+/** Limits on the search for the end of a prefix: characters scanned, and opening braces tried. */
+const [maxPrefixLength, maxBraceAttempts] = [1000, 20];
 
 /**
- * Where the object of a line begins behind what others have put before it: a container's name (`node2  | {…}`,
- * `[pod/web/app] {…}`), a time, a level. Such a prefix may hold brackets and numbers, but no piece of JSON with names in it: then
- * the line is damaged, and what stands at its end is a part of something else.
+ * Finds the start of a line's object after a prefix such as a container name (`node2  | {…}`, `[pod/web/app] {…}`), a
+ * timestamp or a log level. A prefix may contain brackets and numbers, but not JSON with field names: such a line is
+ * corrupt, and its tail is part of something else.
  *
- * @returns undefined if none does
+ * @returns undefined if there is no such object
  */
-function behindPrefix(text: string, from: number): number | undefined {
-  let at = text.indexOf('{', from);
-  for (let tried = 0; at >= 0 && at <= from + longestPrefix && tried < mostBrackets; tried++) {
-    const prefix = text.slice(from, at);
+function startAfterPrefix(text: string, from: number): number | undefined {
+  let offset = text.indexOf('{', from);
+  for (
+    let attempts = 0;
+    offset >= 0 && offset <= from + maxPrefixLength && attempts < maxBraceAttempts;
+    attempts++
+  ) {
+    const prefix = text.slice(from, offset);
     if (/\{\s*"|"\s*:\s*$/.test(prefix)) return undefined;
-    const scanned = new JsonScanner().scan(text, at);
-    if (scanned.type === 'more' || (scanned.type === 'end' && endsWell(text, at, scanned.at))) return at;
-    at = text.indexOf('{', at + 1);
+    const scanned = new JsonScanner().scan(text, offset);
+    if (scanned.type === 'more' || (scanned.type === 'end' && isFollowedByValues(text, offset, scanned.at)))
+      return offset;
+    offset = text.indexOf('{', offset + 1);
   }
   return undefined;
 }
 
-/** Whether nothing stands behind an object but blanks and others. An empty one with something behind it is a prefix. */
-function endsWell(text: string, start: number, at: number): boolean {
-  if (/^\{\s*\}$/.test(text.slice(start, Math.min(at, start + 100)))) return text.slice(at).trim() === '';
-  const next = skipBlanks(text, at);
+/**
+ * Whether an object is followed only by whitespace or further objects. An empty object followed by anything is a
+ * prefix.
+ */
+function isFollowedByValues(text: string, start: number, offset: number): boolean {
+  if (/^\{\s*\}$/.test(text.slice(start, Math.min(offset, start + 100))))
+    return text.slice(offset).trim() === '';
+  const next = skipBlanks(text, offset);
   return next >= text.length || text[next] === '{' || text[next] === ',';
 }
 
-/** The end of what stands between values: blanks, marks that editors leave, and what sets the colours of a terminal back. */
-function skipBlanks(text: string, at: number): number {
+/** Skips whitespace, byte order marks and ANSI colour sequences. */
+function skipBlanks(text: string, offset: number): number {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals are told their colours so.
   // oxlint-disable-next-line no-control-regex
   const blanks = /(?:[\s\ufeff]|\u001b\[[\d;]*m)*/y;
-  blanks.lastIndex = at;
+  blanks.lastIndex = offset;
   blanks.test(text);
   return blanks.lastIndex;
 }

@@ -26,12 +26,12 @@ it.each([
   ['{"a":1}', '{"#contains":[1]}', undefined],
   ['{}', '7', undefined],
   ['{"a":1,"b":2}', '{"#map":[["b",2],["c",3]]}', '{"a":1,"b":2,"c":3}'],
-])('what %s and %s say is %s', (one, other, both) => {
+])('merging %s and %s gives %s', (a, b, both) => {
   const expected = both === undefined ? undefined : pattern(both);
-  expect(mergePatterns(pattern(one), pattern(other))).toEqual(expected);
+  expect(mergePatterns(pattern(a), pattern(b))).toEqual(expected);
 });
 
-it('a value is like both exactly if it is like what both say', () => {
+it('a value matches the merged pattern exactly if it matches both', () => {
   const patterns = [
     '{}',
     '{"a":1}',
@@ -60,11 +60,11 @@ it('a value is like both exactly if it is like what both say', () => {
     '[a |-> [b |-> 1]]',
   ].map((text) => parseValue(text));
   const like = { both: 0, all: 0 };
-  for (const one of patterns.map(pattern)) {
-    for (const other of patterns.map(pattern)) {
-      const merged = mergePatterns(one, other);
+  for (const a of patterns.map(pattern)) {
+    for (const b of patterns.map(pattern)) {
+      const merged = mergePatterns(a, b);
       for (const value of values) {
-        const both = matches(one, value) && matches(other, value);
+        const both = matches(a, value) && matches(b, value);
         expect(merged !== undefined && matches(merged, value)).toBe(both);
         if (both) like.both += 1;
         like.all += 1;

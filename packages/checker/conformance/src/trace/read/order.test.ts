@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileOf, refusal } from '../../../test/traces.js';
+import { fileOf, rejectionOf } from '../../../test/traces.js';
 import { readTrace } from './bytes/trace-bytes.js';
 
 const read = (order: string, ...events: readonly object[]): ReturnType<typeof readTrace> => {
@@ -9,7 +9,7 @@ const read = (order: string, ...events: readonly object[]): ReturnType<typeof re
 };
 const numbered = 'for a log is numbered from 0 without gaps or repeats.';
 
-/** Events of processes p and q with a clock each, which has this own entry. */
+/** An event of process p or q, with the given own clock entry. */
 const p = (seq: number, own: number = seq + 1): object => ({ process: 'p', seq, clock: { p: own } });
 const q = (seq: number, own: number = seq + 1): object => ({ process: 'q', seq, clock: { q: own, p: 99 } });
 
@@ -67,13 +67,13 @@ describe('in a total order', () => {
       [{ seq: 0 }, { seq: 1 }, { seq: 0 }],
       `log:4: seq: the log without a process goes back to 0 from 1 (line 3); expected is 2, ${numbered}`,
     ],
-  ])('a seq that %s is refused', async (_, events, message) => {
-    expect(await refusal(() => read('total', ...events))).toBe(message);
+  ])('a seq that %s is rejected', async (_, events, message) => {
+    expect(await rejectionOf(() => read('total', ...events))).toBe(message);
   });
 });
 
-describe('in the order of clocks', () => {
-  it('the lines of a process may stand anywhere', async () => {
+describe('in clock order', () => {
+  it('the lines of a process may come in any order', async () => {
     const events = [q(1), p(2, 7), p(0, 2), q(0), p(1, 3)];
     expect((await read('clock', ...events)).events).toHaveLength(5);
   });
@@ -119,24 +119,24 @@ describe('in the order of clocks', () => {
       [p(0), p(2), p(2)],
       `log:4: seq: process p has 2 twice (line 3); expected is 1, ${numbered}`,
     ],
-  ])('%s is refused', async (_, events, message) => {
-    expect(await refusal(() => read('clock', ...events))).toBe(message);
+  ])('%s is rejected', async (_, events, message) => {
+    expect(await rejectionOf(() => read('clock', ...events))).toBe(message);
   });
 
-  it('of a log in any order the same is refused', async () => {
+  it('a gap is detected in any line order', async () => {
     const events = Array.from({ length: 100 }, (_, seq) => p(seq));
     expect((await read('clock', ...events.toReversed())).events).toHaveLength(100);
     const gap = events.filter((_, seq) => seq !== 50).toReversed();
-    expect(await refusal(() => read('clock', ...gap))).toMatch(
+    expect(await rejectionOf(() => read('clock', ...gap))).toMatch(
       /process p goes from 49 \(line 51\) to 51; expected is 50/,
     );
   });
 });
 
-describe('in the order of times', () => {
+describe('in interval order', () => {
   const event = (seq: number, start: number, end: number): object => ({ process: 'p', seq, start, end });
 
-  it('an event may take no time at all', async () => {
+  it('an event may have zero duration', async () => {
     expect((await read('interval', event(1, 5, 7), event(0, -1.5, -1.5))).events).toHaveLength(2);
   });
 
@@ -157,7 +157,7 @@ describe('in the order of times', () => {
       [event(0, 0, 1), event(2, 2, 3)],
       `log:3: seq: process p goes from 0 (line 2) to 2; expected is 1, ${numbered}`,
     ],
-  ])('%s is refused', async (_, events, message) => {
-    expect(await refusal(() => read('interval', ...events))).toBe(message);
+  ])('%s is rejected', async (_, events, message) => {
+    expect(await rejectionOf(() => read('interval', ...events))).toBe(message);
   });
 });

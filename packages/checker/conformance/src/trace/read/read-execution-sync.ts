@@ -1,20 +1,21 @@
 import { InputError } from '@synod/tla';
 import type { Trace } from '../trace.js';
-import { TraceBytes } from './bytes/trace-bytes.js';
+import { TraceParser } from './bytes/trace-bytes.js';
 import { readItf, readTlcTrace } from './checker-traces.js';
-import { glance, kindOf } from './read-execution.js';
+import { detectFormat, lookaheadLength } from './read-execution.js';
 
 /**
- * Reads an execution that is at hand as a whole: what {@link readExecution} does, without waiting.
+ * The synchronous equivalent of {@link readExecution}, for content that is already in memory.
  *
- * @param file what it is called in messages
- * @throws InputError with file and, where there are lines, the line
+ * @param file its name in messages
+ * @throws InputError with the file and, if the format has lines, the line
  */
 export function readExecutionSync(content: Uint8Array | string, file: string): Trace {
-  const head = typeof content === 'string' ? content : new TextDecoder().decode(content.subarray(0, glance));
-  const kind = kindOf(head.slice(0, glance), { file });
+  const head =
+    typeof content === 'string' ? content : new TextDecoder().decode(content.subarray(0, lookaheadLength));
+  const kind = detectFormat(head.slice(0, lookaheadLength), { file });
   if (kind === 'trace') {
-    const trace = new TraceBytes({ file });
+    const trace = new TraceParser({ file });
     trace.push(content);
     return trace.finish();
   }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { specimen } from '../../../test/graph-files.js';
-import { inPieces, refusal, said } from '../../../test/traces.js';
+import { inChunks, observedJson, rejectionOf } from '../../../test/traces.js';
 import type { Trace } from '../trace.js';
 import { readExecution } from './read-execution.js';
 
 const read = (text: string, size = 1_000_000): Promise<Trace> =>
-  readExecution({ chunks: inPieces(new TextEncoder().encode(text), size), file: 'log' });
+  readExecution({ chunks: inChunks(new TextEncoder().encode(text), size), file: 'log' });
 
 const expected =
   'expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.';
 
-describe('what an execution is written in shows in its content', () => {
+describe('the trace format is detected from the content', () => {
   const trace = '{"trace":1,"spec":"P"}\n{"action":"A"}\n';
   const itf = '{"vars":["x"],"states":[{"x":1}]}';
   it.each([
@@ -35,12 +35,12 @@ describe('what an execution is written in shows in its content', () => {
     expect((await readExecution({ chunks: [text], file: 'log' })).header.format).toBe(format);
   });
 
-  it('so that a file of any length is read', async () => {
+  it('without limiting the length of the file', async () => {
     const lines = Array.from({ length: 20_000 }, (_, i) => `{"action":"A","state":{"x":${i}}}\n`).join('');
     for (const size of [1000, 1_000_000_000]) {
       const { events } = await read(`{"trace":1,"spec":"P"}\n${lines}`, size);
       expect(events).toHaveLength(20_000);
-      expect(said(events.at(-1)?.state ?? new Map())).toEqual({ x: 19_999 });
+      expect(observedJson(events.at(-1)?.state ?? new Map())).toEqual({ x: 19_999 });
     }
   });
 
@@ -76,20 +76,20 @@ describe('what an execution is written in shows in its content', () => {
       'Attaching to node1\n{"trace":1,"spec":"P"}\n{"action":"A"}\n',
       'log:1: this line is not JSON, or it was cut: a trace has one JSON object a line.',
     ],
-  ])('%s is none', async (_, text, message) => {
-    for (const size of [1, 1_000_000]) expect(await refusal(() => read(text, size))).toBe(message);
+  ])('%s is rejected', async (_, text, message) => {
+    for (const size of [1, 1_000_000]) expect(await rejectionOf(() => read(text, size))).toBe(message);
   });
 
-  it('a line without end is no reason to keep it', async () => {
+  it('an endless line is rejected in bounded memory', async () => {
     for (const start of ['{"trace":1', '{"action":"', '{"#meta":"', '{"counterexample":[', 'A', '{"a":"']) {
       let bytes = 0;
       function* long(): Generator<Uint8Array> {
         yield new TextEncoder().encode(start);
-        const piece = new Uint8Array(1024 * 1024).fill(97);
-        // Not for ever: whoever keeps it all is to fail, not to fill the memory.
-        for (; bytes < 80 * 1024 * 1024; bytes += piece.length) yield piece;
+        const chunk = new Uint8Array(1024 * 1024).fill(97);
+        // The line is finite, so that a reader that buffers everything fails the test instead of exhausting memory.
+        for (; bytes < 80 * 1024 * 1024; bytes += chunk.length) yield chunk;
       }
-      expect(await refusal(() => readExecution({ chunks: long(), file: 'log' }))).toMatch(
+      expect(await rejectionOf(() => readExecution({ chunks: long(), file: 'log' }))).toMatch(
         /^log(?::1)?: this (?:line is longer than 16 MiB|file is longer than 64 MiB|is not an execution)/,
       );
       expect(bytes).toBeLessThan(66 * 1024 * 1024);

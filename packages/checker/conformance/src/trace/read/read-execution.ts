@@ -5,30 +5,31 @@ import { members } from './scan-json.js';
 import type { TraceSource } from './stream-trace.js';
 
 /**
- * Reads an execution, whatever it is written in: a trace in its own format, one in the Informal Trace Format, or an
- * error trace that TLC wrote with `-dumpTrace json`. What it is shows in its content.
+ * Reads a trace in any supported format: Synod's trace format, the Informal Trace Format, or an error trace from TLC's
+ * `-dumpTrace json`. The format is detected from the content.
  *
- * @throws InputError with file and, where there are lines, the line, for what is none of these or wrong
+ * @throws InputError with the file and, if the format has lines, the line, if the format is unknown or the content is
+ * invalid
  */
 export async function readExecution(source: TraceSource): Promise<Trace> {
   const { file } = source;
   const { kind, chunks } = await recogniseExecution(source.chunks, file);
   if (kind === 'trace') return readTrace({ ...source, chunks });
-  const text = await wholeText(chunks, file);
-  // Readers of the other formats are loaded only on demand: most executions are traces.
+  const text = await readAllText(chunks, file);
+  // Readers for the other formats are loaded on demand, because most traces use Synod's.
   const { readItf, readTlcTrace } = await import('./checker-traces.js');
   return kind === 'itf' ? readItf(text, file) : readTlcTrace(text, file);
 }
 
-/** The longest file that is read in one piece, in bytes. Traces of checkers are far shorter. */
-const longest = 64 * 1024 * 1024;
+/** The limit for formats that are read into memory at once. Model checkers' traces are far smaller. */
+const maxDocumentBytes = 64 * 1024 * 1024;
 
 /**
- * The text of a file that must be read in one piece.
+ * Reads an entire file as text.
  *
- * @throws InputError if it is too long or no UTF-8
+ * @throws InputError if it is too long or not UTF-8
  */
-async function wholeText(chunks: Chunks, file: string): Promise<string> {
+async function readAllText(chunks: Chunks, file: string): Promise<string> {
   const decoder = new TextDecoder('utf-8', { fatal: true });
   const parts: string[] = [];
   let length = 0;
@@ -41,8 +42,8 @@ async function wholeText(chunks: Chunks, file: string): Promise<string> {
   };
   for await (const chunk of chunks) {
     length += chunk.length;
-    if (length > longest) {
-      const message = `this file is longer than ${longest / 1024 / 1024} MiB, and is not a trace with one event a line: only such a trace may be as long.`;
+    if (length > maxDocumentBytes) {
+      const message = `this file is longer than ${maxDocumentBytes / 1024 / 1024} MiB, and is not a trace with one event a line: only such a trace may be as long.`;
       throw new InputError('too-long', message, { file });
     }
     parts.push(typeof chunk === 'string' ? chunk : decode(chunk));
@@ -51,84 +52,87 @@ async function wholeText(chunks: Chunks, file: string): Promise<string> {
   return parts.join('').replace(/^\ufeff/, '');
 }
 
-/** The formats in which an execution may be written. */
+/** The supported trace formats. */
 export type ExecutionKind =
-  /** This project's own format: a header, then an event a line. */
+  /** Synod's trace format: a header, then one event per line. */
   | 'trace'
   /** The Informal Trace Format. */
   | 'itf'
   /** An error trace that TLC wrote with `-dumpTrace json`. */
   | 'tlc';
 
-/** A file, and what it is; nothing of the content is lost. */
+/** A file's detected format, and its complete content. */
 export interface RecognisedExecution {
   readonly kind: ExecutionKind;
   readonly chunks: AsyncGenerator<Uint8Array | string>;
 }
 
 /**
- * Tells by its first fields what an execution is written in.
+ * Detects the format of a trace from its first fields.
  *
- * @throws InputError `empty`, or `unknown-format` if it is none of these
+ * @throws InputError `empty` or `unknown-format`
  */
 export async function recogniseExecution(chunks: Chunks, file: string): Promise<RecognisedExecution> {
   const { head, whole } = await lookAhead(chunks);
-  return { kind: kindOf(head, { file }), chunks: whole };
+  return { kind: detectFormat(head, { file }), chunks: whole };
 }
 
-/** How many bytes of a file are looked at. */
-export const glance = 65_536;
+/** The length of the start of a file that format detection examines. */
+export const lookaheadLength = 65_536;
 
-/** Reads the beginning of a file, as text. All of it is still to be read. */
+/** Decodes the start of a file without consuming it. */
 export async function lookAhead(
   chunks: Chunks,
 ): Promise<{ readonly head: string; readonly whole: AsyncGenerator<Uint8Array | string> }> {
-  const iterator = pieces(chunks);
+  const iterator = iterate(chunks);
   const seen: (Uint8Array | string)[] = [];
   const decoder = new TextDecoder();
   let head = '';
-  while (head.length < glance) {
+  while (head.length < lookaheadLength) {
     const next = await iterator.next();
     if (next.done === true) break;
     seen.push(next.value);
-    // Of a chunk that is a whole file, the beginning is enough.
-    if (typeof next.value === 'string') head += next.value.slice(0, glance);
-    else head += decoder.decode(next.value.subarray(0, glance), { stream: next.value.length <= glance });
+    // A chunk may be the entire file, so decode only its start.
+    if (typeof next.value === 'string') head += next.value.slice(0, lookaheadLength);
+    else
+      head += decoder.decode(next.value.subarray(0, lookaheadLength), {
+        stream: next.value.length <= lookaheadLength,
+      });
   }
-  async function* again(): AsyncGenerator<Uint8Array | string> {
+  async function* replay(): AsyncGenerator<Uint8Array | string> {
     yield* seen.splice(0);
     yield* iterator;
   }
-  return { head, whole: again() };
+  return { head, whole: replay() };
 }
 
-async function* pieces(chunks: Chunks): AsyncGenerator<Uint8Array | string> {
+async function* iterate(chunks: Chunks): AsyncGenerator<Uint8Array | string> {
   yield* chunks;
 }
 
-/** Fields that the first line of a trace has, or an event if the header was forgotten. */
-const ofTraces = ['trace', 'spec', 'action', 'params', 'state', 'derived', 'process', 'seq', 'clock'];
+/** Fields of a trace header, or of an event if the header is missing. */
+const traceFields = ['trace', 'spec', 'action', 'params', 'state', 'derived', 'process', 'seq', 'clock'];
 
-/** A field that only the header of a trace has, wherever it stands: a prefix may have brackets of its own, `{req=7} {"trace":1,…}`. */
-const header = /"trace"\s*:\s*\d+\s*[,}]/;
+/** Matches the header's version field anywhere, because a prefix may have braces too: `{req=7} {"trace":1,…}`. */
+const headerPattern = /"trace"\s*:\s*\d+\s*[,}]/;
 
-/** Tells the format from the beginning of a file; see {@link recogniseExecution}. */
-export function kindOf(head: string, place: Place): ExecutionKind {
+/** Detects the format from the start of a file; see {@link recogniseExecution}. */
+export function detectFormat(head: string, place: Place): ExecutionKind {
   if (head.trim() === '')
     throw new InputError('empty', 'the file is empty: expected is an execution.', place);
   const fields = members(head.replace(/^\ufeff/, ''));
   const has = (...names: readonly string[]): boolean => fields.some(({ name }) => names.includes(name));
-  const isArray = (name: string): boolean => fields.some((f) => f.name === name && head[f.at] === '[');
+  const isArray = (name: string): boolean => fields.some((f) => f.name === name && head[f.offset] === '[');
   if (has('trace')) return 'trace';
   const isGraph = has('graph', 'header');
   if (!isGraph && (has('counterexample') || isArray('action') || isArray('state'))) return 'tlc';
   if (has('#meta', 'vars', 'states') && !isGraph) return 'itf';
-  if (has(...ofTraces)) return 'trace';
-  // Lines behind a prefix, an array of them, or other lines before them: whoever reads them says what is wrong.
+  if (has(...traceFields)) return 'trace';
+  // Lines with a prefix, in an array, or after other lines. The trace reader reports anything wrong with them.
   const first = fields.length > 0 ? -1 : head.indexOf('{');
-  if (first > 0 && members(head.slice(first)).some(({ name }) => ofTraces.includes(name))) return 'trace';
-  if (!isGraph && header.test(head)) return 'trace';
-  const found = isGraph ? 'this is a state graph, not an execution' : 'this is not an execution';
-  const message = `${found}: expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.`;
+  if (first > 0 && members(head.slice(first)).some(({ name }) => traceFields.includes(name))) return 'trace';
+  if (!isGraph && headerPattern.test(head)) return 'trace';
+  const problem = isGraph ? 'this is a state graph, not an execution' : 'this is not an execution';
+  const message = `${problem}: expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.`;
   throw new InputError('unknown-format', message, place);
 }

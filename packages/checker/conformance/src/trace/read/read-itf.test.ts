@@ -1,7 +1,7 @@
 import { modelValue, set } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { readSpecimen } from '../../../test/graph-files.js';
-import { refusal, said } from '../../../test/traces.js';
+import { observedJson, rejectionOf } from '../../../test/traces.js';
 import { readPrintedTraces } from '../../graph/read-printed-traces.js';
 import { behaviourTo, itfText } from '../../graph/write-graph.js';
 import { matches, type Pattern } from '../pattern.js';
@@ -19,7 +19,7 @@ describe('a trace in the Informal Trace Format', () => {
     { x: 2, y: { a: { tag: 'Some', value: 1 } } },
   ];
 
-  it('begins in its first state, and has an event for each other one', async () => {
+  it('starts in its first state, and has an event for each later one', async () => {
     const { header, events, warnings } = await read(itf({ states }));
     expect(header).toMatchObject({
       format: 'itf',
@@ -28,8 +28,13 @@ describe('a trace in the Informal Trace Format', () => {
       order: 'total',
       model: undefined,
     });
-    expect(said(header.init)).toEqual({ x: { '#bigint': '0' }, y: { '#map': [[1, { '#set': ['a'] }]] } });
-    expect(events.map(({ state }) => said(state))).toEqual(states.slice(1).map(({ x, y }) => ({ x, y })));
+    expect(observedJson(header.init)).toEqual({
+      x: { '#bigint': '0' },
+      y: { '#map': [[1, { '#set': ['a'] }]] },
+    });
+    expect(events.map(({ state }) => observedJson(state))).toEqual(
+      states.slice(1).map(({ x, y }) => ({ x, y })),
+    );
     for (const { action, parameters, derived, process, seq } of events) {
       expect([action, parameters, derived.size, process, seq]).toEqual([
         undefined,
@@ -40,13 +45,13 @@ describe('a trace in the Informal Trace Format', () => {
       ]);
     }
     expect(warnings).toEqual([]);
-    // Whole values, as both ways of writing the same one show.
-    const [one, other] = [header.init.get('y'), events[0]?.state.get('y')];
-    expect(one?.type === 'whole' && other?.type === 'whole' && one.key === other.key).toBe(true);
+    // Values are complete, so two encodings of one value have the same key.
+    const [asMap, asTuple] = [header.init.get('y'), events[0]?.state.get('y')];
+    expect(asMap?.type === 'whole' && asTuple?.type === 'whole' && asMap.key === asTuple.key).toBe(true);
     expect(events[1]?.state.get('y')?.type).toBe('whole');
   });
 
-  it('says where its states stand', async () => {
+  it('records the line of each state', async () => {
     const { header, events } = await read(JSON.stringify(JSON.parse(itf({ states })), undefined, 2));
     const [first, ...rest] = JSON.stringify(JSON.parse(itf({ states })), undefined, 2)
       .split('\n')
@@ -54,12 +59,12 @@ describe('a trace in the Informal Trace Format', () => {
     expect([header.place.line, ...events.map(({ place }) => place.line)]).toEqual([first, ...rest]);
   });
 
-  it('says so of the field that JSON.parse takes, where there are two of a name', async () => {
+  it('uses the last of two fields with the same name, as JSON.parse does', async () => {
     const { header } = await read('{"states":[\n{}],"vars":["x"],\n"states":[\n{"x":1}\n]}');
-    expect([said(header.init), header.place.line]).toEqual([{ x: 1 }, 4]);
+    expect([observedJson(header.init), header.place.line]).toEqual([{ x: 1 }, 4]);
   });
 
-  it('may return to one of its states', async () => {
+  it('may be a lasso', async () => {
     const { events } = await read(itf({ states, loop: 1 }));
     expect(events.map(({ state }) => state.get('x')?.json)).toEqual([1, 2, 1]);
     expect((await read(itf({ states, loop: 0 }))).events.at(-1)?.state.get('x')?.json).toEqual({
@@ -68,9 +73,9 @@ describe('a trace in the Informal Trace Format', () => {
     expect((await read(itf({ loop: 0 }))).events).toHaveLength(1);
   });
 
-  it('of a single state has it as an event too, so that it is compared', async () => {
+  it('with a single state also has it as an event, so that it is compared', async () => {
     const { header, events } = await read(itf({}));
-    expect([said(header.init), ...events.map(({ state }) => said(state))]).toEqual([
+    expect([observedJson(header.init), ...events.map(({ state }) => observedJson(state))]).toEqual([
       { x: 0, y: [] },
       { x: 0, y: [] },
     ]);
@@ -89,7 +94,7 @@ describe('a trace in the Informal Trace Format', () => {
     expect((await read(itf({ '#meta': meta }))).header.spec).toBe(spec);
   });
 
-  it('has constants as its parameters', async () => {
+  it('has its params as constants', async () => {
     const { header, events } = await read(
       itf({
         params: ['N', 'M'],
@@ -103,7 +108,7 @@ describe('a trace in the Informal Trace Format', () => {
     expect([...header.init.keys(), ...(events[0]?.state.keys() ?? [])]).toEqual(['x', 'y', 'x', 'y']);
   });
 
-  it('may have what Apalache adds for a temporal property, which is left out', async () => {
+  it('omits the variables that Apalache adds for a temporal property', async () => {
     const added = {
       __InLoop: true,
       __saved_x: 1,
@@ -113,24 +118,26 @@ describe('a trace in the Informal Trace Format', () => {
     };
     const vars = [...Object.keys(added), 'x'];
     const { events, warnings } = await read(itf({ vars, states: [{ x: 0, ...added }] }));
-    expect(events.map(({ state }) => said(state))).toEqual([{ x: 0 }]);
+    expect(events.map(({ state }) => observedJson(state))).toEqual([{ x: 0 }]);
     expect(warnings).toEqual([
       'log: __InLoop, __saved_x, __temporal_t_1, __saved___temporal_t_1, __Live_init: not compared, since Apalache adds them to a trace.',
     ]);
-    // A variable of the specification may begin so: there is a copy of it.
+    // A variable of the specification may also start with __. It is recognized by its saved copy.
     const own = await read(
       itf({ vars: [...vars, '__x', '__saved___x'], states: [{ x: 0, ...added, __x: 2, __saved___x: 2 }] }),
     );
-    expect(own.events.map(({ state }) => said(state))).toEqual([{ x: 0, __x: 2 }]);
-    // Without a loop nothing was added.
+    expect(own.events.map(({ state }) => observedJson(state))).toEqual([{ x: 0, __x: 2 }]);
+    // Without a loop, Apalache adds nothing.
     const { __InLoop: _, ...rest } = added;
     const plain = await read(itf({ vars: vars.slice(1), states: [{ x: 0, ...rest }] }));
     expect([...(plain.events[0]?.state.keys() ?? [])]).toEqual(vars.slice(1));
-    expect(await refusal(() => read(itf({ vars, states: [added] })))).toContain('lacks x');
-    expect(await refusal(() => read(itf({ vars, states: [{ x: 0, z: 1, ...added }] })))).toContain('has z');
+    expect(await rejectionOf(() => read(itf({ vars, states: [added] })))).toContain('lacks x');
+    expect(await rejectionOf(() => read(itf({ vars, states: [{ x: 0, z: 1, ...added }] })))).toContain(
+      'has z',
+    );
   });
 
-  it('may have what Quint adds, which is left out', async () => {
+  it('omits the variables that Quint adds', async () => {
     const added = { 'mbt::actionTaken': 'init', 'mbt::nondetPicks': { tag: 'None', value: [] } };
     const { events, warnings } = await read(
       itf({ vars: ['x', 'mbt::actionTaken', 'x', 'mbt::actionTaken'], states: [{ x: 0, ...added }] }),
@@ -139,7 +146,7 @@ describe('a trace in the Informal Trace Format', () => {
     expect(warnings).toEqual(['log: mbt::actionTaken: not compared, since Quint adds them to a trace.']);
   });
 
-  it('may have the types that Apalache adds to names, which the model has or has not', async () => {
+  it("matches names with or without Apalache's type suffixes", async () => {
     const { header, events } = await read(
       itf({
         vars: ['x'],
@@ -199,29 +206,31 @@ describe('a trace in the Informal Trace Format', () => {
       { states: [{ x: 0, y: { '#unserializable': 'Int' } }] },
       'log:1: states[0].y: #unserializable stands for a value that a checker could not write: leave it out.',
     ],
-  ])('with %s is refused', async (_, fields, message) => {
-    expect(await refusal(() => read(itf(fields)))).toBe(message);
+  ])('with %s is rejected', async (_, fields, message) => {
+    expect(await rejectionOf(() => read(itf(fields)))).toBe(message);
   });
 
-  it('that is cut is refused, where that shows', async () => {
+  it('that is truncated or malformed is rejected', async () => {
     const text = JSON.stringify(JSON.parse(itf({ states })), undefined, 2);
-    expect(await refusal(() => read(text.slice(0, -10)))).toMatch(
+    expect(await rejectionOf(() => read(text.slice(0, -10)))).toMatch(
       /^log(?::\d+)?: this is not JSON, or it was cut\.$/,
     );
-    expect(await refusal(() => read(text.replace('"x": 1', '"x": 1 1')))).toMatch(
+    expect(await rejectionOf(() => read(text.replace('"x": 1', '"x": 1 1')))).toMatch(
       /^log:\d+: this is not JSON/,
     );
   });
 
-  it('nested for ever is refused', async () => {
+  it('that is nested too deeply is rejected', async () => {
     const deep = `${'['.repeat(100_000)}${']'.repeat(100_000)}`;
     const text = `{"vars":["x"],"states":[{"x":${deep}}]}`;
-    expect(await refusal(() => read(text))).toMatch(/^log:1: states\[0\]\.x.*nested deeper than 500 levels/);
+    expect(await rejectionOf(() => read(text))).toMatch(
+      /^log:1: states\[0\]\.x.*nested deeper than 500 levels/,
+    );
   });
 });
 
-describe('what synod graph writes in the Informal Trace Format', () => {
-  it('is read as the behaviour that it is', async () => {
+describe('ITF written by synod graph', () => {
+  it('reads back as the same behaviour', async () => {
     const { graph } = await readSpecimen('Lab-tlchead.dot');
     for (let state = 0; state < graph.size; state++) {
       const behaviour = behaviourTo(graph, state);
@@ -240,21 +249,21 @@ describe('what synod graph writes in the Informal Trace Format', () => {
     }
   });
 
-  it('with the lasso of an error trace', async () => {
-    const at = 'line 8, col 11 to line 8, col 62 of module Con';
+  it('keeps the lasso of an error trace', async () => {
+    const position = 'line 8, col 11 to line 8, col 62 of module Con';
     const { graph, behaviours } = readPrintedTraces(
       [
         '1: <Initial predicate>\n/\\ x = 0\n/\\ o = {}',
-        `2: <Add(p1) ${at}>\n/\\ x = 0\n/\\ o = {p1}`,
-        `3: <Inc ${at}>\n/\\ x = 1\n/\\ o = {p1}`,
-        `2: Back to state: <Reset ${at}>`,
+        `2: <Add(p1) ${position}>\n/\\ x = 0\n/\\ o = {p1}`,
+        `3: <Inc ${position}>\n/\\ x = 1\n/\\ o = {p1}`,
+        `2: Back to state: <Reset ${position}>`,
       ],
       {},
     );
     const [behaviour] = behaviours;
     if (behaviour?.loop === undefined) throw new Error('no lasso');
     const { events } = await read(itfText(graph, behaviour));
-    expect(events.map(({ state }) => said(state))).toEqual([
+    expect(events.map(({ state }) => observedJson(state))).toEqual([
       { o: { '#set': ['p1'] }, x: 0 },
       { o: { '#set': ['p1'] }, x: 1 },
       { o: { '#set': ['p1'] }, x: 0 },

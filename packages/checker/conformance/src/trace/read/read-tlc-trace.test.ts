@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { readSpecimen, specimen } from '../../../test/graph-files.js';
-import { refusal, said } from '../../../test/traces.js';
+import { observedJson, rejectionOf } from '../../../test/traces.js';
 import { matches } from '../pattern.js';
 import type { Trace } from '../trace.js';
 import { readExecution } from './read-execution.js';
 
 const read = (text: string): Promise<Trace> => readExecution({ chunks: [text], file: 'log' });
 
-describe('an error trace of TLC', () => {
-  it('begins in its first state, and has its steps as events', async () => {
+describe('a TLC error trace', () => {
+  it('starts in its first state, and has its steps as events', async () => {
     const { header, events, warnings } = await read(specimen('BadL.json'));
     expect(header).toMatchObject({ format: 'tlc', spec: undefined, hidden: [], order: 'total' });
     expect(header.init).toEqual(
@@ -17,7 +17,7 @@ describe('an error trace of TLC', () => {
         ['x', { type: 'resembles', json: 0 }],
       ]),
     );
-    expect(events.map(({ action, state }) => [action, said(state)])).toEqual([
+    expect(events.map(({ action, state }) => [action, observedJson(state)])).toEqual([
       ['Add', { o: ['p2'], x: 0 }],
       ['Inc', { o: ['p2'], x: 1 }],
       ['Reset', { o: ['p2'], x: 0 }],
@@ -33,7 +33,7 @@ describe('an error trace of TLC', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('has values that those of the specification are recognised by', async () => {
+  it('has patterns that each match one state of the specification', async () => {
     const { graph } = await readSpecimen('ConL-tlchead.dot');
     const { header, events } = await read(specimen('BadL.json'));
     const like = (values: Trace['header']['init']): number =>
@@ -57,14 +57,14 @@ describe('an error trace of TLC', () => {
       },
     });
 
-  it('of a single state has it as an event too', async () => {
+  it('with a single state also has it as an event', async () => {
     const { events } = await read('{"state":[[1,{"x":1}]],"action":[]}');
-    expect(events.map(({ action, state }) => [action, said(state)])).toEqual([[undefined, { x: 1 }]]);
+    expect(events.map(({ action, state }) => [action, observedJson(state)])).toEqual([[undefined, { x: 1 }]]);
   });
 
-  it('does not know all parameters, nor all actions', async () => {
+  it('may lack some parameters and action names', async () => {
     const some = await read(trace({ parameters: ['a', 'b'], context: { b: 1, c: 2 } }));
-    expect(said(new Map(some.events[0]?.parameters?.values as never))).toEqual({ b: 1 });
+    expect(observedJson(new Map(some.events[0]?.parameters?.values as never))).toEqual({ b: 1 });
     const none = await read(trace({ parameters: ['a'], context: {} }));
     expect(none.events[0]).toMatchObject({ action: 'A', parameters: undefined });
     const unnamed = await read(trace({ name: 'UnnamedAction', parameters: ['a'], context: { a: 1 } }));
@@ -89,7 +89,7 @@ describe('an error trace of TLC', () => {
       /^log: State 1 lacks y\\u000az/,
     ],
     ['its end cut', specimen('BadL.json').slice(0, 300), /^log(?::\d+)*: This is not JSON, or it was cut\./],
-  ])('with %s is refused', async (_, text, message) => {
-    expect(await refusal(() => read(text))).toMatch(message);
+  ])('with %s is rejected', async (_, text, message) => {
+    expect(await rejectionOf(() => read(text))).toMatch(message);
   });
 });

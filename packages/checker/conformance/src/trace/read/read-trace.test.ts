@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileOf, inPieces, said } from '../../../test/traces.js';
+import { fileOf, inChunks, observedJson } from '../../../test/traces.js';
 import { readTrace } from './bytes/trace-bytes.js';
 import { streamTrace } from './stream-trace.js';
 
@@ -27,10 +27,10 @@ describe('a trace', () => {
       order: 'interval',
       place: { file: 'log', line: 1 },
     });
-    expect(said(header.init)).toEqual({ maxBal: { a1: -1 } });
+    expect(observedJson(header.init)).toEqual({ maxBal: { a1: -1 } });
   });
 
-  it('needs no more of a header than this', async () => {
+  it('needs only a minimal header', async () => {
     const { header, warnings } = await read(total, step);
     expect(header).toEqual({
       format: 'synod',
@@ -68,7 +68,7 @@ describe('a trace', () => {
       place: { file: 'log', line: 2 },
     });
     expect(first?.parameters?.values).toEqual(new Map([['a', expect.objectContaining({ json: 'a1' })]]));
-    expect([first?.state, first?.derived].map((values) => said(values ?? new Map()))).toEqual([
+    expect([first?.state, first?.derived].map((values) => observedJson(values ?? new Map()))).toEqual([
       { maxBal: { a1: 0 } },
       { chosen: { '#contains': ['v1'] } },
     ]);
@@ -81,7 +81,7 @@ describe('a trace', () => {
     expect(events).toHaveLength(3);
   });
 
-  it('says of like values that they are alike, however they are repeated', async () => {
+  it('shares the patterns of equal values and keeps different ones apart', async () => {
     const { events } = await read(
       total,
       ...['1', '"1"', '[1]', '"[1]"', '{"a":1}', '"{\\"a\\":1}"', '[1]', '1', 'true', '"true"'].map(
@@ -104,7 +104,7 @@ describe('a trace', () => {
     expect(patterns[2]).toBe(patterns[6]);
   });
 
-  it('comes as it is written', async () => {
+  it('is streamed as it is written', async () => {
     const events: string[] = [];
     async function* growing(): AsyncGenerator<string> {
       yield `${total}\n{"action":`;
@@ -122,25 +122,25 @@ describe('a trace', () => {
     ]);
   });
 
-  it('may end in a whole line that lacks only its newline', async () => {
+  it('may end in a complete line without a newline', async () => {
     const { events, warnings } = await readTrace({ chunks: [`${total}\n${step}`], file: 'log' });
     expect([events.length, warnings]).toEqual([1, []]);
   });
 
-  it('may end in a line cut anywhere, which is left out', async () => {
-    const whole = new TextEncoder().encode('{"action":"Phase1a","state":{"x":"ä€"}}');
-    for (let length = 1; length < whole.length; length++) {
-      const chunks = [`${total}\n${step}\n`, whole.subarray(0, length)];
+  it('may end in a line truncated anywhere, which is skipped', async () => {
+    const complete = new TextEncoder().encode('{"action":"Phase1a","state":{"x":"ä€"}}');
+    for (let length = 1; length < complete.length; length++) {
+      const chunks = [`${total}\n${step}\n`, complete.subarray(0, length)];
       const { events, warnings } = await readTrace({ chunks, file: 'log' });
       expect([events.length, warnings.length]).toEqual([1, 1]);
     }
   });
 
-  it('is the same in pieces of any size', async () => {
+  it('parses identically from chunks of any size', async () => {
     const bytes = fileOf(total, step, '{"state":{"x":"ä€😀"}}');
-    const whole = await readTrace({ chunks: [bytes], file: 'log' });
+    const complete = await readTrace({ chunks: [bytes], file: 'log' });
     for (const size of [1, 2, 7]) {
-      expect(await readTrace({ chunks: inPieces(bytes, size), file: 'log' })).toEqual(whole);
+      expect(await readTrace({ chunks: inChunks(bytes, size), file: 'log' })).toEqual(complete);
     }
   });
 });

@@ -1,39 +1,39 @@
 import { type Chunks, describe, InputError, type Json, type Place } from '@synod/tla';
 import { checkOrder } from '../order.js';
-import { patternReader } from '../read-pattern.js';
+import { createPatternReader } from '../read-pattern.js';
 import type { LeftOut, TraceEvent, TraceHeader } from '../trace.js';
 import { type Line, readLines } from './lines.js';
 import { type LogPositions, logPositions } from './log-positions.js';
-import { type Found, LogValues, type OtherLine } from './log-values.js';
+import { JsonValueScanner, type LogItem, type NonJsonLine } from './log-values.js';
 import { readEvent, readHeader } from './trace-line.js';
 
-/** A trace in its own format, and what it is called in messages. */
+/** The content of a trace file, and its name in messages. */
 export interface TraceSource {
   readonly chunks: Chunks;
   readonly file: string;
   /**
-   * Whether it is one of several files of one execution, for {@link joinTraces}: a process may have begun its log in
-   * another of them, so that `seq` and the rise of clocks are checked when all are there.
+   * Whether it is one of several files to be passed to {@link joinTraces}. A process may have started in another file,
+   * so `seq` and clocks are checked only after joining.
    */
   readonly part?: boolean | undefined;
 }
 
-/** A trace of which only the header has been read. */
+/** A trace whose header has been read and whose events are streamed. */
 export interface TraceStream {
   readonly header: TraceHeader;
-  /** The events, in the order of the lines, each as soon as its line has ended; to be gone through once. */
+  /** The events in line order, each available once its line is complete. Can be iterated only once. */
   readonly events: AsyncIterable<TraceEvent>;
-  /** The parts that were skipped, as far as the events have been read. */
+  /** Warnings about the lines skipped so far. */
   readonly warnings: readonly string[];
-  /** Which lines were, where they may have been meant as events. */
+  /** The skipped lines that may have been meant as events. */
   readonly leftOut: readonly LeftOut[];
 }
 
 /**
- * Reads a trace as it comes, keeping no more of it than the value that is being read.
+ * Streams a trace, holding only the current value in memory.
  *
- * @throws InputError for the header; while the events are gone through, for any other line, for positions that
- *   are missing at the end, and for a trace without events
+ * @throws InputError for an invalid header. Iterating the events throws for an invalid line and, at the end, for
+ * missing sequence numbers or a trace without events
  */
 export async function streamTrace(source: TraceSource): Promise<TraceStream> {
   const lines = readLines(source.chunks, source.file);
@@ -52,17 +52,17 @@ export async function streamTrace(source: TraceSource): Promise<TraceStream> {
   return { header, warnings, leftOut, events: events() };
 }
 
-/** Reads a trace line by line. Its functions throw an InputError for what is not a trace, and for one without events. */
+/** Parses a trace line by line. Its methods throw an InputError for invalid input, and for a trace without events. */
 export class TraceLineReader {
-  /** As soon as it has been read. */
+  /** Set once the header has been read. */
   header: TraceHeader | undefined;
-  /** The parts that were skipped so far. */
+  /** Warnings about the lines skipped so far. */
   readonly warnings: string[] = [];
   readonly leftOut: LeftOut[] = [];
   readonly #file: string;
   readonly #part: boolean;
-  readonly #found = new LogValues({ spread: true });
-  readonly #values = patternReader();
+  readonly #scanner = new JsonValueScanner({ spread: true });
+  readonly #values = createPatternReader();
   #positions: LogPositions | undefined;
   #count = 0;
   #headerText = '';
@@ -74,26 +74,26 @@ export class TraceLineReader {
     this.#part = part === true;
   }
 
-  /** Whether the next line may be a part of something that has begun. */
+  /** Whether the next line may continue a value that has already started. */
   get inside(): boolean {
-    return this.#found.inside;
+    return this.#scanner.inside;
   }
 
-  /** The events that end in the next line: most often one; none if it is one that was cut. */
+  /** Returns the events that end in this line: usually one, and none if it is truncated. */
   line(line: Line): readonly TraceEvent[] {
     if (line.rotated === true) this.#isRotated = true;
-    return this.#events(this.#found.line(line));
+    return this.#events(this.#scanner.line(line));
   }
 
-  /** Counts an event that somebody else has read, in the order `"total"`. */
+  /** Records an event of a total order that the fast path parsed. */
   counted(process: string | undefined, seq: number | undefined, place: Place): void {
     this.#positions?.add({ process, seq, clock: undefined, place });
     this.#count += 1;
   }
 
-  /** After the last line. */
+  /** Call after the last line. */
   finish(): readonly TraceEvent[] {
-    const events = this.#events(this.#found.end());
+    const events = this.#events(this.#scanner.end());
     const place = { file: this.#file };
     if (this.header === undefined) {
       const message = 'the file is empty: expected is a trace, with a header as its first line.';
@@ -105,23 +105,23 @@ export class TraceLineReader {
     throw new InputError('no-events', message, place);
   }
 
-  #events(found: readonly Found[]): readonly TraceEvent[] {
+  #events(items: readonly LogItem[]): readonly TraceEvent[] {
     const events: TraceEvent[] = [];
-    for (const one of found) {
-      if (one.json === undefined) this.#leaveOut(one);
+    for (const item of items) {
+      if (item.json === undefined) this.#skipLine(item);
       else if (this.header === undefined) {
-        this.header = readHeader(one.json, this.#values, one.place);
-        this.#headerText = withoutMeta(one.json);
+        this.header = readHeader(item.json, this.#values, item.place);
+        this.#headerText = withoutMeta(item.json);
         if (!this.#part) this.#positions = logPositions(this.header.order);
-      } else if (!this.#isRotated || withoutMeta(one.json) !== this.#headerText)
-        events.push(this.#event(one.json, one.place, this.header));
+      } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
+        events.push(this.#event(item.json, item.place, this.header));
       this.#isRotated = false;
     }
     return events;
   }
 
   #event(json: Json, place: Place, header: TraceHeader): TraceEvent {
-    refuseHeader(json, header, place);
+    rejectSecondHeader(json, header, place);
     const event = readEvent(json, this.#values, place);
     checkOrder(event, header.order);
     this.#positions?.add(event);
@@ -129,11 +129,18 @@ export class TraceLineReader {
     return event;
   }
 
-  /** Refuses all that is not JSON; only the end of a file that is still written, or whose writer was stopped, may be cut. */
-  #leaveOut({ place, cut, cause }: OtherLine): void {
+  /**
+   * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
+   * was stopped.
+   */
+  #skipLine({ place, cut, cause }: NonJsonLine): void {
     if (!cut || this.header === undefined) {
-      const why = cause ?? 'or it was cut: a trace has one JSON object a line';
-      throw new InputError('json', `this line is not JSON${cause === undefined ? ', ' : ': '}${why}.`, place);
+      const reason = cause ?? 'or it was cut: a trace has one JSON object a line';
+      throw new InputError(
+        'json',
+        `this line is not JSON${cause === undefined ? ', ' : ': '}${reason}.`,
+        place,
+      );
     }
     const message =
       'the last line has no newline and is not JSON: it was cut while it was written, and is left out.';
@@ -147,8 +154,8 @@ function withoutMeta(header: Json): string {
   return JSON.stringify({ ...(header as object), meta: undefined });
 }
 
-/** A second header is an event with unknown fields, which would not say what is wrong. */
-function refuseHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
+/** Otherwise a second header would be reported, confusingly, as an event with unknown fields. */
+function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
   const message = `this is a second header, after that of line ${first.line}: another execution begins here. Each needs a file of its own: perhaps the program added to the file of an earlier run.`;
   throw new InputError('second-header', message, place);

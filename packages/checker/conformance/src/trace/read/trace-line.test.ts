@@ -6,14 +6,14 @@ import { isPlainEvent, isPlainHeader } from './trace-line.js';
 const any = { whole: z.unknown(), observed: z.unknown() };
 const header = { trace: 1, spec: 'Paxos' };
 
-/** The values to put into a field, right or wrong, as they come out of a file. */
+/** Valid and invalid JSON values to put into a field. */
 const values = ['', 'a1', 0, -1, 1, 1.5, 2 ** 53, null, true, [], [1], ['a'], [''], {}, { a: 1 }, { a: -1 }];
 
-describe('a line that is right', () => {
+describe('a valid line', () => {
   it.each([
     header,
     { ...header, constants: { N: 3 }, model: 'M', init: { x: 1 }, hidden: ['A'], order: 'clock', meta: 0 },
-  ])('is known without the schema: the header %j', (line) => {
+  ])('is accepted without the schema: the header %j', (line) => {
     expect(isPlainHeader(line)).toBe(true);
   });
 
@@ -23,12 +23,12 @@ describe('a line that is right', () => {
     { action: 'A', params: { b: 1 }, state: {}, process: 'p', seq: 0, clock: { p: 1 }, start: 0.5, end: 1 },
     { state: { x: 1 }, meta: [] },
     { derived: { D: 1 } },
-  ])('is known without the schema: the event %j', (line) => {
+  ])('is accepted without the schema: the event %j', (line) => {
     expect(isPlainEvent(line)).toBe(true);
   });
 });
 
-describe('what is taken without the schema, the schema takes', () => {
+describe('the schema accepts everything that the fast check accepts', () => {
   it.each([
     ['header', header, headerSchema(z, any), isPlainHeader],
     ['event', { action: 'A' }, eventSchema(z, any), isPlainEvent],
@@ -57,7 +57,7 @@ describe('what is taken without the schema, the schema takes', () => {
       '__proto__',
       'toString',
     );
-    let taken = 0;
+    let accepted = 0;
     for (const field of fields) {
       for (const value of values) {
         for (const base of [line, {}]) {
@@ -68,16 +68,16 @@ describe('what is taken without the schema, the schema takes', () => {
             ),
           ) as unknown;
           if (!isPlain(json)) continue;
-          taken += 1;
+          accepted += 1;
           expect(schema.safeParse(json).success, JSON.stringify(json)).toBe(true);
         }
       }
     }
-    expect(taken).toBeGreaterThan(20);
+    expect(accepted).toBeGreaterThan(20);
   });
 
   it.each([null, 1, 'x', [], [1], {}, { params: [1] }, { state: {} }, { state: { x: 1 }, params: {} }])(
-    '%j is neither',
+    '%j is neither a header nor an event',
     (json) => {
       expect([isPlainHeader(json), isPlainEvent(json)]).toEqual([false, false]);
     },

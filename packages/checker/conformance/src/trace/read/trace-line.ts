@@ -5,11 +5,11 @@ import type { Pattern } from '../pattern.js';
 import { type PatternReader, readWhole } from '../read-pattern.js';
 import type { EventParameters, TraceEvent, TraceHeader } from '../trace.js';
 import { isMidRun } from '../trace-gap.js';
-import { checkFields, fieldText, shown } from './event-object.js';
+import { checkFields, describeValue, fieldText } from './event-object.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 
-// Whether a line is right is decided without its schema, which takes long to load. The schema has the last word, and the
-// words, on all that is not plain; a test holds the two to each other.
+// Valid lines are recognized without the zod schema, which is slow to load. The schema decides everything else and
+// provides the error messages. A test checks that the two agree.
 
 type Check = (value: unknown) => boolean;
 
@@ -43,20 +43,20 @@ const eventFields: { readonly [field: string]: Check } = {
   meta: isAnything,
 };
 
-/** Whether this is certainly a header as the schema has it. */
+/** Whether the schema would certainly accept this as a header. */
 export function isPlainHeader(json: unknown): json is HeaderLine {
-  return areRight(json, headerFields) && 'trace' in json && 'spec' in json;
+  return hasValidFields(json, headerFields) && 'trace' in json && 'spec' in json;
 }
 
-/** Whether this is certainly an event as the schema has it. */
+/** Whether the schema would certainly accept this as an event. */
 export function isPlainEvent(json: unknown): json is EventLine {
-  if (!areRight(json, eventFields)) return false;
+  if (!hasValidFields(json, eventFields)) return false;
   const { action, params, state = {}, derived = {} } = json as EventLine;
   if (action !== undefined) return true;
   return params === undefined && Object.keys(state).length + Object.keys(derived).length > 0;
 }
 
-function areRight(json: unknown, fields: { readonly [field: string]: Check }): json is object {
+function hasValidFields(json: unknown, fields: { readonly [field: string]: Check }): json is object {
   return (
     isObject(json) &&
     Object.entries(json).every(
@@ -66,9 +66,9 @@ function areRight(json: unknown, fields: { readonly [field: string]: Check }): j
 }
 
 /**
- * The header of a trace. Values are read, and refused, by a {@link PatternReader}.
+ * Parses a trace header. A {@link PatternReader} parses and validates its values.
  *
- * @throws InputError that names the field which is wrong
+ * @throws InputError that names the invalid field
  */
 export function readHeader(json: unknown, values: PatternReader, place: Place): TraceHeader {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) {
@@ -78,11 +78,13 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
   }
   const version = (json as { readonly trace: unknown }).trace;
   if (version !== 1) {
-    const message = `trace: this is format version ${shown(version)}; this program reads 1.`;
+    const message = `trace: this is format version ${describeValue(version)}; this program reads 1.`;
     throw new InputError('trace-version', message, place);
   }
-  const about = { what: 'the header', known: Object.keys(headerFields), place };
-  const header = isPlainHeader(json) ? json : checkFields(json, headerSchema(zod(), unread()), about);
+  const context = { what: 'the header', known: Object.keys(headerFields), place };
+  const header = isPlainHeader(json)
+    ? json
+    : checkFields(json, headerSchema(zod(), uncheckedValues()), context);
   const constants = new Map(Object.entries(header.constants ?? {}) as [string, Json][]);
   for (const [name, value] of constants) readWhole(value, fieldText(['constants', name]), place);
   return {
@@ -100,20 +102,20 @@ export function readHeader(json: unknown, values: PatternReader, place: Place): 
 }
 
 /**
- * An event of a trace. Values are read, and refused, by a {@link PatternReader}.
+ * Parses a trace event. A {@link PatternReader} parses and validates its values.
  *
- * @throws InputError that names the field which is wrong
+ * @throws InputError that names the invalid field
  */
 export function readEvent(json: unknown, values: PatternReader, place: Place): TraceEvent {
   const { line, exact } = splitTimes(json);
   const event = isPlainEvent(line)
     ? line
-    : checkFields(line, eventSchema(zod(), unread()), {
+    : checkFields(line, eventSchema(zod(), uncheckedValues()), {
         what: 'the event',
         known: Object.keys(eventFields),
         place,
       });
-  // Written out, and not put together: all events are then objects of one shape, which is several times as fast.
+  // An explicit literal gives all events the same hidden class, which is several times faster than spreading.
   const read: TraceEvent = {
     action: event.action,
     parameters: event.params === undefined ? undefined : readParameters(event.params, values, place),
@@ -131,14 +133,14 @@ export function readEvent(json: unknown, values: PatternReader, place: Place): T
 }
 
 function readClock(clock: NonNullable<EventLine['clock']>, place: Place): ReadonlyMap<string, number> {
-  // zod does not look at what stands there.
+  // zod does not validate this key.
   if (Object.hasOwn(clock, '__proto__')) {
     throw new InputError('trace-field', 'clock: no process can be called __proto__ here.', place);
   }
   return new Map(Object.entries(clock));
 }
 
-function unread(): Parameters<typeof headerSchema>[1] {
+function uncheckedValues(): Parameters<typeof headerSchema>[1] {
   const any = zod().unknown();
   return { whole: any, observed: any };
 }

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { eventSchema, headerSchema } from './line-schema.js';
 import { observedValue, wholeValue } from './value-schema.js';
 
-/** The JSON Schema of the lines of a trace, version 1: what `docs/trace.schema.json` holds. */
+/** The JSON Schema for the lines of a trace, version 1, as published in `docs/trace.schema.json`. */
 export function traceSchema(): Json {
   const values = { whole: wholeValue, observed: observedValue };
   const line = z.union([headerSchema(z, values), eventSchema(z, values)]).meta({

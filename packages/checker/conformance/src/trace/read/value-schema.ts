@@ -1,8 +1,8 @@
 import * as z from 'zod';
 
-// The JSON that may stand for a value of TLA+ in a trace, for the published JSON Schema. While a trace is
-// read, readPattern decides the same, faster and with better messages; a test compares the two. They stand apart
-// from what users import, since the types of zod need those of a browser or of Node.
+// The JSON encoding of TLA+ values in a trace, for the published JSON Schema. When a trace is read, readPattern makes
+// the same decisions, faster and with better messages; a test compares the two. These schemas are kept out of the
+// public types, because zod's types need DOM or Node typings.
 
 const untagged = z.string().regex(/^(?!#)/);
 const scalars = [
@@ -12,7 +12,7 @@ const scalars = [
   z.strictObject({ '#bigint': z.string().regex(/^-?\d{1,10000}$/) }).describe('An integer of any size.'),
 ] as const;
 
-/** A value all of which is said. */
+/** A complete value. */
 export const wholeValue: z.ZodType = z
   .lazy(() =>
     z.union([
@@ -28,7 +28,7 @@ export const wholeValue: z.ZodType = z
   )
   .meta({ id: 'value', description: 'A value of TLA+, in the JSON of the Informal Trace Format.' });
 
-/** A value, or a part of it. */
+/** A complete or partial value. */
 export const observedValue: z.ZodType = z
   .lazy(() =>
     z.union([

@@ -3,29 +3,27 @@ import type { Conjunct, Divergence, Path, Side, Sides, StateValues } from '../..
 import type { Colours } from './shown-values.js';
 import { changesText, conjunctText, stateText } from './shown-values.js';
 
-/** A divergence, and the conjuncts that decide it as far as they could be found. */
+/** A divergence, and the conjuncts that cause it, where they could be found. */
 export interface ExplainedDivergence {
   readonly divergence: Divergence;
   readonly conjuncts: readonly Conjunct[];
 }
 
-/** The names of the sides of a comparison: one for sentences, and one before the steps of each side. */
+/** For each side of a comparison, its name in sentences and its label in listings. */
 export type SideNames = { readonly [side in Side]: readonly [name: string, label: string] };
 
-/** The sides of `synod check`. */
-const usualNames: SideNames = {
+/** The side names of `synod check`. */
+const defaultNames: SideNames = {
   expected: ['TLC', 'TLC:     '],
   compiled: ['the compiled text', 'the text:'],
   actual: ['the code', 'the code:'],
 };
 
-/**
- * Describes a difference: the way there, the state, the steps of each side, and the conjunct that decides.
- */
+/** Formats a divergence: the path to it, the state, each side's transitions, and the failing conjunct. */
 export function differenceText(
   explained: ExplainedDivergence,
   colours: Colours,
-  names: SideNames = usualNames,
+  names: SideNames = defaultNames,
 ): string {
   const { title, path, sides } = sections(explained.divergence, names);
   return [
@@ -42,22 +40,22 @@ interface Sections {
   readonly sides: readonly string[];
 }
 
-/** The first line of {@link differenceText} alone. */
-export function differenceTitle(divergence: Divergence, names: SideNames = usualNames): string {
+/** The first line of {@link differenceText}. */
+export function differenceTitle(divergence: Divergence, names: SideNames = defaultNames): string {
   return sections(divergence, names).title;
 }
 
 function sections(divergence: Divergence, names: SideNames): Sections {
   switch (divergence.type) {
     case 'initial': {
-      const title = `${who(hasOf(divergence), names)} ${verb(hasOf(divergence), 'has', 'have')} an initial state that ${who(lacksOf(divergence), names)} ${verb(lacksOf(divergence), 'lacks', 'lack')}`;
+      const title = `${joinNames(hasOf(divergence), names)} ${verb(hasOf(divergence), 'has', 'have')} an initial state that ${joinNames(lacksOf(divergence), names)} ${verb(lacksOf(divergence), 'lacks', 'lack')}`;
       return {
         title,
         path: undefined,
         sides: [
           '  the state:',
           ...stateText(divergence.state),
-          ...aloneText(hasOf(divergence), lacksOf(divergence)),
+          ...outlierHint(hasOf(divergence), lacksOf(divergence)),
         ],
       };
     }
@@ -78,7 +76,7 @@ function sections(divergence: Divergence, names: SideNames): Sections {
   }
 }
 
-/** Who has something. Where two were compared, the other has not. */
+/** The sides that have a state or transition. In a two-way comparison, the other side lacks it. */
 function hasOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
   return sides?.has ?? [onlyIn];
 }
@@ -88,20 +86,21 @@ function lacksOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Si
 }
 
 /** `TLC and the compiled text` */
-function who(sides: readonly Side[], names: SideNames): string {
+function joinNames(sides: readonly Side[], names: SideNames): string {
   return sides.map((side) => names[side][0]).join(' and ');
 }
 
-function verb(sides: readonly Side[], one: string, several: string): string {
-  return sides.length === 1 ? one : several;
+function verb(sides: readonly Side[], singular: string, plural: string): string {
+  return sides.length === 1 ? singular : plural;
 }
 
-/** Two against one, where the one is not the code: whose mistake it then seems to be. */
-function aloneText(...groups: readonly (readonly Side[])[]): readonly string[] {
-  const [one] = groups.find((group) => group.length === 1) ?? [];
+/** If two sides agree and the outlier is not the TypeScript, suggests the likely cause. */
+function outlierHint(...groups: readonly (readonly Side[])[]): readonly string[] {
+  const [outlier] = groups.find((group) => group.length === 1) ?? [];
   if (!groups.some((group) => group.length === 2)) return [];
-  if (one === 'compiled') return ['  TLC and the code agree, so the compiler seems to misread the module'];
-  if (one === 'expected')
+  if (outlier === 'compiled')
+    return ['  TLC and the code agree, so the compiler seems to misread the module'];
+  if (outlier === 'expected')
     return ['  the compiled text and the code agree, so the export seems to be of another specification'];
   return [];
 }
@@ -115,15 +114,15 @@ function operatorSections(divergence: Extract<Divergence, { type: 'operator' }>,
   const agreeing = (['expected', 'compiled', 'actual'] as const).filter(
     (side) => !differing.includes(side) && (side !== 'compiled' || compiled !== undefined),
   );
-  const alone = differing.length === 2 && compiled !== actual ? [] : aloneText(agreeing, differing);
+  const hint = differing.length === 2 && compiled !== actual ? [] : outlierHint(agreeing, differing);
   return {
-    title: `${operator} has another value in ${who(differing, names)} than in ${who(agreeing, names)} (in ${counted(count, 'state')})`,
+    title: `${operator} has another value in ${joinNames(differing, names)} than in ${joinNames(agreeing, names)} (in ${counted(count, 'state')})`,
     path,
     sides: [
       `  ${names.expected[1]} ${expected}`,
       ...(compiled === undefined ? [] : [`  ${names.compiled[1]} ${compiled}`]),
       `  ${names.actual[1]} ${actual}`,
-      ...alone,
+      ...hint,
     ],
   };
 }
@@ -132,15 +131,15 @@ function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: 
   const { label, count, expectedTargets, compiledTargets, actualTargets, path } = divergence;
   const [has, lacks] = [hasOf(divergence), lacksOf(divergence)];
   const from = path.steps.at(-1)?.state ?? path.initial;
-  const told = new Map<string, Side>();
+  const printed = new Map<string, Side>();
   const side = (name: Side, targets: readonly StateValues[]): readonly string[] => {
     const lines =
       targets.length === 0
         ? [`${label.key} is not possible`]
         : targets.flatMap((target) => [`${label.key} leads to`, ...changesText(from, target)]);
-    const same = told.get(lines.join('\n'));
+    const same = printed.get(lines.join('\n'));
     if (same !== undefined) return [`  ${names[name][1]} the same as ${names[same][0]}`];
-    told.set(lines.join('\n'), name);
+    printed.set(lines.join('\n'), name);
     const [first, ...rest] = lines;
     return [
       `  ${names[name][1]} ${first}`,
@@ -148,13 +147,13 @@ function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: 
     ];
   };
   return {
-    title: `${who(has, names)} ${verb(has, 'takes', 'take')} the step ${label.key}, and ${who(lacks, names)} ${verb(lacks, 'does', 'do')} not (${thousands(count)} such steps of ${label.action})`,
+    title: `${joinNames(has, names)} ${verb(has, 'takes', 'take')} the step ${label.key}, and ${joinNames(lacks, names)} ${verb(lacks, 'does', 'do')} not (${thousands(count)} such steps of ${label.action})`,
     path,
     sides: [
       ...side('expected', expectedTargets),
       ...(compiledTargets === undefined ? [] : side('compiled', compiledTargets)),
       ...side('actual', actualTargets),
-      ...aloneText(has, lacks),
+      ...outlierHint(has, lacks),
     ],
   };
 }
@@ -164,9 +163,9 @@ function propertySections(
   names: SideNames,
 ): Sections {
   const from = path.steps.at(-1)?.state ?? path.initial;
-  const what = label === undefined ? 'an initial state' : label.key;
+  const subject = label === undefined ? 'an initial state' : label.key;
   return {
-    title: `${property} does not allow ${what}, in ${names.compiled[0]} (${thousands(count)} such)`,
+    title: `${property} does not allow ${subject}, in ${names.compiled[0]} (${thousands(count)} such)`,
     path,
     sides: target === undefined ? [] : ['  leads to', ...changesText(from, target)],
   };

@@ -12,14 +12,14 @@ import { chiefFirst, contradictsInit, eventText, headline, placeText, whereText 
 import { lanesText } from './lanes-text.js';
 import { mismatchText } from './mismatch-text.js';
 import { type Colours, noColours, stateDifferences, wholeState } from './shown-values.js';
-import { first, listed, shorten, visible } from './wrap-text.js';
+import { formatList, shorten, truncateList, visible } from './wrap-text.js';
 
-/** Of several longest prefixes, so many are told whole, and so many in a line each. */
-const [inFull, inALine] = [2, 5];
+/** The number of longest prefixes shown in full, and the number summarized in one line each. */
+const [maxFullPrefixes, maxSummaryPrefixes] = [2, 5];
 
-/** A divergence for somebody who has a minute. Nothing if the execution does not diverge. */
-export function divergenceText(told: TraceReport, colours: Colours = noColours): string | undefined {
-  const report = visible(told);
+/** Formats a trace's divergence for a terminal. Returns undefined if the trace does not diverge. */
+export function divergenceText(rawReport: TraceReport, colours: Colours = noColours): string | undefined {
+  const report = visible(rawReport);
   const title = headline(report);
   if (title === undefined) return undefined;
   const prefixes = report.divergence === undefined ? [] : prefixesText(report.divergence, colours);
@@ -30,31 +30,31 @@ function prefixesText(divergence: DivergenceReport, colours: Colours): readonly 
   const { prefixCount } = divergence;
   const ordered = chiefFirst(divergence);
   const heading = (index: number): string => colours.bold(`longest prefix ${index + 1} of ${prefixCount}:`);
-  const lines = ordered.slice(0, inFull + inALine).flatMap((prefix, index) => {
+  const lines = ordered.slice(0, maxFullPrefixes + maxSummaryPrefixes).flatMap((prefix, index) => {
     const cut = cutText(divergence, prefix);
     const reference = index === 0 ? undefined : ordered[0]?.states[0];
-    const text = index < inFull ? prefixText(divergence, prefix, reference, colours) : [];
+    const text = index < maxFullPrefixes ? prefixText(divergence, prefix, reference, colours) : [];
     if (prefixCount === 1) return text;
     const next = prefix.next.map(({ event }) => eventText(event)).join(' nor ');
     return [
-      `  ${heading(index)} ${cut}${index < inFull || next === '' ? '' : `, then not ${next}`}`,
+      `  ${heading(index)} ${cut}${index < maxFullPrefixes || next === '' ? '' : `, then not ${next}`}`,
       ...text,
     ];
   });
-  const rest = prefixCount - Math.min(ordered.length, inFull + inALine);
+  const rest = prefixCount - Math.min(ordered.length, maxFullPrefixes + maxSummaryPrefixes);
   return rest > 0 ? [...lines, `  and ${rest} more longest prefixes`] : lines;
 }
 
-/** So many suggestions, and so many events of the shrunk trace. */
-const [mostSuggestions, mostEvents] = [6, 20];
+/** The maximum number of suggestions, and of events of the shrunk trace. */
+const [maxSuggestions, maxEvents] = [6, 20];
 
 /**
- * Describes lost log lines that would explain the divergence, and a shorter trace that diverges in the same
- * way.
+ * Formats the possible remedies: a model bound, missing lines that would explain the divergence, and a shorter trace
+ * that diverges in the same way.
  */
 export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
   const { divergence } = report;
-  // Neither a lost line nor a shorter trace changes what init says.
+  // Neither a missing line nor a shorter trace can fix `init`.
   if (divergence === undefined || contradictsInit(divergence)) return [];
   return [
     ...(divergence.bound === undefined ? [] : [`  ${colours.bold('the bound?')} ${divergence.bound}`]),
@@ -69,10 +69,12 @@ function suggestionsText(divergence: DivergenceReport, events: number, colours: 
   const head = `  ${colours.bold('is a line missing?')}`;
   if (suggestions.length === 0) return [`${head} no single missing line explains this`];
   const lines = suggestions.map((suggestion) => `      ${suggestionText(suggestion, divergence, events)}`);
-  return [head, ...first(lines, mostSuggestions, '      ', 'such steps')];
+  return [head, ...truncateList(lines, maxSuggestions, '      ', 'such steps')];
 }
 
-/** `if one step Phase1a(1) was not logged before trace.ndjson:7, the whole trace conforms`. */
+/**
+ * Formats a suggestion, such as `if the log lacks a step Phase1a(1) before trace.ndjson:7, the whole trace conforms`.
+ */
 export function suggestionText(
   { type, step, matched, conforms }: SuggestionReport,
   divergence: DivergenceReport,
@@ -89,22 +91,22 @@ export function suggestionText(
   return `${cause}, ${effect}`;
 }
 
-/** Describes the shrunk trace in a few words. */
-export function shrunkTitle({ shortest, events }: ShrunkReport, all: number): string {
-  const size = `${thousands(events.length)} of ${thousands(all)} ${all === 1 ? 'event' : 'events'}`;
+/** A one-line summary of the shrunk trace. */
+export function shrunkTitle({ shortest, events }: ShrunkReport, total: number): string {
+  const size = `${thousands(events.length)} of ${thousands(total)} ${total === 1 ? 'event' : 'events'}`;
   return shortest
     ? `a shortest sub-trace that diverges in the same way: ${size}`
     : `a sub-trace that diverges in the same way and needs each of its events: ${size}`;
 }
 
-function shrunkText(shrunk: ShrunkReport, all: number, colours: Colours): readonly string[] {
-  const places = shrunk.events.map(placeText);
-  const shown = shrunk.events.slice(-mostEvents);
-  const width = Math.max(0, ...places.slice(-mostEvents).map((place) => place.length));
-  const left = shrunk.events.length - shown.length;
+function shrunkText(shrunk: ShrunkReport, total: number, colours: Colours): readonly string[] {
+  const locations = shrunk.events.map(placeText);
+  const shown = shrunk.events.slice(-maxEvents);
+  const width = Math.max(0, ...locations.slice(-maxEvents).map((location) => location.length));
+  const omitted = shrunk.events.length - shown.length;
   return [
-    `  ${colours.bold(shrunkTitle(shrunk, all))}`,
-    ...(left > 0 ? [`      ... ${thousands(left)} earlier events`] : []),
+    `  ${colours.bold(shrunkTitle(shrunk, total))}`,
+    ...(omitted > 0 ? [`      ... ${thousands(omitted)} earlier events`] : []),
     ...shown.map((event, index) => {
       const last = index === shown.length - 1;
       const text = `${last ? 'x' : '+'} ${placeText(event).padEnd(width)}  ${eventText(event)}`;
@@ -113,13 +115,13 @@ function shrunkText(shrunk: ShrunkReport, all: number, colours: Colours): readon
   ];
 }
 
-/** So many mismatches of a prefix are told, and so many lines of enabled steps. */
-const [mostMismatches, enabledLines] = [4, 3];
+/** The maximum number of mismatches per prefix, and of lines of enabled steps. */
+const [maxMismatches, maxEnabledLines] = [4, 3];
 
 /**
- * A longest prefix: why nothing goes on, the lanes, what was enabled, the states.
+ * Formats a longest prefix: the mismatches, the lanes, the enabled steps and the states.
  *
- * @param reference a state that has been shown already
+ * @param reference a state that has already been shown
  */
 function prefixText(
   divergence: DivergenceReport,
@@ -129,7 +131,7 @@ function prefixText(
 ): readonly string[] {
   const mismatches = firstFirst(divergence, prefix);
   const inHeadline = mismatches.length === 1 && mismatches[0]?.event.index === divergence.first.index;
-  const whys = mismatches.map((mismatch) => [
+  const explanations = mismatches.map((mismatch) => [
     ...(inHeadline
       ? []
       : [`  ${colours.red('x')} ${colours.bold(placeText(mismatch.event))}: ${eventText(mismatch.event)}`]),
@@ -137,20 +139,20 @@ function prefixText(
   ]);
   const isInit = contradictsInit(divergence);
   return [
-    ...first(whys, mostMismatches, '  ', 'events that do not match'),
+    ...truncateList(explanations, maxMismatches, '  ', 'events that do not match'),
     ...(isInit ? [] : lanesText(divergence, prefix, colours)),
     ...(isInit ? [] : enabledText(prefix)),
     ...statesText(prefix, reference),
   ];
 }
 
-/** The mismatches after a prefix, that of the first unmatched event before the others. */
+/** The mismatches after a prefix, starting with that of the first unmatched event. */
 export function firstFirst(
   { first: { index } }: DivergenceReport,
   { next }: PrefixReport,
 ): readonly MismatchReport[] {
   const isFirst = ({ event }: MismatchReport): number => (event.index === index ? 0 : 1);
-  return next.toSorted((one, other) => isFirst(one) - isFirst(other));
+  return next.toSorted((a, b) => isFirst(a) - isFirst(b));
 }
 
 function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] {
@@ -158,10 +160,10 @@ function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] 
   const none = enabledMore === true ? 'too many steps to look at' : 'no step at all';
   if (enabled.length === 0) return [`  possible here: ${none}`];
   const heading = enabledMore === true ? 'possible here, among others:' : 'possible here:';
-  return listed(heading, enabled, 'step', enabledLines);
+  return formatList(heading, enabled, 'step', maxEnabledLines);
 }
 
-/** `21 events (a1 7, a2 7, p0 7)`. */
+/** Formats a cut: `21 events (a1 7, a2 7, p0 7)`. */
 export function cutText({ lanes }: DivergenceReport, { matched, cut }: PrefixReport): string {
   const events = counted(matched, 'event');
   const parts = lanes.flatMap(({ process }, lane) =>
@@ -172,42 +174,47 @@ export function cutText({ lanes }: DivergenceReport, { matched, cut }: PrefixRep
   return `${events} (${shown.join(', ')})`;
 }
 
-/** So many states are told as differences to the first, with so many lines each. */
-const [mostStates, mostLines] = [4, 6];
-/** A set with an element a line, or a value, has no more than this. */
-const [mostElements, longest] = [30, 400];
+/** The maximum number of states shown as differences from the first, and of lines for each. */
+const [maxStates, maxDiffLines] = [4, 6];
+/** The maximum number of lines for a full state, and of characters per line. */
+const [maxStateLines, maxLineLength] = [30, 400];
 
 /**
- * The states that are possible after a prefix: the first whole, some others as differences to it, the rest counted.
+ * Formats the possible states after a prefix: the first in full, some as differences from it, and the rest as a count.
  *
- * @param reference a state that has been shown already: then the first is told as differences to it
+ * @param reference a state that has already been shown; the first is then shown as differences from it
  */
 function statesText(
   { states, stateCount }: PrefixReport,
   reference: StateReport | undefined,
 ): readonly string[] {
-  const [one, ...others] = states;
-  if (one === undefined) return [];
-  const whole = wholeState(one).map((line) => shorten(line, longest));
-  const shown = others.slice(0, mostStates);
+  const [firstState, ...others] = states;
+  if (firstState === undefined) return [];
+  const fullState = wholeState(firstState).map((line) => shorten(line, maxLineLength));
+  const shown = others.slice(0, maxStates);
   const rest = stateCount - 1 - shown.length;
   const many = `in one of ${thousands(stateCount)} states; the first is`;
   return [
     ...(reference === undefined
-      ? [`  ${stateCount === 1 ? 'in the state' : many}`, ...first(whole, mostElements, '      ', 'lines')]
+      ? [
+          `  ${stateCount === 1 ? 'in the state' : many}`,
+          ...truncateList(fullState, maxStateLines, '      ', 'lines'),
+        ]
       : [
           `  ${stateCount === 1 ? 'in the state' : many} of the first prefix, but`,
-          ...differencesText(reference, one),
+          ...differencesText(reference, firstState),
         ]),
     ...shown.flatMap((state, index) => [
       `  state ${index + 2}: like the first, but`,
-      ...differencesText(one, state),
+      ...differencesText(firstState, state),
     ]),
     ...(rest > 0 ? [`  and ${thousands(rest)} more ${rest === 1 ? 'state' : 'states'}`] : []),
   ];
 }
 
 function differencesText(from: StateReport, to: StateReport): readonly string[] {
-  const lines = stateDifferences(from, to).map((line) => `      ${shorten(line, longest)}`);
-  return lines.length === 0 ? ['      nothing differs'] : first(lines, mostLines, '      ', 'differences');
+  const lines = stateDifferences(from, to).map((line) => `      ${shorten(line, maxLineLength)}`);
+  return lines.length === 0
+    ? ['      nothing differs']
+    : truncateList(lines, maxDiffLines, '      ', 'differences');
 }

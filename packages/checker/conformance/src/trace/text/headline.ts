@@ -8,10 +8,10 @@ import type {
 } from '../trace-report.js';
 import { shorten } from './wrap-text.js';
 
-/** An event's text is cut after this many characters where it stands in a line with others. */
-const longest = 80;
+/** The maximum length of an event's text when it shares a line. */
+const maxEventLength = 80;
 
-/** The kinds of mismatches in three words. */
+/** A short label for each kind of mismatch. */
 export const kinds: { readonly [kind in MismatchReport['kind']]: string } = {
   init: 'initial state not possible',
   action: 'action not possible',
@@ -19,24 +19,24 @@ export const kinds: { readonly [kind in MismatchReport['kind']]: string } = {
   observation: 'logged state not possible',
 };
 
-/** The files of an execution in few characters. */
+/** An abbreviated list of a trace's files. */
 export function filesText({ files }: Pick<TraceReport, 'files'>): string {
   const [first = 'no file', ...others] = files;
   return others.length > 2 ? `${first} and ${others.length} more` : files.join(', ');
 }
 
-/** `trace.ndjson:7`; `event 7` where lines are not known, counted from 1. */
+/** Formats an event's location: `trace.ndjson:7`, or `event 7` (from 1) if it has no line. */
 export function placeText({ file, line, index }: EventReport): string {
   if (line === undefined) return `${file === undefined ? '' : `${file}, `}event ${index + 1}`;
   return file === undefined ? `line ${line}` : `${file}:${line}`;
 }
 
-/** An event as it may stand in a line with other things. */
+/** An event's text, shortened to share a line. */
 export function eventText({ text }: EventReport): string {
-  return shorten(text, longest);
+  return shorten(text, maxEventLength);
 }
 
-/** The prefix and the mismatch that the first unmatched event belongs to; undefined if no prefix has it next. */
+/** The prefix and mismatch of the first unmatched event; undefined if it follows no reported prefix. */
 export function firstMismatch({
   prefixes,
   first,
@@ -48,30 +48,30 @@ export function firstMismatch({
   return undefined;
 }
 
-/** The longest prefixes, the one that the first unmatched event belongs to before the others. */
+/** The longest prefixes, starting with the one that the first unmatched event follows. */
 export function chiefFirst(divergence: DivergenceReport): readonly PrefixReport[] {
   const { prefixes } = divergence;
-  const chief = firstMismatch(divergence)?.prefix;
-  return chief === undefined ? prefixes : [chief, ...prefixes.filter((prefix) => prefix !== chief)];
+  const primary = firstMismatch(divergence)?.prefix;
+  return primary === undefined ? prefixes : [primary, ...prefixes.filter((prefix) => prefix !== primary)];
 }
 
-/** Whether no initial state is as `init` says, so that nothing is to be said of events. */
+/** Whether no initial state matches `init`, in which case the events are irrelevant. */
 export function contradictsInit(divergence: DivergenceReport): boolean {
   return firstMismatch(divergence)?.mismatch.kind === 'init';
 }
 
-/** The module an execution claims to follow; where the trace does not say, what it was held against. */
+/** The module that a trace claims to follow or, if it names none, the model that it was validated against. */
 export function specText({ spec, against }: Pick<TraceReport, 'spec' | 'against'>): string {
   return spec === '' ? against : spec;
 }
 
-/** Where it is: nothing if that is not one place. */
+/** A source location. It is empty if there is no single location. */
 export interface ReportPlace {
   readonly file?: string;
   readonly line?: number;
 }
 
-/** The file and the line that a divergence is to be shown at. What `init` says stands in the header, the first line. */
+/** The file and line at which to show a divergence. A mismatch of `init` is shown at the header, on line 1. */
 export function divergencePlace(divergence: DivergenceReport): ReportPlace {
   const { file, line } = divergence.first;
   const inHeader = contradictsInit(divergence);
@@ -81,13 +81,13 @@ export function divergencePlace(divergence: DivergenceReport): ReportPlace {
   };
 }
 
-/** The same in a message; where lines are not known, the event by its number. */
+/** Formats that location for a message, or the event's number if it has no line. */
 export function whereText(divergence: DivergenceReport): string {
   const { file, line } = divergencePlace(divergence);
   return file === undefined || line === undefined ? placeText(divergence.first) : `${file}:${line}`;
 }
 
-/** One line that says where an execution diverges, and at what. Nothing if it does not diverge. */
+/** A one-line summary of where and how a trace diverges. Returns undefined if it does not diverge. */
 export function headline(report: TraceReport): string | undefined {
   if (report.verdict !== 'diverges') return undefined;
   const { divergence } = report;
@@ -98,10 +98,10 @@ export function headline(report: TraceReport): string | undefined {
     if (reason !== undefined) return `${filesText(report)}: ${reason}`;
     return `${filesText(report)}: ${spec} does not allow this execution (${matchedText(report)})`;
   }
-  return `${whereText(divergence)}: ${sentence(divergence, spec)} (${who(divergence.first)}${matchedText(report)})`;
+  return `${whereText(divergence)}: ${summary(divergence, spec)} (${processText(divergence.first)}${matchedText(report)})`;
 }
 
-function sentence(divergence: DivergenceReport, spec: string): string {
+function summary(divergence: DivergenceReport, spec: string): string {
   const { first } = divergence;
   const kind = firstMismatch(divergence)?.mismatch.kind;
   if (kind === 'init') return `no initial state of ${spec} has the values that "init" gives`;
@@ -110,7 +110,7 @@ function sentence(divergence: DivergenceReport, spec: string): string {
   return `${spec} does not allow ${eventText(first)} here`;
 }
 
-function who({ process, seq }: EventReport): string {
+function processText({ process, seq }: EventReport): string {
   if (process === undefined) return '';
   return `process ${shorten(process, 30)}${seq === undefined ? '' : `, seq ${seq}`}; `;
 }

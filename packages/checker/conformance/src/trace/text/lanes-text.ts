@@ -3,14 +3,16 @@ import type { DivergenceReport, EventReport, PrefixReport } from '../trace-repor
 import type { Colours } from './shown-values.js';
 import { columns, shorten } from './wrap-text.js';
 
-/** How many rows are shown before the cut, and after the unmatched events; with a single lane, fewer before. */
-const [rowsBefore, rowsAfter, rowsOfOne] = [10, 3, 6];
-/** A lane is at least so wide, and so much apart from the next. */
-const [narrowest, gap] = [10, 2];
+/**
+ * The number of rows shown before the cut, after the unmatched events, and before the cut if there is only one lane.
+ */
+const [rowsBefore, rowsAfter, rowsBeforeSingleLane] = [10, 3, 6];
+/** The minimum width of a lane, and the gap between lanes. */
+const [minLaneWidth, gap] = [10, 2];
 
 /**
- * The lanes around a cut, one a process: `+` for an event of the prefix, `x` for one that could be next and does
- * not match, `.` for later ones, `~` for a step that nobody logged. Not wider than a log viewer.
+ * Draws the events around a cut, with one lane per process: `+` for a matched event, `x` for a next event that does not
+ * match, `.` for later events, and `~` for a hidden step. The result fits the width of a CI log viewer.
  */
 export function lanesText(
   divergence: DivergenceReport,
@@ -18,9 +20,9 @@ export function lanesText(
   colours: Colours,
 ): readonly string[] {
   const rows = laneRows(divergence, prefix);
-  const left = (which: 'earlier' | 'later'): number =>
+  const omitted = (which: 'earlier' | 'later'): number =>
     divergence.lanes.reduce((sum, lane) => sum + (lane[which] ?? 0), 0);
-  const before = rows.before.slice(-(divergence.lanes.length === 1 ? rowsOfOne : rowsBefore));
+  const before = rows.before.slice(-(divergence.lanes.length === 1 ? rowsBeforeSingleLane : rowsBefore));
   const after = rows.after.slice(0, rowsAfter);
   const drawing = layOut(divergence, [...rows.next, ...before.toReversed(), ...after]);
   const draw = (
@@ -30,12 +32,12 @@ export function lanesText(
   ): readonly string[] => shown.flatMap((row) => drawRow(drawing, mark, row, shade));
   return [
     ...headText(drawing, divergence, colours),
-    ...elided(drawing, left('earlier') + rows.before.length - before.length, 'earlier'),
+    ...elided(drawing, omitted('earlier') + rows.before.length - before.length, 'earlier'),
     ...draw('+', before, (text) => text),
     `${drawing.indent}${'-'.repeat(drawing.width)}`,
     ...draw('x', rows.next, colours.red),
     ...draw('.', after, colours.dim),
-    ...elided(drawing, left('later') + rows.after.length - after.length, 'later'),
+    ...elided(drawing, omitted('later') + rows.after.length - after.length, 'later'),
     ...(drawing.left > 0
       ? [`  ${thousands(drawing.left)} more ${drawing.left === 1 ? 'process is' : 'processes are'} not shown`]
       : []),
@@ -50,31 +52,35 @@ function legend(before: readonly LaneRow[]): string {
 
 type Drawing = ReturnType<typeof layOut>;
 
-/** Which lanes are shown, and where. @param near the rows to be shown, those nearest to the cut first */
+/**
+ * Chooses which lanes to show, and their widths.
+ *
+ * @param near the rows to show, nearest to the cut first
+ */
 function layOut(divergence: DivergenceReport, near: readonly LaneRow[]) {
   const events = near.filter((row): row is EventRow => row.type === 'event');
   const gutter = Math.max(4, ...events.map(({ event }) => numberOf(event).length));
   const indent = ' '.repeat(gutter + 4);
-  const room = columns - indent.length;
-  // If not all have room, those that could go on, and do not, come first.
-  const wanted = new Set(events.map(({ lane }) => lane));
-  const most = Math.max(1, Math.floor((room + gap) / (narrowest + gap)));
-  const lanes = [...wanted].slice(0, most).toSorted((one, other) => one - other);
-  const longest = lanes.map(
+  const available = columns - indent.length;
+  // If not all lanes fit, those with an unmatched next event come first.
+  const activeLanes = new Set(events.map(({ lane }) => lane));
+  const maxLanes = Math.max(1, Math.floor((available + gap) / (minLaneWidth + gap)));
+  const lanes = [...activeLanes].slice(0, maxLanes).toSorted((a, b) => a - b);
+  const naturalWidths = lanes.map(
     (lane) =>
       Math.max(
         (divergence.lanes[lane]?.process ?? '').length,
         ...events.filter((row) => row.lane === lane).map(({ event }) => event.text.length),
       ) + 2,
   );
-  const free = room - gap * (lanes.length - 1);
-  const widths = share(longest, free);
+  const free = available - gap * (lanes.length - 1);
+  const widths = fitWidths(naturalWidths, free);
   return {
     lanes,
     widths: new Map(lanes.map((lane, i) => [lane, widths[i] as number])),
-    /** How many are not shown. */
+    /** The number of lanes not shown. */
     left: divergence.lanes.length - lanes.length,
-    /** The width of the numbers on the left. */
+    /** The width of the line numbers. */
     gutter,
     indent,
     width: Math.max(
@@ -84,12 +90,12 @@ function layOut(divergence: DivergenceReport, near: readonly LaneRow[]) {
   };
 }
 
-/** As wide as each must be; what does not fit is taken from the widest. */
-function share(longest: readonly number[], free: number): readonly number[] {
-  let limit = Math.max(0, ...longest);
-  const total = (): number => longest.reduce((sum, width) => sum + Math.min(width, limit), 0);
+/** Gives each lane its natural width, narrowing the widest until all fit. */
+function fitWidths(naturalWidths: readonly number[], free: number): readonly number[] {
+  let limit = Math.max(0, ...naturalWidths);
+  const total = (): number => naturalWidths.reduce((sum, width) => sum + Math.min(width, limit), 0);
   while (total() > free && limit > 1) limit--;
-  return longest.map((width) => Math.min(width, limit));
+  return naturalWidths.map((width) => Math.min(width, limit));
 }
 
 function headText(drawing: Drawing, { lanes }: DivergenceReport, colours: Colours): readonly string[] {
@@ -115,7 +121,7 @@ function drawRow(
   return [`  ${numberOf(row.event).padStart(gutter)}  ${skip}${shade(text)}`];
 }
 
-/** The line of an event, or its place among all where lines are not known. */
+/** An event's line number, or its position if it has no line. */
 function numberOf({ line, index }: EventRow['event']): string {
   return String(line ?? index + 1);
 }
@@ -130,28 +136,28 @@ function elided(drawing: Drawing, count: number, which: string): readonly string
   return [`${drawing.indent}... ${thousands(count)} ${which} ${count === 1 ? 'row' : 'rows'}`];
 }
 
-/** A row of the lanes that shows an event. */
+/** A row that shows an event. */
 export interface EventRow {
   readonly type: 'event';
-  /** Which lane. */
+  /** The index of the lane. */
   readonly lane: number;
   readonly event: EventReport;
 }
 
-/** A row of the lanes: an event of one of them, or a step that nobody logged. */
+/** A row in the lanes: an event or a hidden step. */
 export type LaneRow = EventRow | { readonly type: 'hidden'; readonly label: string };
 
-/** The events of all lanes that are listed, below each other, as a prefix divides them. */
+/** The listed events of all lanes as rows, split at a prefix. */
 export interface LaneRows {
-  /** The events of the prefix, in the order of a behaviour that has it. */
+  /** The events of the prefix, in the order of a matching behaviour. */
   readonly before: readonly LaneRow[];
-  /** The events that could be next and do not match: at most one a lane. */
+  /** The next events that do not match: at most one per lane. */
   readonly next: readonly EventRow[];
-  /** All later ones. */
+  /** All later events. */
   readonly after: readonly EventRow[];
 }
 
-/** Puts the events of all lanes into one order, divided by a prefix. */
+/** Merges the events of all lanes into one order, split at a prefix. */
 export function laneRows(divergence: DivergenceReport, prefix: PrefixReport): LaneRows {
   const rows = divergence.lanes.map(({ events }, lane) =>
     events.map((event): EventRow => ({ type: 'event', lane, event })),
@@ -167,19 +173,21 @@ export function laneRows(divergence: DivergenceReport, prefix: PrefixReport): La
       prefix.behaviour === undefined ? inOrder(matched, true) : alongBehaviour(matched, prefix.behaviour),
     next: rest.flatMap((row) => row.slice(0, 1).filter(isNext)),
     after: inOrder(
-      rest.map((row) => row.filter((one) => !isNext(one))),
+      rest.map((row) => row.filter((candidate) => !isNext(candidate))),
       false,
     ),
   };
 }
 
-/** The steps of a behaviour; of each lane, what the behaviour does not name before what it names. */
+/** Orders rows along a behaviour. In each lane, events that the behaviour omits come before those that it includes. */
 function alongBehaviour(
   lanes: readonly (readonly EventRow[])[],
   behaviour: NonNullable<PrefixReport['behaviour']>,
 ): readonly LaneRow[] {
-  const places = new Map(
-    lanes.flatMap((rows) => rows.map((row, place) => [row.event.index, { lane: row.lane, place }] as const)),
+  const positions = new Map(
+    lanes.flatMap((rows) =>
+      rows.map((row, position) => [row.event.index, { lane: row.lane, place: position }] as const),
+    ),
   );
   const taken = lanes.map(() => 0);
   const result: LaneRow[] = [];
@@ -190,7 +198,7 @@ function alongBehaviour(
     taken[lane] = end;
   };
   for (const { label, event } of behaviour) {
-    const found = event === undefined ? undefined : places.get(event);
+    const found = event === undefined ? undefined : positions.get(event);
     if (found !== undefined) takeTo(found.lane, found.place + 1);
     else if (event === undefined) result.push({ type: 'hidden', label });
   }
@@ -198,17 +206,12 @@ function alongBehaviour(
   return result;
 }
 
-/**
- * By lines. Those of several files are not ordered among each other: there, what is equally far from the cut
- * stands together.
- */
+/** Orders rows by line. Lines of different files are unordered, so they are interleaved by distance from the cut. */
 function inOrder(lanes: readonly (readonly EventRow[])[], beforeCut: boolean): readonly EventRow[] {
   const files = new Set(lanes.flatMap((rows) => rows.map(({ event }) => event.file)));
-  if (files.size <= 1) return lanes.flat().toSorted((one, other) => one.event.index - other.event.index);
+  if (files.size <= 1) return lanes.flat().toSorted((a, b) => a.event.index - b.event.index);
   const distant = lanes.flatMap((rows) =>
-    rows.map((row, place) => ({ row, distance: beforeCut ? place - rows.length : place })),
+    rows.map((row, position) => ({ row, distance: beforeCut ? position - rows.length : position })),
   );
-  return distant
-    .toSorted((one, other) => one.distance - other.distance || one.row.lane - other.row.lane)
-    .map(({ row }) => row);
+  return distant.toSorted((a, b) => a.distance - b.distance || a.row.lane - b.row.lane).map(({ row }) => row);
 }

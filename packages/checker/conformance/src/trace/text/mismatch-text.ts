@@ -5,17 +5,17 @@ import type { MismatchReport, NearestReport } from '../trace-report.js';
 import { kinds } from './headline.js';
 import type { Colours } from './shown-values.js';
 import { conjunctText, setDifference, traceText } from './shown-values.js';
-import { columns, first, listed, shorten } from './wrap-text.js';
+import { columns, formatList, shorten, truncateList } from './wrap-text.js';
 
-/** A value that is bound is cut after this many characters. */
-const longest = 200;
+/** The maximum length of a conjunct or bound value. */
+const maxTextLength = 200;
 
-/** Why an event does not match: the kind, the sentence, the false conjuncts, the nearest miss, what else is possible. */
+/** Formats a mismatch: its kind and message, the false conjuncts, the closest step, and the other enabled steps. */
 export function mismatchText(mismatch: MismatchReport, colours: Colours): readonly string[] {
   const { kind, message, conjuncts, nearest, possible, event } = mismatch;
   return [
-    `  ${colours.red(kinds[kind])}: ${shorten(message, 4 * longest)}`,
-    ...first(
+    `  ${colours.red(kinds[kind])}: ${shorten(message, 4 * maxTextLength)}`,
+    ...truncateList(
       conjuncts.map((conjunct) => `  ${colours.bold('false:')} ${conjunctText(shortened(conjunct))}`),
       4,
       '  ',
@@ -24,35 +24,35 @@ export function mismatchText(mismatch: MismatchReport, colours: Colours): readon
     ...(nearest === undefined ? [] : nearestText(nearest)),
     ...(possible.length === 0
       ? []
-      : listed(`possible steps of ${shorten(event.action ?? 'any action', 40)}:`, possible, 'step', 2)),
+      : formatList(`possible steps of ${shorten(event.action ?? 'any action', 40)}:`, possible, 'step', 2)),
   ];
 }
 
 function shortened(conjunct: Conjunct): Conjunct {
   const bindings = Object.entries(conjunct.bindings ?? {}).map(
-    ([name, value]) => [name, shorten(value, longest)] as const,
+    ([name, value]) => [name, shorten(value, maxTextLength)] as const,
   );
-  return { ...conjunct, text: shorten(conjunct.text, longest), bindings: Object.fromEntries(bindings) };
+  return { ...conjunct, text: shorten(conjunct.text, maxTextLength), bindings: Object.fromEntries(bindings) };
 }
 
-/** A difference in one line is no longer than this. */
-const oneLine = columns - 6;
-/** A value longer than this is cut: `--json` has all of it. */
-const longestValue = 300;
+/** The maximum length of a difference that is shown on one line. */
+const maxInlineLength = columns - 6;
+/** Longer values are truncated. `--json` has them in full. */
+const maxValueLength = 300;
 
-/** Where the nearest miss is not as observed, as a diff; at most a few differences. */
+/** Formats the first few differences between the closest step and the observation. */
 function nearestText({ label, differences }: NearestReport): readonly string[] {
   const head =
     label === undefined
       ? '  closest possible state:'
-      : `  closest possible step: ${shorten(label, oneLine - 25)}`;
-  return [head, ...first(differences.map(differenceText), 8, '      ', 'differences')];
+      : `  closest possible step: ${shorten(label, maxInlineLength - 25)}`;
+  return [head, ...truncateList(differences.map(differenceText), 8, '      ', 'differences')];
 }
 
 function differenceText(difference: Difference): readonly string[] {
   const { path, trace, specification } = difference;
   const short = `${path}: the trace says ${traceText(trace)}, the specification has ${specification ?? 'nothing there'}`;
-  if (short.length <= oneLine) return [`      ${short}`];
+  if (short.length <= maxInlineLength) return [`      ${short}`];
   return [`      ${path}`, ...sidesText(difference)];
 }
 
@@ -80,9 +80,9 @@ function sidesText(difference: Difference): readonly string[] {
 
 function elements(head: string, texts: readonly string[]): readonly string[] {
   const lines = texts.map((text) => side(head, text));
-  return first(lines, 6, '        ', 'elements');
+  return truncateList(lines, 6, '        ', 'elements');
 }
 
 function side(head: string, text: string): string {
-  return `        ${head} ${shorten(text, longestValue)}`;
+  return `        ${head} ${shorten(text, maxValueLength)}`;
 }

@@ -16,20 +16,20 @@ import type { Conjunct, StateValues } from '../../divergence.js';
 import type { Difference } from '../pattern.js';
 import type { StateReport } from '../trace-report.js';
 
-// A report is plain data whose values are texts, and one that was read from the output of `--json` is told like any other. So values are
-// parsed here, where a set is laid out or compared.
+// A report is plain data with values as text, so that one parsed from `--json` output can be formatted like any other.
+// Values are therefore parsed here when a set has to be laid out or compared.
 
-/** The value that a text stands for; undefined if it cannot be read, as a text too long to be a value. */
+/** Parses a value. Returns undefined if the text is invalid, for example because it is too long. */
 function readText(text: string): TlaValue | undefined {
-  return unlessBad(() => parseValue(text));
+  return tryRead(() => parseValue(text));
 }
 
-/** The value that the JSON of a trace stands for, model values as strings; undefined if it says a part only. */
+/** Decodes trace JSON, with model values as strings. Returns undefined for a partial value. */
 function readJson(json: Json): TlaValue | undefined {
-  return unlessBad(() => fromJson(json));
+  return tryRead(() => fromJson(json));
 }
 
-function unlessBad(read: () => TlaValue): TlaValue | undefined {
+function tryRead(read: () => TlaValue): TlaValue | undefined {
   try {
     return read();
   } catch (error) {
@@ -38,12 +38,12 @@ function unlessBad(read: () => TlaValue): TlaValue | undefined {
   }
 }
 
-/** A value with a string in place of each model value, as the JSON of a trace has it. */
+/** Replaces each model value with a string, as in trace JSON. */
 function asInTrace(value: TlaValue): TlaValue {
   return readJson(toJson(value)) ?? value;
 }
 
-/** A state of a report as values; undefined if one of them cannot be read. */
+/** Parses the values of a reported state. Returns undefined if any of them cannot be parsed. */
 export function readState(state: StateReport): StateValues | undefined {
   const values = Object.entries(state).flatMap(([variable, text]) => {
     const value = readText(text);
@@ -52,14 +52,16 @@ export function readState(state: StateReport): StateValues | undefined {
   return values.length === Object.keys(state).length ? Object.fromEntries(values) : undefined;
 }
 
-/** Where a state is not as another one, a line each: `maxBal[a1] = 1`, `msgs also has [type |-> "1a", bal |-> 0]`. */
+/**
+ * Lists the differences between two states, one per line: `maxBal[a1] = 1`, `msgs also has [type |-> "1a", bal |-> 0]`.
+ */
 export function stateDifferences(from: StateReport, to: StateReport): readonly string[] {
   return Object.entries(to).flatMap(([variable, text]) => {
     const before = from[variable];
     if (before === text) return [];
-    const [one, other] = [readText(before ?? ''), readText(text)];
-    if (one === undefined || other === undefined) return [`${variable} = ${text}`];
-    return valueDifferences(variable, one, other);
+    const [oldValue, newValue] = [readText(before ?? ''), readText(text)];
+    if (oldValue === undefined || newValue === undefined) return [`${variable} = ${text}`];
+    return valueDifferences(variable, oldValue, newValue);
   });
 }
 
@@ -79,7 +81,7 @@ function valueDifferences(path: string, from: TlaValue, to: TlaValue): readonly 
   );
 }
 
-/** The values of a function, a tuple or a record by argument, as text; none for anything else. */
+/** The entries of a function, tuple or record, keyed by argument text. Empty for other values. */
 function partsOf(value: TlaValue): ReadonlyMap<string, TlaValue> {
   if (typeof value !== 'object' || value instanceof TlaSet) return new Map();
   if (value instanceof TlaFunction) {
@@ -89,20 +91,20 @@ function partsOf(value: TlaValue): ReadonlyMap<string, TlaValue> {
   return new Map(Object.entries(value));
 }
 
-/** A conjunct, its place, and the values for which it is false, a line each. */
+/** Formats a conjunct with its location, and one line per bound value for which it is false. */
 export function conjunctText({ text, file, line, bindings, note }: Conjunct): string {
   const bound = Object.entries(bindings ?? {}).map(([name, value]) => `\n      ${name}: ${value}`);
   return `${text}${note === undefined ? '' : `  (${note})`}  at ${file}:${line}${bound.join('')}`;
 }
 
-/** A set with a longer text than this is written with an element a line. */
-const wide = 72;
+/** A set whose text is longer than this is printed with one element per line. */
+const maxInlineSetLength = 72;
 
-/** A state, a conjunct a line, as TLC prints it. */
+/** Formats a state as TLC does, with one conjunct per line. */
 export function stateText(state: StateValues): readonly string[] {
   return Object.entries(state).flatMap(([variable, value]) => {
     const head = `    /\\ ${variable} = `;
-    if (!(value instanceof TlaSet) || value.key.length <= wide) return [head + key(value)];
+    if (!(value instanceof TlaSet) || value.key.length <= maxInlineSetLength) return [head + key(value)];
     const indent = ' '.repeat(head.length + 1);
     return value.keys.map((element, index) => {
       const end = index === value.keys.length - 1 ? '}' : ',';
@@ -111,14 +113,14 @@ export function stateText(state: StateValues): readonly string[] {
   });
 }
 
-/** The same of a state in a report. */
+/** Like `stateText`, for a state in a report. */
 export function wholeState(state: StateReport): readonly string[] {
   const values = readState(state);
   if (values !== undefined) return stateText(values);
   return Object.entries(state).map(([variable, text]) => `    /\\ ${variable} = ${text}`);
 }
 
-/** Of a next state, what is not as it was; of a large set, what has come to it and what has gone. */
+/** Formats the variables that a step changes. For a large set, it shows only the added and removed elements. */
 export function changesText(from: StateValues, to: StateValues): readonly string[] {
   const lines = Object.entries(to).flatMap(([variable, value]) => {
     const before = from[variable];
@@ -129,27 +131,29 @@ export function changesText(from: StateValues, to: StateValues): readonly string
 }
 
 function changed(variable: string, before: TlaValue, after: TlaValue): string {
-  if (!(before instanceof TlaSet) || !(after instanceof TlaSet) || after.key.length <= wide)
+  if (!(before instanceof TlaSet) || !(after instanceof TlaSet) || after.key.length <= maxInlineSetLength)
     return key(after);
   const [added, removed] = [difference(after, before), difference(before, after)];
   return `${variable}${removed.size > 0 ? ` \\ ${removed.key}` : ''}${added.size > 0 ? ` \\cup ${added.key}` : ''}`;
 }
 
-/** The colours that texts use. */
+/** The terminal colour functions that the formatters use. */
 export type Colours = ReturnType<typeof pc.createColors>;
 
-/** None: for files, and for whoever does not ask. */
+/** No colours: the default, and the choice for files. */
 export const noColours: Colours = pc.createColors(false);
 
-/** How a set is not as a trace says. Elements of the trace are in its own words, others in TLA+. */
+/**
+ * How a set differs from a trace's pattern. The trace's elements are given as JSON, and the specification's as TLA+.
+ */
 export type SetDifference =
-  /** The trace says the whole set: what each side has that the other has not. */
+  /** The trace gives the entire set: the elements that only one side has. */
   | {
       readonly type: 'whole';
       readonly onlyTrace: readonly string[];
       readonly onlySpecification: readonly string[];
     }
-  /** The trace says that something is in it: the element that is most like that, if one is at all. */
+  /** The trace requires an element: the most similar element of the set, if any is similar. */
   | {
       readonly type: 'contains';
       readonly missing: string;
@@ -157,52 +161,55 @@ export type SetDifference =
       readonly size: number;
     };
 
-/** How two sets differ; undefined if they are not sets that can be read. */
+/** Compares a set with a trace's pattern. Returns undefined if they are not parseable sets. */
 export function setDifference({ trace, specification }: Difference): SetDifference | undefined {
-  const there = readText(specification ?? '');
-  if (!(there instanceof TlaSet)) return undefined;
+  const specValue = readText(specification ?? '');
+  if (!(specValue instanceof TlaSet)) return undefined;
   const contains = elementsOf(trace, '#contains');
-  if (contains !== undefined) return missingElement(contains, there);
+  if (contains !== undefined) return missingElement(contains, specValue);
   const elements = elementsOf(trace, '#set');
-  const said = readJson(trace);
-  const loose = asInTrace(there);
-  if (elements === undefined || !(said instanceof TlaSet) || !(loose instanceof TlaSet)) return undefined;
-  const words = new Map(elements.map((element) => [keyOf(element), JSON.stringify(element)]));
-  const onlyTrace = said.elements.filter((element) => !loose.has(element));
-  const onlySpecification = there.elements.filter((element) => !said.has(asInTrace(element)));
+  const recorded = readJson(trace);
+  const loose = asInTrace(specValue);
+  if (elements === undefined || !(recorded instanceof TlaSet) || !(loose instanceof TlaSet)) return undefined;
+  const jsonByKey = new Map(elements.map((element) => [keyOf(element), JSON.stringify(element)]));
+  const onlyTrace = recorded.elements.filter((element) => !loose.has(element));
+  const onlySpecification = specValue.elements.filter((element) => !recorded.has(asInTrace(element)));
   return {
     type: 'whole',
-    onlyTrace: onlyTrace.map((element) => words.get(key(element)) ?? key(element)),
+    onlyTrace: onlyTrace.map((element) => jsonByKey.get(key(element)) ?? key(element)),
     onlySpecification: onlySpecification.map(key),
   };
 }
 
-function missingElement(contains: readonly Json[], there: TlaSet): SetDifference | undefined {
+function missingElement(contains: readonly Json[], specValue: TlaSet): SetDifference | undefined {
   const [missing] = contains;
   if (missing === undefined || contains.length > 1) return undefined;
-  const alike = there.elements.map((element) => ({ element, fields: fieldsAlike(missing, element) }));
-  const most = Math.max(0, ...alike.map(({ fields }) => fields));
-  const closest = most === 0 ? undefined : alike.find(({ fields }) => fields === most)?.element;
+  const alike = specValue.elements.map((element) => ({
+    element,
+    fields: countEqualFields(missing, element),
+  }));
+  const maxFields = Math.max(0, ...alike.map(({ fields }) => fields));
+  const closest = maxFields === 0 ? undefined : alike.find(({ fields }) => fields === maxFields)?.element;
   return {
     type: 'contains',
     missing: JSON.stringify(missing),
     closest: closest === undefined ? undefined : key(closest),
-    size: there.size,
+    size: specValue.size,
   };
 }
 
-/** At how many arguments a record or a function is as the trace says. */
-function fieldsAlike(said: Json, value: TlaValue): number {
-  const wanted = readJson(said);
-  if (wanted === undefined) return 0;
+/** The number of entries of a record or function that agree with the trace. */
+function countEqualFields(recorded: Json, value: TlaValue): number {
+  const expected = readJson(recorded);
+  if (expected === undefined) return 0;
   const found = partsOf(asInTrace(value));
-  return [...partsOf(wanted)].filter(([argument, part]) => {
-    const other = found.get(argument);
-    return other !== undefined && key(other) === key(part);
+  return [...partsOf(expected)].filter(([argument, part]) => {
+    const actual = found.get(argument);
+    return actual !== undefined && key(actual) === key(part);
   }).length;
 }
 
-/** The value in the trace, as the trace writes it. */
+/** Formats a value as the trace gives it. */
 export function traceText(trace: Json): string {
   const contains = elementsOf(trace, '#contains');
   if (contains === undefined) return JSON.stringify(trace);

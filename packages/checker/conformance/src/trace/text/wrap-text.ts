@@ -1,17 +1,19 @@
 import { thousands } from '@synod/tla';
 
-/** How many columns a report may take: a log viewer shows as many. */
+/** The width of a report, which is what a CI log viewer shows. */
 export const columns = 100;
 
-/** A text with no more characters than this, its end left out if need be. */
-export function shorten(text: string, most: number): string {
-  if (text.length <= most) return text;
-  const characters = Array.from(text.slice(0, 2 * most + 2));
-  return characters.length <= most ? text : `${characters.slice(0, Math.max(0, most - 3)).join('')}...`;
+/** Truncates a string to at most `maxLength` characters, ending in an ellipsis. */
+export function shorten(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const characters = Array.from(text.slice(0, 2 * maxLength + 2));
+  return characters.length <= maxLength
+    ? text
+    : `${characters.slice(0, Math.max(0, maxLength - 3)).join('')}...`;
 }
 
-/** Items with commas between, on at most so many lines; the rest is counted. */
-function wrapped(items: readonly string[], indent: string, lines: number): readonly string[] {
+/** Wraps a comma-separated list onto at most this many lines, and counts the rest. */
+function wrapList(items: readonly string[], indent: string, lines: number): readonly string[] {
   const result: string[] = [];
   let line = '';
   for (const [index, item] of items.entries()) {
@@ -28,53 +30,55 @@ function wrapped(items: readonly string[], indent: string, lines: number): reado
   return [...result, ...(line === '' ? [] : [line])].map((full) => indent + full);
 }
 
-/** Items behind a heading if they fit there, else below it with their count. */
-export function listed(
+/** Puts items after a heading if they fit on its line, and otherwise below it with their count. */
+export function formatList(
   heading: string,
   items: readonly string[],
-  what: string,
+  noun: string,
   lines: number,
 ): readonly string[] {
   const short = `  ${heading} ${items.join(', ')}`;
   if (short.length <= columns) return [short];
-  const counted = `  ${heading} ${thousands(items.length)} ${what}${items.length === 1 ? '' : 's'}`;
-  return [counted, ...wrapped(items, '      ', lines)];
+  const counted = `  ${heading} ${thousands(items.length)} ${noun}${items.length === 1 ? '' : 's'}`;
+  return [counted, ...wrapList(items, '      ', lines)];
 }
 
-/** The first of some lines, or of what has several, and a line that counts the rest. */
-export function first(
+/** Keeps the first entries of a list, each of one or more lines, and adds a line that counts the rest. */
+export function truncateList(
   lines: readonly (string | readonly string[])[],
-  most: number,
+  maxEntries: number,
   indent: string,
-  what: string,
+  noun: string,
 ): readonly string[] {
-  const rest = lines.length - most;
-  return [...lines.slice(0, most).flat(), ...(rest > 0 ? [`${indent}and ${rest} more ${what}`] : [])];
+  const rest = lines.length - maxEntries;
+  return [...lines.slice(0, maxEntries).flat(), ...(rest > 0 ? [`${indent}and ${rest} more ${noun}`] : [])];
 }
 
-// Characters that a log viewer or a terminal would obey instead of showing them: control characters, marks
-// that turn the direction of writing, newlines of every kind, and halves of characters; and `##[`, with which
-// GitHub's older commands begin.
-const hidden = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]|##(?=\[)/gu;
+// Characters that a terminal or log viewer would interpret instead of showing: control characters, bidirectional marks,
+// all kinds of newlines and lone surrogates; and `##[`, which starts GitHub's older workflow commands.
+const invisiblePattern = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]|##(?=\[)/gu;
 
 /**
- * Plain data with every character that is not seen written as `\u001b`, in names of fields too: traces come from
- * anybody, and what they hold must neither colour a terminal nor begin a line.
+ * Escapes every invisible character in plain data, including in field names, as `\u001b`. Traces are untrusted, so
+ * their content must not be able to colour a terminal or start a line.
  */
 export function visible<T>(data: T): T {
-  return show(data) as T;
+  return escapeData(data) as T;
 }
 
-function show(data: unknown): unknown {
-  if (typeof data === 'string') return data.replace(hidden, written);
-  if (Array.isArray(data)) return data.map(show);
+function escapeData(data: unknown): unknown {
+  if (typeof data === 'string') return data.replace(invisiblePattern, escapeCharacter);
+  if (Array.isArray(data)) return data.map(escapeData);
   if (typeof data !== 'object' || data === null) return data;
   return Object.fromEntries(
-    Object.entries(data).map(([field, value]) => [field.replace(hidden, written), show(value)]),
+    Object.entries(data).map(([field, value]) => [
+      field.replace(invisiblePattern, escapeCharacter),
+      escapeData(value),
+    ]),
   );
 }
 
-function written(text: string): string {
+function escapeCharacter(text: string): string {
   if (text === '##') return '#\\u0023';
   const code = text.codePointAt(0) as number;
   return code > 0xffff ? `\\u{${code.toString(16)}}` : `\\u${code.toString(16).padStart(4, '0')}`;

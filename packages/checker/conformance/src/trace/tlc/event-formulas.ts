@@ -5,63 +5,66 @@ import { Binder, type Check, type EventKind } from '../bind.js';
 import type { EventOrder } from '../order.js';
 import type { StateSpace, StepQuestion } from '../space.js';
 import type { Trace } from '../trace.js';
-import { type Names, Table, tupleText } from './module-parts.js';
+import { type Names, StringTable, tupleText } from './module-parts.js';
 import type { Matchers } from './tlc-matchers.js';
 
-/** The formulas of all events of some traces, each once. */
+/** The distinct TLA+ formulas for the events of a batch of traces. */
 export interface EventFormulas {
   /** The definitions that they use. */
   readonly lines: () => readonly string[];
-  /** Steps that events allow, with what is said of the state after them. */
-  readonly kinds: Table;
-  /** Steps that may be hidden. */
-  readonly hidden: Table;
+  /** The step formula of each event kind, including its observations. */
+  readonly kinds: StringTable;
+  /** The formulas for hidden steps. */
+  readonly hidden: StringTable;
   /** The conditions on an initial state. */
-  readonly initial: Table;
-  /** The number of a kind of event. */
+  readonly initial: StringTable;
+  /** Returns the index of an event kind's formula. */
   readonly kind: (kind: EventKind) => number;
-  /** The number of what is said of an initial state. */
+  /** Returns the index of a condition on the initial state. */
   readonly init: (checks: readonly Check[]) => number;
-  /** The number of the steps of these actions; 0 if there are none. */
+  /** Returns the index of the formula for these hidden actions, or 0 if there are none. */
   readonly hide: (actions: readonly string[]) => number;
 }
 
-/**
- * @param limits what every step must satisfy besides: the action constraints of the model
- */
-export function eventFormulas(
+/** @param actionConstraints the model's action constraints, which every step must also satisfy */
+export function createEventFormulas(
   formulas: StepFormulas,
-  { subject }: Vocabulary,
+  { subject }: ModuleSignature,
   matchers: Matchers,
   names: Names,
-  limits: readonly string[],
+  actionConstraints: readonly string[],
 ): EventFormulas {
-  const [kinds, hidden, initial, steps] = [new Table(), new Table(), new Table(), new Table()];
+  const [kinds, hidden, initial, steps] = [
+    new StringTable(),
+    new StringTable(),
+    new StringTable(),
+    new StringTable(),
+  ];
   const stepName = names.series('Step');
-  const limited = (step: string): string => [step, ...limits].join(' /\\ ');
-  const none = `UNCHANGED <<${formulas.variables.join(', ')}>>`;
+  const constrained = (step: string): string => [step, ...actionConstraints].join(' /\\ ');
+  const stutter = `UNCHANGED <<${formulas.variables.join(', ')}>>`;
 
-  const stepOf = (question: StepQuestion | undefined): string => {
-    if (question === undefined) return `(${limited(formulas.next)}) \\/ ${none}`;
-    const { action, parameters } = question;
-    if (action === undefined) return limited(formulas.next);
+  const stepOf = (query: StepQuestion | undefined): string => {
+    if (query === undefined) return `(${constrained(formulas.next)}) \\/ ${stutter}`;
+    const { action, parameters } = query;
+    if (action === undefined) return constrained(formulas.next);
     const occurrences = formulas.occurrences(action) ?? [];
-    const ways = occurrences.map((occurrence) => {
+    const disjuncts = occurrences.map((occurrence) => {
       const conditions = parameters.flatMap((pattern, i) =>
         pattern === undefined ? [] : [matchers.of(pattern)(occurrence.arguments[i] as string)],
       );
-      return occurrence.step(conditions.length === 0 ? undefined : decided(conditions));
+      return occurrence.step(conditions.length === 0 ? undefined : asBoolean(conditions));
     });
-    return limited(ways.length === 1 ? (ways[0] as string) : `(${ways.join(' \\/ ')})`);
+    return constrained(disjuncts.length === 1 ? (disjuncts[0] as string) : `(${disjuncts.join(' \\/ ')})`);
   };
   const observed = (checks: readonly Check[], suffix: '' | "'"): readonly string[] => {
-    const said = (isVariable: boolean): string[] =>
+    const testsFor = (isVariable: boolean): string[] =>
       checks
         .filter((check) => formulas.variables.includes(subject(check)) === isVariable)
         .map((check) => matchers.of(check.pattern)(subject(check) + suffix))
         .toSorted();
     // Operators take longer to evaluate than variables.
-    return [...said(true), ...said(false)];
+    return [...testsFor(true), ...testsFor(false)];
   };
   return {
     lines: () => steps.texts.map((step, i) => `${stepName(i + 1)} == ${step}`),
@@ -69,33 +72,38 @@ export function eventFormulas(
     hidden,
     initial,
     kind: ({ question, checks }) => {
-      const seen = observed(checks, "'");
+      const observations = observed(checks, "'");
       const step = stepName(steps.number(stepOf(question)));
-      return kinds.number(seen.length === 0 ? step : `(${step} /\\ ${decided(seen)})`);
+      return kinds.number(observations.length === 0 ? step : `(${step} /\\ ${asBoolean(observations)})`);
     },
-    init: (checks) => initial.number(checks.length === 0 ? 'TRUE' : decided(observed(checks, ''))),
+    init: (checks) => initial.number(checks.length === 0 ? 'TRUE' : asBoolean(observed(checks, ''))),
     hide: (actions) => {
       if (actions.length === 0) return 0;
-      const ways = [...new Set(actions)].toSorted().map((action) => stepOf({ action, parameters: [] }));
-      return hidden.number(`(${ways.map((way) => stepName(steps.number(way))).join(' \\/ ')})`);
+      const disjuncts = [...new Set(actions)].toSorted().map((action) => stepOf({ action, parameters: [] }));
+      return hidden.number(
+        `(${disjuncts.map((disjunct) => stepName(steps.number(disjunct))).join(' \\/ ')})`,
+      );
     },
   };
 }
 
-/** Conditions as one value: within an action, TLC would take each way in which they hold for a step of its own. */
-function decided(conditions: readonly string[]): string {
+/**
+ * Wraps conditions as a single Boolean value. Inside an action, TLC would otherwise generate a step for each way in
+ * which they hold.
+ */
+function asBoolean(conditions: readonly string[]): string {
   return `((${conditions.join(' /\\ ')}) = TRUE)`;
 }
 
-/** The names and operators of a module, with which traces are read. Only TLC knows the states. */
-export interface Vocabulary {
+/** The names and operators of a module, for binding traces. Only TLC knows its states. */
+export interface ModuleSignature {
   readonly space: StateSpace;
-  /** The text that a check examines: the name of a variable, or of an operator as the module reaches it. */
+  /** The expression that a check examines: a variable, or an operator as named from the module. */
   readonly subject: (check: Check) => string;
 }
 
-/** @param module the name that messages give the specification */
-export function vocabularyOf(module: string, formulas: StepFormulas): Vocabulary {
+/** @param module the specification's name in messages */
+export function moduleSignature(module: string, formulas: StepFormulas): ModuleSignature {
   const operators = new Map<Check['read'], string>();
   const actions = Array.from(
     formulas.actions,
@@ -119,26 +127,26 @@ export function vocabularyOf(module: string, formulas: StepFormulas): Vocabulary
   return { space, subject: ({ read, name }) => operators.get(read) ?? name };
 }
 
-/** The events of some traces as numbers and tuples: what a generated module looks them up in. */
+/** The events of a batch of traces, encoded as the tuples in which the generated module looks them up. */
 export interface EventTables {
-  /** `<<kind, needs>>`, each a number. */
-  readonly events: Table;
-  /** How many events of each process must have come before; the number 0 asks for none. */
-  readonly needs: Table;
-  /** For each trace, for each process, its events. */
+  /** `<<kind, needs>>`, as indices. */
+  readonly events: StringTable;
+  /** The number of events of each process that must come first. Index 0 means no dependencies. */
+  readonly needs: StringTable;
+  /** The events of each process of each trace. */
   readonly logs: readonly string[];
-  /** For each trace, what is said of its initial state and which steps may be hidden: `<<init, hidden>>`. */
+  /** Each trace's initial condition and hidden steps: `<<init, hidden>>`. */
   readonly headers: readonly string[];
-  /** The parts that could not be compared, trace by trace. */
+  /** Each trace's warnings about what could not be compared. */
   readonly warnings: readonly (readonly string[])[];
 }
 
-export function eventTables(
+export function buildEventTables(
   traces: readonly { readonly trace: Trace; readonly order: EventOrder }[],
   space: StateSpace,
   formulas: EventFormulas,
 ): EventTables {
-  const [events, needs] = [new Table(), new Table()];
+  const [events, needs] = [new StringTable(), new StringTable()];
   const bound = traces.map(({ trace: { header }, order }) => {
     const binder = new Binder(space, header);
     const init = formulas.init(binder.observation(header.init, header.place, 'init'));

@@ -34,25 +34,25 @@ export async function explainWithTlc(
   const retried = next.filter(
     ({ cut, event }) => event.action !== undefined && maximal[cut]?.states.length !== 0,
   );
-  const variants = retried.flatMap((one) => [
-    { ...trace, log: undefined, events: [...one.before, withoutObservations(one.event)] },
+  const variants = retried.flatMap((unmatched) => [
+    { ...trace, log: undefined, events: [...unmatched.before, withoutObservations(unmatched.event)] },
     {
       ...trace,
       log: undefined,
-      events: [...one.before, { ...withoutObservations(one.event), parameters: undefined }],
+      events: [...unmatched.before, { ...withoutObservations(unmatched.event), parameters: undefined }],
     },
   ]);
-  const answers = variants.length === 0 ? [] : await validateWithTlc({ ...request, traces: variants });
-  const mismatches = next.map((one): MismatchReport & { readonly cut: number } => {
-    const i = retried.indexOf(one);
-    const event = report(one.event);
-    const hasStates = maximal[one.cut]?.states.length !== 0;
+  const outcomes = variants.length === 0 ? [] : await validateWithTlc({ ...request, traces: variants });
+  const mismatches = next.map((unmatched): MismatchReport & { readonly cut: number } => {
+    const i = retried.indexOf(unmatched);
+    const event = report(unmatched.event);
+    const hasStates = maximal[unmatched.cut]?.states.length !== 0;
     const [matchesUnobserved, matchesUnparameterized] = [
-      answers[2 * i]?.conforms === true,
-      answers[2 * i + 1]?.conforms === true,
+      outcomes[2 * i]?.conforms === true,
+      outcomes[2 * i + 1]?.conforms === true,
     ];
     return {
-      cut: one.cut,
+      cut: unmatched.cut,
       event,
       conjuncts: [],
       possible: [],

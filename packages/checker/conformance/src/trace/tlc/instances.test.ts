@@ -38,7 +38,7 @@ async function stepsOf(action: string): Promise<readonly string[]> {
   return module.split('\n').filter((line) => line.startsWith('Step1 '));
 }
 
-it('an event names an action with its INSTANCE, or without where there is only one of the name', async () => {
+it('an event names an action with its INSTANCE prefix, or without it if that is unambiguous', async () => {
   expect(await stepsOf('K!Set')).toEqual(["Step1 == (K!Set(1) /\\ (a' = a))"]);
   expect(await stepsOf('Reset')).toEqual(["Step1 == (K!Reset /\\ (a' = a))"]);
   await expect(stepsOf('Set')).rejects.toMatchObject({

@@ -23,8 +23,8 @@ export function invariantReports(
     paths.some(({ cut, violated }) => cut === end && violated.includes(name)),
   );
   if (suspects.length === 0) return [];
-  const certain = violations(suspects, (some) => {
-    const clean = paths.filter(({ violated }) => !violated.some((name) => some.includes(name)));
+  const certain = violations(suspects, (subset) => {
+    const clean = paths.filter(({ violated }) => !violated.some((name) => subset.includes(name)));
     const cuts = maximalAmong(Array.from(new Set(clean.map(({ cut }) => cut)), cutOf));
     const { conforms, first } = tlcOutcome(
       order,

@@ -1,26 +1,26 @@
 /**
- * The operators of standard modules that a generated module needs. Each module is reached through an instance of its own: what the
- * generated one extends may define the same names for itself.
+ * The standard operators that a generated module needs. Each standard module gets a named instance, because the
+ * extended module may define the same names.
  */
-const standard = {
+const standardModules = {
   TLC: ['PrintT', 'ToString', ':>', '@@'],
   Integers: ['<', '>=', '+', '-', '..'],
   FiniteSets: ['Cardinality'],
   Sequences: ['Len', 'SubSeq'],
 } as const;
 
-/** Writes what a standard operator makes of some expressions. */
+/** Generates a call of a standard operator. */
 export type Call = (
-  operator: (typeof standard)[keyof typeof standard][number],
+  operator: (typeof standardModules)[keyof typeof standardModules][number],
   ...operands: readonly (string | number)[]
 ) => string;
 
-/** @returns the definitions of the instances, and how to use their operators */
+/** @returns the instance definitions, and a generator for calls of their operators */
 export function standardOperators({ fresh }: Names): {
   readonly definitions: readonly string[];
   readonly call: Call;
 } {
-  const instances = Object.entries(standard).map(([module, operators]) => ({
+  const instances = Object.entries(standardModules).map(([module, operators]) => ({
     module,
     name: fresh(`Of${module}`),
     operators: operators as readonly string[],
@@ -32,28 +32,26 @@ export function standardOperators({ fresh }: Names): {
   };
 }
 
-/** Names for a generated module that nothing it extends has. */
+/** Allocates names for a generated module that do not clash with the modules that it extends. */
 export interface Names {
-  /** A name like the one wanted. */
-  readonly fresh: (wanted: string) => string;
-  /** Names for things of a kind: `Matches1`, `Matches2`. */
-  readonly series: (wanted: string) => (index: number) => string;
+  /** Returns an unused name based on the preferred one. */
+  readonly fresh: (preferred: string) => string;
+  /** Returns a series of numbered names: `Matches1`, `Matches2`. */
+  readonly series: (preferred: string) => (index: number) => string;
 }
 
-/**
- * @param taken the identifiers of all the texts that the module extends
- */
-export function namesBeside(taken: ReadonlySet<string>): Names {
-  const given = new Set<string>();
-  const fresh = (wanted: string): string => {
-    // Digits, not underscores: with those, variables are renamed that are bound in the texts taken over.
-    let name = wanted;
-    for (let i = 2; taken.has(name) || given.has(name); i++) name = `${wanted}${i}`;
-    given.add(name);
+/** @param taken the identifiers of all modules that the generated one extends */
+export function createNameAllocator(taken: ReadonlySet<string>): Names {
+  const allocated = new Set<string>();
+  const fresh = (preferred: string): string => {
+    // Append digits, because underscores are used to rename the bound variables of copied formulas.
+    let name = preferred;
+    for (let i = 2; taken.has(name) || allocated.has(name); i++) name = `${preferred}${i}`;
+    allocated.add(name);
     return name;
   };
-  const series = (wanted: string): ((index: number) => string) => {
-    let prefix = fresh(wanted);
+  const series = (preferred: string): ((index: number) => string) => {
+    let prefix = fresh(preferred);
     const clashes = (): boolean =>
       [...taken].some((name) => name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length)));
     while (clashes()) prefix = fresh(`${prefix}x`);
@@ -62,15 +60,15 @@ export function namesBeside(taken: ReadonlySet<string>): Names {
   return { fresh, series };
 }
 
-/** Texts by number, from 1; each once. */
-export class Table {
+/** Numbers distinct strings from 1. */
+export class StringTable {
   readonly #numbers = new Map<string, number>();
 
   get texts(): readonly string[] {
     return [...this.#numbers.keys()];
   }
 
-  /** The number of a text, which is a new one or not. */
+  /** Returns the number of a string, adding it if it is new. */
   number(text: string): number {
     const number = this.#numbers.get(text) ?? this.#numbers.size + 1;
     this.#numbers.set(text, number);
@@ -78,34 +76,39 @@ export class Table {
   }
 }
 
-/** An expression that is the text with the number that a parameter has, found in a few comparisons. */
-export function choice({ texts }: Table, parameter: string, call: Call, none: string): string {
+/** Generates an expression that selects the table entry whose number is `parameter`, by binary search. */
+export function selectByIndex(
+  { texts }: StringTable,
+  parameter: string,
+  call: Call,
+  fallback: string,
+): string {
   const among = (from: number, to: number): string => {
     if (to - from === 1) return texts[from] as string;
     const middle = (from + to) >>> 1;
     return `(IF ${call('<', parameter, middle + 1)} THEN ${among(from, middle)} ELSE ${among(middle, to)})`;
   };
-  return texts.length === 0 ? none : among(0, texts.length);
+  return texts.length === 0 ? fallback : among(0, texts.length);
 }
 
-/** `<<a, b>>`, one element a line if they are many. */
+/** `<<a, b>>`. */
 export function tupleText(elements: readonly (string | number)[]): string {
   return `<<${elements.join(', ')}>>`;
 }
 
-/** The formula that says whether the value of an expression is as observed. */
+/** Generates the formula that tests whether an expression matches an observation. */
 export type Test = (expression: string) => string;
 
-/** Definitions of a generated module, each behind what it uses, and made once however often it is asked for. */
-export function definitionsBeside(
+/** Collects the definitions of a generated module, deduplicated and in dependency order. */
+export function createDefinitions(
   { series }: Names,
   operators: string,
   constants: string,
 ): {
   readonly lines: readonly string[];
-  /** The name of an operator with this body and these parameters. */
+  /** Returns the name of an operator with these parameters and this body. */
   readonly operator: (parameters: string, body: string) => string;
-  /** The name of a constant expression, which TLC evaluates once. */
+  /** Returns the name of a constant expression, which TLC evaluates once. */
   readonly constant: (body: string) => string;
 } {
   const lines: string[] = [];
@@ -113,8 +116,8 @@ export function definitionsBeside(
   const names = { operator: series(operators), constant: series(constants) };
   const define = (kind: 'operator' | 'constant', parameters: string, body: string): string => {
     const definition = `${parameters} == ${body}`;
-    const given = known.get(definition);
-    if (given !== undefined) return given;
+    const existing = known.get(definition);
+    if (existing !== undefined) return existing;
     const name = names[kind](known.size + 1);
     known.set(definition, name);
     lines.push(name + definition);
@@ -128,10 +131,11 @@ export function definitionsBeside(
 }
 
 /**
- * Tells sets from functions: records, tuples, or any other. TLC has no operator that takes any value and tells its kind, but for `ToString`: the kind is told from how the text begins.
- * A set that is too large to be listed begins like a function; nothing observed is like it.
+ * Generates tests that distinguish sets from functions (including records and tuples). TLC has no type test for
+ * arbitrary values, so they examine the start of `ToString`. A set that is too large to enumerate looks like a
+ * function, but matches no observation.
  */
-export function kindsOf(
+export function typeTests(
   { fresh }: Names,
   call: Call,
 ): { readonly definitions: readonly string[]; readonly isSet: Test; readonly isFunction: Test } {
@@ -150,7 +154,7 @@ export function kindsOf(
     definitions: [
       `${openings} == {"<", "[", "("}`,
       `${digits} == {"-", "0", "1", "2", "3", "4", "5", "6", "7", "8", "9"}`,
-      // 1..3 begins like a number.
+      // 1..3 starts like a number.
       `${isRange}(${text}) == \\E ${i} \\in ${call('..', 1, call('Len', text))} : ${character} = "."`,
       `${isSet}(${text}) == LET ${first} == ${call('SubSeq', text, '1', '1')} IN ${[
         `${first} = "{"`,
@@ -159,7 +163,7 @@ export function kindsOf(
       ].join(' \\/ ')}`,
       `${isFunction}(${text}) == ${call('SubSeq', text, '1', '1')} \\in ${openings}`,
     ],
-    isSet: (of) => `${isSet}(${of})`,
-    isFunction: (of) => `${isFunction}(${of})`,
+    isSet: (valueText) => `${isSet}(${valueText})`,
+    isFunction: (valueText) => `${isFunction}(${valueText})`,
   };
 }

@@ -10,7 +10,7 @@ const logs = [
   [event('c'), event('d')],
 ] as const;
 
-/** Two processes; b needs c. */
+/** Two processes; b depends on c. */
 const order: EventOrder = {
   processes: ['p', 'q'],
   logs,
@@ -19,8 +19,8 @@ const order: EventOrder = {
   needs: (process, index) => (process === 0 ? [index, index] : [0, index]),
 };
 
-describe('what a generated module prints', () => {
-  it('is read line by line', () => {
+describe('the output of a generated module', () => {
+  it('is parsed line by line', () => {
     expect(readReached('<<"reached", 12, <<3, 0>>, <<{<<1>>}, "a, >>">>>>', 'reached')).toEqual({
       trace: 11,
       cut: '3, 0',
@@ -29,14 +29,14 @@ describe('what a generated module prints', () => {
     expect(cutOf('3, 0')).toEqual([3, 0]);
   });
 
-  it('is told from what the specification prints itself', () => {
+  it("is distinguished from the specification's own output", () => {
     expect(readReached('<<"reached2", 12, <<3>>, <<1>>>>', 'reached')).toBeUndefined();
     expect(readReached('"reached"', 'reached')).toBeUndefined();
   });
 });
 
 describe('maximalAmong', () => {
-  it('leaves out cuts that are within another, and puts the largest first', () => {
+  it('drops cuts that another contains, and puts the largest first', () => {
     const cuts = [
       [0, 0],
       [1, 0],
@@ -61,18 +61,18 @@ describe('tlcOutcome', () => {
       cuts.map((cut) => ({ cut, states: [] })),
     );
 
-  it('conforms where all events are matched', () => {
+  it('conforms if all events are matched', () => {
     expect(reached([2, 2])).toEqual({ conforms: true, matched: 4, maximal: [], first: undefined });
   });
 
-  it('diverges at the least next event of the largest cuts', () => {
+  it('diverges at the first next event of the largest cuts', () => {
     expect(reached([1, 1], [0, 2])).toMatchObject({ conforms: false, matched: 2, first: logs[0][0] });
     expect(reached([1, 1])).toMatchObject({ matched: 2, first: logs[0][1] });
-    // b needs c, which is not matched.
+    // b depends on c, which is not matched.
     expect(reached([1, 0])).toMatchObject({ matched: 1, first: logs[1][0] });
   });
 
-  it('has a cut without states where no initial state is as the trace says', () => {
+  it('has a cut without states if no initial state matches', () => {
     expect(reached()).toEqual({
       conforms: false,
       matched: 0,

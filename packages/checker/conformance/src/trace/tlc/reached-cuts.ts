@@ -5,26 +5,26 @@ import { firstUnmatched } from '../validate-trace.js';
 
 /** TLC's result for one trace. */
 export interface TlcOutcome extends Pick<Outcome, 'conforms' | 'matched' | 'first'> {
-  /** If it diverges: every maximal cut, those with most events first. */
+  /** For a diverging trace, every maximal cut, largest first. */
   readonly maximal: readonly TlcMaximalCut[];
 }
 
 export interface TlcMaximalCut extends Pick<MaximalCut, 'cut'> {
-  /** The states that are possible after it, before any hidden step: the values of the variables, in their order. */
+  /** The possible states after it, before any hidden step, as the values of the variables in order. */
   readonly states: readonly (readonly TlaValue[])[];
 }
 
-/** A line that a generated module has printed: a cut that is reached, and a state immediately after it. */
+/** A line that a generated module printed: a reached cut, and a state directly after it. */
 export interface Reached {
-  /** The number of the trace, from 0. */
+  /** The index of the trace, from 0. */
   readonly trace: number;
-  /** The cut as a text, the same for the same cut. */
+  /** The cut as canonical text. */
   readonly cut: string;
-  /** The values of the variables, a tuple as TLC prints it. */
+  /** The values of the variables, as a tuple in TLC's syntax. */
   readonly state: string;
 }
 
-/** Reads such a line; nothing for a line that the specification prints itself. */
+/** Parses such a line. Returns undefined for a line that the specification itself printed. */
 export function readReached(line: string, tag: string): Reached | undefined {
   const start = `<<"${tag}", `;
   if (!line.startsWith(start)) return undefined;
@@ -37,19 +37,19 @@ export function readReached(line: string, tag: string): Reached | undefined {
   };
 }
 
-/** The cut that a text stands for. */
+/** Parses the text of a cut. */
 export function cutOf(text: string): Cut {
   return text.split(', ').map(Number);
 }
 
-/** The outcome for a trace, by its maximal cuts; none where no initial state is as the trace says. */
+/** Builds a trace's outcome from its maximal cuts. There are none if no initial state matches. */
 export function tlcOutcome(order: EventOrder, maximal: readonly TlcMaximalCut[]): TlcOutcome {
   const [largest] = maximal;
   const events = order.logs.reduce((sum, log) => sum + log.length, 0);
   const matched = largest === undefined ? 0 : cutSize(largest.cut);
   if (matched === events) return { conforms: true, matched, maximal: [], first: undefined };
-  const nothing = { cut: order.logs.map(() => 0), states: [] };
-  const cuts = largest === undefined ? [nothing] : maximal;
+  const emptyCut = { cut: order.logs.map(() => 0), states: [] };
+  const cuts = largest === undefined ? [emptyCut] : maximal;
   const first = firstUnmatched(
     order,
     cuts.map(({ cut }) => ({ cut, states: [] })),

@@ -2,10 +2,10 @@ import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } fr
 import { madeOnce } from '../../once.js';
 import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from '../pattern.js';
 import { isArray } from '../read/scan-json.js';
-import { type Call, definitionsBeside, kindsOf, type Names, type Test } from './module-parts.js';
+import { type Call, createDefinitions, type Names, type Test, typeTests } from './module-parts.js';
 import { isBuildable, type ModelValueNames, namesModelValue, stringText, valueText } from './value-text.js';
 
-/** The formulas of a generated module that say whether a value is as a pattern says. */
+/** Generates the TLA+ formulas that test whether a value matches a pattern. */
 export interface Matchers {
   /** The definitions that they use. */
   readonly lines: () => readonly string[];
@@ -13,62 +13,62 @@ export interface Matchers {
 }
 
 /**
- * Makes such formulas. TLC refuses to compare values of different types, where a value of another type than the observed
- * one is simply another value. So it is texts that are compared (`ToString`): equal texts are equal values. Where they
- * differ, be it only because a string stands for a model value, the parts are looked at.
+ * TLC throws when it compares values of different types, but here a value of another type must simply not match. The
+ * formulas therefore compare `ToString` results: equal strings mean equal values. If the strings differ, possibly only
+ * because a string denotes a model value, the parts are compared.
  */
-export function matchersOf(names: Names, call: Call, modelValues: ModelValueNames): Matchers {
-  const writing = writingOf(names, call, modelValues);
-  const whole = wholeTest(writing);
-  const resembling = resemblingTest(writing, whole);
-  const logged = loggedTest(writing, whole);
+export function createMatchers(names: Names, call: Call, modelValues: ModelValueNames): Matchers {
+  const emitter = createTestEmitter(names, call, modelValues);
+  const exact = exactTest(emitter);
+  const resembling = resemblingTest(emitter, exact);
+  const logged = loggedTest(emitter, exact);
   const of = (pattern: Pattern): Test => {
     switch (pattern.type) {
       case 'whole':
-        return (pattern.hasEmptyObject === true ? logged : whole)(pattern.value);
+        return (pattern.hasEmptyObject === true ? logged : exact)(pattern.value);
       case 'at': {
-        if (pattern.entries.length === 0) return either([writing.isFunction, whole(set([]))]);
-        const sorted = pattern.entries.toSorted((one, other) => (one.key < other.key ? -1 : 1));
+        if (pattern.entries.length === 0) return either([emitter.isFunction, exact(set([]))]);
+        const sorted = pattern.entries.toSorted((a, b) => (a.key < b.key ? -1 : 1));
         const entries = sorted.map((entry) =>
-          writing.someArgument({ argument: logged(entry.argument), value: of(entry.pattern) }),
+          emitter.someArgument({ argument: logged(entry.argument), value: of(entry.pattern) }),
         );
-        return writing.define(all([writing.isFunction, ...entries]));
+        return emitter.define(all([emitter.isFunction, ...entries]));
       }
       case 'contains':
-        return writing.define(
-          all([writing.isSet, ...pattern.elements.map((element) => writing.someElement(of(element)))]),
+        return emitter.define(
+          all([emitter.isSet, ...pattern.elements.map((element) => emitter.someElement(of(element)))]),
         );
       case 'resembles':
         return resembling(pattern.json);
     }
   };
-  return { lines: writing.lines, of };
+  return { lines: emitter.lines, of };
 }
 
-/** Says whether TLC may have written a value as this JSON in an error trace. */
-function resemblingTest(writing: Writing, whole: WholeTest): (json: Json) => Test {
-  const { isSet, isFunction, exactly, define } = writing;
+/** Tests whether TLC may have written a value as this JSON in an error trace. */
+function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) => Test {
+  const { isSet, isFunction, exactly, define } = emitter;
   const resembling = (json: Json): Test => {
-    if (typeof json === 'string' || typeof json === 'boolean') return whole(json);
-    if (typeof json === 'number' && Number.isInteger(json)) return whole(json);
+    if (typeof json === 'string' || typeof json === 'boolean') return exact(json);
+    if (typeof json === 'number' && Number.isInteger(json)) return exact(json);
     if (typeof json !== 'object' || json === null) return () => 'FALSE';
     if (isArray(json)) {
       const items = json.map(resembling);
-      const places = items.map(
-        (value, i): EntryTest => ({ argument: whole(i + 1), value, expression: String(i + 1) }),
+      const elements = items.map(
+        (value, i): EntryTest => ({ argument: exact(i + 1), value, expression: String(i + 1) }),
       );
-      const asSet = all(pairedOff(json, items, writing));
-      const asSequence = all([isFunction, exactly(places)]);
+      const asSet = all(multisetTests(json, items, emitter));
+      const asSequence = all([isFunction, exactly(elements)]);
       return define((value) => `IF ${isSet(value)} THEN ${asSet(value)} ELSE ${asSequence(value)}`);
     }
     const fields = Object.entries(json);
     // The empty function is written as an array.
     if (fields.length === 0) return () => 'FALSE';
     // So is a function on 1..n.
-    const arePlaces = fields.every((_, i) => Object.hasOwn(json, String(i + 1)));
+    const areIndices = fields.every((_, i) => Object.hasOwn(json, String(i + 1)));
     const entries = fields.map(
       ([name, inner]): EntryTest => ({
-        argument: arePlaces ? whole(name) : printedAs(name, whole),
+        argument: areIndices ? exact(name) : printedAs(name, exact),
         value: resembling(inner),
       }),
     );
@@ -77,27 +77,27 @@ function resemblingTest(writing: Writing, whole: WholeTest): (json: Json) => Tes
   return resembling;
 }
 
-/** As many elements as items, and as many of each kind: two elements may be written alike. */
-function pairedOff(json: readonly Json[], items: readonly Test[], writing: Writing): readonly Test[] {
+/** Requires as many elements as items, and as many of each kind, because two elements may have the same JSON. */
+function multisetTests(json: readonly Json[], items: readonly Test[], emitter: TestEmitter): readonly Test[] {
   const counts = new Map<string, { readonly test: Test; count: number }>();
   json.forEach((item, i) => {
-    const kind = JSON.stringify(inOrder(item));
+    const kind = JSON.stringify(sortDeep(item));
     const known = counts.get(kind);
     if (known === undefined) counts.set(kind, { test: items[i] as Test, count: 1 });
     else known.count += 1;
   });
-  const each = Array.from(counts.values(), ({ test, count }) => writing.elementsLike(test, count));
-  return [writing.hasSize('=', json.length), ...each];
+  const each = Array.from(counts.values(), ({ test, count }) => emitter.elementsLike(test, count));
+  return [emitter.hasSize('=', json.length), ...each];
 }
 
-/** An argument of a function that is written as an object: a string, or the text of anything else. */
-function printedAs(name: string, whole: WholeTest): Test {
-  const printed = parsed(name);
-  if (printed === undefined || typeof printed === 'symbol') return whole(name);
-  return either([whole(name), whole(printed)]);
+/** Matches a function argument that was written as an object key: a string, or the text of any other value. */
+function printedAs(name: string, exact: ExactTest): Test {
+  const printed = tryParse(name);
+  if (printed === undefined || typeof printed === 'symbol') return exact(name);
+  return either([exact(name), exact(printed)]);
 }
 
-function parsed(text: string): TlaValue | undefined {
+function tryParse(text: string): TlaValue | undefined {
   try {
     return parseValue(text);
   } catch (error) {
@@ -106,107 +106,113 @@ function parsed(text: string): TlaValue | undefined {
   }
 }
 
-/** The same with the elements of all arrays sorted: they may be sets. */
-function inOrder(json: Json): Json {
+/** Sorts all arrays recursively, because they may be sets. */
+function sortDeep(json: Json): Json {
   if (typeof json !== 'object' || json === null) return json;
   if (isArray(json)) {
-    const sorted = json.map(inOrder).map((item) => [JSON.stringify(item), item] as const);
-    return sorted.toSorted(([one], [other]) => (one < other ? -1 : 1)).map(([, item]) => item);
+    const sorted = json.map(sortDeep).map((item) => [JSON.stringify(item), item] as const);
+    return sorted.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
   }
-  const fields = Object.entries(json).toSorted(([one], [other]) => (one < other ? -1 : 1));
-  return Object.fromEntries(fields.map(([name, inner]) => [name, inOrder(inner)]));
+  const fields = Object.entries(json).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(fields.map(([name, inner]) => [name, sortDeep(inner)]));
 }
 
-/** Says whether a value is this one; strings in it stand for model values, too. */
-type WholeTest = (value: TlaValue) => Test;
+/** Tests for equality with a value whose strings may also denote model values. */
+type ExactTest = (value: TlaValue) => Test;
 
-function wholeTest(writing: Writing): WholeTest {
+function exactTest(emitter: TestEmitter): ExactTest {
   const known = new Map<string, Test>();
-  const whole: WholeTest = (value) => madeOnce(known, key(value), () => make(value));
+  const exact: ExactTest = (value) => madeOnce(known, key(value), () => make(value));
   const make = (value: TlaValue): Test => {
-    const texts = scalarTexts(value, writing);
-    if (texts !== undefined) return writing.hasText(texts);
-    if (writing.expression(value) === undefined) return () => 'FALSE';
+    const texts = scalarTexts(value, emitter);
+    if (texts !== undefined) return emitter.hasText(texts);
+    if (emitter.expression(value) === undefined) return () => 'FALSE';
     const parts =
       value instanceof TlaSet
-        ? setParts(value, whole, writing)
-        : functionParts(value as Structure, whole, writing);
-    const own = ownText(value, writing);
-    return writing.define(own.length === 0 ? parts : either([writing.hasText(own), parts]));
+        ? setParts(value, exact, emitter)
+        : functionParts(value as Structure, exact, emitter);
+    const constructed = constructedText(value, emitter);
+    return emitter.define(constructed.length === 0 ? parts : either([emitter.hasText(constructed), parts]));
   };
-  return whole;
+  return exact;
 }
 
-/** Like `whole`, but each `{}` in the value equals both the empty set and the empty function. */
-function loggedTest(writing: Writing, whole: WholeTest): WholeTest {
-  const logged: WholeTest = (value) => {
-    if (countEmptyObjects(value) === 0 || writing.expression(value) === undefined) return whole(value);
-    if (isEmptyObject(value)) return either([whole(set([])), whole([])]);
-    return writing.define(
+/** Like the exact test, but each `{}` in the value equals both the empty set and the empty function. */
+function loggedTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
+  const logged: ExactTest = (value) => {
+    if (countEmptyObjects(value) === 0 || emitter.expression(value) === undefined) return exact(value);
+    if (isEmptyObject(value)) return either([exact(set([])), exact([])]);
+    return emitter.define(
       value instanceof TlaSet
-        ? setParts(value, logged, writing)
-        : functionParts(value as Structure, logged, writing),
+        ? setParts(value, logged, emitter)
+        : functionParts(value as Structure, logged, emitter),
     );
   };
   return logged;
 }
 
-/** The text that a value has in TLC, if TLC can make it. */
-function ownText(value: TlaValue, { expression, textOf, modelValues }: Writing): readonly string[] {
+/** The expression for a value's `ToString`, if TLC can construct the value. */
+function constructedText(
+  value: TlaValue,
+  { expression, textOf, modelValues }: TestEmitter,
+): readonly string[] {
   return isBuildable(value, modelValues) ? [textOf(expression(value) as string)] : [];
 }
 
 type Structure = Parameters<typeof entriesOf>[0];
 
-function setParts({ elements }: TlaSet, whole: WholeTest, writing: Writing): Test {
-  const { isSet, hasSize, hasText, eachElement, someElement, modelValues } = writing;
-  // A string and the model value of its name may both be in the set, and are one element of what is observed.
+function setParts({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter): Test {
+  const { isSet, hasSize, hasText, eachElement, someElement, modelValues } = emitter;
+  // A set may contain both a string and the model value with that name, which are one element in the observation.
   const loose = elements.some((element) => namesModelValue(element, modelValues));
   const size = [isSet, hasSize(loose ? '>=' : '=', elements.length)];
   if (elements.length === 0) return all(size);
-  const others = elements.filter((element) => scalarTexts(element, writing) === undefined);
-  const texts = elements.flatMap((element) => scalarTexts(element, writing) ?? ownText(element, writing));
-  const each = eachElement(either([...(texts.length === 0 ? [] : [hasText(texts)]), ...others.map(whole)]));
-  return all([...size, each, ...(loose ? elements.map((element) => someElement(whole(element))) : [])]);
+  const others = elements.filter((element) => scalarTexts(element, emitter) === undefined);
+  const texts = elements.flatMap(
+    (element) => scalarTexts(element, emitter) ?? constructedText(element, emitter),
+  );
+  const each = eachElement(either([...(texts.length === 0 ? [] : [hasText(texts)]), ...others.map(exact)]));
+  return all([...size, each, ...(loose ? elements.map((element) => someElement(exact(element))) : [])]);
 }
 
-function functionParts(value: Structure, whole: WholeTest, writing: Writing): Test {
+function functionParts(value: Structure, exact: ExactTest, emitter: TestEmitter): Test {
   const { domain, values } = entriesOf(value);
   const entries = domain.map(
     (argument, i): EntryTest => ({
-      argument: whole(argument),
-      value: whole(values[i] as TlaValue),
-      expression: plainText(argument, writing),
+      argument: exact(argument),
+      value: exact(values[i] as TlaValue),
+      expression: plainText(argument, emitter),
     }),
   );
-  return all([writing.isFunction, writing.exactly(entries)]);
+  return all([emitter.isFunction, emitter.exactly(entries)]);
 }
 
-/** The expression of a scalar that stands for nothing else. */
-function plainText(argument: TlaValue, { expression, modelValues }: Writing): string | undefined {
+/** The expression for an unambiguous scalar. */
+function plainText(argument: TlaValue, { expression, modelValues }: TestEmitter): string | undefined {
   return typeof argument === 'object' || namesModelValue(argument, modelValues)
     ? undefined
     : expression(argument);
 }
 
-/** The texts that a scalar may have: a string stands for a model value, too. Undefined for what is not a scalar. */
+/** The possible texts of a scalar, because a string may also denote a model value. Undefined for other values. */
 function scalarTexts(
   value: TlaValue,
-  { expression, textOf, modelValues }: Writing,
+  { expression, textOf, modelValues }: TestEmitter,
 ): readonly string[] | undefined {
   if (typeof value === 'object') return undefined;
-  const said = typeof value === 'string' ? [stringText(value), modelValues.get(value)] : [expression(value)];
-  return said.flatMap((text) => (text === undefined ? [] : [textOf(text)]));
+  const expressions =
+    typeof value === 'string' ? [stringText(value), modelValues.get(value)] : [expression(value)];
+  return expressions.flatMap((text) => (text === undefined ? [] : [textOf(text)]));
 }
 
-/** How tests are written. */
-type Writing = ReturnType<typeof writingOf>;
+/** The primitives from which tests are generated. */
+type TestEmitter = ReturnType<typeof createTestEmitter>;
 
-/** The conditions on an argument of a function and on the value there. */
+/** The conditions on one argument of a function and on its value. */
 interface EntryTest {
   readonly argument: Test;
   readonly value: Test;
-  /** The argument as an expression, if it can be nothing else. */
+  /** The argument as an expression, if it is unambiguous. */
   readonly expression?: string | undefined;
 }
 
@@ -218,11 +224,11 @@ function either(tests: readonly Test[]): Test {
   return (value) => `(${tests.map((test) => test(value)).join(' \\/ ')})`;
 }
 
-function writingOf(names: Names, call: Call, modelValues: ModelValueNames) {
-  const kinds = kindsOf(names, call);
+function createTestEmitter(names: Names, call: Call, modelValues: ModelValueNames) {
+  const kinds = typeTests(names, call);
   const [parameter, e, d] = ['value', 'element', 'argument'].map(names.fresh) as [string, string, string];
-  const definitions = definitionsBeside(names, 'Matches', 'Text');
-  /** The name of a constant: the text of the value of an expression. */
+  const definitions = createDefinitions(names, 'Matches', 'Text');
+  /** Returns the name of a constant that holds the `ToString` of an expression. */
   const textOf = (expression: string): string => definitions.constant(call('ToString', expression));
   const expression = (value: TlaValue): string | undefined => valueText(value, modelValues, call);
   const hasText = (texts: readonly string[]): Test => {
@@ -242,7 +248,7 @@ function writingOf(names: Names, call: Call, modelValues: ModelValueNames) {
       `(\\E ${d} \\in DOMAIN ${of} : ${argument(d)} /\\ ${value(`${of}[${d}]`)})`;
   return {
     lines: () => [...kinds.definitions, ...definitions.lines],
-    /** A test that is an operator of its own, with this body for its parameter; the same one for the same body. */
+    /** Defines a test as a named operator. Equal bodies share one definition. */
     define: (body: Test): Test => {
       const name = definitions.operator(parameter, body(parameter));
       return (value) => `${name}(${value})`;
@@ -262,13 +268,13 @@ function writingOf(names: Names, call: Call, modelValues: ModelValueNames) {
       (test: Test): Test =>
       (value) =>
         `(\\E ${e} \\in ${value} : ${test(e)})`,
-    /** So many elements at least. */
+    /** At least this many elements pass the test. */
     elementsLike:
       (test: Test, count: number): Test =>
       (value) =>
         hasSize('>=', count)(`{${e} \\in ${value} : ${test(e)}}`),
     someArgument,
-    /** A function has exactly these arguments. */
+    /** The function has exactly these entries. */
     exactly: (entries: readonly EntryTest[]): Test => {
       const size: Test = (value) => hasSize('=', entries.length)(`DOMAIN ${value}`);
       const plain = entries.flatMap((entry) => (entry.expression === undefined ? [] : [entry.expression]));

@@ -37,7 +37,7 @@ async function ordered(header: object, ...events: readonly object[]): Promise<Or
 }
 
 describe('traceModule', () => {
-  it('has the traces in it, each formula once', async () => {
+  it('encodes the traces, with each formula once', async () => {
     const [one, two, once] = [{ action: 'Add', params: { k: 2 } }, { action: 'Pass' }, { state: { n: 2 } }];
     const traces = [
       await ordered({ init: { n: 0 }, hidden: ['Pass'] }, one, two, one, once),
@@ -109,7 +109,7 @@ describe('traceModule', () => {
     `);
   });
 
-  it('has names that the model leaves free', async () => {
+  it('avoids names that the model uses', async () => {
     const taken =
       'trace cut ownStep Step1 Text2 TextOfSet OfTLC CounterTraces reached Logs Matches7 ModelValue1'.split(
         ' ',
@@ -132,7 +132,7 @@ describe('traceModule', () => {
     expect(config).toContain('ModelValuex1 = a\n');
   });
 
-  it('has constants that stand before those of the cfg, as the cfg can say them or else as definitions', async () => {
+  it('overrides cfg constants, in the cfg file if possible and otherwise by a definition', async () => {
     const constants = new Map([
       ['Node', '{c, {1, "x"}}'],
       ['Max', '(c :> <<1, -2>> @@ 2 :> [a |-> TRUE])'],
@@ -155,7 +155,7 @@ describe('traceModule', () => {
     );
   });
 
-  it('says nothing of what TLC has no value for', async () => {
+  it('generates FALSE for a value that TLC cannot represent', async () => {
     const values = [2147483648, { '#bigint': '-99999999999' }, { '#set': [4294967296] }, 'bell\u0007'];
     for (const n of values) {
       const { module } = traceModule(await modelOf(counter), [await ordered({}, { state: { n } })]);

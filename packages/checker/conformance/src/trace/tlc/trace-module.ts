@@ -4,25 +4,25 @@ import type { EventOrder } from '../order.js';
 import { entriesOf } from '../pattern.js';
 import type { Trace } from '../trace.js';
 import {
+  buildEventTables,
+  createEventFormulas,
   type EventFormulas,
   type EventTables,
-  eventFormulas,
-  eventTables,
-  vocabularyOf,
+  moduleSignature,
 } from './event-formulas.js';
 import {
   type Call,
-  choice,
+  createNameAllocator,
   type Names,
-  namesBeside,
+  type StringTable,
+  selectByIndex,
   standardOperators,
-  type Table,
   tupleText,
 } from './module-parts.js';
-import { matchersOf } from './tlc-matchers.js';
+import { createMatchers } from './tlc-matchers.js';
 import { valueText } from './value-text.js';
 
-/** A model, as far as a generated module needs it. */
+/** The parts of a model that generating a trace module needs. */
 export interface TraceModel {
   /** The module that the generated one extends. */
   readonly root: string;
@@ -30,38 +30,39 @@ export interface TraceModel {
   readonly spec: string;
   readonly formulas: StepFormulas;
   readonly config: Config;
-  /** Values for constants, as TLA+ texts, that stand before those of the cfg. */
+  /** Constant values as TLA+ text. They override those of the cfg file. */
   readonly constants: ReadonlyMap<string, string>;
-  /** Every identifier of the modules' texts. */
+  /** Every identifier in the modules. */
   readonly taken: ReadonlySet<string>;
 }
 
-/** A trace with its events in their order. */
+/** A trace with its partial order. */
 export interface OrderedTrace {
   readonly trace: Trace;
   readonly order: EventOrder;
 }
 
-/** A module and its cfg, generated to have TLC hold traces against a specification. */
+/** A generated module and cfg file that make TLC validate traces against a specification. */
 export interface TraceModule {
   readonly name: string;
   readonly module: string;
   readonly cfg: string;
-  /** The variable that has the number of the trace, from 1. */
+  /** The variable that holds the number of the trace, from 1. */
   readonly trace: string;
-  /** The beginning of the lines that the module prints. */
+  /** The tag at the start of the lines that the module prints. */
   readonly tag: string;
   readonly violatedTag: string;
-  /** The parts that could not be compared, trace by trace. */
+  /** Each trace's warnings about what could not be compared. */
   readonly warnings: readonly (readonly string[])[];
 }
 
 /**
- * Writes the module that has TLC follow traces, all in one run. For each cut that a trace reaches, and each state that is
- * possible immediately after it, it prints a line that {@link readReached} reads.
+ * Generates a module that makes TLC validate all traces in one run. For each cut that a trace reaches and each possible
+ * state directly after it, the module prints a line for {@link readReached}.
  *
- * @param invariants for these it also prints, under `violatedTag`, the indexes of those violated on the way to the state
- * @throws InputError for names in the traces that the module does not have
+ * @param invariants if given, it also prints the indices of those violated on the path to the state, under
+ * `violatedTag`
+ * @throws InputError if a trace uses a name that the module does not have
  */
 export function traceModule(
   model: TraceModel,
@@ -69,14 +70,14 @@ export function traceModule(
   invariants: readonly string[] = [],
 ): TraceModule {
   const { root, formulas, config } = model;
-  const names = namesBeside(model.taken);
+  const names = createNameAllocator(model.taken);
   const name = names.fresh(`${root}Traces`);
   const { definitions, call } = standardOperators(names);
   const constants = constantTexts(config, model.constants, formulas.constants, names, call);
-  const vocabulary = vocabularyOf(model.spec, formulas);
-  const matchers = matchersOf(names, call, constants.modelValues);
-  const events = eventFormulas(formulas, vocabulary, matchers, names, config.actionConstraints);
-  const tables = eventTables(traces, vocabulary.space, events);
+  const vocabulary = moduleSignature(model.spec, formulas);
+  const matchers = createMatchers(names, call, constants.modelValues);
+  const events = createEventFormulas(formulas, vocabulary, matchers, names, config.actionConstraints);
+  const tables = buildEventTables(traces, vocabulary.space, events);
   const search = searchText({ formulas, config, names, call, events, tables, invariants });
   const { declared } = constants;
   const module = [
@@ -119,11 +120,11 @@ function cfgText(
 }
 
 /**
- * The constants of a model, as a cfg file and the module beside it say them.
+ * Generates a model's constants for the cfg file and the generated module.
  *
- * @param overriding values for constants, as TLA+ texts, that stand before those of the cfg
+ * @param overriding constant values as TLA+ text, which override those of the cfg file
  * @param known the constants of the module
- * @throws InputError `unknown-constant`, or a text that is not a value
+ * @throws InputError `unknown-constant`, or if a text is not a value
  */
 function constantTexts(
   config: Config,
@@ -140,15 +141,15 @@ function constantTexts(
     }
     values.set(name, valueOf(name, text));
   }
-  const kept = config.substitutions.filter(({ constant }) => !overriding.has(constant));
+  const substitutions = config.substitutions.filter(({ constant }) => !overriding.has(constant));
   const found = new Set<string>();
   for (const value of values.values()) addModelValues(value, found);
   const modelValueName = names.series('ModelValue');
   const modelValues = new Map([...found].toSorted().map((name, i) => [name, modelValueName(i + 1)]));
   const definitions: string[] = [];
   const lines = Array.from(values, ([name, value]) => {
-    const ofCfg = configValue(value);
-    if (ofCfg !== undefined) return `${name} = ${ofCfg}`;
+    const cfgValue = configValue(value);
+    if (cfgValue !== undefined) return `${name} = ${cfgValue}`;
     const text = valueText(value, modelValues, call);
     if (text === undefined) throw new InputError('tla-constant', `constants.${name}: TLC has no such value.`);
     const definition = names.fresh(`ValueOf${name}`);
@@ -156,18 +157,18 @@ function constantTexts(
     return `${name} <- ${definition}`;
   });
   return {
-    /** The lines behind CONSTANTS in the cfg. */
+    /** The lines after CONSTANTS in the cfg file. */
     lines: [
       ...lines,
-      ...kept.map(
+      ...substitutions.map(
         ({ constant, module, operator }) =>
           `${constant} <- ${module === undefined ? '' : `[${module}]`}${operator}`,
       ),
       ...Array.from(modelValues, ([value, name]) => `${name} = ${value}`),
     ],
-    /** Constants that the generated module declares: a name for each model value. */
+    /** The constants that the generated module declares: one for each model value. */
     declared: [...modelValues.values()],
-    /** Its definitions, for constants whose value a cfg cannot say. */
+    /** Definitions for constants whose values a cfg file cannot express. */
     definitions,
     modelValues,
   };
@@ -191,7 +192,7 @@ function addModelValues(value: TlaValue, found: Set<string>): void {
   }
 }
 
-/** The data from which the search is written. */
+/** The inputs for generating the search. */
 interface SearchSource {
   readonly formulas: StepFormulas;
   readonly config: Config;
@@ -202,8 +203,8 @@ interface SearchSource {
   readonly invariants: readonly string[];
 }
 
-/** The preferred names in the search, if the model does not use them. */
-const wanted = {
+/** The preferred names in the search, used unless the model has them. */
+const preferredNames = {
   trace: 'trace',
   cut: 'cut',
   own: 'ownStep',
@@ -228,20 +229,20 @@ const wanted = {
   violated: 'Violated',
 } as const;
 
-type Wanted = { readonly [Name in keyof typeof wanted]: string };
+type SearchNames = { readonly [Name in keyof typeof preferredNames]: string };
 
 /**
- * A state of the search is one of the specification, the number of a trace, a cut of it, and whether the state is the one
- * immediately after an event: those are printed. A step is one that the next event of some process allows, or a hidden
- * one. Behind the last event nothing is of interest any more.
+ * Generates the search. Its state consists of a specification state, a trace number, a cut, and a flag for states
+ * directly after an event, which are printed. A step is either the next event of some process or a hidden step. No
+ * steps are taken after the last event.
  */
 function searchText(source: SearchSource) {
   const { formulas, names, tables, events, call } = source;
   const name = Object.fromEntries(
-    Object.entries(wanted).map(([key, text]) => [key, names.fresh(text)]),
-  ) as Wanted;
+    Object.entries(preferredNames).map(([key, text]) => [key, names.fresh(text)]),
+  ) as SearchNames;
   const { trace, cut, own, n, p } = name;
-  const chosen = (texts: Table, none: string): string => choice(texts, n, call, none);
+  const chosen = (texts: StringTable, fallback: string): string => selectByIndex(texts, n, call, fallback);
   // A history variable, so that a violation neither stops TLC nor hides the behaviours without one.
   const violated = source.invariants.map((invariant, i) => `(IF ${invariant} THEN {} ELSE {${i}})`);
   const tracked = (text: string): string => (violated.length === 0 ? '' : text);
@@ -265,7 +266,7 @@ function searchText(source: SearchSource) {
   return { lines, init: name.init, next: name.next, invariant: name.reached, trace, tag: name.tag };
 }
 
-function initText({ trace, cut, own, p, begin, logs, headers }: Wanted, init: string): string {
+function initText({ trace, cut, own, p, begin, logs, headers }: SearchNames, init: string): string {
   return [
     `(${init})`,
     `${trace} \\in DOMAIN ${logs}`,
@@ -275,8 +276,8 @@ function initText({ trace, cut, own, p, begin, logs, headers }: Wanted, init: st
   ].join(' /\\ ');
 }
 
-/** The next event of a process is taken. */
-function advanceText(name: Wanted, { call }: SearchSource): string {
+/** The step that takes the next event of a process. */
+function advanceText(name: SearchNames, { call }: SearchSource): string {
   const { trace, cut, own, p, q, event, needs } = name;
   const log = `${name.logs}[${trace}][${p}]`;
   const needed = call('>=', `${cut}[${q}]`, `${needs}[${event}[2]][${q}]`);
@@ -290,7 +291,7 @@ function advanceText(name: Wanted, { call }: SearchSource): string {
   return `${call('<', `${cut}[${p}]`, call('Len', log))} /\\ (LET ${event} == ${found} IN ${taken})`;
 }
 
-function nextText(name: Wanted): string {
+function nextText(name: SearchNames): string {
   const { trace, cut, own, p } = name;
   const steps = `${name.headers}[${trace}][2]`;
   const hidden = [
@@ -304,10 +305,10 @@ function nextText(name: Wanted): string {
 }
 
 function reachedText(
-  { tag, trace, cut, own, violated }: Wanted,
+  { tag, trace, cut, own, violated }: SearchNames,
   { config, formulas, call, invariants }: SearchSource,
 ): string {
-  // TLC looks at the invariant in states outside of the constraint, too.
+  // TLC also evaluates the invariant in states that violate the constraint.
   const conditions = [...config.constraints, own].join(' /\\ ');
   const print = (label: string, values: readonly string[]): string =>
     call('PrintT', tupleText([`"${label}"`, trace, cut, tupleText(values)]));

@@ -25,7 +25,7 @@ import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } fro
 /** Access to TLC. It is injected (see `tlcRunner` in the tlc package), so this package does not depend on Java tooling. */
 export interface TlcRunner {
   /** Runs a task in a temporary directory. A termination signal aborts `signal`. */
-  withScratch<T>(work: (folder: string, signal: AbortSignal) => Promise<T>): Promise<T>;
+  withScratch<T>(work: (dir: string, signal: AbortSignal) => Promise<T>): Promise<T>;
   /** Runs TLC to completion and returns its exit code. */
   run(request: {
     readonly java: readonly string[];

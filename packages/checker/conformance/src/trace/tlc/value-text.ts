@@ -5,15 +5,16 @@ import type { Call } from './module-parts.js';
 /** The names of model values in a generated module. */
 export type ModelValueNames = ReadonlyMap<string, string>;
 
-/** Characters that no text of TLA+ can have in a string. */
+/** Characters that a TLA+ string literal cannot contain. */
 // oxlint-disable-next-line no-control-regex
-const unsayable = /[\u0000-\u0008\u000B\u000E-\u001F\u007F]/;
+const unrepresentable = /[\u0000-\u0008\u000B\u000E-\u001F\u007F]/;
 
 /**
- * The value as an expression. A string that is the name of a model value stands for that model value: what is loosened can
- * say either, and mostly means this.
+ * Generates the TLA+ expression for a value. A string that names a model value becomes that model value, which is what
+ * a trace usually means.
  *
- * @returns undefined for what TLC has no value for: an integer of more than 32 bits, a control character in a string
+ * @returns undefined if TLC cannot represent the value: an integer of more than 32 bits, or a control character in a
+ * string
  */
 export function valueText(value: TlaValue, names: ModelValueNames, call: Call): string | undefined {
   const all = (values: readonly TlaValue[]): readonly string[] | undefined => {
@@ -43,20 +44,20 @@ export function valueText(value: TlaValue, names: ModelValueNames, call: Call): 
   }
   const [args, results] = [all(domain), all(values)];
   const pairs = args && results && args.map((argument, i) => call(':>', argument, results[i] as string));
-  return pairs?.reduce((some, one) => call('@@', some, one));
+  return pairs?.reduce((merged, pair) => call('@@', merged, pair));
 }
 
-/** Whether a name can certainly stand before `|->`; reserved words are in capitals. */
+/** Whether a name is certainly valid before `|->`. Reserved words are in capitals. */
 function isField(name: string): boolean {
   return /^\w*[a-z]\w*$/.test(name) && !/^(\d|[WS]F_)/.test(name);
 }
 
-/** A string as TLA+ writes it, if it can. */
+/** The TLA+ literal for a string, if there is one. */
 export function stringText(text: string): string | undefined {
-  return unsayable.test(text) ? undefined : quote(text);
+  return unrepresentable.test(text) ? undefined : quote(text);
 }
 
-/** Whether a string in a value may as well be a model value. */
+/** Whether any string in a value also names a model value. */
 export function namesModelValue(value: TlaValue, names: ModelValueNames): boolean {
   if (typeof value === 'string') return names.has(value);
   if (typeof value !== 'object') return false;
@@ -65,20 +66,20 @@ export function namesModelValue(value: TlaValue, names: ModelValueNames): boolea
   return [...domain, ...values].some((inner) => namesModelValue(inner, names));
 }
 
-/** The integers of TLC have 32 bits. */
+/** TLC's integers have 32 bits. */
 function integerText(value: number, call: Call): string | undefined {
   if (!Number.isInteger(value) || value < -(2 ** 31) || value >= 2 ** 31) return undefined;
   if (value >= 0) return String(value);
-  // The least of them is not the negative of an integer.
+  // The minimum integer is not the negation of another.
   return value === -(2 ** 31) ? call('-', call('-', 0, 2147483647), 1) : call('-', 0, -value);
 }
 
-/** The features of a value that decide whether TLC can compare it with another. */
+/** The features of a value that determine whether TLC can compare it with another. */
 type Shape =
   | { readonly type: 'model' | 'number' | 'string' | 'boolean' }
-  /** The shapes of its elements, each once. */
+  /** The distinct shapes of its elements. */
   | { readonly type: 'set'; readonly elements: readonly Shape[] }
-  /** The shapes of its arguments, each once, and of its values by the keys of their arguments. */
+  /** The distinct shapes of its arguments, and the shapes of its values by argument key. */
   | {
       readonly type: 'function';
       readonly domain: readonly Shape[];
@@ -86,8 +87,8 @@ type Shape =
     };
 
 /**
- * Whether TLC can certainly make a value: it sorts the elements of a set and the arguments of a function, and refuses
- * where it cannot compare two of them.
+ * Whether TLC can certainly construct a value. It sorts set elements and function arguments, and throws if two of them
+ * are not comparable.
  */
 export function isBuildable(value: TlaValue, names: ModelValueNames): boolean {
   if (typeof value !== 'object') return true;
@@ -131,19 +132,19 @@ function textOf(shape: Shape): string {
   return `[${Array.from(shape.values, ([argument, value]) => `${argument}: ${textOf(value)}`).join()}]`;
 }
 
-/** Model values can be compared with anything, and so can functions of different sizes. */
-function canCompare(one: Shape, other: Shape): boolean {
-  if (one.type === 'model' || other.type === 'model') return true;
-  if (one.type === 'set' && other.type === 'set') return canCompareAll(one.elements, other.elements);
-  if (one.type !== 'function' || other.type !== 'function') return one.type === other.type;
-  if (one.values.size !== other.values.size) return true;
-  if (!canCompareAll(one.domain, other.domain)) return false;
-  return Array.from(one.values).every(([argument, shape]) => {
-    const there = other.values.get(argument);
-    return there === undefined || canCompare(shape, there);
+/** Model values are comparable with anything, and so are functions of different sizes. */
+function canCompare(a: Shape, b: Shape): boolean {
+  if (a.type === 'model' || b.type === 'model') return true;
+  if (a.type === 'set' && b.type === 'set') return canCompareAll(a.elements, b.elements);
+  if (a.type !== 'function' || b.type !== 'function') return a.type === b.type;
+  if (a.values.size !== b.values.size) return true;
+  if (!canCompareAll(a.domain, b.domain)) return false;
+  return Array.from(a.values).every(([argument, shape]) => {
+    const counterpart = b.values.get(argument);
+    return counterpart === undefined || canCompare(shape, counterpart);
   });
 }
 
-function canCompareAll(some: readonly Shape[], others: readonly Shape[]): boolean {
-  return some.every((shape) => others.every((other) => canCompare(shape, other)));
+function canCompareAll(shapes: readonly Shape[], others: readonly Shape[]): boolean {
+  return shapes.every((shape) => others.every((other) => canCompare(shape, other)));
 }

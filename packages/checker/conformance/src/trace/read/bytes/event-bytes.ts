@@ -3,94 +3,97 @@ import { ByteMemo, type ByteSpan, hashBytes, type Json } from '@synod/tla';
 import type { Pattern } from '../../pattern.js';
 import { readPattern } from '../../read-pattern.js';
 import type { EventParameters, Observation, Said, TraceEvent } from '../../trace.js';
-import { nameEnd, scanValue, skipBlanks, wholeNumber } from './json-bytes.js';
+import { nameEnd, parseCount, scanValue, skipBlanks } from './json-bytes.js';
 
-/** How many bytes are kept of parameters, of observations and of values each. */
-const mostBytes = 48 * 1024 * 1024;
+/** The size limit of each cache: parameters, observations and values. */
+const maxCacheBytes = 48 * 1024 * 1024;
 
-/** Lines of up to so many bytes are looked up whole: a trace that says little has few different ones. */
-const shortLine = 64;
+/** Lines up to this many bytes are cached in full, because a sparse trace has few distinct lines. */
+const maxCachedLineBytes = 64;
 
-const nothing: Observation = new Map();
+const noObservation: Observation = new Map();
 
 /**
- * Reads events from the bytes of their lines, where the lines are such as programs write them; what is new in a line is
- * learned from the event that was parsed of it. Never reads what a parser would refuse, or reads it otherwise.
+ * A fast path that recognizes events in the bytes of typical lines. It learns new field values from events that the
+ * full parser produced. It never accepts a line that the parser would reject or read differently.
  */
-export class EventBytes {
-  /** The contents of the events, by number. */
-  readonly said: Said[] = [];
-  /** Of the line read last. */
+export class FastEventParser {
+  /** The distinct event payloads, by ID. */
+  readonly payloads: Said[] = [];
+  /** The process of the last line read. */
   process: string | undefined;
-  /** -1 if it has none. */
+  /** The `seq` of the last line read, or -1. */
   seq = -1;
   readonly #fields = new EventFields();
-  readonly #texts = new ByteMemo<string>(mostBytes);
-  readonly #parameters = new ByteMemo<EventParameters>(mostBytes);
-  readonly #observations = new ByteMemo<Observation>(mostBytes);
-  readonly #values = new ByteMemo<Pattern>(mostBytes);
-  readonly #lines = new ByteMemo<{ readonly said: number; readonly process: string | undefined }>(100_000);
+  readonly #texts = new ByteMemo<string>(maxCacheBytes);
+  readonly #parameters = new ByteMemo<EventParameters>(maxCacheBytes);
+  readonly #observations = new ByteMemo<Observation>(maxCacheBytes);
+  readonly #values = new ByteMemo<Pattern>(maxCacheBytes);
+  readonly #lines = new ByteMemo<{ readonly payloads: number; readonly process: string | undefined }>(
+    100_000,
+  );
   readonly #tuples = new TupleTable(4);
   readonly #tuple = new Int32Array(4);
   readonly #span: ByteSpan = { end: 0, hash: 0 };
   readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-  #others = 0;
+  #uncachedCount = 0;
 
-  /** The number of what the event in the line from `start` to `end` says; -1 if the line is to be parsed. */
+  /** Returns the payload ID of the line from `start` to `end`, or -1 if it needs a full parse. */
   read(bytes: Uint8Array, start: number, end: number): number {
-    // After a line with `seq`, the next is hardly one that was there before.
-    if (end - start > shortLine || this.seq >= 0) return this.#byFields(bytes, start, end);
+    // After a line with `seq`, the next line is very unlikely to be a repeat.
+    if (end - start > maxCachedLineBytes || this.seq >= 0) return this.#byFields(bytes, start, end);
     const span = { end, hash: hashBytes(bytes, start, end) };
     const known = this.#lines.find(bytes, start, span);
     if (known >= 0) {
       this.process = this.#lines.at(known).process;
-      return this.#lines.at(known).said;
+      return this.#lines.at(known).payloads;
     }
-    const said = this.#byFields(bytes, start, end);
-    if (said >= 0 && this.seq < 0) this.#lines.add(bytes, start, span, { said, process: this.process });
-    return said;
+    const payloads = this.#byFields(bytes, start, end);
+    if (payloads >= 0 && this.seq < 0)
+      this.#lines.add(bytes, start, span, { payloads, process: this.process });
+    return payloads;
   }
 
   #byFields(bytes: Uint8Array, start: number, end: number): number {
     if (!this.#fields.find(bytes, start, end, this.#guess)) return -1;
     const { starts } = this.#fields;
-    const action = this.#find(fieldAt.action, bytes);
-    const params = this.#find(fieldAt.params, bytes);
-    const process = this.#find(fieldAt.process, bytes);
+    const action = this.#find(fieldIndex.action, bytes);
+    const params = this.#find(fieldIndex.params, bytes);
+    const process = this.#find(fieldIndex.process, bytes);
     if (action < -1 || params < -1 || process < -1 || (params >= 0 && action < 0)) return -1;
     this.seq = -1;
-    if ((starts[fieldAt.seq] as number) >= 0) {
-      this.seq = wholeNumber(
+    if ((starts[fieldIndex.seq] as number) >= 0) {
+      this.seq = parseCount(
         bytes,
-        starts[fieldAt.seq] as number,
-        (this.#fields.spans[fieldAt.seq] as ByteSpan).end,
+        starts[fieldIndex.seq] as number,
+        (this.#fields.spans[fieldIndex.seq] as ByteSpan).end,
       );
       if (this.seq < 0) return -1;
     }
-    if ((starts[fieldAt.meta] as number) >= 0 && !this.#isJson(bytes, fieldAt.meta)) return -1;
-    const state = this.#observation(fieldAt.state, bytes);
-    const derived = this.#observation(fieldAt.derived, bytes);
+    if ((starts[fieldIndex.meta] as number) >= 0 && !this.#isJson(bytes, fieldIndex.meta)) return -1;
+    const state = this.#observation(fieldIndex.state, bytes);
+    const derived = this.#observation(fieldIndex.derived, bytes);
     if (state < -1 || derived < -1) return -1;
     if (action < 0 && this.#sizeOf(state) === 0 && this.#sizeOf(derived) === 0) return -1;
     this.process = process < 0 ? undefined : this.#texts.at(process);
-    return this.#number(action, params, state, derived);
+    return this.#payloadId(action, params, state, derived);
   }
 
-  /** Learns from an event that was parsed from a line. Returns the number of what it says. */
+  /** Caches the fields of an event that was fully parsed, and returns its payload ID. */
   learn(bytes: Uint8Array, start: number, end: number, event: TraceEvent): number {
     const { action, parameters, state, derived, process } = event;
-    if (!this.#fields.find(bytes, start, end, this.#guess)) return this.#other(event);
+    if (!this.#fields.find(bytes, start, end, this.#guess)) return this.#addUncached(event);
     const numbers = [
-      this.#add(fieldAt.action, bytes, this.#texts, action),
-      this.#add(fieldAt.params, bytes, this.#parameters, parameters),
-      this.#add(fieldAt.state, bytes, this.#observations, state),
-      this.#add(fieldAt.derived, bytes, this.#observations, derived),
+      this.#add(fieldIndex.action, bytes, this.#texts, action),
+      this.#add(fieldIndex.params, bytes, this.#parameters, parameters),
+      this.#add(fieldIndex.state, bytes, this.#observations, state),
+      this.#add(fieldIndex.derived, bytes, this.#observations, derived),
     ] as const;
-    this.#add(fieldAt.process, bytes, this.#texts, process);
-    return numbers.some((number) => number < -1) ? this.#other(event) : this.#number(...numbers);
+    this.#add(fieldIndex.process, bytes, this.#texts, process);
+    return numbers.some((number) => number < -1) ? this.#addUncached(event) : this.#payloadId(...numbers);
   }
 
-  /** The number of what stands in a field; -1 if the event does not have it, -2 if it is not known. */
+  /** Returns the ID of a field's value; -1 if the event lacks the field, -2 if the value is not cached. */
   #find(field: number, bytes: Uint8Array): number {
     const start = this.#fields.starts[field] as number;
     if (start < 0) return -1;
@@ -113,35 +116,35 @@ export class EventBytes {
   }
 
   #table(field: number): Pick<ByteMemo<unknown>, 'find' | 'again'> {
-    if (field === fieldAt.action || field === fieldAt.process) return this.#texts;
-    return field === fieldAt.params ? this.#parameters : this.#observations;
+    if (field === fieldIndex.action || field === fieldIndex.process) return this.#texts;
+    return field === fieldIndex.params ? this.#parameters : this.#observations;
   }
 
   readonly #guess: Guess = (field, bytes, start, span) =>
-    field > fieldAt.derived ? -1 : this.#table(field).again(bytes, start, span);
+    field > fieldIndex.derived ? -1 : this.#table(field).again(bytes, start, span);
 
-  #number(action: number, params: number, state: number, derived: number): number {
-    // `set` and `fill` are calls out of optimised code, which this would make for each line.
+  #payloadId(action: number, params: number, state: number, derived: number): number {
+    // `set` and `fill` would be calls out of optimized code on every line.
     const tuple = this.#tuple;
     tuple[0] = action;
     tuple[1] = params;
     tuple[2] = state;
     tuple[3] = derived;
     const number = this.#tuples.add(tuple);
-    if (number < this.said.length) return number;
-    this.said.push({
+    if (number < this.payloads.length) return number;
+    this.payloads.push({
       action: action < 0 ? undefined : this.#texts.at(action),
       parameters: params < 0 ? undefined : this.#parameters.at(params),
-      state: state < 0 ? nothing : this.#observations.at(state),
-      derived: derived < 0 ? nothing : this.#observations.at(derived),
+      state: state < 0 ? noObservation : this.#observations.at(state),
+      derived: derived < 0 ? noObservation : this.#observations.at(derived),
     });
     return number;
   }
 
-  /** A number for what is said in a line that nothing was learned from. */
-  #other({ action, parameters, state, derived }: Said): number {
-    this.#tuple.set([-3, this.#others++, 0, 0]);
-    this.said.push({ action, parameters, state, derived });
+  /** Assigns a payload ID to an event whose fields could not be cached. */
+  #addUncached({ action, parameters, state, derived }: Said): number {
+    this.#tuple.set([-3, this.#uncachedCount++, 0, 0]);
+    this.payloads.push({ action, parameters, state, derived });
     return this.#tuples.add(this.#tuple);
   }
 
@@ -149,7 +152,7 @@ export class EventBytes {
     return observation < 0 ? 0 : this.#observations.at(observation).size;
   }
 
-  /** The number of an observation, which may be put together from values that are known. */
+  /** Returns the ID of an observation, assembling it from cached values if necessary. */
   #observation(field: number, bytes: Uint8Array): number {
     const found = this.#find(field, bytes);
     if (found !== -2) return found;
@@ -168,7 +171,7 @@ export class EventBytes {
       const close = nameEnd(bytes, i, end);
       if (close < 0) return undefined;
       const name = String.fromCharCode(...bytes.subarray(i + 1, close));
-      // Parsed objects have numbers first, and what is called __proto__ is not a field.
+      // JSON.parse puts numeric keys first, and treats __proto__ specially.
       if (!/^[A-Za-z]/.test(name) || observation.has(name)) return undefined;
       i = skipBlanks(bytes, close + 1);
       if (bytes[i] !== 58) return undefined;
@@ -195,7 +198,7 @@ export class EventBytes {
       this.#values.add(bytes, start, span, pattern);
       return pattern;
     } catch {
-      // Whoever parses the line says what is wrong, and where.
+      // The full parser reports the error and its location.
       return undefined;
     }
   }
@@ -211,52 +214,53 @@ export class EventBytes {
   }
 }
 
-/** The fields of an event that are read from bytes, by the order of their numbers. */
+/** The event fields that the fast path handles, by index. */
 const fieldNames = ['action', 'params', 'state', 'derived', 'process', 'seq', 'meta'] as const;
 
-/** The number of each of these fields. */
-const fieldAt = { action: 0, params: 1, state: 2, derived: 3, process: 4, seq: 5, meta: 6 } as const;
+/** The index of each field. */
+const fieldIndex = { action: 0, params: 1, state: 2, derived: 3, process: 4, seq: 5, meta: 6 } as const;
 
 const names: readonly Uint8Array[] = fieldNames.map((name) => new TextEncoder().encode(name));
 
-/** Says what stands at `at` if it is known there; then `span` has its end. -1 if it is not. */
-type Guess = (field: number, bytes: Uint8Array, at: number, span: ByteSpan) => number;
+/** Returns the ID of the cached value at `offset` and stores its end in `span`, or returns -1. */
+type Guess = (field: number, bytes: Uint8Array, offset: number, span: ByteSpan) => number;
 
-/** Where the fields of an event stand in its line. */
+/** Locates the fields of an event in its line. */
 class EventFields {
-  /** For each field, where its value begins; -1 if the event does not have it. */
+  /** The start offset of each field's value, or -1 if the event lacks it. */
   readonly starts: Int32Array = new Int32Array(fieldNames.length);
   readonly spans: readonly ByteSpan[] = fieldNames.map(() => ({ end: 0, hash: 0 }));
-  /** The known number of the field's value; -1 if it has none. */
+  /** The cached ID of each field's value, or -1. */
   readonly known: Int32Array = new Int32Array(fieldNames.length);
 
   /**
-   * Finds the fields of the line from `start` to `end`.
+   * Locates the fields of the line from `start` to `end`.
    *
-   * @returns whether it is an object of these fields, each at most once, as far as that shows without parsing values
+   * @returns whether it is an object with only these fields and no duplicates, as far as is visible without parsing
+   * values
    */
   find(bytes: Uint8Array, start: number, end: number, guess: Guess): boolean {
     for (let field = 0; field < fieldNames.length; field++) this.starts[field] = -1;
-    let at = skipBlanks(bytes, start);
-    if (bytes[at] !== 123) return false;
-    at = skipBlanks(bytes, at + 1);
+    let offset = skipBlanks(bytes, start);
+    if (bytes[offset] !== 123) return false;
+    offset = skipBlanks(bytes, offset + 1);
     for (;;) {
-      if (bytes[at] !== 34) return false;
-      const close = nameEnd(bytes, at, end);
-      const found = close < 0 ? -1 : fieldOf(bytes, at + 1, close);
+      if (bytes[offset] !== 34) return false;
+      const close = nameEnd(bytes, offset, end);
+      const found = close < 0 ? -1 : fieldOf(bytes, offset + 1, close);
       if (found < 0 || (this.starts[found] as number) >= 0) return false;
-      at = skipBlanks(bytes, close + 1);
-      if (bytes[at] !== 58) return false;
-      at = skipBlanks(bytes, at + 1);
+      offset = skipBlanks(bytes, close + 1);
+      if (bytes[offset] !== 58) return false;
+      offset = skipBlanks(bytes, offset + 1);
       const span = this.spans[found] as ByteSpan;
-      const known = guess(found, bytes, at, span);
-      if (known < 0 && !scanValue(bytes, at, end, span)) return false;
-      this.starts[found] = at;
+      const known = guess(found, bytes, offset, span);
+      if (known < 0 && !scanValue(bytes, offset, end, span)) return false;
+      this.starts[found] = offset;
       this.known[found] = known;
-      at = skipBlanks(bytes, span.end);
-      if (bytes[at] === 125) return skipBlanks(bytes, at + 1) === end;
-      if (bytes[at] !== 44) return false;
-      at = skipBlanks(bytes, at + 1);
+      offset = skipBlanks(bytes, span.end);
+      if (bytes[offset] === 125) return skipBlanks(bytes, offset + 1) === end;
+      if (bytes[offset] !== 44) return false;
+      offset = skipBlanks(bytes, offset + 1);
     }
   }
 }

@@ -5,11 +5,11 @@ import { eventLines } from '../../../../test/trace-lines.js';
 import type { Trace } from '../../trace.js';
 import { readExecutionSync } from '../read-execution-sync.js';
 import { streamTrace } from '../stream-trace.js';
-import { TraceBytes } from './trace-bytes.js';
+import { TraceParser } from './trace-bytes.js';
 
-/** The result of a parser for a file, or the error in which it ends. */
+/** The full parser's result for a file, or its error. */
 async function parsed(bytes: Uint8Array): Promise<unknown> {
-  return ending(async () => {
+  return resultOrError(async () => {
     const { header, events: stream, warnings } = await streamTrace({ chunks: [bytes], file: 'log' });
     const events = [];
     for await (const event of stream) events.push(event);
@@ -18,15 +18,16 @@ async function parsed(bytes: Uint8Array): Promise<unknown> {
 }
 
 async function read(bytes: Uint8Array, size: number): Promise<unknown> {
-  return ending(() => {
-    const reader = new TraceBytes({ file: 'log' });
-    for (let at = 0; at < bytes.length; at += size) reader.push(bytes.slice(at, at + size));
+  return resultOrError(() => {
+    const reader = new TraceParser({ file: 'log' });
+    for (let offset = 0; offset < bytes.length; offset += size)
+      reader.push(bytes.slice(offset, offset + size));
     const { header, events, warnings } = reader.finish();
     return { header, events, warnings };
   });
 }
 
-async function ending(run: () => unknown): Promise<unknown> {
+async function resultOrError(run: () => unknown): Promise<unknown> {
   try {
     return inOrder(await run());
   } catch (error) {
@@ -35,7 +36,7 @@ async function ending(run: () => unknown): Promise<unknown> {
   }
 }
 
-/** The same with lists in place of maps, whose order is that of reports. */
+/** Converts Maps to lists, so that their order, which reports preserve, is compared too. */
 function inOrder(value: unknown): unknown {
   if (value instanceof Map) return [...value].map(inOrder);
   if (Array.isArray(value)) return value.map(inOrder);
@@ -45,14 +46,14 @@ function inOrder(value: unknown): unknown {
 
 const header = '{"trace":1,"spec":"Paxos"}';
 
-/** JSON as programs of different kinds write it. */
+/** JSON formatted as various programs write it. */
 const written = fc.constantFrom<(line: unknown) => string>(
   (line) => JSON.stringify(line),
   (line) => JSON.stringify(line).replaceAll(/(?<=["\]}0-9el])([:,])(?=["[{\d-])/g, '$1 '),
   (line) => ` ${JSON.stringify(line)}\t`,
 );
 
-/** A line that is right in most cases, so that those before it are not all that is looked at. */
+/** A line that is usually valid, so that parsing gets past the first few lines. */
 const plainLine = fc.record(
   {
     action: fc.constantFrom('Phase1a', 'Phase1b', 'é', 'a\\b'),
@@ -77,18 +78,18 @@ const lines = fc.tuple(
     minLength: 1,
     maxLength: 8,
   }),
-  // Every line is read again: the second time, what it says is known.
+  // Lines are repeated, so that their values are cached the second time.
   fc.array(fc.nat(7), { maxLength: 30 }),
   written,
 );
 
-const texts = lines.map(([made, again, write]) => {
-  const all = [...made, ...again.map((i) => made[i % made.length])];
+const texts = lines.map(([distinct, again, write]) => {
+  const all = [...distinct, ...again.map((i) => distinct[i % distinct.length])];
   return [header, ...all.map(write)];
 });
 
-describe('a trace read from its bytes is the one that is parsed line by line', () => {
-  it('whatever its lines say', async () => {
+describe('the fast path agrees with the line-by-line parser', () => {
+  it('on arbitrary lines', async () => {
     await fc.assert(
       fc.asyncProperty(
         texts,
@@ -102,7 +103,7 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
     );
   });
 
-  it.each([[''], [',"seq":0']])('where short lines come again and again: %s', async (seq) => {
+  it.each([[''], [',"seq":0']])('on repeated short lines: %s', async (seq) => {
     const round = ['{"action":"A","process":"p"}', '{"action":"B"}', '{"action":"A","process":"q"}'];
     const last = `{"action":"A","process":"r"${seq}}`;
     const all = [header, ...Array.from({ length: 4 }, () => [...round, last]).flat(), ''];
@@ -110,7 +111,7 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
     expect(await read(bytes, 50)).toEqual(await parsed(bytes));
   });
 
-  it('with positions, which are checked', async () => {
+  it('on sequence numbers, which are checked', async () => {
     const seqs = fc.array(
       fc.tuple(
         fc.constantFrom('"p"', '"q"', undefined),
@@ -130,8 +131,8 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
     );
   });
 
-  it('damaged anywhere: the same, or the same error', async () => {
-    const puts = [
+  it('on corrupted input, including the error', async () => {
+    const insertions = [
       '"',
       '\\',
       ' ',
@@ -150,21 +151,27 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
       '-',
     ];
     await fc.assert(
-      fc.asyncProperty(texts, fc.nat(), fc.constantFrom(...puts), fc.nat(3), async (all, at, put, out) => {
-        const text = all.join('\n');
-        const cut = at % text.length;
-        const damaged = Buffer.from(
-          text.slice(0, cut) + put + text.slice(cut + out),
-          put === '\u00ff' ? 'latin1' : 'utf8',
-        );
-        const bytes = new Uint8Array(damaged);
-        expect(await read(bytes, 100)).toEqual(await parsed(bytes));
-      }),
+      fc.asyncProperty(
+        texts,
+        fc.nat(),
+        fc.constantFrom(...insertions),
+        fc.nat(3),
+        async (all, offset, insertion, deleted) => {
+          const text = all.join('\n');
+          const cut = offset % text.length;
+          const corrupted = Buffer.from(
+            text.slice(0, cut) + insertion + text.slice(cut + deleted),
+            insertion === '\u00ff' ? 'latin1' : 'utf8',
+          );
+          const bytes = new Uint8Array(corrupted);
+          expect(await read(bytes, 100)).toEqual(await parsed(bytes));
+        },
+      ),
     );
   });
 
-  it('where names or values would be read otherwise by a parser', async () => {
-    const odd = [
+  it('on names and values that JSON.parse treats specially', async () => {
+    const tricky = [
       '{"action":"A","action":"B"}',
       '{"action":"A","state":{"x":1,"x":2}}',
       '{"action":"A","state":{"__proto__":1,"y":2}}',
@@ -186,7 +193,7 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
       '{}',
     ];
     const known = '{"action":"A","state":{"x":1},"params":{},"meta":1}';
-    for (const line of odd) {
+    for (const line of tricky) {
       for (const all of [[line], [known, line, line, known], [known, line]]) {
         const bytes = new TextEncoder().encode([header, ...all, ''].join('\n'));
         expect(await read(bytes, 1000), line).toEqual(await parsed(bytes));
@@ -194,27 +201,27 @@ describe('a trace read from its bytes is the one that is parsed line by line', (
     }
   });
 
-  it('in any form that a log may have', async () => {
+  it('on every supported layout', async () => {
     const [one, two] = ['{"action":"A","state":{"x":1}}', '{"action":"B","meta":[{"action":"A"}]}'];
     const forms = [
       `[${header},\n${one},\n${two},\n${one}\n]`,
       `[${[header, one, two, one].join()}]`,
       [header, one, two, one].map((line) => JSON.stringify(JSON.parse(line), undefined, 1)).join(''),
       [header, one, two, one].map((line) => `node2  | ${line}`).join('\n'),
-      // A part that looks like an event, between two that are the same and known.
+      // A nested value that looks like an event, between two cached copies of it.
       `${header}\n${one}\n{"action":"B","meta":[\n${one}\n]}\n${one}\n`,
     ];
     for (const text of forms) {
       const bytes = new TextEncoder().encode(text);
-      const whole = await parsed(bytes);
-      expect(await read(bytes, 10), text).toEqual(whole);
-      expect((whole as Trace).events.map(({ action }) => action)).toEqual(['A', 'B', 'A']);
+      const expected = await parsed(bytes);
+      expect(await read(bytes, 10), text).toEqual(expected);
+      expect((expected as Trace).events.map(({ action }) => action)).toEqual(['A', 'B', 'A']);
     }
   });
 
-  it('keeps a few bytes for each event, and says the same of equal ones', () => {
+  it('and shares one payload between equal events', () => {
     const line = '{"action":"A","params":{"b":0},"state":{"x":{"#set":[1,2]}}}\n';
-    const reader = new TraceBytes({ file: 'log' });
+    const reader = new TraceParser({ file: 'log' });
     reader.push(`${header}\n${line.repeat(1000)}{"action":"B"}\n`);
     const { log, events } = reader.finish();
     expect(log?.length).toBe(1001);
