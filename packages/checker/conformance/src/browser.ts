@@ -1,18 +1,18 @@
 // Trace parsing and validation for browsers. Nothing reachable from this file imports a Node module.
 
+export { shownConjuncts } from './conjunct.js';
 export {
   type JudgedTrace,
   type Judgement,
   judgeTrace,
   type ReportOptions,
   reportTrace,
-} from './model/judge-trace.js';
+} from './model/check-trace.js';
+export { type ModelOfOptions, modelOf, modulesModel } from './model/from-spec.js';
 export type { Model } from './model/model.js';
-export { type ModelOfOptions, modelOf, modulesModel } from './model/spec-model.js';
-export { eventReport } from './trace/explain/explain-trace.js';
-export { shownConjuncts } from './trace/explain/mismatch.js';
-export { joinTraces } from './trace/read/join-traces.js';
-export { readExecution } from './trace/read/read-execution.js';
+export { eventCount } from './trace/events.js';
+export { eventReport } from './trace/explain/explain.js';
+export { readExecution } from './trace/read/any-format.js';
+export { joinTraces } from './trace/read/join.js';
+export type * from './trace/report.js';
 export type * from './trace/trace.js';
-export { eventCount } from './trace/trace-events.js';
-export type * from './trace/trace-report.js';

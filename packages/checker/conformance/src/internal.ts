@@ -1,9 +1,9 @@
 // Exports for the other packages and tools in this repository. They may change without notice.
 
-export { behaviourOf } from './behaviour/behaviour-of.js';
-export { behaviourTrace } from './behaviour/behaviour-trace.js';
-export { endOf } from './behaviour/reached.js';
-export { shrinkCandidates } from './behaviour/shrink-candidates.js';
+export { endOf } from './behaviour/behaviour.js';
+export { behaviourOf } from './behaviour/by-labels.js';
+export { shrinkCandidates } from './behaviour/shrink.js';
+export { behaviourTrace } from './behaviour/to-trace.js';
 export {
   Certifier,
   certificateDifference,
@@ -14,41 +14,42 @@ export {
   type CertifyEngineOptions,
   certifyEngine,
   certifyGraph,
-} from './check/certificate/certify-engine.js';
+} from './check/certificate/from-compiled.js';
 export {
   type CertifiedSource,
   type CertifyExportOptions,
   certifyExport,
-} from './check/certificate/certify-export.js';
+} from './check/certificate/from-tlc-export.js';
+export { compareGraphs, type GraphComparison } from './check/compare-graphs.js';
+export { compareOperators } from './check/compare-operators.js';
+export {
+  type CheckOptions,
+  check,
+  compareFound,
+  compareWithTlc,
+  type Verdict,
+} from './check/compare-with-tlc.js';
+export { pathTo } from './check/divergence.js';
 export {
   type ExplainContext,
   explainContext,
   explainDivergence,
   explainDivergences,
   lastState,
-} from './check/explain-divergence.js';
-export type { GuardTask } from './check/guards/deciding-guard.js';
-export { decidingGuard } from './check/guards/deciding-guard.js';
-export { pickByReads } from './check/operators/by-reads.js';
-export { operatorColumn } from './check/operators/compiled-column.js';
+} from './check/explain/failing-conjuncts.js';
+export type { GuardTask } from './check/explain/failing-guard.js';
+export { decidingGuard } from './check/explain/failing-guard.js';
+export { operatorColumn } from './check/operators/evaluate-compiled.js';
+export { evaluateOperators, signatures } from './check/operators/evaluate-typescript.js';
 export {
   type OperatorColumn,
   type OperatorTable,
   operatorTable,
   type Signature,
-} from './check/operators/operator-table.js';
+} from './check/operators/table.js';
+export { pickByReads } from './check/read-tracking/memoize-by-reads.js';
 export { checkRefinement, type RefinementCheck, type View, viewsOf } from './check/refinement.js';
-export { compareGraphs, type GraphComparison } from './check/sides/compare-sides.js';
-export {
-  type CheckOptions,
-  check,
-  compareFound,
-  compareOperators,
-  type Verdict,
-} from './check/sides/compare-values.js';
-export type { Found, FoundInCode, FoundInText } from './check/sides/look-at-code.js';
-export { evaluateOperators, type LookOptions, lookAtCode, signatures } from './check/sides/look-at-code.js';
-export { askedOperators, type LookAtTextOptions, lookAtText } from './check/sides/look-at-text.js';
+export { askedOperators, type LookAtTextOptions, lookAtText } from './check/sides/compiled.js';
 export {
   buffersOf,
   type PackedCode,
@@ -60,26 +61,35 @@ export {
   unpackCode,
   unpackFound,
   unpackText,
-} from './check/sides/packed-sides.js';
+} from './check/sides/pack.js';
+export type { Found, FoundInCode, FoundInText } from './check/sides/result.js';
+export {
+  readTlcExport,
+  type TlcExport,
+} from './check/sides/tlc-export.js';
+export { type LookOptions, lookAtCode } from './check/sides/typescript.js';
 export { variablesOf } from './check/transcription/common-operators.js';
-export { compareWithTlc } from './check/transcription/tlc-graph.js';
+export { located, shownConjuncts } from './conjunct.js';
+export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/per-trace.js';
 export { rateText } from './coverage/thresholds.js';
-export { type CoverageLimits, type TraceCoverage, traceCoverage } from './coverage/trace-coverage.js';
-export { named, pathTo, stateValues } from './divergence.js';
-export { openEngine, openModule, openModule as openForeignSpec } from './engine/open-engine.js';
+export { openEngine, openModule, openModule as openForeignSpec } from './engine/open.js';
 export {
   graphOfEngine,
   type StepGraph as EngineGraph,
   type StepGraph,
   type StepGraphOptions,
   stepGraphOf,
-} from './engine/step-graph.js';
-export { covers } from './generate/goal.js';
-export { observations } from './generate/trace-texts.js';
-export { type Recognised, readGraphAs, recogniseGraph } from './graph/read-any-graph.js';
-export { readPrintedTraces } from './graph/read-printed-traces.js';
-export { type Numbering, numberStates } from './graph/state-numbering.js';
-export { graphBytes, readConfig, standardInput } from './model/input-bytes.js';
+} from './engine/state-graph.js';
+export { covers } from './generate/goals.js';
+export { observations } from './generate/write-traces.js';
+export { type Numbering, numberStates } from './graph/numbering.js';
+export { type Recognised, readGraphAs, recogniseGraph } from './graph/read/any-format.js';
+export { readPrintedTraces } from './graph/read/error-traces.js';
+export {
+  exportSource,
+  type TlcExportSource,
+} from './graph/read/export-directory.js';
+export { madeOnce } from './memoize.js';
 export {
   divergenceOf,
   headOf,
@@ -90,10 +100,10 @@ export {
   refusal,
   strictReason,
   strictReasons,
-} from './model/judge-trace.js';
-export { headerConstants, refuseOtherConstants } from './model/model-config.js';
-export { openModel } from './model/open-model.js';
-export { specModel } from './model/open-specification.js';
+} from './model/check-trace.js';
+export { graphBytes, readConfig, standardInput } from './model/files.js';
+export { openModel } from './model/from-graph.js';
+export { engineModel, modelOf, specSpace } from './model/from-spec.js';
 export {
   admitted,
   compiledEngine,
@@ -101,39 +111,42 @@ export {
   type OpenedModule,
   type OpenedModule as ForeignSpec,
   openedModule,
-} from './model/opened-module.js';
-export { engineModel, modelOf, specSpace } from './model/spec-model.js';
-export { didYouMean, nearest } from './nearest.js';
-export { madeOnce } from './once.js';
+} from './model/module.js';
+export { specModel } from './model/open-specification.js';
+export { headerConstants, refuseOtherConstants } from './model/trace-constants.js';
 export * from './public.js';
-export {
-  exportSource,
-  readTlcExport,
-  type TlcExport,
-  type TlcExportSource,
-} from './read-export.js';
-export { withoutViolations } from './trace/check-invariants.js';
-export { type EngineSpaceOptions, engineSpace } from './trace/engine-space.js';
-export { beyondModel, damagedBefore, nearBound } from './trace/explain/beyond-model.js';
-export { eventReport } from './trace/explain/explain-trace.js';
-export { guardsOf, located, shownConjuncts } from './trace/explain/mismatch.js';
-export { type GraphSpaceOptions, graphSpace } from './trace/graph-space.js';
+export { didYouMean, nearest } from './spelling.js';
+export { named, stateValues } from './state-values.js';
+export { asksForOperators, eventCount } from './trace/events.js';
+export { eventReport } from './trace/explain/explain.js';
+export { beyondModel, damagedBefore, nearBound } from './trace/explain/inconclusive.js';
+export { guardsOf } from './trace/explain/mismatch.js';
+export { gapReason, gapText, isMidRun } from './trace/gap.js';
+export { withoutViolations } from './trace/invariants/check.js';
 export {
   uncheckedInvariants,
   withInvariants,
-} from './trace/invariant-report.js';
-export { streamMappedLog } from './trace/mapping/read-mapped-log.js';
-export { modelSpace } from './trace/model-space.js';
+} from './trace/invariants/report.js';
+export { streamMappedLog } from './trace/mapping/read-log.js';
 export { type EventOrder, orderEvents } from './trace/order.js';
-export { maximalAmong } from './trace/partial-search.js';
-export { readTrace } from './trace/read/bytes/trace-bytes.js';
-export { type Line, type LineSplitter, splitLines } from './trace/read/lines.js';
-export { type LogPositions, logPositions } from './trace/read/log-positions.js';
-export { recogniseExecution } from './trace/read/read-execution.js';
-export { streamTrace, TraceLineReader, type TraceStream } from './trace/read/stream-trace.js';
+export { recogniseExecution } from './trace/read/any-format.js';
+export { traceSchema } from './trace/read/json-schema.js';
+export { readTrace } from './trace/read/parser.js';
+export { type LogPositions, logPositions } from './trace/read/sequence-numbers.js';
+export { type Line, type LineSplitter, splitLines } from './trace/read/split-lines.js';
+export { streamTrace, TraceLineReader, type TraceStream } from './trace/read/stream.js';
 export { tail } from './trace/read/tail.js';
-export { traceSchema } from './trace/read/trace-schema.js';
+export { maximalAmong } from './trace/search/partial-order.js';
+export { type EngineSpaceOptions, engineSpace } from './trace/space/compiled.js';
+export { type GraphSpaceOptions, graphSpace } from './trace/space/graph.js';
+export { modelSpace } from './trace/space/typescript.js';
 export { explainWithTlc } from './trace/tlc/explain.js';
+export {
+  type OrderedTrace,
+  type TraceModel,
+  type TraceModule,
+  traceModule,
+} from './trace/tlc/generate-module.js';
 export type { TlcModel } from './trace/tlc/model.js';
 export {
   cutOf,
@@ -144,18 +157,10 @@ export {
   tlcOutcome,
 } from './trace/tlc/reached-cuts.js';
 export {
-  type OrderedTrace,
-  type TraceModel,
-  type TraceModule,
-  traceModule,
-} from './trace/tlc/trace-module.js';
-export {
   type TlcRunner,
   type TlcTraceOutcome,
   validateEachWithTlc,
   validateWithTlc,
 } from './trace/tlc/validate.js';
 export { type EventLog, type Said } from './trace/trace.js';
-export { asksForOperators, eventCount } from './trace/trace-events.js';
-export { gapReason, gapText, isMidRun } from './trace/trace-gap.js';
-export { type Following, followTrace, nextEvents, type SearchContext } from './trace/validate-trace.js';
+export { type Following, followTrace, nextEvents, type SearchContext } from './trace/validate.js';

@@ -1,12 +1,12 @@
 import type { TransitionSystem } from '@synod/spec';
-import { behaviourOf, randomBehaviour } from '../src/behaviour/behaviour-of.js';
-
-import type { SpaceBehaviour } from '../src/behaviour/reached.js';
+import type { SpaceBehaviour } from '../src/behaviour/behaviour.js';
+import { behaviourOf } from '../src/behaviour/by-labels.js';
+import { randomBehaviour } from '../src/behaviour/random.js';
 import { type DriveOptions, driveBehaviours } from '../src/drive/drive.js';
-import type { DriveFailure, DriveReport } from '../src/drive/drive-report.js';
+import type { DriveFailure, DriveReport } from '../src/drive/report.js';
 import type { Model } from '../src/model/model.js';
-import { readTrace } from '../src/trace/read/bytes/trace-bytes.js';
-import { validateTrace } from '../src/trace/validate-trace.js';
+import { readTrace } from '../src/trace/read/parser.js';
+import { validateTrace } from '../src/trace/validate.js';
 import { graphModel, type Mailbox, mailbox, seededRandom } from './mailbox.js';
 import { type Change, systemAdapter } from './system-adapter.js';
 

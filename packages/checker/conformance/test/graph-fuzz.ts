@@ -1,8 +1,8 @@
 import { InputError, describe as inWords } from '@synod/tla';
 import { mutate } from '../../tla/fuzz/mutate.js';
 import { random } from '../../tla/fuzz/random.js';
-import { readGraph } from '../src/graph/read-any-graph.js';
-import { readPrintedTraces } from '../src/graph/read-printed-traces.js';
+import { readGraph } from '../src/graph/read/any-format.js';
+import { readPrintedTraces } from '../src/graph/read/error-traces.js';
 import { json, ndjson, readSpecimen, specimen, specimens } from './graph-files.js';
 
 const encoder = new TextEncoder();

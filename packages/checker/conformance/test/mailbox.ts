@@ -1,7 +1,7 @@
 import { explore, type TransitionSystem } from '@synod/spec';
 import { except, functionOn, set, type TlaFunction, type TlaSet, type TlaValue } from '@synod/tla';
 import type { Model } from '../src/model/model.js';
-import { graphSpace } from '../src/trace/graph-space.js';
+import { graphSpace } from '../src/trace/space/graph.js';
 
 /** The messages sent, and the last one that each reader has taken. */
 export interface Mailbox {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { conversions } from '../src/trace/mapping/convert-value.js';
-import { readMapping } from '../src/trace/mapping/read-mapping.js';
+import { readMapping } from '../src/trace/mapping/compile.js';
+import { conversions } from '../src/trace/mapping/convert.js';
 import { transformNames } from '../src/trace/mapping/template.js';
 import { mapped, mappingText, rejectionOf } from './mapping-log.js';
 import { mappingSchemaFile, mappingSchemaText, wholeMapping } from './mapping-schema.js';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readGraph } from '../src/graph/read-any-graph.js';
-import { graphSpace } from '../src/trace/graph-space.js';
-import { readMappedLog } from '../src/trace/mapping/read-mapped-log.js';
-import { readMapping } from '../src/trace/mapping/read-mapping.js';
-import { type Validation, validateTrace } from '../src/trace/validate-trace.js';
+import { readGraph } from '../src/graph/read/any-format.js';
+import { readMapping } from '../src/trace/mapping/compile.js';
+import { readMappedLog } from '../src/trace/mapping/read-log.js';
+import { graphSpace } from '../src/trace/space/graph.js';
+import { type Validation, validateTrace } from '../src/trace/validate.js';
 
 const dir = resolve(import.meta.dirname, '../../../../examples/logs');
 const file = (name: string): string => readFileSync(join(dir, name), 'utf8');

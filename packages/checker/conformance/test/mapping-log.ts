@@ -1,7 +1,7 @@
 import { InputError, describe as placed } from '@synod/tla';
+import { type Mapping, readMapping } from '../src/trace/mapping/compile.js';
 import { type LogSource, mapLog } from '../src/trace/mapping/map-log.js';
-import { readMappedLog } from '../src/trace/mapping/read-mapped-log.js';
-import { type Mapping, readMapping } from '../src/trace/mapping/read-mapping.js';
+import { readMappedLog } from '../src/trace/mapping/read-log.js';
 import type { Trace } from '../src/trace/trace.js';
 
 /** The text of a mapping file with these fields. */

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import * as z from 'zod';
-import { conversions } from '../src/trace/mapping/convert-value.js';
-import { mappingSchema } from '../src/trace/mapping/mapping-format.js';
+import { conversions } from '../src/trace/mapping/convert.js';
+import { mappingSchema } from '../src/trace/mapping/schema.js';
 import { observedValue, wholeValue } from '../src/trace/read/value-schema.js';
 
 // The schemas of templates and conditions, from which docs/mapping.schema.json is generated. When a mapping is read,

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { parseValue } from '@synod/tla';
-import { readGraph } from '../src/graph/read-any-graph.js';
+import { readGraph } from '../src/graph/read/any-format.js';
 import type { Model } from '../src/model/model.js';
-import { graphSpace } from '../src/trace/graph-space.js';
+import { graphSpace } from '../src/trace/space/graph.js';
 
 interface Manifest {
   readonly variables: readonly string[];

@@ -1,8 +1,8 @@
 import { loadModules } from '@synod/compiler';
 import { parseConfig } from '@synod/tla';
+import { modulesModel } from '../src/model/from-spec.js';
 import type { Model } from '../src/model/model.js';
-import { modulesModel } from '../src/model/spec-model.js';
-import { readExecutionSync } from '../src/trace/read/read-execution-sync.js';
+import { readExecutionSync } from '../src/trace/read/any-format-sync.js';
 import type { Trace } from '../src/trace/trace.js';
 
 /** Compiles a module and a cfg file that are given as text. */

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readTrace } from '../src/trace/read/bytes/trace-bytes.js';
-import { joinTraces } from '../src/trace/read/join-traces.js';
-import { readExecution } from '../src/trace/read/read-execution.js';
-import { traceSchema } from '../src/trace/read/trace-schema.js';
+import { readExecution } from '../src/trace/read/any-format.js';
+import { joinTraces } from '../src/trace/read/join.js';
+import { traceSchema } from '../src/trace/read/json-schema.js';
+import { readTrace } from '../src/trace/read/parser.js';
 import type { Trace } from '../src/trace/trace.js';
 import { observedJson, rejectionOf } from './traces.js';
 

@@ -1,13 +1,13 @@
 import { type Chunks, InputError, describe as inWords } from '@synod/tla';
 import { mutate } from '../../tla/fuzz/mutate.js';
 import { type Random, random } from '../../tla/fuzz/random.js';
-import { readTrace } from '../src/trace/read/bytes/trace-bytes.js';
-import { joinTraces } from '../src/trace/read/join-traces.js';
-import { readExecution } from '../src/trace/read/read-execution.js';
+import { readExecution } from '../src/trace/read/any-format.js';
+import { joinTraces } from '../src/trace/read/join.js';
+import { readTrace } from '../src/trace/read/parser.js';
 import type { Trace } from '../src/trace/trace.js';
-import { mutateJson, nestedText } from './damage-json.js';
 import { specimen } from './graph-files.js';
 import type { FuzzCounts } from './graph-fuzz.js';
+import { mutateJson, nestedText } from './mutate-json.js';
 
 const encoder = new TextEncoder();
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { traceSchema } from '../src/trace/read/trace-schema.js';
+import { traceSchema } from '../src/trace/read/json-schema.js';
 
 export const traceSchemaFile: string = resolve(import.meta.dirname, '../../../../docs/trace.schema.json');
 

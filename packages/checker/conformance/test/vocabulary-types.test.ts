@@ -3,9 +3,9 @@ import { describe, expect, expectTypeOf, it } from 'vitest';
 import { Paxos, type PaxosVocabulary } from '../../../paxos/dist/index.js';
 import { Voting } from '../../../voting/dist/index.js';
 import type { StepCall } from '../src/drive/adapter.js';
+import { modelOf } from '../src/model/from-spec.js';
 import type { Model } from '../src/model/model.js';
-import type { ActionName, Observed, Vocabulary } from '../src/model/model-vocabulary.js';
-import { modelOf } from '../src/model/spec-model.js';
+import type { ActionName, Observed, Vocabulary } from '../src/model/vocabulary.js';
 import { counter, constants as some } from './counter.js';
 
 const a1 = modelValue('a1');

@@ -6,10 +6,11 @@ import {
   type StateGraph,
   type TransitionSystem,
 } from '@synod/spec';
-import type { RefinementDivergence } from '../divergence.js';
-import { named, pathTo, stateValues } from '../divergence.js';
-import { type ForAllStates, memoizeByReads } from './operators/by-reads.js';
-import { untrack } from './operators/watch-states.js';
+import { named, stateValues } from '../state-values.js';
+import type { RefinementDivergence } from './divergence.js';
+import { pathTo } from './divergence.js';
+import { type ForAllStates, memoizeByReads } from './read-tracking/memoize-by-reads.js';
+import { untrack } from './read-tracking/tracker.js';
 
 /** The result of checking a refinement. */
 export interface RefinementCheck {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { StateGraph } from '@synod/spec';
 import { key } from '@synod/tla';
-import { madeOnce } from '../once.js';
+import { madeOnce } from '../memoize.js';
 
 const digestCache = new WeakMap<StateGraph, string>();
 

@@ -2,9 +2,10 @@
 // they sorted each state's steps by label and target, and their compiler could emit the successors of some actions before all
 // others. Those actions are not recorded in the report, so candidates are tried. The digest makes a wrong guess impossible.
 import type { Label, StateGraph } from '@synod/spec';
-import { actionsIn, addBit, type Bits, emptyBits, hasBit, type Tally } from './coverage-tally.js';
+import { addBit, type Bits, emptyBits, hasBit } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
 import { actionOf } from './lattice.js';
+import { actionsIn, type Tally } from './tally.js';
 
 /** For each state number and step number of a stored report, the corresponding number in the current graph. */
 export interface Numbering {

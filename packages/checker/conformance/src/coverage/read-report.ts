@@ -1,11 +1,12 @@
 import type { StateGraph } from '@synod/spec';
 import { InputError, type Place } from '@synod/tla';
 import * as z from 'zod';
-import { describeValue, fieldText, firstFault } from '../trace/read/event-object.js';
-import type { CoverageReport, CoverageSets } from './coverage-report.js';
-import { actionsIn, type Bits, countsOf, decodeBits, normalizeTally, type Tally } from './coverage-tally.js';
+import { describeValue, fieldText, firstFault } from '../trace/read/field-errors.js';
+import { type Bits, decodeBits } from './bit-set.js';
 import { graphDigest } from './graph-digest.js';
 import { legacyNumbering, type Numbering, translateTally } from './legacy-numbering.js';
+import type { CoverageReport, CoverageSets } from './report.js';
+import { actionsIn, countsOf, normalizeTally, type Tally } from './tally.js';
 
 /** A parsed report and its decoded sets. */
 interface ParsedReport {

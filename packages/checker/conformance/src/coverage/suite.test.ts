@@ -1,11 +1,11 @@
 import { explore } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../test/ticks.js';
-import { tick, ticksTrace } from '../../test/trace-text.js';
+import { tick, ticksTrace } from '../../test/ticks-trace.js';
 import { rejectionOf } from '../../test/traces.js';
-import { graphSpace } from '../trace/graph-space.js';
-import { validateTrace } from '../trace/validate-trace.js';
-import type { CoverageReport } from './coverage-report.js';
+import { graphSpace } from '../trace/space/graph.js';
+import { validateTrace } from '../trace/validate.js';
+import type { CoverageReport } from './report.js';
 import { type CoverageSuite, coverageSuite } from './suite.js';
 
 const system = ticks(['a', 'b'], 3);

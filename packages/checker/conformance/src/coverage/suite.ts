@@ -1,6 +1,11 @@
 import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
 import type { Place } from '@synod/tla';
-import type { Validation } from '../trace/validate-trace.js';
+import type { Validation } from '../trace/validate.js';
+import { encodeBits, hasBit } from './bit-set.js';
+import { graphDigest } from './graph-digest.js';
+import { actionOf } from './lattice.js';
+import { type CoverageLimits, traceCoverage } from './per-trace.js';
+import { readReport } from './read-report.js';
 import type {
   ActionCoverage,
   CoverageCount,
@@ -8,22 +13,8 @@ import type {
   CoverageSets,
   CoveredTrace,
   MissingStep,
-} from './coverage-report.js';
-import {
-  actionsIn,
-  addTally,
-  addTrace,
-  countsOf,
-  emptyTally,
-  encodeBits,
-  hasBit,
-  normalizeTally,
-  type Tally,
-} from './coverage-tally.js';
-import { graphDigest } from './graph-digest.js';
-import { actionOf } from './lattice.js';
-import { readReport } from './read-report.js';
-import { type CoverageLimits, traceCoverage } from './trace-coverage.js';
+} from './report.js';
+import { actionsIn, addTally, addTrace, countsOf, emptyTally, normalizeTally, type Tally } from './tally.js';
 
 /** Options for `coverageSuite`. */
 export interface CoverageSuiteOptions {

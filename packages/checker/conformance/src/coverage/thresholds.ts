@@ -1,5 +1,5 @@
 import { InputError, thousands } from '@synod/tla';
-import type { CoverageCount, CoverageReport } from './coverage-report.js';
+import type { CoverageCount, CoverageReport } from './report.js';
 
 /** Minimum coverage, in percent (0 to 100). Parts that are only possibly covered do not count. */
 export interface Thresholds {

@@ -1,4 +1,4 @@
-import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/model-vocabulary.js';
+import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/vocabulary.js';
 
 /** A value, or a promise of one. */
 export type Awaitable<T> = T | Promise<T>;

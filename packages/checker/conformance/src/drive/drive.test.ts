@@ -4,9 +4,9 @@ import { drive, model, randomBehaviours, system } from '../../test/drive-mailbox
 import { mailbox, seededRandom } from '../../test/mailbox.js';
 import { systemAdapter } from '../../test/system-adapter.js';
 import { rejectionOf } from '../../test/traces.js';
-import { randomBehaviour } from '../behaviour/behaviour-of.js';
+import { randomBehaviour } from '../behaviour/random.js';
 import { generateBehaviours } from '../generate/generate.js';
-import { modelSpace } from '../trace/model-space.js';
+import { modelSpace } from '../trace/space/typescript.js';
 import { driveBehaviours } from './drive.js';
 
 describe('a conforming implementation', () => {

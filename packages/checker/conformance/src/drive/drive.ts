@@ -1,21 +1,22 @@
 import { type Label, labelKey } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import { stepsOf } from '../behaviour/behaviour-of.js';
-import type { SpaceBehaviour } from '../behaviour/reached.js';
-import { judgeTrace } from '../model/judge-trace.js';
+import type { SpaceBehaviour } from '../behaviour/behaviour.js';
+import { stepsOf } from '../behaviour/by-labels.js';
+import { judgeTrace } from '../model/check-trace.js';
 import type { Model } from '../model/model.js';
-import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
-import { describeUnlabelled, labelledExportAdvice, spaceName } from '../trace/bind.js';
-import { wildcardText } from '../trace/empty-objects.js';
-import { readTrace } from '../trace/read/bytes/trace-bytes.js';
-import type { SpaceStep, StateSpace } from '../trace/space.js';
+import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
+import { wildcardText } from '../trace/pattern/empty-objects.js';
+import { readTrace } from '../trace/read/parser.js';
+import type { TraceReport } from '../trace/report.js';
+import { describeUnlabelled, labelledExportAdvice, spaceName } from '../trace/search/bind.js';
+import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
-import type { TraceReport } from '../trace/trace-report.js';
 import type { Adapter } from './adapter.js';
-import type { DriveFailure, DriveReport } from './drive-report.js';
-import { type FailedRun, reproduceAndShrink, runPlan, type ShrunkFailure } from './drive-run.js';
-import { createObserver } from './observed.js';
-import type { DriveContext, RunOutcome } from './running.js';
+import { createObserver } from './observer.js';
+import type { DriveFailure, DriveReport } from './report.js';
+import type { DriveContext, RunOutcome } from './run.js';
+import { runPlan } from './run.js';
+import { type FailedRun, reproduceAndShrink, type ShrunkFailure } from './shrink.js';
 
 /** Options for `driveBehaviours`. */
 export interface DriveOptions {

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { model, randomBehaviours } from '../../test/drive-mailbox.js';
 import { rejectionOf } from '../../test/traces.js';
-import type { ConversationOptions } from './conversation.js';
 import { driveBehaviours } from './drive.js';
-import type { DriveReport } from './drive-report.js';
+import type { ConversationOptions } from './line-protocol.js';
 import { processAdapter } from './process-adapter.js';
+import type { DriveReport } from './report.js';
 
 const program = join(import.meta.dirname, '../../test/mailbox-process.mjs');
 

@@ -5,7 +5,7 @@ import {
   type LineProtocolClient,
   startLineProtocol,
   truncate,
-} from './conversation.js';
+} from './line-protocol.js';
 
 /** An adapter for an implementation that runs in a child process. */
 export interface ProcessAdapter extends Adapter {

@@ -2,15 +2,15 @@ import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
 import type { Adapter } from '../drive/adapter.js';
 import { driveBehaviours } from '../drive/drive.js';
-import type { DriveFailure } from '../drive/drive-report.js';
+import type { DriveFailure } from '../drive/report.js';
+import type { FileReference } from '../model/files.js';
 import type { Model } from '../model/model.js';
-import type { FileReference } from '../model/model-config.js';
-import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
 import { specModel } from '../model/open-specification.js';
-import { divergenceText } from '../trace/text/divergence-text.js';
+import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
+import { divergenceText } from '../trace/text/divergence.js';
 import { type BehaviourConstraints, behaviours } from './behaviours.js';
-import { defaultReport, runProperty } from './majors.js';
 import { type ModelBehaviour, resolveBehaviour } from './model-behaviour.js';
+import { defaultReport, runProperty } from './versions.js';
 
 /** The options of `fc.assert`, plus those for generating and driving behaviours. */
 export type AssertDrivenOptions<V extends Vocabulary = AnyVocabulary> = DrivenOptions &

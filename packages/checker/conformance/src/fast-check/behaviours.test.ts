@@ -5,7 +5,7 @@ import { describe, expect, expectTypeOf, it } from 'vitest';
 import { parcelsModel } from '../../test/parcels.js';
 import { type Paxos, paxosTiny } from '../../test/paxos-tiny.js';
 import type { Model } from '../model/model.js';
-import { modelSpace } from '../trace/model-space.js';
+import { modelSpace } from '../trace/space/typescript.js';
 import { behaviours, type ModelBehaviour } from './index.js';
 
 const paxos = await paxosTiny();

@@ -1,13 +1,13 @@
 import { InputError } from '@synod/tla';
 import * as fc from 'fast-check';
-import { endOf, type SpaceBehaviour } from '../behaviour/reached.js';
-import { shrinkCandidates } from '../behaviour/shrink-candidates.js';
+import { endOf, type SpaceBehaviour } from '../behaviour/behaviour.js';
+import { shrinkCandidates } from '../behaviour/shrink.js';
 import type { Model } from '../model/model.js';
-import type { AnyVocabulary, Vocabulary } from '../model/model-vocabulary.js';
-import { anyStep } from '../trace/matcher.js';
-import type { SpaceStep, StateSpace } from '../trace/space.js';
-import { toShrinkStream } from './majors.js';
+import type { AnyVocabulary, Vocabulary } from '../model/vocabulary.js';
+import { anyStep } from '../trace/search/matcher.js';
+import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 import { type ModelBehaviour, modelBehaviour, resolveBehaviour } from './model-behaviour.js';
+import { toShrinkStream } from './versions.js';
 
 /** Bounds on the length of generated behaviours, in steps. */
 export interface BehaviourConstraints {

@@ -1,11 +1,11 @@
 import type { Json } from '@synod/tla';
 import * as fc from 'fast-check';
-import { behaviourOf } from '../behaviour/behaviour-of.js';
-import { paramsJson, stateJson } from '../behaviour/behaviour-trace.js';
-import { endOf, type SpaceBehaviour } from '../behaviour/reached.js';
-import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/model-vocabulary.js';
-import { anyStep } from '../trace/matcher.js';
-import type { SpaceStep, StateSpace } from '../trace/space.js';
+import { endOf, type SpaceBehaviour } from '../behaviour/behaviour.js';
+import { behaviourOf } from '../behaviour/by-labels.js';
+import { paramsJson, stateJson } from '../behaviour/to-trace.js';
+import type { ActionName, AnyVocabulary, Observed, Vocabulary } from '../model/vocabulary.js';
+import { anyStep } from '../trace/search/matcher.js';
+import type { SpaceStep, StateSpace } from '../trace/space/state-space.js';
 
 /** A behaviour of a specification as plain values, encoded as in traces (docs/trace-format.md). */
 export interface ModelBehaviour<V extends Vocabulary = AnyVocabulary> {

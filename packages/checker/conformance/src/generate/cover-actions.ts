@@ -1,12 +1,10 @@
-import { minCostFlow } from './flow.js';
-import { stepNetwork } from './flow-network.js';
 import {
+  type CoveragePlan,
   countEvents,
   createNearestSearch,
-  decomposeFlow,
   type GenerationGraph,
   type TestPath,
-} from './routes-of-flow.js';
+} from './test-paths.js';
 
 /** The exact search is used only up to this many actions, and this many (state, action set) pairs. */
 const maxExactActions = 12;
@@ -167,23 +165,4 @@ function cheapestPartition(testPaths: readonly (TestPath | undefined)[], count: 
   for (let set = all; set > 0; set ^= parts[set] as number)
     chosen.push(testPaths[parts[set] as number] as TestPath);
   return chosen;
-}
-
-/** Test paths, and a lower bound on their size. */
-export interface CoveragePlan {
-  readonly testPaths: readonly TestPath[];
-  /** The minimum number of events and, if known, the minimum number of paths with that many events. */
-  readonly lowerBound: { readonly events: number; readonly behaviours?: number };
-}
-
-/** Covers every reachable transition with the fewest events, and then the fewest behaviours. */
-export function coverSteps(problem: GenerationGraph): CoveragePlan {
-  const network = stepNetwork(problem);
-  const { amounts, bought } = minCostFlow(network);
-  const times = Int32Array.from(problem.usable);
-  network.steps.forEach((step, arc) => {
-    times[step] = (times[step] as number) + (amounts[arc] as number);
-  });
-  const testPaths = decomposeFlow(problem, times, bought);
-  return { testPaths, lowerBound: { events: countEvents(testPaths), behaviours: testPaths.length } };
 }

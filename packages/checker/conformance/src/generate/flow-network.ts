@@ -1,4 +1,4 @@
-import type { GenerationGraph } from './routes-of-flow.js';
+import type { GenerationGraph } from './test-paths.js';
 
 /**
  * An uncapacitated transshipment problem: flow must go from supply nodes, or from entries where it can be bought, to

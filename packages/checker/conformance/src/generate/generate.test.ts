@@ -1,11 +1,11 @@
 import { type StateGraph, shortestPaths } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { graphOf } from '../../test/small-graph.js';
-import { type Flow, minCostFlow } from './flow.js';
 import { type Network, stateNetwork, stepNetwork } from './flow-network.js';
 import { type Generated, type GenerateOptions, generateBehaviours } from './generate.js';
-import { type Cover, covers } from './goal.js';
-import { prepareGraph } from './routes-of-flow.js';
+import { type Cover, covers } from './goals.js';
+import { type Flow, minCostFlow } from './min-cost-flow.js';
+import { prepareGraph } from './test-paths.js';
 
 /** Seeded random graphs. */
 function* graphs(count: number, maxStates: number, maxEdges: number): Iterable<StateGraph> {

@@ -1,10 +1,9 @@
 import { type Label, type StateGraph, shortestPaths } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import type { SpaceBehaviour } from '../behaviour/reached.js';
-import type { SpaceStep } from '../trace/space.js';
-import { type CoveragePlan, coverActions, coverSteps } from './cover-actions.js';
-import { minCostFlow } from './flow.js';
-import { stateNetwork } from './flow-network.js';
+import type { SpaceBehaviour } from '../behaviour/behaviour.js';
+import type { SpaceStep } from '../trace/space/state-space.js';
+import { coverActions } from './cover-actions.js';
+import { coverStates, coverSteps } from './cover-by-flow.js';
 import {
   type Cover,
   countPath,
@@ -13,15 +12,15 @@ import {
   type Goals,
   timesCovered,
   type Uncovered,
-} from './goal.js';
+} from './goals.js';
 import {
+  type CoveragePlan,
   countEvents,
   createNearestSearch,
-  decomposeFlow,
   type GenerationGraph,
   prepareGraph,
   type TestPath,
-} from './routes-of-flow.js';
+} from './test-paths.js';
 
 /**
  * Generates behaviours that together cover every action, transition or state of a graph. The total number of events is
@@ -93,29 +92,6 @@ function toBehaviours(testPaths: readonly TestPath[], graph: StateGraph): readon
     return cache[step];
   };
   return testPaths.map(({ start, steps }) => ({ start, steps: steps.map(stepOf) }));
-}
-
-/**
- * Covers every reachable state with few events. The minimum-cost flow is only a lower bound, because it may contain
- * cycles that no path reaches and that need an extra path.
- */
-function coverStates(problem: GenerationGraph): CoveragePlan {
-  const network = stateNetwork(problem);
-  const { amounts, bought } = minCostFlow(network);
-  const times = new Int32Array(problem.usable.length);
-  let [cost, startCount] = [0, 0];
-  network.steps.forEach((step, arc) => {
-    if (step < 0) return;
-    times[step] = amounts[arc] as number;
-    cost += amounts[arc] as number;
-  });
-  const starts = new Int32Array(problem.graph.size);
-  for (const state of problem.graph.initial) startCount += starts[state] = bought[2 * state] as number;
-  const testPaths = decomposeFlow(problem, times, starts);
-  return {
-    testPaths,
-    lowerBound: { events: cost, ...(testPaths.length === startCount ? { behaviours: startCount } : {}) },
-  };
 }
 
 /**

@@ -136,31 +136,3 @@ export function collectNames(graph: StateGraph): GraphNames {
   for (const { parameters } of graph.labels) parameters.forEach(visit);
   return { modelValues, strings };
 }
-
-const maxCachedChars = 32_000_000;
-
-/**
- * Memoizes a function in bounded memory. When the cached text exceeds the limit, the cache is cleared; frequent entries
- * soon return.
- *
- * @param length the number of characters that an entry retains
- */
-export function boundedMemo<Argument, Result>(
-  compute: (argument: Argument) => Result,
-  length: (argument: Argument, result: Result) => number,
-): (argument: Argument) => Result {
-  const cache = new Map<Argument, Result>();
-  let cachedChars = 0;
-  return (argument) => {
-    const cached = cache.get(argument);
-    if (cached !== undefined) return cached;
-    const result = compute(argument);
-    cachedChars += length(argument, result);
-    if (cachedChars > maxCachedChars) {
-      cache.clear();
-      cachedChars = 0;
-    }
-    cache.set(argument, result);
-    return result;
-  };
-}

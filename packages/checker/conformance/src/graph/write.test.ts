@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { dotFile, dotState, dotStep, read, readSpecimen, specimen } from '../../test/graph-files.js';
-import { readPrintedTraces } from './read-printed-traces.js';
-import { behaviourTo, dotText, itfText } from './write-graph.js';
+import { readPrintedTraces } from './read/error-traces.js';
+import { behaviourTo, dotText, itfText } from './write.js';
 
 describe('DOT', () => {
   it('has numbered states and no duplicate transitions', async () => {

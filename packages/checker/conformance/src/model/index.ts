@@ -1,12 +1,17 @@
 // The functions that open a specification, re-exported by the vitest and fast-check entry points.
-export type { Keep, Model } from './model.js';
-export type { FileReference } from './model-config.js';
-export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './model-vocabulary.js';
+
+export type { FileReference } from './files.js';
 export {
   type OpenModelOptions,
   /** @deprecated Use `openSpecification` with `graph`. */
   openModel,
-} from './open-model.js';
+} from './from-graph.js';
+export {
+  type ModelOfOptions,
+  /** @deprecated Use `openSpecification` with `model` and `constants`. */
+  modelOf,
+} from './from-spec.js';
+export type { Keep, Model } from './model.js';
 export {
   openSpecification,
   type SpecificationSource,
@@ -14,8 +19,4 @@ export {
   /** @deprecated Use `openSpecification` with `spec`. */
   specModel,
 } from './open-specification.js';
-export {
-  type ModelOfOptions,
-  /** @deprecated Use `openSpecification` with `model` and `constants`. */
-  modelOf,
-} from './spec-model.js';
+export type { ActionName, AnyVocabulary, Observed, Vocabulary } from './vocabulary.js';

@@ -1,8 +1,8 @@
 import type { Constants, StateGraph } from '@synod/spec';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
-import type { StateSpace } from '../trace/space.js';
+import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
-import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
+import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** A bounded model of a specification, used for trace validation, model-based testing and coverage. */
 export interface Model<V extends Vocabulary = AnyVocabulary> {

@@ -10,14 +10,14 @@ import {
   type TlcOutcome,
 } from '@synod/tla';
 import { readBytes } from '@synod/tla/node';
-import { packGraph, unpackGraph } from '../check/sides/packed-sides.js';
 import type { ExportedGraph, GraphKind, GraphSource, RunCounts } from '../graph/exported-graph.js';
-import { readGraphAs, recogniseGraph } from '../graph/read-any-graph.js';
-import { readPrintedTraces } from '../graph/read-printed-traces.js';
-import { exportSource } from '../read-export.js';
-import { graphBytes, readConfig, standardInput } from './input-bytes.js';
+import { packGraph, unpackGraph } from '../graph/pack.js';
+import { readGraphAs, recogniseGraph } from '../graph/read/any-format.js';
+import { readPrintedTraces } from '../graph/read/error-traces.js';
+import { exportSource } from '../graph/read/export-directory.js';
+import { assertNoAlias, isConstrained, modelValuesOf } from './cfg.js';
+import { graphBytes, readConfig, standardInput } from './files.js';
 import type { Keep } from './model.js';
-import { assertNoAlias, isConstrained, modelValuesOf } from './model-config.js';
 
 /** Information about a graph file that its content does not provide. */
 export interface OpenGraphOptions {

@@ -1,10 +1,10 @@
 import type { Constants, Specification } from '@synod/spec';
-import { type EngineFiles, openEngine } from '../engine/open-engine.js';
+import { type EngineFiles, openEngine } from '../engine/open.js';
+import type { FileReference } from './files.js';
+import type { OpenModelOptions } from './from-graph.js';
+import { engineModel, type ModelOfOptions, modelOf } from './from-spec.js';
 import type { Model } from './model.js';
-import type { FileReference } from './model-config.js';
-import type { AnyVocabulary, Vocabulary } from './model-vocabulary.js';
-import type { OpenModelOptions } from './open-model.js';
-import { engineModel, type ModelOfOptions, modelOf } from './spec-model.js';
+import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /** A TypeScript specification with the values of its constants. */
 export interface TypeScriptModel<V extends Vocabulary> extends ModelOfOptions {
@@ -28,7 +28,7 @@ export async function openSpecification<V extends Vocabulary = AnyVocabulary>(
   source: SpecificationSource<V>,
 ): Promise<Model<V>> {
   if (source.model !== undefined) return modelOf(source.model, source.constants, source);
-  if (source.graph !== undefined) return (await import('./open-model.js')).openModel<V>(source);
+  if (source.graph !== undefined) return (await import('./from-graph.js')).openModel<V>(source);
   return specModel<V>(source);
 }
 

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { dotFile, dotState, dotStep } from '../../test/graph-files.js';
 import { rejectionOf } from '../../test/traces.js';
-import { randomBehaviour } from '../behaviour/behaviour-of.js';
+import { randomBehaviour } from '../behaviour/random.js';
 import { driveBehaviours } from '../drive/drive.js';
-import { readTrace } from '../trace/read/bytes/trace-bytes.js';
-import { judgeTrace } from './judge-trace.js';
+import { readTrace } from '../trace/read/parser.js';
+import { judgeTrace } from './check-trace.js';
+import { openModel } from './from-graph.js';
 import type { Model } from './model.js';
-import { openModel } from './open-model.js';
 
 const dir = mkdtempSync(join(tmpdir(), 'synod-unnamed-'));
 afterAll(() => rmSync(dir, { recursive: true }));

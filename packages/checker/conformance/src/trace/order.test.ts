@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { ticksTrace } from '../../test/trace-text.js';
+import { ticksTrace } from '../../test/ticks-trace.js';
+import { traceLines } from './events.js';
 import { orderEvents } from './order.js';
-import { readExecutionSync } from './read/read-execution-sync.js';
-import { traceLines } from './trace-events.js';
+import { readExecutionSync } from './read/any-format-sync.js';
 
 function clocked(process: string, seq: number, clock: object): object {
   return { action: 'Tick', process, seq, clock };

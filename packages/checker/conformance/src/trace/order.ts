@@ -1,11 +1,11 @@
 import { InputError } from '@synod/tla';
-import { didYouMean } from '../nearest.js';
-import { madeOnce } from '../once.js';
-import { describeValue, printable } from './read/event-object.js';
-import { longNumberText } from './read/scan-json.js';
-import type { Cut } from './search-options.js';
-import { type ExactTimes, type Trace, type TraceEvent, type TraceOrder } from './trace.js';
-import { eventAt, eventCount } from './trace-events.js';
+import { madeOnce } from '../memoize.js';
+import { didYouMean } from '../spelling.js';
+import { eventAt, eventCount } from './events.js';
+import { describeValue, printable } from './read/field-errors.js';
+import type { Cut } from './search/search.js';
+import { comparableTimes, compareDecimals, type Times, timeText } from './times.js';
+import type { Trace, TraceEvent, TraceOrder } from './trace.js';
 
 /** The partial order of a trace: its events by process, and their dependencies. */
 export interface EventOrder {
@@ -180,74 +180,6 @@ function assertAcyclic({ logs, needs }: Pick<EventOrder, 'logs' | 'needs'>): voi
 
 function describeEvent({ process, seq }: TraceEvent): string {
   return `event ${seq} of ${process}`;
-}
-
-/**
- * Replaces times that are too precise for a number with approximations for the schema, and returns their exact digits
- * separately. Nanoseconds since 1970 have 19 digits.
- */
-export function splitTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
-  if (typeof json !== 'object' || json === null) return { line: json };
-  const { start, end } = json as { readonly start?: unknown; readonly end?: unknown };
-  if (start === undefined || end === undefined) return { line: json };
-  const [first, last] = [longNumberText(start), longNumberText(end)];
-  if (first === undefined && last === undefined) return { line: json };
-  const line = {
-    ...json,
-    start: first === undefined ? start : Number(first),
-    end: last === undefined ? end : Number(last),
-  };
-  return { line, exact: { start: first ?? textOf(start), end: last ?? textOf(end) } };
-}
-
-/** The schema rejects anything that is not a number. */
-function textOf(time: unknown): string {
-  return typeof time === 'number' ? String(time) : '0';
-}
-
-/** Numbers with the same order as the actual times. */
-export type Times = Pick<TraceEvent, 'start' | 'end'>;
-
-/**
- * Returns comparable times for each event. If any time is too precise for a number, all are replaced by their ranks.
- */
-function comparableTimes(events: readonly TraceEvent[]): (event: TraceEvent) => Times {
-  if (events.every(({ exact }) => exact === undefined)) return (event) => event;
-  const texts = events.flatMap((event) => [timeText(event, 'start'), timeText(event, 'end')]);
-  const ranks = new Map<string, number>();
-  let last: string | undefined;
-  for (const text of [...new Set(texts)].toSorted(compareDecimals)) {
-    const isSame = last !== undefined && compareDecimals(last, text) === 0;
-    ranks.set(text, isSame ? (ranks.get(last as string) as number) : ranks.size);
-    last = text;
-  }
-  return (event) => ({ start: ranks.get(timeText(event, 'start')), end: ranks.get(timeText(event, 'end')) });
-}
-
-/** A time exactly as it was written. */
-function timeText(event: Pick<TraceEvent, 'start' | 'end' | 'exact'>, field: keyof ExactTimes): string {
-  return event.exact?.[field] ?? String(event[field]);
-}
-
-/** Compares decimal strings, using exact digits only if they are equal as floating-point numbers. */
-function compareDecimals(left: string, right: string): number {
-  const [a, b] = [Number(left), Number(right)];
-  if (a !== b) return a < b ? -1 : 1;
-  if (left === right) return 0;
-  const [first, second] = [digitsOf(left), digitsOf(right)];
-  const scale = Math.max(first.scale, second.scale);
-  const difference =
-    first.digits * 10n ** BigInt(scale - first.scale) - second.digits * 10n ** BigInt(scale - second.scale);
-  return difference < 0n ? -1 : difference > 0n ? 1 : 0;
-}
-
-/** Splits a decimal into an integer and its number of fractional digits. */
-function digitsOf(text: string): { readonly digits: bigint; readonly scale: number } {
-  const [, integer = '0', fraction = '', exponent = '0'] =
-    /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/.exec(text) ?? [];
-  const scale = fraction.length - Number(exponent);
-  const digits = BigInt(integer + fraction);
-  return scale < 0 ? { digits: digits * 10n ** BigInt(-scale), scale: 0 } : { digits, scale };
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Json, Place } from '@synod/tla';
-import type { Pattern } from './pattern.js';
+import type { Pattern } from './pattern/pattern.js';
 
 /** How the events of a trace are ordered. */
 export type TraceOrder =

@@ -1,18 +1,18 @@
 import type { Specification } from '@synod/spec';
 import { expect } from 'vitest';
-import type { TranscriptionOptions } from '../check/transcription/transcription-report.js';
+import type { TranscriptionOptions } from '../check/transcription/report.js';
 import type { Thresholds } from '../coverage/thresholds.js';
+import type { FileReference } from '../model/files.js';
 import type { Model } from '../model/model.js';
-import type { FileReference } from '../model/model-config.js';
-import type { Vocabulary } from '../model/model-vocabulary.js';
-import { type ConformOptions, toConformTo, toCover } from './expect-matchers.js';
+import type { Vocabulary } from '../model/vocabulary.js';
 import { toTranscribe } from './to-transcribe.js';
+import { type ConformOptions, toConformTo, toCover } from './trace-matchers.js';
 
 export type { Json } from '@synod/tla';
-export type { TranscriptionOptions } from '../check/transcription/transcription-report.js';
+export type { TranscriptionOptions } from '../check/transcription/report.js';
 export type { Thresholds } from '../coverage/thresholds.js';
 export * from '../model/index.js';
-export type { ConformOptions, TraceInput, TraceLine, TraceValue } from './expect-matchers.js';
+export type { ConformOptions, TraceInput, TraceLine, TraceValue } from './trace-matchers.js';
 
 /** The matchers that importing this module adds to `expect`. */
 export interface ConformanceMatchers {

@@ -1,7 +1,7 @@
 import type { Json } from '@synod/tla';
-import { functionOf } from '../trace/mapping/convert-value.js';
-import type { Pattern } from '../trace/pattern.js';
-import { readWholePattern } from '../trace/read-pattern.js';
+import { functionOf } from '../trace/mapping/convert.js';
+import type { Pattern } from '../trace/pattern/pattern.js';
+import { readWholePattern } from '../trace/pattern/read.js';
 import type { Observation, TraceEvent } from '../trace/trace.js';
 
 /** Unlike instanceof, the tag also identifies collections from another realm, such as vitest's `vmThreads` pool. */

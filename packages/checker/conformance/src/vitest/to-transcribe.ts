@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { Specification, Vocabulary } from '@synod/spec';
 import { InputError } from '@synod/tla';
-import { checkTranscription } from '../check/transcription/check-transcription.js';
-import type { TranscriptionOptions } from '../check/transcription/transcription-report.js';
-import type { FileReference } from '../model/model-config.js';
-import type { MatcherResult } from './expect-matchers.js';
+import { checkTranscription } from '../check/transcription/check.js';
+import type { TranscriptionOptions } from '../check/transcription/report.js';
+import type { FileReference } from '../model/files.js';
+import type { MatcherResult } from './trace-matchers.js';
 
 /** The promises that vitest awaits before a test ends, in addition to those that the test awaits. */
 interface Task {

@@ -1,5 +1,5 @@
-import { byProcessAndSeq, predecessors } from './before.js';
 import type { EventLine, TraceLines } from './lines.js';
+import { byProcessAndSeq, predecessors } from './predecessors.js';
 import { initialStates, type OracleSpace, stepper } from './steps.js';
 
 /** The oracle's verdict on a trace. */

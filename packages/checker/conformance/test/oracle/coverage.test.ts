@@ -1,15 +1,15 @@
 import { GraphBuilder } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { type Random, random, runs } from '../../../tla/fuzz/random.js';
-import { type TraceCoverage, traceCoverage } from '../../src/coverage/trace-coverage.js';
-import { graphSpace } from '../../src/trace/graph-space.js';
-import { readTrace } from '../../src/trace/read/bytes/trace-bytes.js';
-import { validateTrace } from '../../src/trace/validate-trace.js';
-import { chance } from './chance.js';
+import { type TraceCoverage, traceCoverage } from '../../src/coverage/per-trace.js';
+import { readTrace } from '../../src/trace/read/parser.js';
+import { graphSpace } from '../../src/trace/space/graph.js';
+import { validateTrace } from '../../src/trace/validate.js';
+import { everyBehaviour } from './coverage.js';
 import { type Draft, linesOfDraft } from './draft.js';
-import { everyBehaviour } from './exercised.js';
 import { textOf } from './lines.js';
 import { type Material, material } from './material.js';
+import { chance } from './random.js';
 import { randomTrace } from './random-trace.js';
 
 /** A small random graph, in which some states agree on some variables. */

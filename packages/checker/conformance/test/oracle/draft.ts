@@ -1,6 +1,6 @@
 import { type Random, random as seeded } from '../../../tla/fuzz/random.js';
-import { shuffled } from './chance.js';
 import type { EventLine, HeaderLine, Payload, TraceLines } from './lines.js';
+import { shuffled } from './random.js';
 
 /**
  * A trace before serialization. Its events are in a linear extension of the intended order, so any mutation can still

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
 import { graphSpace, readTrace, validateTrace } from '../../src/internal.js';
 import { bruteForce } from './brute-force.js';
-import { mutateTrace } from './damage.js';
 import { type Draft, linesOfDraft } from './draft.js';
 import { jobs } from './jobs.js';
 import { textOf } from './lines.js';
+import { mutateTrace } from './mutate.js';
 import { randomTrace } from './random-trace.js';
 
 const material = jobs();

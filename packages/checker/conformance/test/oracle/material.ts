@@ -1,9 +1,9 @@
 import type { StateGraph } from '@synod/spec';
 import { isTuple, type Json, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { Random } from '../../../tla/fuzz/random.js';
-import { chance, shuffled, some } from './chance.js';
 import type { JsonObject, Payload } from './lines.js';
 import { observe } from './observe.js';
+import { chance, shuffled, some } from './random.js';
 import type { OracleSpace } from './steps.js';
 
 /** The input for generating random traces: a specification and sample values. */

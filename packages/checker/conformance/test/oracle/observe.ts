@@ -1,6 +1,6 @@
 import { isTuple, type Json, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
 import type { Random } from '../../../tla/fuzz/random.js';
-import { chance, shuffled, some } from './chance.js';
+import { chance, shuffled, some } from './random.js';
 
 /** Encodes all or part of a value, in a random one of the ways that the trace format allows. */
 export function observe(random: Random, value: TlaValue): Json {

@@ -3,7 +3,7 @@ import { type Json, mapping, modelValue, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { type Answer, bruteForce } from './brute-force.js';
 import type { EventLine, HeaderLine } from './lines.js';
-import { matchesJson } from './says.js';
+import { matchesJson } from './matches.js';
 import type { OracleSpace } from './steps.js';
 
 /** A graph with one variable `n`, from its initial states and transitions such as `['A(1)', 0, 1]`. */

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { random, runs } from '../../../tla/fuzz/random.js';
 import { joinTraces, orderEvents, readTrace } from '../../src/internal.js';
-import { predecessors } from './before.js';
-import { mutateTrace } from './damage.js';
 import { type Draft, linesOfDraft, split } from './draft.js';
 import { jobs } from './jobs.js';
 import { type TraceLines, textOf } from './lines.js';
+import { mutateTrace } from './mutate.js';
+import { predecessors } from './predecessors.js';
 import { randomTrace } from './random-trace.js';
 
 const material = jobs();

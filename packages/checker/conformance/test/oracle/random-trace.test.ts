@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { random, runs as times } from '../../../tla/fuzz/random.js';
-import { byProcessAndSeq, predecessors } from './before.js';
 import { bruteForce } from './brute-force.js';
-import { applyMutation, mutateTrace, mutations } from './damage.js';
 import { type Draft, linesOfDraft, split } from './draft.js';
 import { jobs } from './jobs.js';
 import { type EventLine, linesOf, type TraceLines, textOf } from './lines.js';
+import { applyMutation, mutateTrace, mutations } from './mutate.js';
+import { byProcessAndSeq, predecessors } from './predecessors.js';
 import { randomTrace } from './random-trace.js';
 
 const material = jobs();

@@ -1,10 +1,10 @@
 import type { StateGraph } from '@synod/spec';
 import type { Random } from '../../../tla/fuzz/random.js';
-import { chance, shuffled } from './chance.js';
 import { type Draft, type DraftEvent, seedFrom } from './draft.js';
 import type { Payload } from './lines.js';
 import { labelled, type Material, observation, stepsOf } from './material.js';
 import { observe } from './observe.js';
+import { chance, shuffled } from './random.js';
 
 /** Options for random traces. Everything else is random. */
 export interface TraceOptions {

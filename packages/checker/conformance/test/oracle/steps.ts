@@ -1,7 +1,7 @@
 import type { StateGraph } from '@synod/spec';
 import type { Json, TlaValue } from '@synod/tla';
 import type { EventLine, TraceLines } from './lines.js';
-import { matchesJson } from './says.js';
+import { matchesJson } from './matches.js';
 
 /** The specification as the oracle sees it. */
 export interface OracleSpace {

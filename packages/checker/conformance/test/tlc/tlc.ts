@@ -5,7 +5,7 @@ import { InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { tlcRunner } from '@synod/tlc/internal';
 import { onTestFinished } from 'vitest';
-import { readTrace } from '../../src/trace/read/bytes/trace-bytes.js';
+import { readTrace } from '../../src/trace/read/parser.js';
 import type { TlcModel } from '../../src/trace/tlc/model.js';
 import type { TlcRunner } from '../../src/trace/tlc/validate.js';
 import type { Trace } from '../../src/trace/trace.js';

@@ -1,6 +1,6 @@
 import { type Json, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { matches, type Pattern } from '../../src/trace/pattern.js';
+import { matches, type Pattern } from '../../src/trace/pattern/pattern.js';
 import { type TlcRunner, validateWithTlc } from '../../src/trace/tlc/validate.js';
 import type { Trace } from '../../src/trace/trace.js';
 import { installedTlc, modelOf, traceOf } from './tlc.js';

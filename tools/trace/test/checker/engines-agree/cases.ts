@@ -1,7 +1,7 @@
-import { mutateTrace } from '../../../../../packages/checker/conformance/test/oracle/damage.js';
 import { linesOfDraft, split } from '../../../../../packages/checker/conformance/test/oracle/draft.js';
 import { type TraceLines, textOf } from '../../../../../packages/checker/conformance/test/oracle/lines.js';
 import type { Material } from '../../../../../packages/checker/conformance/test/oracle/material.js';
+import { mutateTrace } from '../../../../../packages/checker/conformance/test/oracle/mutate.js';
 import { randomTrace } from '../../../../../packages/checker/conformance/test/oracle/random-trace.js';
 import { random } from '../../../../../packages/checker/tla/fuzz/random.js';
 

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Change, constants, counter } from '../../../test/counter.js';
 import { certificateDifference, DigestSum, sha256 } from './certificate.js';
-import { certifyGraph } from './certify-engine.js';
-import { type CertifiedSource, certifyExport } from './certify-export.js';
+import { certifyGraph } from './from-compiled.js';
+import { type CertifiedSource, certifyExport } from './from-tlc-export.js';
 
 const graphOf = (change: Change = {}): StateGraph => explore(instantiate(counter(change), constants)).graph;
 

@@ -9,8 +9,8 @@ import {
 } from '@synod/compiler';
 import type { Operator, Refinement, TransitionSystem } from '@synod/spec';
 import { InputError, key, product, type TlaValue } from '@synod/tla';
-import { extendedModules } from '../../model/opened-module.js';
-import { findApplied, parseAppliedName } from '../operators/applications.js';
+import { extendedModules } from '../../model/module.js';
+import { findApplied, parseAppliedName } from '../operators/applied-name.js';
 import { implementedBy, type ParsedModule } from './open-sides.js';
 
 /** The operators that both a TypeScript specification and its TLA+ module define. */

@@ -20,13 +20,13 @@ import {
   type Vocabulary,
 } from '@synod/spec';
 import { type Config, InputError, type TlaValue } from '@synod/tla';
-import { openModule } from '../../engine/open-engine.js';
-import { satisfiesConstraints } from '../../engine/step-graph.js';
-import { extendedModules, type OpenedModule } from '../../model/opened-module.js';
-import { didYouMean } from '../../nearest.js';
-import { once } from '../../once.js';
-import { type ExplainContext, explainContext } from '../explain-divergence.js';
-import { pickByReads } from '../operators/by-reads.js';
+import { openModule } from '../../engine/open.js';
+import { satisfiesConstraints } from '../../engine/state-graph.js';
+import { once } from '../../memoize.js';
+import { extendedModules, type OpenedModule } from '../../model/module.js';
+import { didYouMean } from '../../spelling.js';
+import { type ExplainContext, explainContext } from '../explain/failing-conjuncts.js';
+import { pickByReads } from '../read-tracking/memoize-by-reads.js';
 
 /** A parsed TLA+ module with its cfg file. */
 export interface ParsedModule {

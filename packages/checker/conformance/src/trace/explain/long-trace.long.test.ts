@@ -1,12 +1,12 @@
 import { explore } from '@synod/spec';
 import { describe, expect, it } from 'vitest';
 import { ticks } from '../../../test/ticks.js';
-import { tick, ticksTrace } from '../../../test/trace-text.js';
-import { graphSpace } from '../graph-space.js';
-import { divergenceText } from '../text/divergence-text.js';
+import { tick, ticksTrace } from '../../../test/ticks-trace.js';
+import { graphSpace } from '../space/graph.js';
+import { divergenceText } from '../text/divergence.js';
 import type { Trace } from '../trace.js';
-import { validateTrace } from '../validate-trace.js';
-import { explainTrace } from './explain-trace.js';
+import { validateTrace } from '../validate.js';
+import { explainTrace } from './explain.js';
 import { shrinkTrace } from './shrink.js';
 import { suggestHidden } from './suggest.js';
 

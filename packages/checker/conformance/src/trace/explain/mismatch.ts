@@ -1,11 +1,11 @@
-import type { Evaluator, Conjunct as SpecificationConjunct } from '@synod/compiler';
-import { EvaluationError, InputError, key, type TlaValue } from '@synod/tla';
-import type { Conjunct } from '../../divergence.js';
-import { named } from '../../divergence.js';
-import { type EventKind, isAsObserved } from '../bind.js';
-import { differences } from '../pattern.js';
-import type { StateSpace, StepQuestion } from '../space.js';
-import type { EventReport, MismatchReport, NearestReport } from '../trace-report.js';
+import type { Evaluator } from '@synod/compiler';
+import { EvaluationError, InputError, type TlaValue } from '@synod/tla';
+import { type Conjunct, shownConjuncts } from '../../conjunct.js';
+import { named } from '../../state-values.js';
+import { differences } from '../pattern/pattern.js';
+import type { EventReport, MismatchReport, NearestReport } from '../report.js';
+import { type EventKind, isAsObserved } from '../search/bind.js';
+import type { StateSpace, StepQuestion } from '../space/state-space.js';
 import { mistypedParameter, mistypedState } from './mistyped-event.js';
 
 /** The result of evaluating an action's guards in a state: how many conjuncts hold, and which are false. */
@@ -236,46 +236,4 @@ export function guardsOf(text: Evaluator, space: StateSpace): ExplainGuards {
       throw error;
     }
   };
-}
-
-/** Makes a conjunct's file path relative to the working directory. */
-export function located<C extends { readonly file: string }>(conjunct: C): C {
-  // A browser has no working directory.
-  const host: { readonly process?: Partial<NodeJS.Process> } = globalThis;
-  const path = host.process?.getBuiltinModule?.('node:path');
-  return path === undefined ? conjunct : { ...conjunct, file: path.relative('.', conjunct.file) };
-}
-
-/** More conjuncts than this would hide the one that matters. */
-const maxConjuncts = 4;
-
-/** Selects the conjuncts to report: the distinct innermost ones that cause the failure. */
-export function shownConjuncts(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
-  return toReported(leaves(conjuncts));
-}
-
-/** The innermost failing conjuncts, after expanding definitions. */
-function leaves(conjuncts: readonly SpecificationConjunct[]): readonly SpecificationConjunct[] {
-  return conjuncts.flatMap((conjunct) =>
-    conjunct.because.length === 0 ? [conjunct] : leaves(conjunct.because),
-  );
-}
-
-function toReported(conjuncts: readonly SpecificationConjunct[]): readonly Conjunct[] {
-  const distinct = new Map<string, Conjunct>();
-  for (const { text, place, bindings, note, sides } of conjuncts) {
-    const { file = '', line = 0 } = place;
-    const id = `${file}:${line}:${text}`;
-    if (distinct.has(id)) continue;
-    const bound = Object.entries(bindings).map(([name, value]) => [name, key(value)] as const);
-    distinct.set(id, {
-      text,
-      file,
-      line,
-      bindings: Object.fromEntries(bound),
-      ...(note === undefined ? {} : { note }),
-      ...(sides === undefined ? {} : { sides }),
-    });
-  }
-  return [...distinct.values()].slice(0, maxConjuncts);
 }

@@ -1,8 +1,8 @@
 import type { TlaValue } from '@synod/tla';
-import type { EventKind } from '../bind.js';
-import { matches, type Pattern } from '../pattern.js';
-import type { SpaceStep, StateSpace, StepQuestion } from '../space.js';
-import type { Validation } from '../validate-trace.js';
+import { matches, type Pattern } from '../pattern/pattern.js';
+import type { EventKind } from '../search/bind.js';
+import type { SpaceStep, StateSpace, StepQuestion } from '../space/state-space.js';
+import type { Validation } from '../validate.js';
 import { firstOf, type TypeMismatch, typeMismatch } from './type-mismatch.js';
 
 /** The maximum number of transitions whose types are compared with an event. */

@@ -1,13 +1,12 @@
 import { InputError } from '@synod/tla';
-import { madeOnce } from '../../once.js';
+import { madeOnce } from '../../memoize.js';
+import { traceLines } from '../events.js';
 import { firstBeyond } from '../order.js';
-import { type SearchOptions, timeoutError, withLimitLocation } from '../search-options.js';
-import { type Trace, type TraceEvent } from '../trace.js';
-import { traceLines } from '../trace-events.js';
-import type { ShrunkReport } from '../trace-report.js';
-import { nextEvents, type Validation, validateTrace } from '../validate-trace.js';
-import { reasonKey } from './beyond-model.js';
-import { createEventReporter, eventReport } from './explain-trace.js';
+import type { MismatchReport, ShrunkReport } from '../report.js';
+import { type SearchOptions, timeoutError, withLimitLocation } from '../search/search.js';
+import type { Trace, TraceEvent } from '../trace.js';
+import { nextEvents, type Validation, validateTrace } from '../validate.js';
+import { createEventReporter, eventReport } from './explain.js';
 import { type ExplainGuards, explainMismatch } from './mismatch.js';
 
 /**
@@ -244,4 +243,11 @@ function nextOfKinds(kinds: ArrayLike<number>, end: number): (from: number) => r
     }
     return next.toSorted((one, b) => one - b);
   };
+}
+
+/** A key for the kind and cause of a mismatch, which is equal for mismatches with the same reason. */
+export function reasonKey({ kind, conjuncts, nearest }: MismatchReport): string {
+  const causes = conjuncts.map(({ file, line, text }) => `${file}:${line}: ${text}`).toSorted();
+  const paths = nearest?.differences.map(({ path }) => path).toSorted();
+  return JSON.stringify([kind, causes, paths]);
 }

@@ -1,10 +1,10 @@
-import { madeOnce } from '../../once.js';
-import { Matcher, sampleStep } from '../matcher.js';
-import { searchPartial } from '../partial-search.js';
-import { type Cut, cutSize, type SearchOptions } from '../search-options.js';
-import { eventCount } from '../trace-events.js';
-import type { SuggestionReport } from '../trace-report.js';
-import { nextEvents, searchTotal, type Validation } from '../validate-trace.js';
+import { madeOnce } from '../../memoize.js';
+import { eventCount } from '../events.js';
+import type { SuggestionReport } from '../report.js';
+import { Matcher, sampleStep } from '../search/matcher.js';
+import { searchPartial } from '../search/partial-order.js';
+import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
+import { nextEvents, searchTotal, type Validation } from '../validate.js';
 
 /** The maximum number of longest prefixes tried, and of suggestions. */
 const maxPrefixes = 20;

@@ -1,5 +1,5 @@
 import { isTuple, key, nameOf, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
-import { looseKey, type Pattern } from '../pattern.js';
+import { looseKey, type Pattern } from '../pattern/pattern.js';
 
 /** A value of the wrong type in a trace, which no step can match. */
 export interface TypeMismatch {

@@ -2,8 +2,8 @@ import { InputError } from '@synod/tla';
 import fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { wholeMapping } from '../../../test/mapping-schema.js';
-import { readMappedLog } from './read-mapped-log.js';
-import { readMapping } from './read-mapping.js';
+import { readMapping } from './compile.js';
+import { readMappedLog } from './read-log.js';
 
 /** Tokens that are meaningful in a mapping, to be combined and nested at random. */
 const word = fc.constantFrom(

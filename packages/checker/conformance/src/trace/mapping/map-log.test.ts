@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { log, mapped, mapping, rejectionOf, traced } from '../../../test/mapping-log.js';
 import { mapLog } from './map-log.js';
-import { readMappedLog, streamMappedLog } from './read-mapped-log.js';
+import { readMappedLog, streamMappedLog } from './read-log.js';
 
 const byName = (name: string, more: object = {}): object => ({
   when: { '$.name': name },

@@ -1,12 +1,14 @@
 import { InputError, type Json, type Place } from '@synod/tla';
-import { describeValue, printable } from '../read/event-object.js';
-import { type Line, rotatingLines } from '../read/lines.js';
-import { JsonValueScanner, type LogItem, type NonJsonLine } from '../read/log-values.js';
-import type { TraceSource } from '../read/stream-trace.js';
+import { describeValue, printable } from '../read/field-errors.js';
+import { JsonValueScanner, type LogItem, type NonJsonLine } from '../read/json-values.js';
+import { type Line, rotatingLines } from '../read/split-lines.js';
+import type { TraceSource } from '../read/stream.js';
 import type { LeftOut } from '../trace.js';
-import { Absent } from './convert-value.js';
-import { fieldNames, maxRegexInputLength, oneLine } from './path.js';
-import type { Mapping } from './read-mapping.js';
+import type { Mapping } from './compile.js';
+import { Absent } from './convert.js';
+import { oneLine } from './errors.js';
+import { fieldNames } from './path.js';
+import { maxRegexInputLength } from './regex.js';
 import { buildEvent, describeNonMatch, type Groups, matchRule, type Rule } from './rule.js';
 import type { TemplateContext } from './template.js';
 

@@ -1,6 +1,5 @@
-import { InputError, type Json, type Place } from '@synod/tla';
-import { describeValue } from '../read/event-object.js';
-import { elements, linesOf, members } from '../read/scan-json.js';
+import type { Json } from '@synod/tla';
+import { describeValue } from '../read/field-errors.js';
 
 /** A path to a value in a log line: `$.event.conf[0]`, `$["field.with.dots"].a`. */
 export interface FieldPath {
@@ -84,58 +83,4 @@ export function fieldNames(json: { readonly [name: string]: Json } | readonly Js
     .map((name) => name.slice(0, 40))
     .join(', ');
   return names.length > 12 ? `${text}, …` : text;
-}
-
-/** Throws an error for a part of a mapping, such as `let.node` or `rule 3: action`. */
-export type Fail = (where: string, message: string) => never;
-
-/** Creates the error reporter for the mapping file with this text. */
-export function createFail(text: string, file: string): Fail {
-  return (where, message) => {
-    throw new InputError('mapping', oneLine(`${where}: ${message}`), locate(text, file, where));
-  };
-}
-
-/** Finds the line on which a rule or top-level field starts. */
-function locate(text: string, file: string, where: string): Place {
-  const fields = members(text);
-  const [, rule] = /^rule (\d+)/.exec(where) ?? [];
-  const name = rule === undefined ? /^\w+/.exec(where)?.[0] : 'lines';
-  const field = fields.find((candidate) => candidate.name === name)?.offset;
-  if (field === undefined) return { file };
-  const offset = rule === undefined ? field : elements(text, field)[Number(rule) - 1];
-  const [line] = offset === undefined ? [] : linesOf(text, [offset]);
-  return { file, line };
-}
-
-/** Replaces control characters, so that a message stays on one line whatever it quotes. */
-export function oneLine(message: string): string {
-  return message.replaceAll(/[\p{Cc}\u2028\u2029]+/gu, ' ');
-}
-
-/** Regular expressions are not run on longer strings, because some take extremely long on them. */
-export const maxRegexInputLength = 10_000;
-
-/** A regular expression in a mapping. */
-export interface Regex {
-  readonly expression: RegExp;
-  /** The names of its groups. */
-  readonly names: readonly string[];
-}
-
-/**
- * Compiles a JavaScript regular expression with the `u` flag.
- *
- * @returns an error message if it is invalid
- */
-export function readRegex(text: string): Regex | string {
-  try {
-    const expression = new RegExp(text, 'u');
-    // With an empty alternative the expression always matches, which reveals its group names.
-    const names = Object.keys(new RegExp(`${text}|`, 'u').exec('')?.groups ?? {});
-    return { expression, names };
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return error.message.replace(/^Invalid regular expression: /, '');
-  }
 }

@@ -1,9 +1,11 @@
 import { InputError, type Json, type Place } from '@synod/tla';
-import { didYouMean } from '../../nearest.js';
-import { describeValue } from '../read/event-object.js';
-import { longNumberText } from '../read/scan-json.js';
-import { Absent, toText } from './convert-value.js';
-import { type FieldPath, maxRegexInputLength, oneLine, parsePath, readRegex, valueAt } from './path.js';
+import { didYouMean } from '../../spelling.js';
+import { longNumberText } from '../read/exact-numbers.js';
+import { describeValue } from '../read/field-errors.js';
+import { Absent, toText } from './convert.js';
+import { oneLine } from './errors.js';
+import { type FieldPath, parsePath, valueAt } from './path.js';
+import { maxRegexInputLength, readRegex } from './regex.js';
 import type { Template, TemplateContext } from './template.js';
 
 /** A rule of a mapping. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { log, mapped, rejectionOf } from '../../../test/mapping-log.js';
-import { readMappedLog } from './read-mapped-log.js';
-import { readMapping } from './read-mapping.js';
+import { readMapping } from './compile.js';
+import { readMappedLog } from './read-log.js';
 
 /** The value that a template gives for a line. */
 async function evaluate(template: unknown, line: unknown, more: object = {}): Promise<unknown> {

@@ -1,17 +1,11 @@
 import type { Json } from '@synod/tla';
-import { didYouMean } from '../../nearest.js';
-import { describeValue, fieldStep } from '../read/event-object.js';
-import { longNumberText } from '../read/scan-json.js';
-import {
-  Absent,
-  conversions,
-  convert,
-  functionOf,
-  notTextReason,
-  readConstant,
-  toText,
-} from './convert-value.js';
-import { describeMissing, type Fail, maxRegexInputLength, parsePath, readRegex, valueAt } from './path.js';
+import { didYouMean } from '../../spelling.js';
+import { longNumberText } from '../read/exact-numbers.js';
+import { describeValue, fieldStep } from '../read/field-errors.js';
+import { Absent, conversions, convert, functionOf, notTextReason, readConstant, toText } from './convert.js';
+import { type Fail } from './errors.js';
+import { describeMissing, parsePath, valueAt } from './path.js';
+import { maxRegexInputLength, readRegex } from './regex.js';
 
 /** The values that a template can refer to. */
 export interface TemplateContext {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileOf, rejectionOf } from '../../../test/traces.js';
-import { readTrace } from './bytes/trace-bytes.js';
+import { readTrace } from './parser.js';
 
 const total = '{"trace":1,"spec":"Paxos"}';
 const step = '{"action":"Phase1a"}';

@@ -1,10 +1,11 @@
 import { InputError, type Json, jsonFault, type Place, parseErrorTrace, type TraceStep } from '@synod/tla';
 import * as z from 'zod';
-import { type Pattern, typedPattern } from '../pattern.js';
-import { readWhole } from '../read-pattern.js';
+import { type Pattern, typedPattern } from '../pattern/pattern.js';
+import { readWhole } from '../pattern/read.js';
 import type { Observation, Trace, TraceEvent, TraceHeader } from '../trace.js';
-import { abbreviate, checkFields, fieldStep, printable } from './event-object.js';
-import { elements, linesOf, members, parseExactly } from './scan-json.js';
+import { parseExactly } from './exact-numbers.js';
+import { abbreviate, checkFields, fieldStep, printable } from './field-errors.js';
+import { elements, linesOf, members } from './scan-json.js';
 
 /**
  * Reads a trace in the Informal Trace Format. The first state is the initial state, and each later state becomes an

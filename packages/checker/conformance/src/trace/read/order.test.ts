@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fileOf, rejectionOf } from '../../../test/traces.js';
-import { readTrace } from './bytes/trace-bytes.js';
+import { readTrace } from './parser.js';
 
 const read = (order: string, ...events: readonly object[]): ReturnType<typeof readTrace> => {
   const lines = events.map((event) => JSON.stringify({ action: 'A', ...event }));

@@ -82,64 +82,6 @@ function skipValue(text: string, start: number): number {
   return scanned.type === 'wrong' && scanned.at === start ? start : text.length;
 }
 
-/** Matches a number that may lose precision. Digits inside strings usually follow a quote or a letter. */
-const longNumberPattern = /[:,[\s]-?\d[\d.]{15}|^-?\d[\d.]{15}/;
-/** Matches strings, which are left unchanged, and numbers. */
-const stringsAndNumbers =
-  /"[^"\\]*(?:\\[^][^"\\]*)*"|(?<![\w.+-])-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/g;
-
-/**
- * Like JSON.parse, but without rounding numbers of more than 15 digits. They become `{"#bigint":"…"}`, as in traces, or
- * `{"#decimal":"…"}`, unless a JavaScript number represents them exactly.
- *
- * @throws SyntaxError as JSON.parse does
- */
-export function parseExactly(text: string): Json {
-  const exact = longNumberPattern.test(text)
-    ? text.replace(stringsAndNumbers, (found) => (found.startsWith('"') ? found : longNumber(found)))
-    : text;
-  return JSON.parse(exact) as Json;
-}
-
-function longNumber(text: string): string {
-  // Programs print the shortest decimal that identifies a float, and such a number parses exactly.
-  if (text.length < 16 || (text.includes('.') && String(Number(text)) === text)) return text;
-  const decimal = plainDecimal(text);
-  if (decimal === undefined) return text;
-  const digits = decimal.replace(/^-?0*\.?0*|\./g, '');
-  if (!decimal.includes('.'))
-    return Number.isSafeInteger(Number(decimal)) ? decimal : JSON.stringify({ '#bigint': decimal });
-  return digits.length <= 15 ? text : JSON.stringify({ '#decimal': decimal });
-}
-
-/** Rewrites a JSON number without an exponent or trailing zeros. Returns undefined if the result would be very long. */
-function plainDecimal(text: string): string | undefined {
-  const [, sign = '', integer = '', fraction = '', exponent = '0'] =
-    /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/.exec(text) ?? [];
-  const shift = Number(exponent);
-  if (Math.abs(shift) > 400) return undefined;
-  const point = integer.length + shift;
-  const digits = (integer + fraction).padStart(
-    integer.length + fraction.length - Math.min(point - 1, 0),
-    '0',
-  );
-  const pointIndex = Math.max(point, 1);
-  const before = digits
-    .slice(0, pointIndex)
-    .padEnd(pointIndex, '0')
-    .replace(/^0+(?=\d)/, '');
-  const after = digits.slice(pointIndex).replace(/0+$/, '');
-  return after === '' ? `${sign}${before}` : `${sign}${before}.${after}`;
-}
-
-/** The digits of a `#bigint` or `#decimal`; undefined for any other value. */
-export function longNumberText(json: unknown): string | undefined {
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) return undefined;
-  const number = json as { readonly [tag: string]: unknown };
-  const text = number['#bigint'] ?? number['#decimal'];
-  return typeof text === 'string' && /^-?\d{1,10000}(?:\.\d+)?$/.test(text) ? text : undefined;
-}
-
 /** `Array.isArray` does not narrow readonly arrays. */
 export function isArray(json: Json): json is readonly Json[] {
   return Array.isArray(json);

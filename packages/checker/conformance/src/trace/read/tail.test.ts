@@ -11,8 +11,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { rotation } from './lines.js';
-import { streamTrace } from './stream-trace.js';
+import { rotation } from './split-lines.js';
+import { streamTrace } from './stream.js';
 import { tail } from './tail.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-tail-'));

@@ -4,7 +4,7 @@ import { basename, dirname, extname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { InputError, whyUnreadable } from '@synod/tla';
 import { utf8Bytes } from '@synod/tla/node';
-import { rotation } from './lines.js';
+import { rotation } from './split-lines.js';
 
 /** Callbacks of {@link tail}. */
 export interface TailListener {

@@ -1,12 +1,6 @@
 import { thousands } from '@synod/tla';
-import type {
-  DivergenceReport,
-  EventReport,
-  MismatchReport,
-  PrefixReport,
-  TraceReport,
-} from '../trace-report.js';
-import { shorten } from './wrap-text.js';
+import type { DivergenceReport, EventReport, MismatchReport, PrefixReport, TraceReport } from '../report.js';
+import { shorten } from './layout.js';
 
 /** The maximum length of an event's text when it shares a line. */
 const maxEventLength = 80;

@@ -5,7 +5,7 @@ export {
   differenceTitle,
   type ExplainedDivergence,
   type SideNames,
-} from './difference-text.js';
+} from '../../check/explain/format.js';
 export {
   cutText,
   divergenceText,
@@ -13,7 +13,7 @@ export {
   remediesText,
   shrunkTitle,
   suggestionText,
-} from './divergence-text.js';
+} from './divergence.js';
 export {
   chiefFirst,
   contradictsInit,
@@ -27,8 +27,9 @@ export {
   type ReportPlace,
   specText,
 } from './headline.js';
-export { type LaneRow, laneRows, lanesText } from './lanes-text.js';
-export { mismatchText } from './mismatch-text.js';
+export { type LaneRow, laneRows, lanesText } from './lanes.js';
+export { shorten, visible } from './layout.js';
+export { mismatchText } from './mismatch.js';
 export {
   type Colours,
   changesText,
@@ -40,8 +41,7 @@ export {
   stateText,
   traceText,
   wholeState,
-} from './shown-values.js';
-export { shorten, visible } from './wrap-text.js';
+} from './values.js';
 
 /**
  * Writes 1,234,567.

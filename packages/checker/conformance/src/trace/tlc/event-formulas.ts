@@ -1,12 +1,12 @@
 import type { StepFormulas } from '@synod/compiler';
 import type { TlaValue } from '@synod/tla';
-import { madeOnce } from '../../once.js';
-import { Binder, type Check, type EventKind } from '../bind.js';
+import { madeOnce } from '../../memoize.js';
 import type { EventOrder } from '../order.js';
-import type { StateSpace, StepQuestion } from '../space.js';
+import { Binder, type Check, type EventKind } from '../search/bind.js';
+import type { StateSpace, StepQuestion } from '../space/state-space.js';
 import type { Trace } from '../trace.js';
-import { type Names, StringTable, tupleText } from './module-parts.js';
-import type { Matchers } from './tlc-matchers.js';
+import { type Names, StringTable, tupleText } from './codegen.js';
+import type { Matchers } from './matchers.js';
 
 /** The distinct TLA+ formulas for the events of a batch of traces. */
 export interface EventFormulas {

@@ -1,9 +1,9 @@
 import { key, type TlaValue } from '@synod/tla';
-import { eventReport } from '../explain/explain-trace.js';
+import { eventReport } from '../explain/explain.js';
 import { type EventOrder, orderEvents } from '../order.js';
+import type { DivergenceReport, EventReport, MismatchReport } from '../report.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import type { DivergenceReport, EventReport, MismatchReport } from '../trace-report.js';
-import { nextEvents } from '../validate-trace.js';
+import { nextEvents } from '../validate.js';
 import type { TlcModel } from './model.js';
 import { type TlcRequest, type TlcTraceOutcome, validateWithTlc } from './validate.js';
 

@@ -2,8 +2,8 @@ import { loadModules, stepFormulas } from '@synod/compiler';
 import { parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { orderEvents } from '../order.js';
-import { readTrace } from '../read/bytes/trace-bytes.js';
-import { traceModule } from './trace-module.js';
+import { readTrace } from '../read/parser.js';
+import { traceModule } from './generate-module.js';
 
 const texts: { readonly [name: string]: string } = {
   Two: `---- MODULE Two ----

@@ -1,8 +1,8 @@
-import { possibleViolation, violations } from '../invariant-report.js';
-import { maximalAmong } from '../partial-search.js';
-import type { InvariantReport } from '../trace-report.js';
+import { possibleViolation, violations } from '../invariants/report.js';
+import type { InvariantReport } from '../report.js';
+import { maximalAmong } from '../search/partial-order.js';
+import type { OrderedTrace } from './generate-module.js';
 import { cutOf, type Reached, tlcOutcome } from './reached-cuts.js';
-import type { OrderedTrace } from './trace-module.js';
 
 /**
  * Derives the invariant problems of a conforming trace from TLC's output.

@@ -1,7 +1,7 @@
 import { loadModules, type Modules, stepFormulas } from '@synod/compiler';
 import { findModules } from '@synod/tla/node';
-import { readConfig } from '../../model/input-bytes.js';
-import type { TraceModel } from './trace-module.js';
+import { readConfig } from '../../model/files.js';
+import type { TraceModel } from './generate-module.js';
 
 /** The model that TLC validates traces against: a directory of modules and a cfg file. */
 export interface TlcModel {

@@ -11,16 +11,16 @@ import {
   type TlaValue,
   tupleReader,
 } from '@synod/tla';
-import { exactTrace, wildcardWarning } from '../empty-objects.js';
-import { uncheckedInvariants } from '../invariant-report.js';
+import { uncheckedInvariants } from '../invariants/report.js';
 import { orderEvents } from '../order.js';
-import { maximalAmong } from '../partial-search.js';
+import { exactTrace, wildcardWarning } from '../pattern/empty-objects.js';
+import type { InvariantReport } from '../report.js';
+import { maximalAmong } from '../search/partial-order.js';
 import type { Trace, TraceEvent } from '../trace.js';
-import type { InvariantReport } from '../trace-report.js';
+import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './generate-module.js';
 import { invariantReports } from './invariants.js';
 import { readTlcModel, type TlcModel } from './model.js';
 import { cutOf, type Reached, readReached, type TlcOutcome, tlcOutcome } from './reached-cuts.js';
-import { type OrderedTrace, type TraceModel, type TraceModule, traceModule } from './trace-module.js';
 
 /** Access to TLC. It is injected (see `tlcRunner` in the tlc package), so this package does not depend on Java tooling. */
 export interface TlcRunner {

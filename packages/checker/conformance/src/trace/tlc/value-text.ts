@@ -1,6 +1,6 @@
 import { isTuple, key, nameOf, quote, TlaSet, type TlaValue } from '@synod/tla';
-import { entriesOf, withoutType } from '../pattern.js';
-import type { Call } from './module-parts.js';
+import { entriesOf, withoutType } from '../pattern/pattern.js';
+import type { Call } from './codegen.js';
 
 /** The names of model values in a generated module. */
 export type ModelValueNames = ReadonlyMap<string, string>;

@@ -1,0 +1,68 @@
+import type { Label } from '@synod/spec';
+import { type TlaValue, toJson } from '@synod/tla';
+import { wholePattern } from '../trace/pattern/pattern.js';
+import { anyStep } from '../trace/search/matcher.js';
+import type { SpaceStep, StateSpace, StepQuestion } from '../trace/space/state-space.js';
+import { advance, behaviourReaching, type Candidate, type SpaceBehaviour } from './behaviour.js';
+
+/**
+ * Finds a behaviour whose steps have the given labels.
+ *
+ * @param labels in TLA+ syntax, such as `Phase2a(0, v1)`
+ * @returns undefined if there is no such behaviour
+ */
+export function behaviourOf(space: StateSpace, labels: readonly string[]): SpaceBehaviour | undefined {
+  return followLabels(space.initial, labels, (state, label) =>
+    Array.from(space.steps(state, anyStep)).filter((step) => step.label.key === label),
+  );
+}
+
+/** Finds a behaviour with the given labels that begins in `start`. */
+export function behaviourFrom(
+  space: StateSpace,
+  start: number,
+  labels: readonly Label[],
+): SpaceBehaviour | undefined {
+  return followLabels([start], labels, stepsOf(space));
+}
+
+function followLabels<L>(
+  starts: readonly number[],
+  labels: readonly L[],
+  stepsFrom: (state: number, label: L) => readonly SpaceStep[],
+): SpaceBehaviour | undefined {
+  let reached: readonly Candidate[] = starts.map((state) => ({ state }));
+  for (const label of labels) reached = advance(reached, (state) => stepsFrom(state, label));
+  const [end] = reached;
+  return end && behaviourReaching(end);
+}
+
+/** Returns the transitions from a state that have a given label. */
+export type StepsOf = (state: number, label: Label) => readonly SpaceStep[];
+
+const lookupCache = new WeakMap<StateSpace, StepsOf>();
+
+/** Looks up transitions by label. The query for each label is cached, because spaces answer a repeated query faster. */
+export function stepsOf(space: StateSpace): StepsOf {
+  const found = lookupCache.get(space) ?? createStepsOf(space);
+  lookupCache.set(space, found);
+  return found;
+}
+
+function createStepsOf(space: StateSpace): StepsOf {
+  const queries = new Map<string, StepQuestion>();
+  return (state, label) => {
+    let query = queries.get(label.key);
+    if (query === undefined) {
+      const { action } = label;
+      query = { action, parameters: label.parameters.map(exactPattern) };
+      queries.set(label.key, query);
+    }
+    // A pattern matches a string against the model value of the same name, but labels must match exactly.
+    return Array.from(space.steps(state, query)).filter((step) => step.label.key === label.key);
+  };
+}
+
+function exactPattern(value: TlaValue): ReturnType<typeof wholePattern> {
+  return wholePattern(value, toJson(value));
+}

@@ -1,0 +1,67 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { TransitionDeduplicator } from './deduplicate.js';
+
+type Step = readonly [from: number, label: number, to: number];
+
+/** Returns the transitions emitted for these lines, and the states that were closed too early. */
+function deduplicate(lines: readonly Step[], window: number, scattered: ReadonlySet<number> = new Set()) {
+  const found: string[] = [];
+  const steps = new TransitionDeduplicator({
+    window,
+    scattered,
+    step: (...step) => void found.push(step.join(' ')),
+  });
+  for (const [from, label, to] of lines) steps.add(from, label, to);
+  steps.finish();
+  return { found: found.toSorted(), reopened: steps.reopened };
+}
+
+const distinct = (lines: readonly Step[]): readonly string[] =>
+  [...new Set(lines.map((step) => step.join(' ')))].toSorted();
+
+const small = fc.nat({ max: 5 });
+const anyLines = fc.array(fc.tuple(small, fc.nat({ max: 2 }), small), { maxLength: 80 });
+const anyWindow = fc.integer({ min: 1, max: 12 });
+
+describe('transition deduplication', () => {
+  it('emits each transition once, or reports its source state as reopened', () => {
+    fc.assert(
+      fc.property(anyLines, anyWindow, (lines, window) => {
+        const { found, reopened } = deduplicate(lines, window);
+        const others = (list: readonly string[]) => list.filter((step) => !reopened.has(Number(step[0])));
+        expect(others(found)).toEqual(others(distinct(lines)));
+      }),
+    );
+  });
+
+  it('emits each transition once after enough passes that retain the reopened states', () => {
+    fc.assert(
+      fc.property(anyLines, anyWindow, (lines, window) => {
+        const scattered = new Set<number>();
+        let last = deduplicate(lines, window, scattered);
+        while (last.reopened.size > 0) {
+          for (const state of last.reopened) {
+            expect(scattered.has(state)).toBe(false);
+            scattered.add(state);
+          }
+          last = deduplicate(lines, window, scattered);
+        }
+        expect(last.found).toEqual(distinct(lines));
+      }),
+    );
+  });
+
+  it('closes a state after a window of lines for other states', () => {
+    const others = (count: number): readonly Step[] => Array.from({ length: count }, (_, i) => [1 + i, 0, 0]);
+    expect(deduplicate([[0, 0, 0], ...others(7), [0, 0, 0]], 4).reopened).toEqual(new Set([0]));
+    expect(deduplicate([[0, 0, 0], ...others(4), [0, 0, 0]], 4).reopened).toEqual(new Set());
+  });
+
+  it('keeps a state open while its transitions continue beyond the window', () => {
+    const many: readonly Step[] = Array.from({ length: 1000 }, (_, i) => [0, 0, i]);
+    const { found, reopened } = deduplicate([...many, ...many], 10);
+    expect(reopened.size).toBe(0);
+    expect(found).toHaveLength(1000);
+  });
+});

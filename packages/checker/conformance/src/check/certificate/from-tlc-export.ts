@@ -1,0 +1,89 @@
+import { IntList, labelKey } from '@synod/spec';
+import { type Chunks, key, readDotValues } from '@synod/tla';
+import type { TlcExportSource } from '../../graph/read/export-directory.js';
+import { createLabelReader } from '../../graph/read/labels.js';
+import { Certifier, type GraphCertificate } from './certificate.js';
+import { TransitionDeduplicator } from './deduplicate.js';
+
+/** A TLC export to certify. */
+export interface CertifiedSource extends Pick<TlcExportSource, 'variables' | 'labels' | 'counts'> {
+  /** The graph, as `-dump dot,actionlabels` writes it. */
+  readonly steps: {
+    /** Opens the file. It is read again if some state's transitions are far apart in it. */
+    readonly open: () => Chunks;
+    readonly file: string;
+  };
+}
+
+/** Options for `certifyExport`. */
+export interface CertifyExportOptions {
+  /** The maximum number of lines between two transitions of one state before the file needs a second pass. */
+  readonly window?: number;
+}
+
+/**
+ * Computes the certificate of a TLC export while streaming it. It stores about 100 bytes per state and only the most
+ * recent transitions, so the graph may be larger than memory.
+ *
+ * @throws InputError if the file is truncated or belongs to another model
+ */
+export async function certifyExport(
+  source: CertifiedSource,
+  { window = 1 << 16 }: CertifyExportOptions = {},
+): Promise<GraphCertificate> {
+  const scattered = new Set<number>();
+  for (;;) {
+    const { certificate, reopened } = await readOnce(source, { window, scattered });
+    if (reopened.size === 0) return certificate;
+    // State IDs are the same in every pass and `scattered` only grows, so this loop terminates.
+    for (const state of reopened) scattered.add(state);
+  }
+}
+
+interface PassOptions {
+  readonly window: number;
+  readonly scattered: ReadonlySet<number>;
+}
+
+async function readOnce(
+  { variables, labels, counts, steps: { open, file } }: CertifiedSource,
+  pass: PassOptions,
+): Promise<{ readonly certificate: GraphCertificate; readonly reopened: ReadonlySet<number> }> {
+  const certifier = new Certifier(variables);
+  const reader = createLabelReader(labels, file);
+  const texts: string[] = [];
+  const numberOf = (text: string | undefined): number => {
+    const number = reader.number(text);
+    const { action, parameters } = reader.meaning(text);
+    texts[number] ??= labelKey(action, parameters);
+    return number;
+  };
+  const labelOf = (number: number): string => texts[number] as string;
+  // Transitions that are emitted before their target states have been read.
+  const [from, by, to] = [new IntList(), new IntList(), new IntList()];
+  const steps = new TransitionDeduplicator({
+    ...pass,
+    step(source, label, target) {
+      if (certifier.has(source) && certifier.has(target)) {
+        certifier.step(source, labelOf(label), target);
+        return;
+      }
+      from.push(source);
+      by.push(label);
+      to.push(target);
+    },
+  });
+  await readDotValues(
+    open(),
+    {
+      node: (node, values, initial) => certifier.state(node, values.map(key), initial),
+      edge(source, target, text, kind) {
+        if (kind === 'step') steps.add(source, numberOf(text), target);
+      },
+    },
+    { file, counts, variables },
+  );
+  steps.finish();
+  for (let i = 0; i < from.length; i++) certifier.step(from.at(i), labelOf(by.at(i)), to.at(i));
+  return { certificate: certifier.certificate(), reopened: steps.reopened };
+}

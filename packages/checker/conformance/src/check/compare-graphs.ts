@@ -1,0 +1,258 @@
+import { type Label, type Paths, type StateGraph, shortestPaths } from '@synod/spec';
+import { key } from '@synod/tla';
+import { type StateValues, stateValues } from '../state-values.js';
+import { type InitialDivergence, pathTo, type Side, type Sides, type StepDivergence } from './divergence.js';
+
+/** A graph to compare with the expected one. */
+export interface OtherSide {
+  readonly side: Exclude<Side, 'expected'>;
+  readonly graph: StateGraph;
+  /** The number of leading states whose transitions were fully explored. Default: all of them. */
+  readonly expanded?: number;
+}
+
+/** The result of comparing the states and transitions of several sides. */
+export interface SidesComparison {
+  readonly divergences: readonly (InitialDivergence | StepDivergence)[];
+  /** For each other side, maps the expected graph's state IDs to that side's, or to -1. */
+  readonly same: readonly Int32Array[];
+  /** Shortest paths in the expected graph, through states that all sides have. */
+  readonly paths: Paths;
+}
+
+/**
+ * Compares the initial states, states and labelled transitions of several graphs of one specification. A state that
+ * only some sides have is reported as a transition to it from a common state. Differing transitions are grouped by
+ * action and by which sides have them; each group is reported once, with its shortest path and a count.
+ */
+export function compareSides(expected: StateGraph, others: readonly OtherSide[]): SidesComparison {
+  const { sides, size } = alignStates(expected, others);
+  const paths = shortestPaths(expected);
+  const mismatches = new Map<string, Mismatch>();
+  const compare = createStepComparer(sides, size);
+  for (const state of paths.order) compare(state, mismatches);
+  const steps = Array.from(mismatches.values(), (mismatch) => stepDivergence(sides, paths, mismatch));
+  return {
+    divergences: [...initialDivergences(sides, size), ...steps],
+    same: sides.slice(1).map(({ same }) => same),
+    paths,
+  };
+}
+
+/** A graph whose states have IDs that are common to all sides. */
+interface AlignedSide extends Required<Omit<OtherSide, 'side'>> {
+  readonly side: Side;
+  /** The common ID of each state: its ID in the expected graph, or a larger one if that graph lacks it. */
+  readonly numbers: Int32Array;
+  /** Maps the expected graph's state IDs to this graph's, or to -1. */
+  readonly same: Int32Array;
+}
+
+/**
+ * Assigns common IDs to the states of all graphs, starting with the expected one. `size` is the total number of states.
+ */
+function alignStates(
+  expected: StateGraph,
+  others: readonly OtherSide[],
+): { readonly sides: readonly AlignedSide[]; readonly size: number } {
+  const identity = Int32Array.from({ length: expected.size }, (_, state) => state);
+  const sides: AlignedSide[] = [
+    { side: 'expected', graph: expected, expanded: expected.size, numbers: identity, same: identity },
+  ];
+  const unexpected = new Map<string, number>();
+  let { size } = expected;
+  for (const { side, graph, expanded = graph.size } of others) {
+    const same = new Int32Array(expected.size).fill(-1);
+    const numbers = Int32Array.from({ length: graph.size }, (_, state) => {
+      const values = graph.values(state);
+      const localId = expected.find(values);
+      if (localId >= 0) same[localId] = state;
+      if (localId >= 0) return localId;
+      // With only two graphs, no other side can share this state, so it need not be stored.
+      if (others.length === 1) return size++;
+      const text = values.map(key).join('\n');
+      const known = unexpected.get(text) ?? size++;
+      unexpected.set(text, known);
+      return known;
+    });
+    sides.push({ side, graph, expanded, numbers, same });
+  }
+  return { sides, size };
+}
+
+function initialDivergences(sides: readonly AlignedSide[], size: number): readonly InitialDivergence[] {
+  const all = sides.reduce((bits, { side }) => bits | bitOf[side], 0);
+  const has = new Uint8Array(size);
+  for (const { side, graph, numbers } of sides) {
+    for (const state of graph.initial) {
+      const number = numbers[state] as number;
+      has[number] = (has[number] as number) | bitOf[side];
+    }
+  }
+  const divergences: InitialDivergence[] = [];
+  for (const { graph, numbers } of sides) {
+    for (const state of graph.initial) {
+      const number = numbers[state] as number;
+      if (has[number] === all) continue;
+      divergences.push({
+        type: 'initial',
+        ...attribute(has[number] as number, all),
+        state: stateValues(graph, state),
+      });
+      // Report it only once, even if other sides have it too.
+      has[number] = all;
+    }
+  }
+  return divergences;
+}
+
+/** The first transition of an action that some sides have and others lack. */
+interface Mismatch {
+  /** Bit masks of the sides that have the transition, and of the sides that were compared. */
+  readonly has: number;
+  readonly compared: number;
+  readonly state: number;
+  readonly label: string;
+  /** The transition's index in the graph of the first side that has it. */
+  readonly step: number;
+  count: number;
+}
+
+/** Returns a function that compares the transitions from one state, across the sides that have that state. */
+function createStepComparer(
+  sides: readonly AlignedSide[],
+  size: number,
+): (state: number, mismatches: Map<string, Mismatch>) => void {
+  const keys = new Map<string, number>();
+  const number = (label: Label): number => keys.get(label.key) ?? keys.set(label.key, keys.size).size - 1;
+  const labels = sides.map(({ graph }) => Int32Array.from(graph.labels, number));
+  return (state, mismatches) => {
+    // Maps each transition, encoded as `label * size + target`, to the sides that have it.
+    const has = new Map<number, number>();
+    let compared = 0;
+    // Report the TypeScript's transitions first.
+    for (let i = sides.length - 1; i >= 0; i--) {
+      const { side, graph, same, expanded, numbers } = sides[i] as AlignedSide;
+      const localId = same[state] as number;
+      if (localId < 0 || localId >= expanded) continue;
+      const bit = bitOf[side];
+      compared |= bit;
+      for (
+        let edge = graph.offsets[localId] as number;
+        edge < (graph.offsets[localId + 1] as number);
+        edge++
+      ) {
+        const label = labels[i]?.[graph.stepLabels[edge] as number] as number;
+        const code = label * size + (numbers[graph.targets[edge] as number] as number);
+        has.set(code, (has.get(code) ?? 0) | bit);
+      }
+    }
+    for (const [code, bits] of has)
+      if (bits !== compared) recordMismatch(state, code, bits, compared, mismatches);
+  };
+
+  function recordMismatch(
+    state: number,
+    code: number,
+    has: number,
+    compared: number,
+    mismatches: Map<string, Mismatch>,
+  ): void {
+    const first = firstOf(has);
+    const index = sides.findIndex(({ side }) => side === first);
+    const { graph, same, numbers } = sides[index] as AlignedSide;
+    let edge = graph.offsets[same[state] as number] as number;
+    const currentCode = (): number =>
+      (labels[index]?.[graph.stepLabels[edge] as number] as number) * size +
+      (numbers[graph.targets[edge] as number] as number);
+    while (currentCode() !== code) edge++;
+    const label = graph.labels[graph.stepLabels[edge] as number] as Label;
+    const id = `${has}/${compared} ${label.action}`;
+    const known = mismatches.get(id);
+    if (known === undefined)
+      mismatches.set(id, { has, compared, state, label: label.key, step: edge, count: 1 });
+    else known.count++;
+  }
+}
+
+function stepDivergence(
+  sides: readonly AlignedSide[],
+  paths: Paths,
+  { has, compared, state, label, step, count }: Mismatch,
+): StepDivergence {
+  const targets = (side: Side): readonly StateValues[] => {
+    const { graph, same } = sides.find((candidate) => candidate.side === side) ?? {};
+    const localId = same?.[state] ?? -1;
+    return graph === undefined || localId < 0
+      ? []
+      : targetsOf(graph, localId, label).map((to) => stateValues(graph, to));
+  };
+  const attribution = attribute(has, compared);
+  const { graph } = sides.find(({ side }) => side === attribution.onlyIn) as AlignedSide;
+  return {
+    type: 'step',
+    ...attribution,
+    path: pathTo((sides[0] as AlignedSide).graph, paths, state),
+    label: graph.labels[graph.stepLabels[step] as number] as Label,
+    target: stateValues(graph, graph.targets[step] as number),
+    expectedTargets: targets('expected'),
+    actualTargets: targets('actual'),
+    ...(attribution.sides === undefined ? {} : { compiledTargets: targets('compiled') }),
+    count,
+  };
+}
+
+function targetsOf(graph: StateGraph, state: number, label: string): readonly number[] {
+  // Labels may coincide when their parameters are omitted.
+  const targets = new Set<number>();
+  for (let i = graph.offsets[state] as number; i < (graph.offsets[state + 1] as number); i++) {
+    if (graph.labels[graph.stepLabels[i] as number]?.key === label) targets.add(graph.targets[i] as number);
+  }
+  return [...targets];
+}
+
+/** The bit for each side in a mask. */
+const bitOf: { readonly [side in Side]: number } = { expected: 1, actual: 2, compiled: 4 };
+
+const order: readonly Side[] = ['expected', 'compiled', 'actual'];
+
+function sidesOf(bits: number): readonly Side[] {
+  return order.filter((side) => (bits & bitOf[side]) !== 0);
+}
+
+/** The first side in a mask, in the order expected, actual, compiled. */
+function firstOf(bits: number): Side {
+  return (bits & 1) !== 0 ? 'expected' : (bits & 2) !== 0 ? 'actual' : 'compiled';
+}
+
+/** Names the sides that have a state or transition. If only two were compared, one name is enough. */
+function attribute(has: number, compared: number): { readonly onlyIn: Side; readonly sides?: Sides } {
+  const onlyIn = firstOf(has);
+  if ((compared & bitOf.compiled) === 0) return { onlyIn };
+  return { onlyIn, sides: { has: sidesOf(has), lacks: sidesOf(compared & ~has) } };
+}
+
+/** The result of comparing two state graphs. */
+export interface GraphComparison {
+  readonly divergences: readonly (InitialDivergence | StepDivergence)[];
+  /** Maps the expected graph's state IDs to the actual graph's, or to -1. */
+  readonly same: Int32Array;
+  /** Shortest paths in the expected graph, through states that both graphs have. */
+  readonly paths: Paths;
+}
+
+/**
+ * Compares the initial states, states and labelled transitions of two graphs of one specification. A state that only
+ * one graph has is reported as a transition to it from a common state. For each action, the differing transition with
+ * the shortest path is reported, with a count.
+ *
+ * @param expanded the number of leading states of `actual` whose transitions were fully explored
+ */
+export function compareGraphs(
+  expected: StateGraph,
+  actual: StateGraph,
+  expanded: number = actual.size,
+): GraphComparison {
+  const { divergences, same, paths } = compareSides(expected, [{ side: 'actual', graph: actual, expanded }]);
+  return { divergences, same: same[0] as Int32Array, paths };
+}

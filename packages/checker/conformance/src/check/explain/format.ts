@@ -1,0 +1,198 @@
+import { counted, thousands } from '@synod/tla';
+import type { Conjunct } from '../../conjunct.js';
+import type { StateValues } from '../../state-values.js';
+import type { Colours } from '../../trace/text/values.js';
+import { changesText, conjunctText, stateText } from '../../trace/text/values.js';
+import type { Divergence, Path, Side, Sides } from '../divergence.js';
+
+/** A divergence, and the conjuncts that cause it, where they could be found. */
+export interface ExplainedDivergence {
+  readonly divergence: Divergence;
+  readonly conjuncts: readonly Conjunct[];
+}
+
+/** For each side of a comparison, its name in sentences and its label in listings. */
+export type SideNames = { readonly [side in Side]: readonly [name: string, label: string] };
+
+/** The side names of `synod check`. */
+const defaultNames: SideNames = {
+  expected: ['TLC', 'TLC:     '],
+  compiled: ['the compiled text', 'the text:'],
+  actual: ['the code', 'the code:'],
+};
+
+/** Formats a divergence: the path to it, the state, each side's transitions, and the failing conjunct. */
+export function differenceText(
+  explained: ExplainedDivergence,
+  colours: Colours,
+  names: SideNames = defaultNames,
+): string {
+  const { title, path, sides } = sections(explained.divergence, names);
+  return [
+    colours.bold(title),
+    ...pathText(path),
+    ...sides,
+    ...explained.conjuncts.map((conjunct) => `  ${colours.bold('decided by:')} ${conjunctText(conjunct)}`),
+  ].join('\n');
+}
+
+interface Sections {
+  readonly title: string;
+  readonly path: Path | undefined;
+  readonly sides: readonly string[];
+}
+
+/** The first line of {@link differenceText}. */
+export function differenceTitle(divergence: Divergence, names: SideNames = defaultNames): string {
+  return sections(divergence, names).title;
+}
+
+function sections(divergence: Divergence, names: SideNames): Sections {
+  switch (divergence.type) {
+    case 'initial': {
+      const title = `${joinNames(hasOf(divergence), names)} ${verb(hasOf(divergence), 'has', 'have')} an initial state that ${joinNames(lacksOf(divergence), names)} ${verb(lacksOf(divergence), 'lacks', 'lack')}`;
+      return {
+        title,
+        path: undefined,
+        sides: [
+          '  the state:',
+          ...stateText(divergence.state),
+          ...outlierHint(hasOf(divergence), lacksOf(divergence)),
+        ],
+      };
+    }
+    case 'step':
+      return stepSections(divergence, names);
+    case 'operator':
+      return operatorSections(divergence, names);
+    case 'invariant':
+      return {
+        title: `the invariant ${divergence.invariant} does not hold in ${names[divergence.side ?? 'actual'][0]} (in ${counted(divergence.count, 'state')})`,
+        path: divergence.path,
+        sides: [],
+      };
+    case 'refinement':
+      return refinementSections(divergence);
+    case 'property':
+      return propertySections(divergence, names);
+  }
+}
+
+/** The sides that have a state or transition. In a two-way comparison, the other side lacks it. */
+function hasOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
+  return sides?.has ?? [onlyIn];
+}
+
+function lacksOf({ onlyIn, sides }: { readonly onlyIn: Side; readonly sides?: Sides }): readonly Side[] {
+  return sides?.lacks ?? [onlyIn === 'expected' ? 'actual' : 'expected'];
+}
+
+/** `TLC and the compiled text` */
+function joinNames(sides: readonly Side[], names: SideNames): string {
+  return sides.map((side) => names[side][0]).join(' and ');
+}
+
+function verb(sides: readonly Side[], singular: string, plural: string): string {
+  return sides.length === 1 ? singular : plural;
+}
+
+/** If two sides agree and the outlier is not the TypeScript, suggests the likely cause. */
+function outlierHint(...groups: readonly (readonly Side[])[]): readonly string[] {
+  const [outlier] = groups.find((group) => group.length === 1) ?? [];
+  if (!groups.some((group) => group.length === 2)) return [];
+  if (outlier === 'compiled')
+    return ['  TLC and the code agree, so the compiler seems to misread the module'];
+  if (outlier === 'expected')
+    return ['  the compiled text and the code agree, so the export seems to be of another specification'];
+  return [];
+}
+
+function operatorSections(divergence: Extract<Divergence, { type: 'operator' }>, names: SideNames): Sections {
+  const { operator, count, path, expected, actual, compiled } = divergence;
+  const differing: readonly Side[] = [
+    ...(compiled === undefined || compiled === expected ? [] : (['compiled'] as const)),
+    ...(actual === expected ? [] : (['actual'] as const)),
+  ];
+  const agreeing = (['expected', 'compiled', 'actual'] as const).filter(
+    (side) => !differing.includes(side) && (side !== 'compiled' || compiled !== undefined),
+  );
+  const hint = differing.length === 2 && compiled !== actual ? [] : outlierHint(agreeing, differing);
+  return {
+    title: `${operator} has another value in ${joinNames(differing, names)} than in ${joinNames(agreeing, names)} (in ${counted(count, 'state')})`,
+    path,
+    sides: [
+      `  ${names.expected[1]} ${expected}`,
+      ...(compiled === undefined ? [] : [`  ${names.compiled[1]} ${compiled}`]),
+      `  ${names.actual[1]} ${actual}`,
+      ...hint,
+    ],
+  };
+}
+
+function stepSections(divergence: Extract<Divergence, { type: 'step' }>, names: SideNames): Sections {
+  const { label, count, expectedTargets, compiledTargets, actualTargets, path } = divergence;
+  const [has, lacks] = [hasOf(divergence), lacksOf(divergence)];
+  const from = path.steps.at(-1)?.state ?? path.initial;
+  const printed = new Map<string, Side>();
+  const side = (name: Side, targets: readonly StateValues[]): readonly string[] => {
+    const lines =
+      targets.length === 0
+        ? [`${label.key} is not possible`]
+        : targets.flatMap((target) => [`${label.key} leads to`, ...changesText(from, target)]);
+    const same = printed.get(lines.join('\n'));
+    if (same !== undefined) return [`  ${names[name][1]} the same as ${names[same][0]}`];
+    printed.set(lines.join('\n'), name);
+    const [first, ...rest] = lines;
+    return [
+      `  ${names[name][1]} ${first}`,
+      ...rest.map((line) => (line.startsWith(label.key) ? `  ${names[name][1]} ${line}` : line)),
+    ];
+  };
+  return {
+    title: `${joinNames(has, names)} ${verb(has, 'takes', 'take')} the step ${label.key}, and ${joinNames(lacks, names)} ${verb(lacks, 'does', 'do')} not (${thousands(count)} such steps of ${label.action})`,
+    path,
+    sides: [
+      ...side('expected', expectedTargets),
+      ...(compiledTargets === undefined ? [] : side('compiled', compiledTargets)),
+      ...side('actual', actualTargets),
+      ...outlierHint(has, lacks),
+    ],
+  };
+}
+
+function propertySections(
+  { property, label, target, path, count }: Extract<Divergence, { type: 'property' }>,
+  names: SideNames,
+): Sections {
+  const from = path.steps.at(-1)?.state ?? path.initial;
+  const subject = label === undefined ? 'an initial state' : label.key;
+  return {
+    title: `${property} does not allow ${subject}, in ${names.compiled[0]} (${thousands(count)} such)`,
+    path,
+    sides: target === undefined ? [] : ['  leads to', ...changesText(from, target)],
+  };
+}
+
+function refinementSections(divergence: Extract<Divergence, { type: 'refinement' }>): Sections {
+  const { above, refinement, label, count, mappedFrom, mappedTo } = divergence;
+  if (label === undefined || mappedTo === undefined) {
+    const title = `an initial state, mapped by ${refinement}, is not an initial state of ${above}`;
+    return { title, path: divergence.path, sides: [`  in ${above}:`, ...stateText(mappedFrom)] };
+  }
+  return {
+    title: `${label.key}, mapped by ${refinement}, is not a step of ${above} (${thousands(count)} such steps)`,
+    path: divergence.path,
+    sides: [`  in ${above}, from`, ...stateText(mappedFrom), '  to', ...changesText(mappedFrom, mappedTo)],
+  };
+}
+
+function pathText(path: Path | undefined): readonly string[] {
+  if (path === undefined) return [];
+  const last = path.steps.at(-1)?.state ?? path.initial;
+  const steps = path.steps.map(({ label }, index) => `    ${index + 1}. ${label.key}`);
+  const head =
+    steps.length === 0
+      ? ['  in the initial state']
+      : [`  after ${counted(steps.length, 'step')}:`, ...steps, '  in the state'];
+  return [...head, ...stateText(last)];
+}

@@ -1,0 +1,54 @@
+import { type Profiler, Session } from 'node:inspector';
+import { parentPort, workerData } from 'node:worker_threads';
+import { instantiate, type Specification, type TransitionSystem } from '@synod/spec';
+import { InputError, key, parseValue, type TlaValue } from '@synod/tla';
+import type { FunctionCounts, GuardTask } from './failing-guard.js';
+
+// V8 reports block coverage only for code compiled after coverage starts. A fresh worker guarantees that the
+// specification has not been loaded yet.
+const session = new Session();
+session.connect();
+session.post('Profiler.enable');
+session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
+parentPort?.postMessage(await measureAction(workerData as GuardTask));
+
+async function measureAction(task: GuardTask): Promise<readonly FunctionCounts[]> {
+  const module = (await import(task.module)) as Record<string, Specification | undefined>;
+  const specification = module[task.exportName];
+  if (specification === undefined)
+    throw new InputError('no-export', `${task.module} has no ${task.exportName}`);
+  const constants = Object.fromEntries(
+    Object.entries(task.constants).map(([name, text]): [string, TlaValue] => [name, parseValue(text)]),
+  );
+  const system = instantiate(specification, constants);
+  const parameters = task.parameters.map((text) => parseValue(text));
+  const state = replay(system, task.behaviour);
+  takeCoverage();
+  for (const _ of system.perform(state, task.action, parameters));
+  return takeCoverage().flatMap(({ url, functions }) =>
+    functions
+      .filter(({ functionName, isBlockCoverage }) => isBlockCoverage && functionName === task.action)
+      .map(({ functionName, ranges }) => ({ url, functionName, ranges })),
+  );
+}
+
+/** Replays a behaviour and returns its last state in the system's own representation. */
+function replay(system: TransitionSystem, behaviour: readonly (readonly string[])[]): unknown {
+  const matches = (expected: readonly string[]) => (state: unknown) =>
+    system.decode(state).every((value, index) => key(value) === expected[index]);
+  const [first = [], ...rest] = behaviour;
+  let state = [...system.init()].find(matches(first));
+  for (const next of rest) {
+    state = Array.from(system.next(state), (step) => step.state).find(matches(next));
+  }
+  return state;
+}
+
+/** Returns the coverage counts since the previous call, and resets them. */
+function takeCoverage(): readonly Profiler.ScriptCoverage[] {
+  let counts: readonly Profiler.ScriptCoverage[] = [];
+  session.post('Profiler.takePreciseCoverage', (_, { result }) => {
+    counts = result;
+  });
+  return counts;
+}

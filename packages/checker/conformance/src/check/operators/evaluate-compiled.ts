@@ -1,0 +1,139 @@
+import type { BoundOperator, Engine, EngineOperator } from '@synod/compiler';
+import { InputError, key, type TlaValue } from '@synod/tla';
+import { type EngineStates } from '../../engine/state-graph.js';
+import { memoize } from '../../memoize.js';
+import { type OpenedEngine } from '../../model/module.js';
+import { findApplied } from './applied-name.js';
+import { createTruthSetBuilder, type OperatorColumn } from './table.js';
+
+/** The states of an engine, stored contiguously. */
+export interface PackedStates {
+  readonly words: Int32Array;
+  readonly width: number;
+  readonly size: number;
+}
+
+/** An operator and the argument tuples to evaluate it for. */
+export interface OperatorRequest {
+  readonly operator: EngineOperator;
+  readonly tuples: readonly (readonly TlaValue[])[];
+}
+
+/**
+ * Evaluates operators in every state. For an operator with parameters, the value is the set of argument tuples for
+ * which it is TRUE. The outer loop is over states, so that shared subexpressions are evaluated once.
+ */
+export function compiledColumns(
+  requests: readonly OperatorRequest[],
+  { words, width, size }: PackedStates,
+): readonly OperatorColumn[] {
+  const bound = requests.map(({ operator, tuples }) => ({
+    ...(operator.bind?.(tuples) ?? oneByOne(operator, tuples)),
+    count: tuples.length,
+    found: new Int32Array(size * tuples.length),
+  }));
+  for (let state = 0; state < size; state++)
+    for (const { evaluate, count, found: valueIds } of bound)
+      evaluate(words, state * width, valueIds, state * count);
+  return requests.map(({ operator, tuples }, i) => {
+    const { value, found: valueIds } = bound[i] as (typeof bound)[number];
+    const decode = memoize(value);
+    return operator.formals.length === 0
+      ? numberedByKey(valueIds, decode)
+      : byTuple(valueIds, tuples, size, decode);
+  });
+}
+
+function byTuple(
+  valueIds: Int32Array,
+  tuples: readonly (readonly TlaValue[])[],
+  size: number,
+  decode: (number: number) => TlaValue,
+): OperatorColumn {
+  const sets = createTruthSetBuilder(size);
+  const states = Int32Array.from(valueIds.subarray(0, size), (_, state) => state);
+  const truths = new Uint8Array(size);
+  const { length } = tuples;
+  for (let i = 0; i < length; i++) {
+    let [last, truth] = [-1, 0];
+    for (let state = 0; state < size; state++) {
+      const number = valueIds[state * length + i] as number;
+      if (number !== last) [last, truth] = [number, decode(number) === true ? 1 : 0];
+      truths[state] = truth;
+    }
+    sets.add(states, truths);
+  }
+  return sets.column(tuples);
+}
+
+function numberedByKey(valueIds: Int32Array, decode: (number: number) => TlaValue): OperatorColumn {
+  const keys = new Map<string, number>();
+  const known = new Map<number, number>();
+  const numbers = valueIds.map((word) => {
+    const cached = known.get(word);
+    if (cached !== undefined) return cached;
+    const text = key(decode(word));
+    const number = keys.get(text) ?? keys.size;
+    keys.set(text, number);
+    known.set(word, number);
+    return number;
+  });
+  return { texts: [...keys.keys()], numbers };
+}
+
+/** The fallback for engines that evaluate one argument tuple at a time. */
+function oneByOne(operator: EngineOperator, tuples: OperatorRequest['tuples']): BoundOperator {
+  const values: TlaValue[] = [];
+  const numbers = new Map<string, number>();
+  return {
+    evaluate(states, offset, target, targetOffset) {
+      for (const [i, parameters] of tuples.entries()) {
+        const value = operator.value(states, offset, parameters);
+        const text = key(value);
+        const number = numbers.get(text) ?? values.push(value) - 1;
+        numbers.set(text, number);
+        target[targetOffset + i] = number;
+      }
+    },
+    value: (number) => values[number] as TlaValue,
+  };
+}
+
+/**
+ * Returns the value of a variable or parameterless operator in every explored state.
+ *
+ * @throws InputError `operator` if the specification has none with that name
+ */
+export function operatorColumn(
+  { engine }: Pick<OpenedEngine, 'engine'>,
+  states: EngineStates,
+  name: string,
+): OperatorColumn {
+  const variable = engine.variables.indexOf(name);
+  if (variable >= 0) return variableColumn(states, variable);
+  const operator = findApplied(name, (known) => engine.operator(known));
+  if (operator === undefined || operator.formals.length > 0) {
+    const message = `${engine.name} has no variable and no definition without parameters that is called ${name}`;
+    throw new InputError('operator', message);
+  }
+  return compiledColumns([{ operator, tuples: [[]] }], packStates(engine, states))[0] as OperatorColumn;
+}
+
+function variableColumn(states: EngineStates, variable: number): OperatorColumn {
+  const numbers = new Int32Array(states.size);
+  const known = new Map<string, number>();
+  for (let state = 0; state < states.size; state++) {
+    const text = key(states.values(state)[variable] as TlaValue);
+    const number = known.get(text) ?? known.size;
+    known.set(text, number);
+    numbers[state] = number;
+  }
+  return { texts: [...known.keys()], numbers };
+}
+
+/** Copies all states into one contiguous array. */
+export function packStates({ width }: Engine, states: EngineStates): PackedStates {
+  const words = new Int32Array(states.size * width);
+  for (let state = 0; state < states.size; state++) words.set(states.words(state), state * width);
+  return { words, width, size: states.size };
+}

@@ -1,0 +1,78 @@
+import type { Operator, TransitionSystem } from '@synod/spec';
+import { key, product } from '@synod/tla';
+import { type ForAllStates, memoizeByReads } from '../read-tracking/memoize-by-reads.js';
+import { type View, viewsOf } from '../refinement.js';
+import {
+  createTruthSetBuilder,
+  type OperatorColumn,
+  type OperatorTable,
+  operatorTable,
+  type Signature,
+} from './table.js';
+
+/** Lists the operators of a system and of every specification that it refines, with names such as `V!C!Inv`. */
+export function signatures(system: TransitionSystem, prefix = ''): readonly Signature[] {
+  return [
+    ...system.operators.map(({ name, formals }) => ({
+      name: prefix + name,
+      formals: formals.map((formal) => ({ name: formal.name, constant: formal.constant })),
+    })),
+    ...system.refinements.flatMap(({ name, above }) => signatures(above, `${prefix}${name}!`)),
+  ];
+}
+
+/**
+ * Evaluates all operators in the given states. Operators of an abstract specification are evaluated once per abstract
+ * state.
+ *
+ * @param views the states under each refinement mapping, if already computed
+ * @param forAllStates evaluates functions in all of these states
+ */
+export function evaluateOperators<S>(
+  system: TransitionSystem<S>,
+  states: readonly S[],
+  views?: readonly View<S>[],
+  forAllStates: ForAllStates<S> = memoizeByReads(system, states),
+): OperatorTable {
+  const concrete = system.operators.map((operator) => evaluateColumn(operator, states.length, forAllStates));
+  const above = (views ?? viewsOf(system, states, forAllStates)).map(
+    ({ refinement, numbers, distinct, forAllStates: forAllAbstract, further }) => {
+      const table = evaluateOperators(refinement.above, distinct, further, forAllAbstract);
+      const columns = table.columns.map(({ texts, numbers: values }) => ({
+        texts,
+        numbers: numbers.map((state) => values[state] as number),
+      }));
+      return { counts: table.arguments, columns };
+    },
+  );
+  const counts = system.operators.map(({ formals }) =>
+    formals.reduce((count, { domain }) => count * domain.length, 1),
+  );
+  return operatorTable(
+    signatures(system),
+    [...counts, ...above.flatMap((table) => table.counts)],
+    [...concrete, ...above.flatMap(({ columns }) => columns)],
+  );
+}
+
+/** Evaluates one operator in every state. */
+function evaluateColumn<S>(
+  operator: Operator<S>,
+  states: number,
+  forAllStates: ForAllStates<S>,
+): OperatorColumn {
+  const distinct = new Map<string, number>();
+  const numberOf = (text: string): number => distinct.get(text) ?? distinct.set(text, distinct.size).size - 1;
+  if (operator.formals.length === 0) {
+    const { numbers, outcomes } = forAllStates((state) => key(operator.value(state, [])));
+    const valueIds = outcomes.map(numberOf);
+    return { numbers: numbers.map((outcome) => valueIds[outcome] as number), texts: [...distinct.keys()] };
+  }
+  const tuples = [...product(operator.formals.map(({ domain }) => domain))];
+  const sets = createTruthSetBuilder(states);
+  for (const parameters of tuples) {
+    const { numbers, outcomes } = forAllStates((state) => operator.value(state, parameters) === true);
+    sets.add(numbers, Uint8Array.from(outcomes, Number));
+  }
+  return sets.column(tuples);
+}

@@ -1,0 +1,51 @@
+import type { Truth } from '@synod/spec';
+import { TlaFunction, TlaSet } from '@synod/tla';
+import { isTracked } from './tracker.js';
+
+/** A cache keyed by operator application: an operator, its constants and its arguments. */
+export interface ApplicationCache<T> {
+  /** Returns the entry for an application, or undefined if its arguments cannot be used as a key. */
+  readonly find: (operator: Truth, k: unknown, formals: readonly unknown[]) => T | undefined;
+}
+
+/** Bounds the cache, because an operator that is always applied to fresh objects would fill it with useless entries. */
+const maxEntries = 10_000;
+
+/** @param create creates the entry for an application on first use */
+export function createApplicationCache<T>(
+  create: (operator: Truth, k: unknown, formals: readonly unknown[]) => T,
+): ApplicationCache<T> {
+  const root: TrieNode<T> = { next: new Map() };
+  let count = 0;
+  return {
+    find(operator, k, formals) {
+      let node = childOf(childOf(root, operator), k);
+      for (const formal of formals) {
+        if (!isStateIndependent(formal)) return undefined;
+        node = childOf(node, formal);
+      }
+      if (node.entry === undefined && count < maxEntries) {
+        node.entry = create(operator, k, formals);
+        count++;
+      }
+      return node.entry;
+    },
+  };
+}
+
+interface TrieNode<T> {
+  entry?: T;
+  readonly next: Map<unknown, TrieNode<T>>;
+}
+
+function childOf<T>(node: TrieNode<T>, key: unknown): TrieNode<T> {
+  let found = node.next.get(key);
+  if (found === undefined) node.next.set(key, (found = { next: new Map() }));
+  return found;
+}
+
+/** Whether an argument is the same in all states. Anything that is or may contain part of a state is not. */
+function isStateIndependent(formal: unknown): boolean {
+  if (typeof formal !== 'object' || formal === null) return typeof formal !== 'function';
+  return (formal instanceof TlaSet || formal instanceof TlaFunction) && !isTracked(formal);
+}

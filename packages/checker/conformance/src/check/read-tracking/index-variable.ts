@@ -1,0 +1,251 @@
+import { isTuple, key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import { createApplicationCache } from './application-cache.js';
+import {
+  type Component,
+  NondeterministicOperatorError,
+  type StateRead,
+  type Variable,
+} from './state-read.js';
+
+/** Indexes a variable, given its value in each state. */
+export function indexVariable(valuesInStates: readonly TlaValue[]): Variable {
+  const { numbers, distinct } = intern(valuesInStates);
+  const identity = Int32Array.from(distinct, (_, number) => number);
+  const all = createComponent(numbers, identity, distinct, undefined);
+  const entries: Component[] = [];
+  return {
+    ...all,
+    isFunction: haveSameDomain(distinct),
+    at(index) {
+      return (entries[index] ??= indexEntry(index));
+    },
+    value: (state) => distinct[numbers[state] as number] as TlaValue,
+  };
+
+  function indexEntry(index: number): Component {
+    const images = distinct.map((f) => (f as TlaFunction).values[index] as TlaValue);
+    const image = intern(images);
+    return createComponent(numbers, image.numbers, image.distinct, all.whole);
+  }
+}
+
+/** @param distinct the component's distinct values, which `results` indexes */
+function createComponent(
+  values: Int32Array,
+  results: Int32Array,
+  distinct: readonly TlaValue[],
+  impliedBy: StateRead | undefined,
+): Component {
+  const valueCount = results.length;
+  const whole = { values, valueCount, results, resultCount: distinct.length, impliedBy, lastEvaluation: 0 };
+  const applications = createApplicationCache((operator, k, formals) => {
+    const truths = new Int32Array(distinct.length).fill(-1);
+    const operatorResults = new Int32Array(valueCount).fill(-1);
+    const compute = (state: number): number => {
+      const number = values[state] as number;
+      const value = results[number] as number;
+      if (truths[value] === -1) truths[value] = operator(k, distinct[value], ...formals) ? 1 : 0;
+      return (operatorResults[number] = truths[value] as number);
+    };
+    return {
+      values,
+      valueCount,
+      results: operatorResults,
+      compute,
+      resultCount: 2,
+      impliedBy: whole,
+      lastEvaluation: 0,
+    };
+  });
+  return {
+    whole,
+    isSet: distinct.every((value) => value instanceof TlaSet),
+    ...setReads(whole, distinct as readonly TlaSet[]),
+    is: applications.find,
+  };
+}
+
+/** Whether all values are functions with the same domain. */
+function haveSameDomain(values: readonly TlaValue[]): boolean {
+  const [first] = values;
+  if (!(first instanceof TlaFunction)) return false;
+  const domain = key(first.domain);
+  return values.every(
+    (f) => f instanceof TlaFunction && (f.domain === first.domain || key(f.domain) === domain),
+  );
+}
+
+/** Interns values: returns the distinct ones in order of first occurrence, and the index of each input among them. */
+function intern(values: readonly TlaValue[]): {
+  readonly numbers: Int32Array;
+  readonly distinct: readonly TlaValue[];
+} {
+  const objects = new Map<TlaValue, number>();
+  const keys = new Map<string, number>();
+  const distinct: TlaValue[] = [];
+  let [last, lastNumber]: [TlaValue | undefined, number] = [undefined, 0];
+  const numbers = new Int32Array(values.length);
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i] as TlaValue;
+    // Consecutive states share most of their values.
+    if (value !== last) [last, lastNumber] = [value, numberOf(value)];
+    numbers[i] = lastNumber;
+  }
+  return { numbers, distinct };
+
+  function numberOf(value: TlaValue): number {
+    const cached = objects.get(value);
+    if (cached !== undefined) return cached;
+    const text = key(value);
+    const number = keys.get(text) ?? distinct.push(value) - 1;
+    keys.set(text, number);
+    objects.set(value, number);
+    return number;
+  }
+}
+
+/**
+ * Limits on membership reads per component, and on distinct elements and sets. Beyond them, a read counts as a read of
+ * the entire set.
+ */
+const [maxMembershipReads, maxElements, maxSets] = [100, 1000, 10_000];
+
+/**
+ * The partial reads of a set-valued component.
+ *
+ * @param whole the read of the entire set, whose results index `sets`
+ */
+function setReads(whole: StateRead, sets: readonly TlaSet[]): Pick<Component, 'has' | 'where'> {
+  const membershipReads: { readonly element: TlaValue; readonly read: StateRead }[] = [];
+  const cache = new Map<string, StateRead>();
+  let listed: ElementIndex | undefined;
+  const members = (): ElementIndex => (listed ??= indexElements(sets));
+
+  /** The read of which of these elements the set contains or, with `isAny`, of whether it contains any. */
+  const subsetRead = (chosen: readonly number[], isAny: boolean, beforeFirst?: () => void): StateRead => {
+    const text = `${isAny} ${chosen.join()}`;
+    let read = cache.get(text);
+    if (read === undefined) {
+      beforeFirst?.();
+      const { numbers, count } = isAny ? members().any(chosen) : members().shared(chosen);
+      const results = whole.results.map((set) => numbers[set] as number);
+      read = {
+        values: whole.values,
+        valueCount: whole.valueCount,
+        results,
+        resultCount: count,
+        impliedBy: whole,
+        lastEvaluation: 0,
+      };
+      cache.set(text, read);
+    }
+    return read;
+  };
+
+  return {
+    has(element) {
+      for (let i = 0; i < membershipReads.length; i++) {
+        const before = membershipReads[i] as (typeof membershipReads)[number];
+        if (isSame(before.element, element)) return before.read;
+      }
+      if (sets.length > maxSets || membershipReads.length >= maxMembershipReads) return whole;
+      const number = members().numberOf(key(element));
+      const read = subsetRead(number === undefined ? [] : [number], true);
+      membershipReads.push({ element, read });
+      return read;
+    },
+    where(condition, isAny) {
+      if (sets.length > maxSets || members().elements.length > maxElements) return whole;
+      const { chosen, isKnown } = choose(members().elements, condition);
+      if (chosen.length === 0) return undefined;
+      return subsetRead(chosen, isAny && isKnown, () => {
+        // A stateful predicate selects different elements the second time.
+        if (choose(members().elements, condition).chosen.join() !== chosen.join())
+          throw new NondeterministicOperatorError();
+      });
+    },
+  };
+}
+
+/** A cheap, conservative equality test: identity, or element-wise identity for tuples. */
+function isSame(left: TlaValue, right: TlaValue): boolean {
+  if (!isTuple(left) || !isTuple(right)) return left === right;
+  if (left.length !== right.length) return false;
+  for (let i = 0; i < left.length; i++) if (left[i] !== right[i]) return false;
+  return true;
+}
+
+/** Returns the indices of the elements that may satisfy a predicate, and whether all of them certainly do. */
+function choose(
+  elements: readonly TlaValue[],
+  condition: (element: TlaValue) => boolean | undefined,
+): { readonly chosen: readonly number[]; readonly isKnown: boolean } {
+  const chosen: number[] = [];
+  let isKnown = true;
+  for (let i = 0; i < elements.length; i++) {
+    const truth = condition(elements[i] as TlaValue);
+    if (truth !== false) chosen.push(i);
+    if (truth === undefined) isKnown = false;
+  }
+  return { chosen, isKnown };
+}
+
+/** An inverted index from elements to the sets that contain them. */
+interface ElementIndex {
+  /** The union of the sets, in order of first occurrence. */
+  readonly elements: readonly TlaValue[];
+  /** Returns the index of an element by its canonical text, or undefined if no set contains it. */
+  numberOf(text: string): number | undefined;
+  /** Classifies the sets: two get the same ID exactly if they contain the same subset of these elements. */
+  shared(elements: readonly number[]): Classification;
+  /** Returns 1 for each set that contains one of these elements, and 0 for the others. */
+  any(elements: readonly number[]): Classification;
+}
+
+/** IDs in the range `[0, count)`. */
+interface Classification {
+  readonly numbers: Int32Array;
+  readonly count: number;
+}
+
+function indexElements(sets: readonly TlaSet[]): ElementIndex {
+  const elements: TlaValue[] = [];
+  const numbers = new Map<string, number>();
+  /** For each element, the indices of the sets that contain it. */
+  const holders: number[][] = [];
+  for (let i = 0; i < sets.length; i++) {
+    const { keys, elements: setElements } = sets[i] as TlaSet;
+    for (let j = 0; j < keys.length; j++) {
+      let number = numbers.get(keys[j] as string);
+      if (number === undefined) {
+        number = elements.push(setElements[j] as TlaValue) - 1;
+        numbers.set(keys[j] as string, number);
+        holders.push([]);
+      }
+      holders[number]?.push(i);
+    }
+  }
+  return {
+    elements,
+    numberOf: (text) => numbers.get(text),
+    shared(selected) {
+      const shared = new Int32Array(sets.length);
+      let count = 1;
+      for (const element of selected) {
+        // Each element splits the classes of sets that have agreed so far.
+        const splitIds = new Map<number, number>();
+        for (const set of holders[element] ?? []) {
+          const before = shared[set] as number;
+          if (!splitIds.has(before)) splitIds.set(before, count++);
+          shared[set] = splitIds.get(before) as number;
+        }
+      }
+      return { numbers: shared, count };
+    },
+    any(selected) {
+      const hasOne = new Int32Array(sets.length);
+      for (const element of selected) for (const set of holders[element] ?? []) hasOne[set] = 1;
+      return { numbers: hasOne, count: 2 };
+    },
+  };
+}

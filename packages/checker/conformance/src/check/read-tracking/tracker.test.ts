@@ -1,0 +1,173 @@
+import {
+  at,
+  EvaluationError,
+  equal,
+  except,
+  exists,
+  filter,
+  forAll,
+  functionOn,
+  isFunctionOn,
+  isSubset,
+  key,
+  map,
+  mapping,
+  set,
+  type TlaFunction,
+  type TlaSet,
+  type TlaValue,
+} from '@synod/tla';
+import { expect, it } from 'vitest';
+import { memoizeByReads } from './memoize-by-reads.js';
+import { untrack } from './tracker.js';
+
+interface State {
+  readonly votes: TlaFunction<string, TlaSet>;
+  readonly maxBal: TlaFunction<string, number>;
+  readonly sent: TlaSet<number>;
+  readonly turn: number;
+}
+
+const acceptors = set(['a1', 'a2']);
+const subsets = [
+  [],
+  [[0, 'v']],
+  [[1, 'v']],
+  [
+    [0, 'v'],
+    [1, 'v'],
+  ],
+].map((votes) => set<TlaValue>(votes));
+const variables = ['votes', 'maxBal', 'sent', 'turn'];
+
+/** The variables take 4 * 4, 2 * 2, 4 and 2 values. No objects are shared between states. */
+const states: readonly State[] = Array.from({ length: 512 }, (_, i) => ({
+  votes: mapping([
+    ['a1', set([...(subsets[i & 3] as TlaSet)])],
+    ['a2', set([...(subsets[(i >> 2) & 3] as TlaSet)])],
+  ]),
+  maxBal: mapping([
+    ['a1', (i >> 4) & 1],
+    ['a2', (i >> 5) & 1],
+  ]),
+  sent: set([1, 2].filter((bit) => ((i >> 6) & bit) !== 0)),
+  turn: i >> 8,
+}));
+const system = {
+  variables,
+  decode: (state: State) => variables.map((name) => state[name as keyof State]),
+  encode: (values: readonly TlaValue[]) =>
+    Object.fromEntries(variables.map((name, i) => [name, values[i]])) as unknown as State,
+};
+const forAllStates = memoizeByReads(system, states);
+
+/** A predicate that throws for 2. */
+function within(n: number): boolean {
+  if (n === 2) throw new EvaluationError('2 is beyond the limit');
+  return n > 0;
+}
+
+it.each<[string, number, (state: State) => string | number | boolean]>([
+  ['whether an element is there', 2, ({ votes }) => at(votes, 'a1').has([0, 'v'])],
+  ['the same again', 2, ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a1').has([0, 'v'])],
+  [
+    'two elements, the second in some states only',
+    3,
+    ({ votes }) => at(votes, 'a1').has([0, 'v']) && at(votes, 'a2').has([1, 'v']),
+  ],
+  ['an element of a set that is a variable', 2, ({ sent }) => sent.has(1)],
+  ['an element that no state has', 1, ({ sent }) => sent.has(3)],
+  ['the elements of one set', 2, ({ votes }) => exists(at(votes, 'a2'), (vote) => equal(vote, [1, 'v']))],
+  ['those beside one', 1, ({ votes }) => forAll(at(votes, 'a2'), (vote) => !equal(vote, [2, 'v']))],
+  ['its size', 4, ({ votes }) => at(votes, 'a2').size],
+  ['its elements, one after the other', 4, ({ votes }) => [...at(votes, 'a2')].length],
+  ['its key', 4, ({ votes }) => key(at(votes, 'a2'))],
+  ['its hash', 4, ({ votes }) => at(votes, 'a2').hash],
+  ['a part of it', 2, ({ sent }) => filter(sent, (n) => n > 1).size],
+  [
+    'a part of what all are in',
+    4,
+    ({ sent }) =>
+      filter(
+        filter(sent, (n) => n > 0),
+        (n) => n > 1,
+      ).size,
+  ],
+  ['one of its elements beside a variable', 3, ({ sent, turn }) => forAll(sent, (n) => n > 1 || n > turn)],
+  ['pairs of its elements', 3, ({ sent }) => exists(sent, (n) => exists(sent, (m) => m > n))],
+  ['a set within limits', 3, ({ sent }) => sent.has(2) || exists(sent, within)],
+  ['an image', 4, ({ sent }) => key(map(sent, (n) => n * 2))],
+  ['whether it is in another', 4, ({ sent }) => isSubset(sent, set([1]))],
+  ['whether another is in it', 3, ({ sent }) => isSubset(set([1, 2]), sent)],
+  ['whether two sets are equal', 16, ({ votes }) => equal(at(votes, 'a1'), at(votes, 'a2'))],
+  ['a set in another', 4, ({ sent }) => set<TlaValue>([set([1])]).has(sent)],
+  ['a number that a function has', 2, ({ maxBal }) => at(maxBal, 'a1') > 0],
+  ['both, in some states', 3, ({ maxBal }) => at(maxBal, 'a1') > 0 || at(maxBal, 'a2') > 0],
+  [
+    'all values of a function, as far as they are right',
+    3,
+    ({ maxBal }) => isFunctionOn(maxBal, acceptors, (n) => n < 1),
+  ],
+  ['its arguments alone', 1, ({ maxBal }) => maxBal.domain.length],
+  ['its key', 4, ({ maxBal }) => key(maxBal)],
+  ['what it becomes', 4, ({ maxBal }) => at(except(maxBal, 'a1', 5), 'a2')],
+  ['a tuple that has it', 4, ({ maxBal }) => key([0, maxBal])],
+  [
+    'a function of it',
+    4,
+    ({ maxBal }) =>
+      at(
+        functionOn(acceptors, (a) => at(maxBal, a)),
+        'a1',
+      ),
+  ],
+  [
+    'two variables alone',
+    7,
+    ({ maxBal, turn }) => forAll(acceptors, (a) => at(maxBal, a) >= turn) && key(maxBal) !== '',
+  ],
+  ['a copy of the state', 8, (state) => key({ ...state, turn: 1 }.maxBal)],
+  [
+    'what is looked at in one state only',
+    6,
+    ({ turn, sent, maxBal }) =>
+      turn === 1 ? at(maxBal, 'a2') : sent.has(2) && sent.has(1) ? key(at(maxBal, 'a1')) : 'no',
+  ],
+])('a function that reads %s has %i outcomes, and the right one in every state', (_, count, evaluate) => {
+  const { numbers, outcomes } = forAllStates(evaluate);
+  expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(evaluate));
+  expect(outcomes).toHaveLength(count);
+});
+
+it('memoized values are exact even when an argument affects only a few states', () => {
+  // Correct except in the states with one vote, one promise and one message.
+  const buggy = ({ votes, maxBal, sent }: State, a: string, b: number): boolean =>
+    at(votes, a).has([b, 'v']) !== (at(maxBal, 'a2') === b && sent.has(2) && at(votes, 'a1').size === 1);
+  for (const [a, b] of [...acceptors].flatMap((name) => [0, 1].map((ballot) => [name, ballot] as const))) {
+    const { numbers, outcomes } = forAllStates((state) => buggy(state, a, b));
+    expect(Array.from(numbers, (number) => outcomes[number])).toEqual(
+      states.map((state) => buggy(state, a, b)),
+    );
+    expect(outcomes.length).toBeLessThan(32);
+  }
+});
+
+it('an error in a predicate propagates if the element is in the set', () => {
+  expect(() => forAllStates(({ sent }) => exists(sent, within))).toThrow('2 is beyond the limit');
+});
+
+it('a stateful predicate falls back to evaluating each state', () => {
+  const isAllNew = ({ sent }: State): boolean => {
+    const seen = new Set<boolean>();
+    return forAll(sent, (n) => !seen.has(n > 0) && seen.add(n > 0).size > 0);
+  };
+  const { numbers, outcomes } = memoizeByReads(system, states)(isAllNew);
+  expect(Array.from(numbers, (number) => outcomes[number])).toEqual(states.map(isAllNew));
+});
+
+it('untracking a value returns the original and counts as reading all of it', () => {
+  const originals: TlaValue[] = [];
+  const { numbers } = forAllStates((state) => originals.push(untrack(state.maxBal)));
+  expect(originals).toEqual([0, 16, 32, 48].map((state) => states[state]?.maxBal));
+  expect(Array.from(numbers)).toEqual(states.map((_, i) => (i >> 4) & 3));
+});

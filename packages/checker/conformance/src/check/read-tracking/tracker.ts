@@ -1,0 +1,279 @@
+import { type Answering, answer, type Truth } from '@synod/spec';
+import { key, TlaFunction, TlaSet, type TlaValue } from '@synod/tla';
+import type { Component, StateRead, Variable } from './state-read.js';
+
+/** The result of a function in one state, and the reads that it performed, in order of first occurrence. */
+export interface TrackedResult<T> {
+  readonly value: T;
+  readonly reads: readonly StateRead[];
+  /** Whether every variable was read in full, in which case no other state can share the result. */
+  readonly readsAll: boolean;
+}
+
+/** Evaluates functions in states and records their reads. */
+export interface ReadTracker<S> {
+  evaluate<T>(number: number, evaluate: (state: S) => T): TrackedResult<T>;
+}
+
+/** An operator's truth value in each state, and the read that represents it. */
+export interface OperatorTruths {
+  readonly read: StateRead;
+  in(state: number): boolean;
+}
+
+/**
+ * Creates a tracker for states that store each variable in a field.
+ *
+ * @param lookUp returns the memoized truth values of an operator application, or undefined if it must be evaluated
+ */
+export function createReadTracker<S>(
+  names: readonly string[],
+  variables: readonly Variable[],
+  lookUp: (operator: Truth, k: unknown, formals: readonly unknown[]) => OperatorTruths | undefined,
+): ReadTracker<S> {
+  const recorder = createReadRecorder();
+
+  /** A tracked state. Its ID is private, so that a modified copy is not mistaken for it. */
+  class TrackedState implements Answering {
+    readonly #number: number;
+
+    constructor(number: number) {
+      this.#number = number;
+    }
+
+    [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean {
+      const truth = lookUp(operator, k, formals);
+      if (truth === undefined) return operator(k, this, ...formals);
+      recorder.record(truth.read);
+      return truth.in(this.#number);
+    }
+  }
+
+  const stateOf = (number: number): S => {
+    const state = new TrackedState(number) as unknown as Record<string, TlaValue>;
+    for (let i = 0; i < names.length; i++) {
+      const [name, variable] = [names[i] as string, variables[i] as Variable];
+      const value = variable.value(number);
+      const proxy = track(variable, value, recorder);
+      const get = (): TlaValue => {
+        recorder.record(variable.whole);
+        return value;
+      };
+      if (proxy === undefined) Object.defineProperty(state, name, { enumerable: true, get });
+      else state[name] = proxy;
+    }
+    return state as S;
+  };
+
+  return {
+    evaluate: (number, evaluate) =>
+      recorder.during(() => ({
+        value: evaluate(stateOf(number)),
+        readsAll: variables.every(({ whole }) => recorder.hasRead(whole)),
+      })),
+  };
+}
+
+/** Records the reads of evaluations, which may be nested. */
+interface ReadRecorder extends ReadListener {
+  /** Runs an evaluation, and returns its result with its reads. */
+  during<T>(evaluate: () => T): T & { readonly reads: readonly StateRead[] };
+  /** Whether the current evaluation has performed this read. */
+  hasRead(read: StateRead): boolean;
+}
+
+function createReadRecorder(): ReadRecorder {
+  let reads: StateRead[] = [];
+  let evaluationId = 0;
+  let [mayRead, forbiddenReads] = [true, 0];
+  return {
+    record(read) {
+      for (let coarser: StateRead | undefined = read; coarser !== undefined; coarser = coarser.impliedBy)
+        if (coarser.lastEvaluation === evaluationId) return;
+      if (!mayRead) {
+        forbiddenReads++;
+        throw forbiddenRead;
+      }
+      read.lastEvaluation = evaluationId;
+      reads.push(read);
+    },
+    tryWithoutReads(condition, element) {
+      const [outer, before] = [mayRead, forbiddenReads];
+      mayRead = false;
+      try {
+        const truth = condition(element);
+        return forbiddenReads === before ? truth : undefined;
+      } catch {
+        return undefined;
+      } finally {
+        mayRead = outer;
+      }
+    },
+    during(evaluate) {
+      const outer = [reads, evaluationId, mayRead] as const;
+      const innerReads: StateRead[] = [];
+      [reads, evaluationId, mayRead] = [innerReads, ++lastEvaluationId, true];
+      try {
+        return { ...evaluate(), reads: innerReads };
+      } finally {
+        [reads, evaluationId, mayRead] = outer;
+        // Restore the marks on the reads of the enclosing evaluation.
+        for (const read of reads) read.lastEvaluation = evaluationId;
+      }
+    },
+    hasRead: (read) => read.lastEvaluation === evaluationId,
+  };
+}
+
+/** Thrown when a predicate attempts a new read while reads are forbidden. */
+const forbiddenRead = new Error('asked');
+
+/** Shared by all trackers, so that one tracker's mark on a read is never mistaken for another's. */
+let lastEvaluationId = 0;
+
+/** Receives the reads of tracked values. */
+export interface ReadListener {
+  record(read: StateRead): void;
+  /** Evaluates a predicate on an element. Returns undefined if that needs a new read or throws. */
+  tryWithoutReads(condition: (element: TlaValue) => boolean, element: TlaValue): boolean | undefined;
+}
+
+/**
+ * A proxy for a set that records its reads. Membership tests and predicates are partial reads; any other access reads
+ * the entire set.
+ */
+class TrackedSet {
+  readonly actual: TlaSet;
+  readonly component: Component;
+  readonly listener: ReadListener;
+
+  constructor(actual: TlaSet, component: Component, listener: ReadListener) {
+    this.actual = actual;
+    this.component = component;
+    this.listener = listener;
+  }
+
+  has(element: TlaValue): boolean {
+    this.listener.record(this.component.has(element));
+    return this.actual.has(element);
+  }
+
+  some(condition: (element: TlaValue) => boolean): boolean {
+    return this.#where(condition, true).some(condition);
+  }
+
+  every(condition: (element: TlaValue) => boolean): boolean {
+    return !this.some((element) => !condition(element));
+  }
+
+  filter(condition: (element: TlaValue) => boolean): TlaSet {
+    return this.#where(condition, false).filter(condition);
+  }
+
+  /** Records the read that determines which elements satisfy a predicate or, with `isAny`, whether any does. */
+  #where(condition: (element: TlaValue) => boolean, isAny: boolean): TlaSet {
+    const read = this.component.where((element) => this.listener.tryWithoutReads(condition, element), isAny);
+    if (read !== undefined) this.listener.record(read);
+    return this.actual;
+  }
+
+  [answer](operator: Truth, k: unknown, formals: readonly unknown[]): boolean {
+    const read = this.component.is(operator, k, formals);
+    if (read !== undefined) this.listener.record(read);
+    return operator(k, read === undefined ? this.all() : this.actual, ...formals);
+  }
+
+  all(): TlaSet {
+    this.listener.record(this.component.whole);
+    return this.actual;
+  }
+
+  get elements(): readonly TlaValue[] {
+    return this.all().elements;
+  }
+
+  get keys(): readonly string[] {
+    return this.all().keys;
+  }
+
+  get hash(): number {
+    return this.all().hash;
+  }
+
+  get key(): string {
+    return this.all().key;
+  }
+
+  get size(): number {
+    return this.all().size;
+  }
+
+  [Symbol.iterator](): Iterator<TlaValue> {
+    return this.all()[Symbol.iterator]();
+  }
+}
+
+/** A proxy for a function that records which entries are read. Its domain is the same in all states. */
+class TrackedFunction {
+  readonly domain: readonly TlaValue[];
+  readonly actual: TlaFunction;
+  readonly variable: Variable;
+  readonly listener: ReadListener;
+
+  constructor(actual: TlaFunction, variable: Variable, listener: ReadListener) {
+    this.domain = actual.domain;
+    this.actual = actual;
+    this.variable = variable;
+    this.listener = listener;
+  }
+
+  valueAt(index: number): TlaValue {
+    const value = this.actual.values[index] as TlaValue;
+    const component = this.variable.at(index);
+    if (component.isSet) return trackSet(value as TlaSet, component, this.listener);
+    this.listener.record(component.whole);
+    return value;
+  }
+
+  all(): TlaFunction {
+    this.listener.record(this.variable.whole);
+    return this.actual;
+  }
+
+  get values(): readonly TlaValue[] {
+    return this.all().values;
+  }
+
+  get key(): string {
+    return this.all().key;
+  }
+}
+
+// The proxies pass `instanceof` checks, but lack the instance fields, which could be read without being recorded.
+Object.setPrototypeOf(TrackedSet.prototype, TlaSet.prototype);
+Object.setPrototypeOf(TrackedFunction.prototype, TlaFunction.prototype);
+
+function trackSet(actual: TlaSet, component: Component, listener: ReadListener): TlaValue {
+  return new TrackedSet(actual, component, listener) as unknown as TlaSet;
+}
+
+/** Wraps a variable's value in a proxy. Returns undefined if values of its type cannot be tracked. */
+function track(variable: Variable, value: TlaValue, listener: ReadListener): TlaValue | undefined {
+  if (variable.isSet) return trackSet(value as TlaSet, variable, listener);
+  if (!variable.isFunction) return undefined;
+  const f = new TrackedFunction(value as TlaFunction, variable, listener);
+  return f as unknown as TlaFunction;
+}
+
+/** Whether a value is a tracking proxy. */
+export function isTracked(value: object): boolean {
+  return value instanceof TrackedSet || value instanceof TrackedFunction;
+}
+
+/** Unwraps a proxy, and records a full read of the value and of any proxies nested in it. */
+export function untrack(value: TlaValue): TlaValue {
+  if (typeof value !== 'object') return value;
+  if (value instanceof TrackedSet || value instanceof TrackedFunction) return value.all();
+  key(value);
+  return value;
+}

@@ -1,0 +1,175 @@
+import {
+  type AskedOperator,
+  type Engine,
+  type EngineOperator,
+  type StatePredicate,
+  searching,
+} from '@synod/compiler';
+import { type Label, shortestPaths } from '@synod/spec';
+import { InputError, product, type TlaValue } from '@synod/tla';
+import { type StepGraph, stepGraphOf } from '../../engine/state-graph.js';
+import { stateValues } from '../../state-values.js';
+import { type PropertyDivergence, pathTo } from '../divergence.js';
+import { findApplied } from '../operators/applied-name.js';
+import { compiledColumns, type OperatorRequest, packStates } from '../operators/evaluate-compiled.js';
+import { operatorTable, type Signature } from '../operators/table.js';
+import { type FoundInText, invariantViolations, maxStates } from './result.js';
+
+/** Options for exploring the compiled TLA+ specification. */
+export interface LookAtTextOptions {
+  /** The expected number of states. */
+  readonly expected: number;
+  /** The operators to evaluate. */
+  readonly operators: readonly Signature[];
+  /** Returns the elements of a constant set that a parameter ranges over. */
+  readonly domain: (constant: string) => readonly TlaValue[];
+  /** @deprecated Has no effect: an operator's reads are detected automatically. */
+  readonly mentions?: (operator: string) => readonly number[];
+  /** The maximum number of states to explore. Default: about three times `expected`. */
+  readonly limit?: number;
+  /** The operators with explicit argument tuples, for parameters that do not range over constants. */
+  readonly asked?: readonly AskedOperator[];
+  /** Looks up an operator. Default: the engine's own lookup. */
+  readonly find?: (operator: string) => EngineOperator | undefined;
+  readonly onProgress?: ((doing: string) => void) | undefined;
+}
+
+/** Explores a compiled specification, evaluates operators, and checks the invariants and properties in its cfg file. */
+export function lookAtText(engine: Engine, options: LookAtTextOptions): FoundInText {
+  // Operators from a custom lookup are bound to this engine's state layout, so the engine cannot be replaced.
+  return options.find
+    ? exploreWith(engine, options)
+    : searching(engine, (faster) => exploreWith(faster, options));
+}
+
+function exploreWith(engine: Engine, options: LookAtTextOptions): FoundInText {
+  const { expected, operators, domain, onProgress } = options;
+  const { limit = maxStates(expected), asked = askedOperators(operators, domain) } = options;
+  onProgress?.('exploring the compiled text');
+  const explored = stepGraphOf(engine, { limit });
+  onProgress?.('evaluating the compiled operators');
+  const requests = [
+    ...asked.map(({ name, parameters }, i): NamedRequest => {
+      return {
+        name,
+        operator: requireOperator(options, engine, operators[i] as Signature),
+        tuples: parameters,
+      };
+    }),
+    ...engine.invariants
+      .filter(({ name }) => !asked.some((entry) => entry.name === name))
+      .map(
+        (entry): NamedRequest => ({
+          name: entry.name,
+          // Prefer the operator, which shares subexpressions with the others.
+          operator: engine.operator(entry.name) ?? asOperator(entry),
+          tuples: [[]],
+        }),
+      ),
+  ];
+  const columns = compiledColumns(requests, packStates(engine, explored.states));
+  const { graph, expanded } = explored;
+  const paths = shortestPaths(graph);
+  return {
+    graph,
+    operators: operatorTable(
+      operators,
+      asked.map(({ parameters }) => parameters.length),
+      columns.slice(0, asked.length),
+    ),
+    expanded,
+    broken: [
+      ...engine.invariants.flatMap(({ name }) => {
+        const column = columns[requests.findIndex((entry) => entry.name === name)];
+        return invariantViolations(name, column, graph, paths, 'compiled');
+      }),
+      ...propertyViolations(engine, explored),
+    ],
+  };
+}
+
+/** Pairs each operator with all of its argument tuples. */
+export function askedOperators(
+  operators: readonly Signature[],
+  domain: LookAtTextOptions['domain'],
+): readonly AskedOperator[] {
+  return operators.map(({ name, formals }) => ({
+    name,
+    parameters: [...product(formals.map(({ constant }) => domain(constant)))],
+  }));
+}
+
+/** An operator or invariant to evaluate. */
+interface NamedRequest extends OperatorRequest {
+  readonly name: string;
+}
+
+/** @throws InputError if the compiled specification lacks the operator */
+function requireOperator(
+  { find = (name) => findApplied(name, (known) => engine.operator(known)) }: LookAtTextOptions,
+  engine: Engine,
+  { name, formals }: Signature,
+): EngineOperator {
+  const operator = find(name);
+  if (operator === undefined || operator.formals.length !== formals.length) {
+    const message = `the compiled text has no operator ${name} of ${formals.length} arguments, which TLC evaluated; export the model again`;
+    throw new InputError('operators-differ', message);
+  }
+  return operator;
+}
+
+/** Wraps an invariant as an operator, so that it is evaluated together with the others. */
+function asOperator({ holds }: StatePredicate): EngineOperator {
+  return {
+    formals: [],
+    value: holds,
+    bind: () => ({
+      evaluate(states, position, target, targetOffset) {
+        target[targetOffset] = holds(states, position) ? 1 : 0;
+      },
+      value: (number) => number === 1,
+    }),
+  };
+}
+
+function propertyViolations(
+  { properties, width }: Engine,
+  { graph, states }: StepGraph,
+): readonly PropertyDivergence[] {
+  const paths = shortestPaths(graph);
+  const from = new Int32Array(width);
+  return properties.flatMap(({ name, initial, always, step }): PropertyDivergence[] => {
+    let first: { readonly state: number; readonly step?: number } | undefined;
+    let count = 0;
+    const record = (position: NonNullable<typeof first>): void => {
+      first ??= position;
+      count++;
+    };
+    for (const state of graph.initial) if (!initial(states.words(state), 0)) record({ state });
+    for (const state of paths.order) {
+      from.set(states.words(state));
+      if (always?.(from, 0) === false) record({ state });
+      if (step === undefined) continue;
+      for (
+        let position = graph.offsets[state] as number;
+        position < (graph.offsets[state + 1] as number);
+        position++
+      ) {
+        if (!step(from, 0, states.words(graph.targets[position] as number), 0))
+          record({ state, step: position });
+      }
+    }
+    if (first === undefined) return [];
+    const position = first.step;
+    const violatingStep =
+      position === undefined
+        ? {}
+        : {
+            label: graph.labels[graph.stepLabels[position] as number] as Label,
+            target: stateValues(graph, graph.targets[position] as number),
+          };
+    return [
+      { type: 'property', property: name, path: pathTo(graph, paths, first.state), ...violatingStep, count },
+    ];
+  });
+}

@@ -1,0 +1,49 @@
+import type { Paths, StateGraph } from '@synod/spec';
+import { type InvariantDivergence, type PropertyDivergence, pathTo } from '../divergence.js';
+import type { OperatorColumn, OperatorTable } from '../operators/table.js';
+import type { RefinementCheck } from '../refinement.js';
+
+/**
+ * The state limit for exploring a side, given the number that TLC found. A side that exceeds it certainly diverges, and
+ * may have infinitely many states.
+ */
+export function maxStates(expected: number): number {
+  return expected * 3 + 1000;
+}
+
+/** Reports the first violation of an invariant, given its value in each state. */
+export function invariantViolations(
+  invariant: string,
+  { texts, numbers }: OperatorColumn = { texts: [], numbers: new Int32Array(0) },
+  graph: StateGraph,
+  paths: Paths,
+  side?: InvariantDivergence['side'],
+): readonly InvariantDivergence[] {
+  const truth = texts.indexOf('TRUE');
+  const violating = paths.order.filter((state) => truth < 0 || numbers[state] !== truth);
+  const [first] = violating;
+  if (first === undefined) return [];
+  const path = pathTo(graph, paths, first);
+  return [{ type: 'invariant', invariant, ...(side && { side }), path, count: violating.length }];
+}
+
+/** The result of exploring one side: its state graph, and the value of each operator in each state. */
+export interface Found {
+  readonly graph: StateGraph;
+  readonly operators: OperatorTable;
+}
+
+/** The result of exploring the TypeScript specification. */
+export interface FoundInCode extends Found {
+  /** The number of leading states whose transitions were fully explored. */
+  readonly expanded: number;
+  readonly invariants: readonly InvariantDivergence[];
+  readonly refinements: readonly RefinementCheck[];
+}
+
+/** The result of exploring the compiled TLA+ specification. */
+export interface FoundInText extends Found {
+  readonly expanded: number;
+  /** Violations of the invariants and properties in the cfg file. */
+  readonly broken: readonly (InvariantDivergence | PropertyDivergence)[];
+}

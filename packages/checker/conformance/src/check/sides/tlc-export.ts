@@ -1,0 +1,85 @@
+import type { StateGraph } from '@synod/spec';
+import { InputError, key, parseValue, readPrintedBytes, type Understand } from '@synod/tla';
+import { readDotGraph } from '../../graph/read/dot.js';
+import type { TlcExportSource } from '../../graph/read/export-directory.js';
+import { type OperatorTable, operatorTable, type Signature } from '../operators/table.js';
+import { type KnownStates, StateLines } from './tlc-state-lines.js';
+
+/** TLC's results: the state graph, and the value of each operator in each state. */
+export interface TlcExport {
+  readonly graph: StateGraph;
+  readonly operators: OperatorTable;
+}
+
+/**
+ * Reads TLC's export of a model.
+ *
+ * @throws InputError if a file is truncated or belongs to another model, or the two files disagree
+ */
+export async function readTlcExport(source: TlcExportSource): Promise<TlcExport> {
+  const { graph, builder } = await readDotGraph({ ...source, ...source.steps });
+  return { graph, operators: await readOperators(source.operators, source.states, builder) };
+}
+
+/**
+ * Reads the operator values that TLC printed, one line per state: `<<"S", <<variables>>, operators…>>`.
+ *
+ * @throws InputError if a line is malformed, or the lines do not match the graph's states
+ */
+async function readOperators(
+  operators: readonly Signature[],
+  { chunks, file }: TlcExportSource['states'],
+  states: KnownStates,
+): Promise<OperatorTable> {
+  if (operators.length === 0) return operatorTable([], [], []);
+  const columns = operators.map(() => createValueInterner());
+  const numbers = operators.map(() => new Int32Array(states.size).fill(-1));
+  const lines = new StateLines(
+    states,
+    states.variables.map((_, i) => (text, place) => {
+      // TLC usually prints values in canonical form, so parsing can be skipped.
+      const known = states.componentOfKey(i, text);
+      return known < 0 ? states.component(i, parseValue(text, place)) : known;
+    }),
+    columns.map(({ number }) => number),
+    file,
+  );
+  const done = new Uint8Array(states.size);
+  let seen = 0;
+  await readPrintedBytes(
+    chunks,
+    (block, start, end, line) => {
+      const state = lines.read(block, start, end, line);
+      for (let i = 0; i < numbers.length; i++) {
+        (numbers[i] as Int32Array)[state] = lines.operators[i] as number;
+      }
+      seen += done[state] === 1 ? 0 : 1;
+      done[state] = 1;
+    },
+    { file },
+  );
+  if (seen !== states.size) {
+    const message = `holds the operators of ${seen} states, and the graph has ${states.size}; export the model again`;
+    throw new InputError('incomplete-export', message, { file });
+  }
+  return operatorTable(
+    operators,
+    operators.map(() => 1),
+    columns.map(({ texts }, i) => ({ texts, numbers: numbers[i] as Int32Array })),
+  );
+}
+
+/** Interns values by canonical text, in order of first occurrence. */
+function createValueInterner(): { readonly texts: string[]; readonly number: Understand } {
+  const texts: string[] = [];
+  const known = new Map<string, number>();
+  return {
+    texts,
+    number(text, place) {
+      const value = key(parseValue(text, place));
+      const number = known.get(value) ?? texts.push(value) - 1;
+      known.set(value, number);
+      return number;
+    },
+  };
+}

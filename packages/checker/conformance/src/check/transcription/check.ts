@@ -1,0 +1,180 @@
+import { type EngineOperator, searching } from '@synod/compiler';
+import type { Specification, TransitionSystem, Vocabulary } from '@synod/spec';
+import { describe, InputError, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import type { FileReference } from '../../model/files.js';
+import { pathOf } from '../../model/files.js';
+import { openModel } from '../../model/from-graph.js';
+import { stateLimitError } from '../../model/from-spec.js';
+import { didYouMean } from '../../spelling.js';
+import { compareFound, compareWithTlc } from '../compare-with-tlc.js';
+import { explainDivergences } from '../explain/failing-conjuncts.js';
+import { signatures } from '../operators/evaluate-typescript.js';
+import { lookAtText } from '../sides/compiled.js';
+import { type FoundInText } from '../sides/result.js';
+import { lookAtCode } from '../sides/typescript.js';
+import { type CommonOperators, commonOperators, notTranscribed } from './common-operators.js';
+import { applyConstraints, type OpenedSides, openSides } from './open-sides.js';
+import {
+  type ComparisonResult,
+  createReport,
+  inconclusiveReport,
+  type TranscriptionOptions,
+  type TranscriptionReport,
+} from './report.js';
+
+/**
+ * Checks that a TypeScript specification is equivalent to its TLA+ module on a bounded model. The module is compiled
+ * with its cfg file, so TLC is not needed. The check compares initial states, reachable states, transitions with their
+ * actions and parameters, derived operators in every state for all arguments, invariants and refinement mappings.
+ *
+ * @param module the path or URL of the TLA+ module
+ * @returns a report. Its verdict is `could not tell` (inconclusive) if anything that `except` does not list was not
+ * compared
+ */
+export async function checkTranscription(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  module: FileReference,
+  options: TranscriptionOptions = {},
+): Promise<TranscriptionReport> {
+  const file = pathOf(module);
+  const { name } = specification;
+  try {
+    const cfg = options.cfg === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(options.cfg);
+    return createReport(name, file, await compare(specification, { ...options, file, cfg }));
+  } catch (error) {
+    if (!(error instanceof SynodError)) throw error;
+    return inconclusiveReport(name, file, error instanceof InputError ? describe(error) : error.message);
+  }
+}
+
+async function compare(
+  specification: Specification<unknown, unknown, Vocabulary>,
+  options: TranscriptionOptions & { readonly file: string; readonly cfg: string },
+): Promise<ComparisonResult> {
+  const { graph, tlc, except = [], source, onProgress, file, cfg } = options;
+  onProgress?.('compiling the text');
+  // A TLC export has no values for refinement mappings.
+  const sides = await openSides(specification, options, { isMapped: tlc === undefined, source });
+  const { variables } = sides.system;
+  if (tlc !== undefined && tlc.graph.variables.join() !== variables.join()) {
+    const message = `the export has the variables ${tlc.graph.variables.join(', ')}, and the module ${variables.join(', ')}: export it again`;
+    throw new InputError('other-variables', message, { file });
+  }
+  // With an export, every operator that TLC evaluated must be compared.
+  const common = tlc ? undefined : commonOperators(sides.system, sides.text.lowered, new Set(except));
+  const system = withInvariants(applyConstraints(common?.system ?? sides.system, sides), sides);
+  const exploreCompiled = (): FoundInText => exploreModule(sides, common, system, options);
+  const compiled = await (options.keep?.(system, exploreCompiled) ?? exploreCompiled());
+  const expected = tlc ?? compiled;
+  const { size } = expected.graph;
+  const transcribed = attributeToTypeScript(() =>
+    lookAtCode(system, { expected: size, startsAnywhere: sides.startsAnywhere, onProgress }),
+  );
+  onProgress?.('comparing');
+  const {
+    divergences,
+    conforms: _,
+    ...compared
+  } = compareFound(system, expected, transcribed, tlc && compiled);
+  const violations = tlc === undefined ? compiled.broken : [];
+  return {
+    compared,
+    differences: await explainDivergences([...divergences, ...violations], sides.context),
+    notCompared: common === undefined ? [] : listNotCompared(sides, common, except),
+    // `openModel` only warns about a graph that may be incomplete. Anything missing is reported as a difference here.
+    tlc:
+      graph === undefined
+        ? undefined
+        : compareWithTlc((await openModel({ graph, spec: file, cfg })).graph(), compiled),
+  };
+}
+
+function exploreModule(
+  { engine, constants }: OpenedSides,
+  common: CommonOperators<unknown> | undefined,
+  system: TransitionSystem,
+  { file, tlc, limit = 1_000_000, onProgress }: TranscriptionOptions & { readonly file: string },
+): FoundInText {
+  const request = { expected: tlc?.graph.size ?? 0, operators: signatures(system), onProgress };
+  if (common === undefined) {
+    const domain = (name: string): readonly TlaValue[] => {
+      const constant = constants[name];
+      return constant instanceof TlaSet ? constant.elements : [];
+    };
+    return lookAtText(engine, { ...request, domain });
+  }
+  const found = searching(engine, (faster) => {
+    const find = (name: string): EngineOperator | undefined =>
+      common.find(name, (known) => faster.operator(known));
+    return lookAtText(faster, { ...request, asked: common.asked, domain: () => [], find, limit });
+  });
+  if (found.expanded < found.graph.size) throw stateLimitError(file, limit);
+  return found;
+}
+
+/** Attributes evaluation errors to the TypeScript specification. */
+function attributeToTypeScript<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof SynodError)) throw error;
+    const message = `the TypeScript cannot be evaluated: ${error.message}`;
+    throw new InputError('transcription', message, {}, { cause: error });
+  }
+}
+
+/**
+ * Selects the invariants to check: those of the cfg file and, if the model starts from the module's Init, those of the
+ * TypeScript specification.
+ */
+function withInvariants<S>(
+  system: TransitionSystem<S>,
+  { startsAnywhere, text }: OpenedSides,
+): TransitionSystem<S> {
+  const known = new Set(
+    system.operators.flatMap(({ name, formals }) => (formals.length === 0 ? [name] : [])),
+  );
+  // A cfg file cannot name a theorem, so the model module defines an operator with the suffix `Holds` for it.
+  const named = text.config.invariants.map((name) => (known.has(name) ? name : name.replace(/Holds$/, '')));
+  const all = new Set([...named, ...(startsAnywhere ? [] : system.invariants)]);
+  return { ...system, invariants: [...all].filter((name) => known.has(name)) };
+}
+
+/**
+ * Describes each part that only one side has and that was therefore not compared.
+ *
+ * @throws InputError if `except` lists an unknown name, which would only appear to exclude something
+ */
+function listNotCompared(
+  { text, system }: OpenedSides,
+  { missing }: Pick<CommonOperators<unknown>, 'missing'>,
+  except: readonly string[],
+): readonly string[] {
+  const operatorNames = new Set(system.operators.map(({ name }) => name));
+  const actions = new Set(text.lowered.actions.map(({ name }) => name));
+  const found = new Map([
+    ...missing.map(
+      (name) => [name, `the operator ${name}: the TypeScript has it, and the module has not`] as const,
+    ),
+    ...notTranscribed(text, system),
+    ...system.invariants
+      .filter((name) => !operatorNames.has(name))
+      .map((name) => [name, `the invariant ${name}: it is none of the operators of the TypeScript`] as const),
+    ...system.actions
+      .filter(({ name }) => !actions.has(name))
+      .map(
+        ({ name }) => [name, `the action ${name}: the TypeScript has it, and the module has not`] as const,
+      ),
+    ...text.lowered.unchecked.map(
+      ({ name }) =>
+        [name, `the property ${name}: it speaks of whole behaviours, and steps are compared`] as const,
+    ),
+  ]);
+  const known = [...found.keys(), ...signatures(system).map(({ name }) => name)];
+  const unknown = except.find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    const message = `except names ${unknown}, and there is nothing of that name to leave out${didYouMean(unknown, known)}.`;
+    throw new InputError('except', message);
+  }
+  return [...found].filter(([name]) => !except.includes(name)).map(([, message]) => message);
+}

@@ -1,0 +1,175 @@
+import type { TransitionSystem } from '@synod/spec';
+import { thousands } from '@synod/tla';
+import type { FileReference } from '../../model/files.js';
+import { noColours } from '../../trace/text/values.js';
+import type { TlcComparison, Verdict } from '../compare-with-tlc.js';
+import {
+  differenceText,
+  differenceTitle,
+  type ExplainedDivergence,
+  type SideNames,
+} from '../explain/format.js';
+import type { FoundInText } from '../sides/result.js';
+import type { TlcExport } from '../sides/tlc-export.js';
+
+/** The raw result of comparing a module with its transcription. */
+export interface ComparisonResult {
+  readonly compared: Omit<Verdict, 'conforms' | 'divergences'>;
+  readonly differences: readonly ExplainedDivergence[];
+  readonly notCompared: readonly string[];
+  /** The comparison of a TLC export with the module, if one was given. */
+  readonly tlc: TlcComparison | undefined;
+}
+
+const names: SideNames = {
+  expected: ['the module', 'the module:'],
+  compiled: ['the module', 'the module:'],
+  actual: ['the code', 'the code:  '],
+};
+const tlcSideNames: SideNames = {
+  expected: ['TLC', 'TLC:       '],
+  compiled: names.compiled,
+  actual: names.compiled,
+};
+
+/**
+ * @param name the name of the TypeScript specification
+ * @param file the path of the module
+ */
+export function createReport(name: string, file: string, result: ComparisonResult): TranscriptionReport {
+  const { tlc, notCompared } = result;
+  const differences = [...unexplained(tlc), ...result.differences];
+  const compared = countsOf(result);
+  const counted = { compared, figures: result.compared };
+  const counts = `${countsText(compared)}${tlcText(tlc)}`;
+  const notComparedLines = notCompared.map((message) => `  ${message}`);
+  const [first, ...others] = differences;
+  if (first !== undefined) {
+    // A three-way comparison uses the same side names as `synod check`.
+    const twoSideNames = result.compared.sides.length === 3 ? undefined : names;
+    const sides = ({ divergence }: ExplainedDivergence): SideNames | undefined =>
+      tlc?.divergences.includes(divergence) === true ? tlcSideNames : twoSideNames;
+    const more = others.map((other) => `  ${differenceTitle(other.divergence, sides(other))}`);
+    const subject =
+      sides(first) === tlcSideNames ? 'the export of TLC differs from' : `${name} in TypeScript differs from`;
+    const text = [
+      `${subject} ${file}: ${differenceText(first, noColours, sides(first))}`,
+      ...(more.length === 0 ? [] : ['', 'other differences:', ...more]),
+      ...(notComparedLines.length === 0 ? [] : ['', 'not compared:', ...notComparedLines]),
+    ].join('\n');
+    return { verdict: 'diverges', text, ...counted, differences, notCompared };
+  }
+  if (notCompared.length > 0) {
+    const text = [
+      `${name} in TypeScript has no difference from ${file} in ${counts}, but not everything was compared:`,
+      ...notComparedLines,
+      'Add it to the TypeScript, or name it in "except" to leave it out.',
+    ].join('\n');
+    return { verdict: 'could not tell', text, ...counted, differences, notCompared };
+  }
+  const text = `${name} in TypeScript conforms to ${file}: ${counts}`;
+  return { verdict: 'conforms', text, ...counted, differences, notCompared };
+}
+
+export function inconclusiveReport(name: string, file: string, reason: string): TranscriptionReport {
+  const text = `whether ${name} in TypeScript conforms to ${file} could not be told: ${reason}`;
+  return { verdict: 'could not tell', text, differences: [], notCompared: [reason] };
+}
+
+function unexplained(tlc: TlcComparison | undefined): readonly ExplainedDivergence[] {
+  return (tlc?.divergences ?? []).map((divergence) => ({ divergence, conjuncts: [] }));
+}
+
+function countsOf({ compared, tlc }: ComparisonResult): TranscriptionCounts {
+  const { states, steps, operators, invariants, refinements } = compared;
+  return {
+    states,
+    steps,
+    operators: operators.count,
+    values: operators.values,
+    invariants,
+    refinements: refinements.map(({ name }) => name),
+    tlc: tlc !== undefined,
+  };
+}
+
+function countsText({
+  states,
+  steps,
+  operators,
+  values,
+  invariants,
+  refinements,
+}: TranscriptionCounts): string {
+  return [
+    `${thousands(states)} states`,
+    `${thousands(steps)} steps`,
+    ...(operators === 0 ? [] : [`${thousands(operators)} operators in ${thousands(values)} values`]),
+    ...(invariants.length === 0 ? [] : [`the invariants ${invariants.join(', ')}`]),
+    ...(refinements.length === 0 ? [] : [`the refinements ${refinements.join(', ')}`]),
+  ].join(', ');
+}
+
+function tlcText(tlc: TlcComparison | undefined): string {
+  if (tlc === undefined) return '';
+  const without = tlc.bare.length === 0 ? '' : `, without the parameters of ${tlc.bare.join(', ')}`;
+  return `; states and steps are those that TLC found${without}`;
+}
+
+/** Options for `checkTranscription`. */
+export interface TranscriptionOptions {
+  /** The cfg file. Default: the file with the module's name, in the same directory. */
+  readonly cfg?: FileReference | undefined;
+  /** A state graph from TLC, as `synod export` writes it. If given, its states and transitions are compared too. */
+  readonly graph?: FileReference | undefined;
+  /**
+   * Operators, temporal properties and instances to exclude from the comparison. If anything else cannot be compared,
+   * the verdict is not `conforms`.
+   */
+  readonly except?: readonly string[] | undefined;
+  /** The maximum number of states to explore. Default: 1,000,000. */
+  readonly limit?: number | undefined;
+  /**
+   * The URL of the module that exports the TypeScript specification under its name. If given, the report names the
+   * guard that disables a missing step.
+   */
+  readonly source?: string | undefined;
+  /** A TLC export that includes operator values. If given, all three sides are compared with each other. */
+  readonly tlc?: TlcExport | undefined;
+  /** A cache for the exploration of the compiled module: returns a stored result, or calls `look` to compute it. */
+  readonly keep?: ((system: TransitionSystem, look: () => FoundInText) => Promise<FoundInText>) | undefined;
+  /** Called periodically with a description of the current phase. */
+  readonly onProgress?: ((doing: string) => void) | undefined;
+}
+
+/** How much was compared. */
+export interface TranscriptionCounts {
+  readonly states: number;
+  readonly steps: number;
+  /** The number of operators. `values` counts their evaluations over all states and arguments. */
+  readonly operators: number;
+  readonly values: number;
+  readonly invariants: readonly string[];
+  /** The names of the refinement mappings, such as `V`. */
+  readonly refinements: readonly string[];
+  /** Whether TLC's states and transitions were compared too. */
+  readonly tlc: boolean;
+}
+
+/** The result of comparing a TypeScript specification with its TLA+ module. */
+export interface TranscriptionReport {
+  /** `could not tell` means inconclusive: an input could not be read, or something was not compared. */
+  readonly verdict: 'conforms' | 'diverges' | 'could not tell';
+  /**
+   * A human-readable report: what was compared, the first difference with a shortest path, and what was not compared.
+   */
+  readonly text: string;
+  /** Absent if the comparison could not start. */
+  readonly compared?: TranscriptionCounts;
+  /** Detailed statistics: the sides that were compared, and the transitions checked for each refinement. */
+  readonly figures?: Omit<Verdict, 'conforms' | 'divergences'>;
+  /** The differences in order, each with the conjuncts that cause it. */
+  readonly differences: readonly ExplainedDivergence[];
+  /** A message for each part that could not be compared and is not listed in `except`. */
+  readonly notCompared: readonly string[];
+}

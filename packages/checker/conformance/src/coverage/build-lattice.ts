@@ -1,0 +1,164 @@
+import { IntList, type StateGraph } from '@synod/spec';
+import { madeOnce } from '../memoize.js';
+import { isAsObserved } from '../trace/search/bind.js';
+import { anyStep } from '../trace/search/matcher.js';
+import type { Cut } from '../trace/search/search.js';
+import { labelsAnswering } from '../trace/space/graph.js';
+import { nextEvents, type Validation } from '../trace/validate.js';
+import { type Lattice, prune, type UnprunedLattice } from './lattice.js';
+
+/** The edge limit, as a multiple of the node limit, so that memory is bounded too. */
+const maxEdgesPerPair = 8;
+
+/** A cut that some behaviour reaches. */
+interface OpenCut {
+  readonly id: number;
+  readonly cut: Cut;
+  /** The node of each state. */
+  readonly nodes: Map<number, number>;
+}
+
+/**
+ * Builds the lattice of all behaviours that a trace allows.
+ *
+ * @param maxPairs the maximum number of (cut, state) pairs
+ * @returns undefined if the limit is exceeded or time runs out
+ */
+export function unfold(
+  validation: Validation,
+  steps: EventSteps,
+  maxPairs: number,
+  expired: () => boolean,
+): Lattice | undefined {
+  const { order, search } = validation;
+  const builder = new LatticeBuilder();
+  const first = builder.cut(
+    search.kinds.map(() => 0),
+    0,
+  );
+  for (const start of search.starts) builder.node(first, start);
+  const last = search.kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
+  let level: readonly OpenCut[] = [first];
+  for (let size = 0; level.length > 0; size++) {
+    const next = new Map<string, OpenCut>();
+    for (const open of level) {
+      if (expired()) return undefined;
+      const following = nextEvents(order, open.cut).map(({ process, index }) => {
+        const cut = open.cut.with(process, index + 1);
+        const name = cut.join(' ');
+        const target = madeOnce(next, name, () => builder.cut(cut, size + 1));
+        return { kind: search.kinds[process]?.[index] as number, target };
+      });
+      // Hidden steps add entries to this map during the iteration.
+      for (const [state, node] of open.nodes) {
+        steps.hidden(state, (step, to) => builder.edge(node, step, builder.node(open, to)));
+        for (const { kind, target } of following) {
+          steps.event(kind, state, (step, to) => builder.edge(node, step, builder.node(target, to)));
+        }
+        if (builder.pairs > maxPairs || builder.edges > maxPairs * maxEdgesPerPair) return undefined;
+      }
+    }
+    level = [...next.values()].filter(({ nodes }) => nodes.size > 0);
+  }
+  return prune(builder.result(new Set(search.starts).size, last));
+}
+
+class LatticeBuilder {
+  readonly #levels = new IntList();
+  readonly #states = new IntList();
+  readonly #cuts = new IntList();
+  readonly #from = new IntList();
+  readonly #to = new IntList();
+  readonly #step = new IntList();
+
+  get pairs(): number {
+    return this.#states.length;
+  }
+
+  get edges(): number {
+    return this.#step.length;
+  }
+
+  cut(cut: Cut, level: number): OpenCut {
+    this.#levels.push(level);
+    return { id: this.#levels.length - 1, cut, nodes: new Map() };
+  }
+
+  node({ id, nodes }: OpenCut, state: number): number {
+    const known = nodes.get(state);
+    if (known !== undefined) return known;
+    const node = this.pairs;
+    this.#states.push(state);
+    this.#cuts.push(id);
+    nodes.set(state, node);
+    return node;
+  }
+
+  edge(from: number, step: number, to: number): void {
+    this.#from.push(from);
+    this.#to.push(to);
+    this.#step.push(step);
+  }
+
+  result(entries: number, last: number): UnprunedLattice {
+    return {
+      states: toInt32Array(this.#states),
+      cuts: toInt32Array(this.#cuts),
+      levels: toInt32Array(this.#levels),
+      entries,
+      edges: { from: toInt32Array(this.#from), to: toInt32Array(this.#to), step: toInt32Array(this.#step) },
+      last,
+    };
+  }
+}
+
+function toInt32Array(list: IntList): Int32Array {
+  const numbers = new Int32Array(list.length);
+  for (let i = 0; i < numbers.length; i++) numbers[i] = list.at(i);
+  return numbers;
+}
+
+/** Receives a transition's index in the graph (-1 for stuttering) and its target state. */
+export type VisitStep = (step: number, to: number) => void;
+
+/** The transitions of a graph that a trace allows. */
+export interface EventSteps {
+  /** Visits the hidden steps from a state. */
+  hidden(state: number, visit: VisitStep): void;
+  /** Visits the transitions from a state that match an event of the given kind. */
+  event(kind: number, state: number, visit: VisitStep): void;
+}
+
+/** Matches a graph's transitions against the events and hidden actions of a trace. */
+export function eventSteps({ trace, search }: Validation, graph: StateGraph): EventSteps {
+  const { kinds } = search.binder;
+  const hiddenNames = new Set(trace.header.hidden);
+  const hiddenLabels = Uint8Array.from(graph.labels, ({ action }) => (hiddenNames.has(action) ? 1 : 0));
+  const matchingLabels: Uint8Array[] = [];
+  const observed: Map<number, boolean>[] = [];
+  const visitSteps = (labels: Uint8Array, state: number, visit: VisitStep): void => {
+    const end = graph.offsets[state + 1] as number;
+    for (let step = graph.offsets[state] as number; step < end; step++) {
+      if (labels[graph.stepLabels[step] as number] === 1) visit(step, graph.targets[step] as number);
+    }
+  };
+  return {
+    hidden(state, visit) {
+      if (hiddenNames.size > 0) visitSteps(hiddenLabels, state, visit);
+    },
+    event(kind, state, visit) {
+      const { question, checks } = kinds[kind] as (typeof kinds)[number];
+      const known = (observed[kind] ??= new Map<number, boolean>());
+      const isObserved = (after: number): boolean =>
+        madeOnce(known, after, () => isAsObserved(checks, after));
+      if (question === undefined && isObserved(state)) visit(-1, state);
+      visitSteps(
+        (matchingLabels[kind] ??= labelsAnswering(graph, question ?? anyStep)),
+        state,
+        (step, to) => {
+          if (isObserved(to)) visit(step, to);
+        },
+      );
+    },
+  };
+}

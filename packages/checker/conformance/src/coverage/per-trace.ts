@@ -1,0 +1,291 @@
+import type { StateGraph } from '@synod/spec';
+import type { TraceEvent } from '../trace/trace.js';
+import type { Validation } from '../trace/validate.js';
+import { type EventSteps, eventSteps, unfold } from './build-lattice.js';
+import type { Lattice } from './lattice.js';
+import { actionOf, type Exercised, exercised, oneBehaviour } from './lattice.js';
+
+/** Limits on the work spent on one trace. */
+export interface CoverageLimits {
+  /**
+   * The maximum number of (cut, state) pairs per trace. Default: 200,000 for a partial order, 1,000,000 for a total
+   * one.
+   */
+  readonly pairs?: number;
+  /** Polled frequently. Once it returns true, no more behaviours are examined. */
+  readonly expired?: () => boolean;
+}
+
+/** The parts of a graph that one trace covers. A diverging trace covers nothing. */
+export interface TraceCoverage {
+  readonly conforms: boolean;
+  /** The number of events in the trace. */
+  readonly events: number;
+  /**
+   * Whether every behaviour that the trace allows was examined. If not, only the actions that events name count as
+   * covered, and a single behaviour counts as possibly covered.
+   */
+  readonly exact: boolean;
+  /** Transitions by their index in the graph, in ascending order. */
+  readonly steps: TakenAndPerhaps<number>;
+  readonly states: TakenAndPerhaps<number>;
+  /** Actions by name, sorted. */
+  readonly actions: TakenAndPerhaps<string>;
+}
+
+export interface TakenAndPerhaps<T> {
+  /** Covered: the parts that occur in every behaviour that the trace allows. */
+  readonly taken: readonly T[];
+  /** Possibly covered: the parts that occur in only some of those behaviours. */
+  readonly perhaps: readonly T[];
+}
+
+const nothing: Exercised = { steps: new Set(), states: new Set(), actions: new Set() };
+
+/**
+ * Computes which parts of a graph a trace covers, and which it possibly covers. A trace does not record its hidden
+ * steps, which transition a sparse event was, or the order of concurrent events, so only what is common to all
+ * behaviours that it allows is certainly covered. Hidden steps after the last event never count.
+ *
+ * @param validation the result of validating the trace against a state space with the same state IDs as the graph
+ */
+export function traceCoverage(
+  validation: Validation,
+  graph: StateGraph,
+  limits: CoverageLimits = {},
+): TraceCoverage {
+  const { trace, outcome, order, search } = validation;
+  const events = trace.events.length;
+  if (!outcome.conforms) return toCoverage({ conforms: false, events, exact: true }, nothing, nothing);
+  const allowed = eventSteps(validation, graph);
+  const maxPairs = limits.pairs ?? (trace.header.order === 'total' ? 1_000_000 : 200_000);
+  const named = new Set(
+    order.logs.flatMap((processEvents: readonly TraceEvent[], process) =>
+      processEvents.flatMap((_, index) => {
+        const kind = search.kinds[process]?.[index] as number;
+        return search.binder.kinds[kind]?.question?.action ?? [];
+      }),
+    ),
+  );
+  const expired = limits.expired ?? (() => false);
+  const lattice = unfold(validation, allowed, maxPairs, expired);
+  const certain = lattice && certainlyCovered(lattice, graph, named, expired);
+  if (lattice === undefined || certain === undefined) {
+    const taken = { ...nothing, actions: named };
+    return toCoverage(
+      { conforms: true, events, exact: false },
+      taken,
+      singleWalk(validation, graph, allowed),
+    );
+  }
+  const possible = exercised(graph, new Set(lattice.edges.step), new Set(lattice.states));
+  return toCoverage({ conforms: true, events, exact: true }, certain, possible);
+}
+
+function toCoverage(
+  of: Pick<TraceCoverage, 'conforms' | 'events' | 'exact'>,
+  taken: Exercised,
+  possible: Exercised,
+): TraceCoverage {
+  return {
+    ...of,
+    steps: split(taken.steps, possible.steps, (a, b) => a - b),
+    states: split(taken.states, possible.states, (a, b) => a - b),
+    actions: split(taken.actions, possible.actions, (a, b) => (a < b ? -1 : 1)),
+  };
+}
+
+function split<T>(
+  taken: ReadonlySet<T>,
+  possible: ReadonlySet<T>,
+  order: (a: T, b: T) => number,
+): TakenAndPerhaps<T> {
+  return {
+    taken: [...taken].toSorted(order),
+    perhaps: [...possible].filter((element) => !taken.has(element)).toSorted(order),
+  };
+}
+
+/** The transitions and states of the one behaviour that validation found, with as few hidden steps as possible. */
+function singleWalk({ search }: Validation, graph: StateGraph, allowed: EventSteps): Exercised {
+  const walk = search.walk(search.kinds.map((processEvents) => processEvents.length));
+  if (walk === undefined) return exercised(graph, [], new Set());
+  const taken: number[] = [];
+  const next = search.kinds.map(() => 0);
+  let state = walk.start;
+  const states = new Set([state]);
+  for (const { process, state: after } of walk.steps) {
+    const index = next[process] as number;
+    next[process] = index + 1;
+    for (const step of stepsTo(allowed, search.kinds[process]?.[index] as number, state, after)) {
+      taken.push(step);
+      if (step >= 0) states.add(graph.targets[step] as number);
+    }
+    state = after;
+  }
+  return exercised(graph, taken, states);
+}
+
+/** A shortest path between two states that consists of hidden steps followed by an event of the given kind. */
+function stepsTo(allowed: EventSteps, kind: number, from: number, after: number): readonly number[] {
+  const paths = new Map<number, readonly number[]>([[from, []]]);
+  for (const [state, path] of paths) {
+    let eventStep: number | undefined;
+    allowed.event(kind, state, (step, to) => {
+      if (to === after) eventStep ??= step;
+    });
+    if (eventStep !== undefined) return [...path, eventStep];
+    allowed.hidden(state, (step, to) => {
+      if (!paths.has(to)) paths.set(to, [...path, step]);
+    });
+  }
+  return [];
+}
+
+/**
+ * Finds the transitions, states and actions that occur in every behaviour of a lattice.
+ *
+ * @param named the actions that events name, which need no search
+ * @returns undefined on timeout
+ */
+function certainlyCovered(
+  lattice: Lattice,
+  graph: StateGraph,
+  named: ReadonlySet<string>,
+  expired: () => boolean,
+): Exercised | undefined {
+  const { states, cuts, edges } = lattice;
+  const common = oneBehaviour(lattice, graph);
+  const avoids = createAvoidanceTest(lattice);
+  const canAvoid: typeof avoids = (exclusion) => expired() || avoids(exclusion);
+  const steps = [
+    ...cutsOf(edges.step, (edge) => cuts[edges.to[edge] as number] as number, common.steps),
+  ].filter(([step, among]) => !canAvoid({ cuts: among, step: (other) => other === step, state: never }));
+  const visited = [...cutsOf(states, (node) => cuts[node] as number, common.states)].filter(
+    ([state, among]) => !canAvoid({ cuts: among, step: never, state: (other) => other === state }),
+  );
+  const every = Array.from(lattice.levels, (_, cut) => cut);
+  const isOf = (action: string) => (step: number) => step >= 0 && actionOf(graph, step) === action;
+  const actions = [...common.actions].filter(
+    (action) => named.has(action) || !canAvoid({ cuts: every, step: isOf(action), state: never }),
+  );
+  if (expired()) return undefined;
+  return {
+    steps: new Set(steps.map(([step]) => step)),
+    states: new Set(visited.map(([state]) => state)),
+    actions: new Set([...named, ...actions]),
+  };
+}
+
+/** For each selected ID, the distinct cuts in which it occurs, in ascending order. */
+function cutsOf(
+  numbers: Int32Array,
+  cutOf: (item: number) => number,
+  selected: ReadonlySet<number>,
+): ReadonlyMap<number, readonly number[]> {
+  const found = new Map(Array.from(selected, (number) => [number, new Set<number>()]));
+  numbers.forEach((number, item) => found.get(number)?.add(cutOf(item)));
+  return new Map(Array.from(found, ([number, cuts]) => [number, [...cuts].toSorted((a, b) => a - b)]));
+}
+
+function never(): boolean {
+  return false;
+}
+
+/** The parts of a graph that behaviours must avoid. */
+interface Exclusion {
+  /** The cuts that contain an avoided state or that an avoided transition enters, in ascending order. */
+  readonly cuts: readonly number[];
+  readonly step: (step: number) => boolean;
+  readonly state: (state: number) => boolean;
+}
+
+/**
+ * Returns a function that tests whether some behaviour of the lattice avoids a transition or state. It visits only the
+ * nodes that become unreachable: propagation stops at a cut that loses no node, and fails at a level that loses all.
+ */
+function createAvoidanceTest(lattice: Lattice): (exclusion: Exclusion) => boolean {
+  const { cuts, cutStarts, levels, levelSizes, leaving, edges } = lattice;
+  const lost = new Int32Array(lattice.states.length);
+  let round = 0;
+  return (exclusion) => {
+    round++;
+    let cursor = 0;
+    let open = new Set<number>();
+    let level = 0;
+    for (;;) {
+      if (open.size === 0) {
+        const next = exclusion.cuts[cursor];
+        if (next === undefined) return true;
+        level = levels[next] as number;
+      }
+      for (
+        let cut = exclusion.cuts[cursor];
+        cut !== undefined && levels[cut] === level;
+        cut = exclusion.cuts[++cursor]
+      ) {
+        open.add(cut);
+      }
+      const following = new Set<number>();
+      let losses = 0;
+      for (const cut of open) {
+        losses += markUnreachable(lattice, cut, exclusion, lost, round);
+        for (let node = cutStarts[cut] as number; node < (cutStarts[cut + 1] as number); node++) {
+          if (lost[node] !== round) continue;
+          for (let i = leaving.starts[node] as number; i < (leaving.starts[node + 1] as number); i++) {
+            const target = cuts[edges.to[leaving.order[i] as number] as number] as number;
+            if (target !== cut) following.add(target);
+          }
+        }
+      }
+      if (losses === levelSizes[level]) return false;
+      open = following;
+      level++;
+    }
+  };
+}
+
+/**
+ * Marks the nodes of a cut that become unreachable, by marking all and then clearing those that are still reached.
+ *
+ * @returns the number of marked nodes
+ */
+function markUnreachable(
+  { states, cuts, cutStarts, entries, edges, leaving, entering }: Lattice,
+  cut: number,
+  exclusion: Exclusion,
+  lost: Int32Array,
+  round: number,
+): number {
+  const [start, end] = [cutStarts[cut] as number, cutStarts[cut + 1] as number];
+  lost.fill(round, start, end);
+  const reachable: number[] = [];
+  const keep = (node: number): void => {
+    lost[node] = 0;
+    reachable.push(node);
+  };
+  for (let node = start; node < end; node++) {
+    if (exclusion.state(states[node] as number)) continue;
+    let isReached = entries[node] === 1;
+    for (
+      let i = entering.starts[node] as number;
+      !isReached && i < (entering.starts[node + 1] as number);
+      i++
+    ) {
+      const edge = entering.order[i] as number;
+      const from = edges.from[edge] as number;
+      isReached = lost[from] !== round && !exclusion.step(edges.step[edge] as number);
+    }
+    if (isReached) keep(node);
+  }
+  for (let i = 0; i < reachable.length; i++) {
+    const node = reachable[i] as number;
+    for (let j = leaving.starts[node] as number; j < (leaving.starts[node + 1] as number); j++) {
+      const edge = leaving.order[j] as number;
+      const to = edges.to[edge] as number;
+      if (cuts[to] !== cut || lost[to] !== round) continue;
+      if (!exclusion.step(edges.step[edge] as number) && !exclusion.state(states[to] as number)) keep(to);
+    }
+  }
+  return end - start - reachable.length;
+}

@@ -1,0 +1,139 @@
+import { InputError, type Json } from '@synod/tla';
+import type { JsonValues } from '../behaviour/to-trace.js';
+import { exactChecks, hasWildcard } from '../trace/pattern/empty-objects.js';
+import { differences, matches, type Pattern } from '../trace/pattern/pattern.js';
+import { readPattern } from '../trace/pattern/read.js';
+import { Binder, type Check } from '../trace/search/bind.js';
+import type { StateSpace } from '../trace/space/state-space.js';
+
+/** The values that one call of `observe` returned. */
+export interface Observation {
+  readonly json: JsonValues;
+  readonly checks: readonly Check[];
+  /** A canonical form, which is equal for equivalent observations. */
+  text(): string;
+}
+
+/** Parses an adapter's observations against the variables of a state space. */
+export interface Observer {
+  /** @throws InputError if the value is not valid as a trace's `state`, or names an unknown variable */
+  read(observed: unknown): Observation;
+  /** The variables observed so far. */
+  readonly variables: ReadonlySet<string>;
+  /** Records an observation that matched these states, for `uncompared`. */
+  matched(observation: Observation, states: readonly { readonly state: number }[]): void;
+  /** The variables in which `{}` matched a non-empty function. */
+  readonly uncompared: ReadonlySet<string>;
+}
+
+/** Parsed observations are cached, so that frequent ones are parsed only once. */
+const maxCacheSize = 10_000;
+
+export function createObserver(space: StateSpace): Observer {
+  const binder = new Binder(space, { format: 'synod' });
+  const variables = new Set<string>();
+  const cache = new Map<string, Observation>();
+  const uncompared = new Set<string>();
+  return {
+    variables,
+    uncompared,
+    matched({ checks }, states) {
+      for (const check of exactChecks(checks.filter(({ pattern }) => hasWildcard(pattern)))) {
+        if (!states.some(({ state }) => matches(check.pattern, check.read(state))))
+          uncompared.add(check.name);
+      }
+    },
+    read(observed) {
+      const json = copyJson(observed, 'observe()');
+      if (typeof json !== 'object' || json === null || Array.isArray(json)) {
+        const message = 'observe() must give an object with the values of variables, all or some of them.';
+        throw new InputError('observe', message);
+      }
+      const name = JSON.stringify(json);
+      const cached = cache.get(name);
+      if (cached !== undefined) return cached;
+      const observation = read(binder, json as JsonValues);
+      for (const variable of Object.keys(json)) variables.add(variable);
+      if (cache.size >= maxCacheSize) cache.clear();
+      cache.set(name, observation);
+      return observation;
+    },
+  };
+}
+
+function read(binder: Binder, json: JsonValues): Observation {
+  const patterns = Object.entries(json).map(
+    ([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const,
+  );
+  const checks = binder.observation(new Map(patterns), {}, 'observe()');
+  const text = (): string =>
+    JSON.stringify(patterns.map(([name, pattern]) => [name, canonicalize(pattern)]).toSorted(compareJson));
+  return { json, checks, text };
+}
+
+/** A canonical form of a pattern, independent of the order in which it was written. */
+function canonicalize(pattern: Pattern): Json {
+  if (pattern.type === 'whole') return pattern.key;
+  if (pattern.type === 'resembles') return pattern.json;
+  if (pattern.type === 'contains')
+    return pattern.elements.map((element) => JSON.stringify(canonicalize(element))).toSorted();
+  return pattern.entries.map((entry) => [entry.key, canonicalize(entry.pattern)]).toSorted(compareJson);
+}
+
+function compareJson(a: Json, b: Json): number {
+  const [left, right] = [JSON.stringify(a), JSON.stringify(b)];
+  return left < right ? -1 : left > right ? 1 : 0;
+}
+
+/** A value nested more deeply than this is probably cyclic. */
+const maxDepth = 500;
+
+/**
+ * Deep-copies an observation, so that later mutation cannot affect it.
+ *
+ * @param field its path, for messages: `observe().votes`
+ * @throws InputError for a non-JSON value such as a Map, which would otherwise appear empty
+ */
+function copyJson(value: unknown, field: string, depth = 0): Json {
+  if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
+  if (typeof value === 'number') return value;
+  if (depth > maxDepth) throw invalidObservation(field, `is nested deeper than ${maxDepth} levels`);
+  if (Array.isArray(value)) return value.map((element, i) => copyJson(element, `${field}[${i}]`, depth + 1));
+  if (typeof value !== 'object')
+    throw invalidObservation(field, `is ${typeof value === 'bigint' ? 'a' : ''} ${typeof value}`);
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype !== null && Object.getPrototypeOf(prototype) !== null) {
+    throw invalidObservation(field, `is a ${value.constructor.name}`);
+  }
+  const fields = Object.entries(value).filter(([, inner]) => inner !== undefined);
+  return Object.fromEntries(
+    fields.map(([name, inner]) => [name, copyJson(inner, `${field}.${name}`, depth + 1)]),
+  );
+}
+
+function invalidObservation(field: string, what: string): InputError {
+  const message = `${field} ${what.replaceAll(/ +/g, ' ')}: the adapter must give JSON as traces have it (docs/trace-format.md), such as {"#set":[1,2]} for a set.`;
+  return new InputError('observe', message);
+}
+
+/** The maximum number of differences in a message, and the maximum length of each value. */
+const [maxDifferences, maxValueLength] = [3, 120];
+
+/** Describes how an observation differs from the closest of the candidate states. */
+export function differenceText(checks: readonly Check[], states: readonly number[]): string {
+  const [nearest = []] = states
+    .map((state) => checks.flatMap(({ name, pattern, read }) => differences(pattern, read(state), name)))
+    .toSorted((a, b) => a.length - b.length);
+  const texts = nearest
+    .slice(0, maxDifferences)
+    .map(
+      ({ path, trace, specification }) =>
+        `${path} is ${truncate(JSON.stringify(trace))} instead of ${truncate(specification ?? 'nothing')}`,
+    );
+  const more = nearest.length - texts.length;
+  return [...texts, ...(more > 0 ? [`and ${more} more`] : [])].join('; ');
+}
+
+function truncate(text: string): string {
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
+}

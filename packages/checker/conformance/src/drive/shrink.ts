@@ -1,0 +1,73 @@
+import { shrinkCandidates } from '../behaviour/shrink.js';
+import type { DriveContext, Plan, RunFailure, RunOutcome } from './run.js';
+import { runPlan } from './run.js';
+
+/** The maximum number of runs spent on shrinking. */
+const maxShrinkRuns = 5000;
+
+export interface FailedRun extends RunOutcome {
+  readonly failed: RunFailure;
+}
+
+/** The shortest run found that fails in the same way. */
+export interface ShrunkFailure {
+  readonly run: FailedRun;
+  /** A remark about reproducing the failure; undefined if it reproduces normally. */
+  readonly remark?: string;
+}
+
+const needsProbesRemark =
+  'It fails only if it was asked for other steps that are not allowed in every state on the way, and refused them.';
+const flakyRemark =
+  'It did not fail again when the same steps were run once more: the implementation depends on more than the steps it takes, such as time, chance or what is left after reset.';
+
+/**
+ * Reproduces a failure, then shrinks it while it fails in the same way: with the same kind, at a step of the same
+ * action.
+ *
+ * @param shrink whether to shrink at all
+ */
+export async function reproduceAndShrink(
+  context: DriveContext,
+  found: FailedRun,
+  shrink: boolean,
+): Promise<ShrunkFailure> {
+  const { kind, label, plan } = found.failed;
+  const rerun = async (candidatePlan: Plan, probe: boolean): Promise<FailedRun | undefined> => {
+    const { behaviour } = candidatePlan;
+    const run = await runPlan(context, probe ? { behaviour } : candidatePlan, probe ? new Set() : undefined);
+    const { failed } = run;
+    const isSame = failed?.kind === kind && failed.label?.action === label?.action;
+    return isSame ? { ...run, failed } : undefined;
+  };
+  const plain = await rerun(plan, false);
+  const withProbes = plain === undefined ? await rerun(plan, true) : undefined;
+  const first = plain ?? withProbes;
+  if (first === undefined) return { run: found, remark: flakyRemark };
+  const run = shrink
+    ? await shrinkRun(context, first, (candidatePlan) => rerun(candidatePlan, plain === undefined))
+    : first;
+  return { run, ...(plain === undefined ? { remark: needsProbesRemark } : {}) };
+}
+
+/** Shrinks greedily: continues from the first failing candidate until no candidate fails. */
+async function shrinkRun(
+  { model }: DriveContext,
+  first: FailedRun,
+  rerun: (candidatePlan: Plan) => Promise<FailedRun | undefined>,
+): Promise<FailedRun> {
+  let best = first;
+  let runs = 0;
+  for (let shorter: FailedRun | undefined = first; shorter !== undefined; ) {
+    shorter = undefined;
+    const { behaviour, last } = best.failed.plan;
+    for (const candidate of shrinkCandidates(model.space, behaviour)) {
+      if (++runs > maxShrinkRuns) return best;
+      shorter = await rerun({ behaviour: candidate, ...(last === undefined ? {} : { last }) });
+      if (shorter === undefined) continue;
+      best = shorter;
+      break;
+    }
+  }
+  return best;
+}

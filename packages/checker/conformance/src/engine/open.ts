@@ -1,0 +1,157 @@
+import { basename, dirname } from 'node:path';
+import { type AskedOperator, loadEngine, loadModules, type Modules, parseModule } from '@synod/compiler';
+import { type Config, InputError, key, parseValue } from '@synod/tla';
+import { findModules } from '@synod/tla/node';
+import { once } from '../memoize.js';
+import type { FileReference } from '../model/files.js';
+import { pathOf, readConfig } from '../model/files.js';
+import type { Keep } from '../model/model.js';
+import { compiledEngine, type OpenedEngine, type OpenedModule, openedModule } from '../model/module.js';
+
+/** The files of a specification to compile, as paths or file URLs. */
+export interface EngineFiles {
+  /** The TLA+ module. */
+  readonly spec: FileReference;
+  /** The cfg file. Default: the file with the module's name, in the same directory. */
+  readonly config?: FileReference | undefined;
+  /** An alias of `config`. */
+  readonly cfg?: FileReference | undefined;
+  /** Directories and archives (jar, zip) to search for modules that are not in the module's directory. */
+  readonly library?: readonly string[] | undefined;
+  /** @deprecated Has no effect: there is only one state representation. */
+  readonly tier?: 'best' | 'packed' | 'values' | undefined;
+  /** @deprecated Has no effect: every operator is available. */
+  readonly operators?: readonly AskedOperator[] | undefined;
+  /** Whether to compile goal-directed successor functions, which trace validation uses to find single steps. */
+  readonly asked?: boolean | undefined;
+  /** A cache for the parsed and compiled module. */
+  readonly keep?: Keep | undefined;
+}
+
+/** A user who did not name a cfg file may not know that one is needed. */
+function missingCfgError(file: string, error: InputError): InputError {
+  const message = `there is no such file. ${basename(file)} needs it: it names Init and Next, and gives each constant a value. --cfg takes a file with another name`;
+  return new InputError(error.code, message, error.place, { cause: error });
+}
+
+/**
+ * Compiles a module with its cfg file.
+ *
+ * @throws InputError if a file cannot be read or uses a construct that the compiler does not support
+ */
+export async function openEngine(files: EngineFiles): Promise<OpenedEngine> {
+  const { spec, cfg: alias, config = alias, asked = false, library, keep } = files;
+  const file = pathOf(spec);
+  const cfg = config === undefined ? file.replace(/\.tla$/, '.cfg') : pathOf(config);
+  const opened = await openModule(file, cfg, library, keep).catch((error: unknown) => {
+    const isMissing = error instanceof InputError && error.code === 'missing-file';
+    throw config === undefined && isMissing && error.place.file === cfg
+      ? missingCfgError(file, error)
+      : error;
+  });
+  const compiled = once(() => compiledEngine(opened, file, asked));
+  if (keep === undefined || opened.config === undefined || readsEnvironment(opened.modules))
+    return compiled();
+  const programs = await keep([`program ${asked}`, cacheKey(opened)], () => compiled().programs);
+  return {
+    spec: opened,
+    config: opened.config,
+    file,
+    asked,
+    engine: loadEngine(programs),
+    get lowered() {
+      return compiled().lowered;
+    },
+  };
+}
+
+/**
+ * Reads a module, its dependencies and its cfg file.
+ *
+ * @param cfg the cfg file, if one is known
+ * @param library where to search for modules that are not in the module's directory
+ * @throws InputError if a module cannot be read
+ */
+export async function openModule(
+  file: string,
+  cfg: string | undefined,
+  library?: readonly string[],
+  keep?: Keep,
+): Promise<OpenedModule> {
+  if (!file.endsWith('.tla'))
+    throw new InputError('spec', '--spec takes a module: a file whose name ends in .tla', { file });
+  const root = basename(file, '.tla');
+  const find = findModules(dirname(file), library);
+  const modules = await loadModules(
+    root,
+    async (name) => (await find(name)) ?? onMissingModule(file, name === root),
+    find,
+    keep && ((text, path) => keep(['module', path, text], () => parseModule(text, path))),
+  );
+  const config = cfg === undefined ? undefined : await readConfig(cfg);
+  return keep === undefined || readsEnvironment(modules)
+    ? openedModule(root, modules, config)
+    : cachedModule(root, modules, config, keep);
+}
+
+/**
+ * These modules can read files or the environment, so only syntax trees may be cached for a specification that uses
+ * them.
+ */
+function readsEnvironment(modules: Modules): boolean {
+  return [...modules.values()].some(({ name }) => ['IOUtils', 'Json', 'CSV'].includes(name));
+}
+
+/**
+ * Opens a module with cached names and constants. It is analysed only if more is needed, such as to explain a disabled
+ * step.
+ */
+async function cachedModule(
+  root: string,
+  modules: Modules,
+  config: Config | undefined,
+  keep: Keep,
+): Promise<OpenedModule> {
+  const analysed = once(() => openedModule(root, modules, config));
+  const { values, ...names } = await keep(['names', cacheKey({ root, modules, config })], () => {
+    const { variables, constants, nextName, actions, operators } = analysed().formulas;
+    return { variables, constants, nextName, actions, operators, values: constantTexts(analysed()) };
+  });
+  return {
+    root,
+    modules,
+    config,
+    formulas: {
+      ...names,
+      get init() {
+        return analysed().formulas.init;
+      },
+      get next() {
+        return analysed().formulas.next;
+      },
+      occurrences: (action) => analysed().formulas.occurrences(action),
+    },
+    constants: values && Object.fromEntries(values.map(([name, text]) => [name, parseValue(text)])),
+    get text() {
+      return analysed().text;
+    },
+  };
+}
+
+function constantTexts({
+  constants,
+}: Pick<OpenedModule, 'constants'>): (readonly [string, string])[] | undefined {
+  return constants && Object.entries(constants).map(([name, value]) => [name, key(value)]);
+}
+
+/** The cache key of a specification: all of its sources, with their file names. */
+function cacheKey({ root, modules, config }: Pick<OpenedModule, 'root' | 'modules' | 'config'>): string {
+  const cfg = config && { ...config, constants: constantTexts(config), places: [...config.places] };
+  const texts = [...modules].map(([name, { file, isBuiltIn, text }]) => [name, file, isBuiltIn, text]);
+  return JSON.stringify([root, texts, cfg]);
+}
+
+function onMissingModule(file: string, isRoot: boolean): undefined {
+  if (!isRoot) return undefined;
+  throw new InputError('no-module', 'the module cannot be read: there is no such file', { file });
+}

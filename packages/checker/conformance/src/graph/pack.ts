@@ -1,0 +1,91 @@
+import { type StateGraph, TupleTable } from '@synod/spec';
+import { key, parseValue, type TlaValue } from '@synod/tla';
+
+// Converts exploration results to plain data, which can be cached in a file or sent to another thread.
+
+/** A state graph as plain data, with values as canonical text. */
+export interface PackedGraph
+  extends Pick<
+    StateGraph,
+    'name' | 'variables' | 'size' | 'initial' | 'offsets' | 'stepLabels' | 'targets' | 'generated'
+  > {
+  /** The distinct values of each variable. */
+  readonly components: readonly (readonly string[])[];
+  /** For each state in turn, the index in `components` of each variable's value. */
+  readonly tuples: Int32Array;
+  readonly labels: readonly {
+    readonly action: string;
+    readonly parameters: readonly string[];
+    readonly key: string;
+  }[];
+}
+
+export function packGraph(graph: StateGraph): PackedGraph {
+  const { name, variables, size, initial, offsets, stepLabels, targets, generated } = graph;
+  const width = variables.length;
+  const tuples = new Int32Array(size * width);
+  // Equal values are usually the same object, so a lookup by identity avoids most key computations.
+  const objects = variables.map(() => new Map<TlaValue, number>());
+  const keys = variables.map(() => new Map<string, number>());
+  const numberOf = (variable: number, value: TlaValue): number => {
+    const known = keys[variable] as Map<string, number>;
+    const text = key(value);
+    const number = known.get(text) ?? known.size;
+    known.set(text, number);
+    objects[variable]?.set(value, number);
+    return number;
+  };
+  for (let state = 0; state < size; state++) {
+    const values = graph.values(state);
+    for (let i = 0; i < width; i++) {
+      const value = values[i] as TlaValue;
+      tuples[state * width + i] = objects[i]?.get(value) ?? numberOf(i, value);
+    }
+  }
+  const labels = graph.labels.map((label) => ({ ...label, parameters: label.parameters.map(key) }));
+  const steps = { offsets, stepLabels, targets };
+  const components = keys.map((known) => [...known.keys()]);
+  return { name, variables, size, initial, ...steps, generated, components, tuples, labels };
+}
+
+/** A deserialized graph, which can also be searched by value indices. */
+export interface UnpackedGraph extends StateGraph, Pick<PackedGraph, 'components' | 'tuples'> {
+  /** Finds the state with these indices into `components`. Returns -1 if there is none or an index is -1. */
+  findTuple(tuple: ArrayLike<number>): number;
+}
+
+/** Deserializes a graph. Values are parsed on demand. */
+export function unpackGraph(packed: PackedGraph): UnpackedGraph {
+  const { variables, components, tuples } = packed;
+  const values = components.map((): TlaValue[] => []);
+  let cachedIndex: ReturnType<typeof buildIndex> | undefined;
+  const index = (): ReturnType<typeof buildIndex> => (cachedIndex ??= buildIndex(packed));
+  return {
+    ...packed,
+    labels: packed.labels.map((label) => ({
+      ...label,
+      parameters: label.parameters.map((text) => parseValue(text)),
+    })),
+    values: (state) =>
+      values.map((known, i) => {
+        const number = tuples[state * variables.length + i] as number;
+        return (known[number] ??= parseValue(components[i]?.[number] as string));
+      }),
+    find(stateValues) {
+      const { numbers, states } = index();
+      return states.find(stateValues.map((value, i) => numbers[i]?.get(key(value)) ?? -1));
+    },
+    findTuple: (tuple) => index().states.find(tuple),
+  };
+}
+
+/** Indexes values by canonical text, and states by their value indices. */
+function buildIndex({ components, tuples, size }: PackedGraph): {
+  readonly numbers: readonly ReadonlyMap<string, number>[];
+  readonly states: TupleTable;
+} {
+  const width = components.length;
+  const states = new TupleTable(width);
+  for (let state = 0; state < size; state++) states.add(tuples.subarray(state * width, (state + 1) * width));
+  return { numbers: components.map((texts) => new Map(texts.map((text, number) => [text, number]))), states };
+}

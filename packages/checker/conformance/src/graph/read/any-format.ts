@@ -1,0 +1,87 @@
+import { type Chunks, InputError, type Place } from '@synod/tla';
+import { lookAhead } from '../../trace/read/any-format.js';
+import type { ExportedGraph, GraphKind, GraphSource } from '../exported-graph.js';
+import { readDotGraph } from './dot.js';
+
+/**
+ * Reads a state graph from any file that TLC writes, or from Synod's state graph format. The format is detected from
+ * the content.
+ *
+ * @throws InputError if the format is unknown, or the file is truncated, corrupt or known to be incomplete. TLC's
+ * console output (`output`) must be split into states first: see `readPrintedTraces`
+ */
+export async function readGraph(source: GraphSource): Promise<ExportedGraph> {
+  const { kind, chunks } = await recogniseGraph(source.chunks, source.file);
+  return readGraphAs(kind, { ...source, chunks });
+}
+
+/** Reads a file whose format is known. Readers for formats other than DOT are loaded on demand. */
+export async function readGraphAs(kind: GraphKind, source: GraphSource): Promise<ExportedGraph> {
+  switch (kind) {
+    case 'dot': {
+      const { builder: _, ...exported } = await readDotGraph(source);
+      return exported;
+    }
+    case 'dump':
+      return (await import('./printed-states.js')).readDumpGraph(source);
+    case 'transitions':
+      return (await import('./printed-states.js')).readTransitionsGraph(source);
+    case 'ndjson':
+      return (await import('./json.js')).readNdjsonGraph(source);
+    case 'json':
+    case 'error-trace':
+      return (await import('./json.js')).readJsonGraph(source);
+    case 'output': {
+      const message = "This is TLC's own output: its error trace is read with readPrintedTraces.";
+      throw new InputError('tlc-output', message, { file: source.file });
+    }
+  }
+}
+
+/** A file's detected format, and its complete content. */
+export interface Recognised {
+  readonly kind: GraphKind;
+  readonly chunks: Chunks;
+}
+
+/**
+ * Detects the format of a graph file from its first lines.
+ *
+ * @throws InputError `empty` or `unknown-format`
+ */
+export async function recogniseGraph(chunks: Chunks, file?: string): Promise<Recognised> {
+  const { head, whole } = await lookAhead(chunks);
+  return { kind: detectKind(head, { file }), chunks: whole };
+}
+
+/** Markers of TLC's console output. Output from Java or wrapper scripts may precede them. */
+const tlcOutputMarker = /^(?:TLC2 Version |@!@!@STARTMSG |State 1: <|Error: )/m;
+
+function detectKind(head: string, location: Place): GraphKind {
+  const start = head.trimStart();
+  if (start === '') throw new InputError('empty', 'The file is empty.', location);
+  if (/^(?:strict )?digraph DiskGraph\b/.test(start)) return 'dot';
+  if (/^State \d+:\s/.test(start) && !start.startsWith('State 1: <')) return 'dump';
+  if (start.startsWith('<<')) return 'transitions';
+  if (start.startsWith('{')) return hasHeader(start) ? 'ndjson' : 'json';
+  if (tlcOutputMarker.test(head)) return 'output';
+  const problem = /^(?:di)?graph\b/.test(start)
+    ? 'This is a graph, but not as TLC writes it.'
+    : 'This is not a graph or an error trace in a known format.';
+  const supported =
+    'TLC\'s -dump, with dot or without, lines <<"S", …>> and <<"T", …>>, error traces, and state graphs as NDJSON or JSON are.';
+  throw new InputError('unknown-format', `${problem} ${supported}`, location);
+}
+
+/** Whether the first line is the header of a state graph. */
+function hasHeader(start: string): boolean {
+  const end = start.indexOf('\n');
+  const line = end < 0 ? start : start.slice(0, end);
+  try {
+    const json: unknown = JSON.parse(line);
+    return typeof json === 'object' && json !== null && 'graph' in json;
+  } catch {
+    // The header is truncated or longer than the lookahead.
+    return /^\{\s*"graph"\s*:/.test(line);
+  }
+}

@@ -1,0 +1,112 @@
+import { GraphBuilder, IntList } from '@synod/spec';
+import { type DotSummary, InputError, type Place, readDotValues, type TlaValue } from '@synod/tla';
+import type { ExportedGraph, GraphSource } from '../exported-graph.js';
+import { createLabelReader, type LabelReader } from './labels.js';
+
+/**
+ * Reads the output of TLC's `-dump dot,… FILE`, omitting what a constraint excludes.
+ *
+ * @returns the graph and its builder, which can look up states by value IDs
+ */
+export async function readDotGraph(
+  source: GraphSource,
+): Promise<ExportedGraph & { readonly builder: GraphBuilder }> {
+  const { file, counts, variables } = source;
+  let lazyBuilder: GraphBuilder | undefined;
+  const labels = createLabelReader(source.labels, file);
+  const steps = createEdgeBuffer();
+  const summary = await readDotValues(
+    source.chunks,
+    {
+      variables(names) {
+        lazyBuilder = new GraphBuilder(source.module ?? '', names);
+      },
+      node(node, values, initial, { place, outside }) {
+        if (outside || lazyBuilder === undefined) return;
+        const state = addNewState(lazyBuilder, values, place);
+        steps.node(node, state);
+        if (initial) lazyBuilder.initial(state);
+      },
+      edge(from, to, text, kind) {
+        if (kind === 'step') steps.step(from, labels.number(text), to);
+      },
+    },
+    { file, variables, counts: counts && { distinct: counts.distinct, generated: counts.generated } },
+  );
+  const builder = lazyBuilder;
+  if (summary.nodes === summary.outside || builder === undefined) {
+    throw new InputError('dot-empty', 'A constraint excludes every state of the graph.', { file });
+  }
+  steps.into(builder, labels.into(builder));
+  const { named, parameters } = labels.seen();
+  return {
+    builder,
+    kind: 'dot',
+    graph: builder.build(),
+    known: {
+      initial: true,
+      steps: true,
+      parameters: source.labels !== undefined || parameters || (named && summary.writer === 'head'),
+      values: true,
+      complete: counts?.generated !== undefined,
+    },
+    formals: new Map(),
+    behaviours: [],
+    warnings: warnings(summary, labels),
+  };
+}
+
+/** Buffers transitions between DOT nodes until the state of every node is known. */
+function createEdgeBuffer(): {
+  node(node: number, state: number): void;
+  step(from: number, label: number, to: number): void;
+  into(builder: GraphBuilder, labels: readonly number[]): void;
+} {
+  const states: (number | undefined)[] = [];
+  const [froms, labels, tos] = [new IntList(), new IntList(), new IntList()];
+  return {
+    node(node, state) {
+      states[node] = state;
+    },
+    step(from, label, to) {
+      froms.push(from);
+      labels.push(label);
+      tos.push(to);
+    },
+    into(builder, numbers) {
+      for (let i = 0; i < froms.length; i++) {
+        const [from, to] = [states[froms.at(i)], states[tos.at(i)]];
+        // Either end may be a state that a constraint excludes.
+        if (from === undefined || to === undefined) continue;
+        builder.step(from, numbers[labels.at(i)] as number, to);
+      }
+    },
+  };
+}
+
+function warnings({ outside, excluded }: DotSummary, labels: LabelReader): string[] {
+  const result: string[] = [];
+  if (outside > 0 || excluded > 0) {
+    result.push(
+      `left out: ${outside} states that a constraint excludes, and ${excluded} steps that lead to one or are excluded themselves`,
+    );
+  }
+  const unparsed = labels.unparsed();
+  if (unparsed !== undefined) {
+    result.push(`the label ${unparsed} does not read as an action and its parameters: it is taken as a name`);
+  }
+  return result;
+}
+
+/**
+ * Adds a state from a file that must list each state once.
+ *
+ * @throws InputError if the state is a duplicate
+ */
+export function addNewState(builder: GraphBuilder, values: readonly TlaValue[], place: Place): number {
+  const before = builder.size;
+  const number = builder.state(values);
+  if (number === before) return number;
+  const message = 'Two states look the same: an ALIAS or a VIEW hides what differs. Export without it.';
+  throw new InputError('repeated-state', message, place);
+}

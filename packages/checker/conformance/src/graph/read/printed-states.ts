@@ -1,0 +1,141 @@
+import { GraphBuilder } from '@synod/spec';
+import {
+  InputError,
+  type Place,
+  readDump,
+  readTransitions,
+  type StateReader,
+  stateReader,
+  type ValueEntry,
+} from '@synod/tla';
+import type { ExportedGraph, GraphSource } from '../exported-graph.js';
+import { addNewState } from './dot.js';
+import { variablesIn } from './error-traces.js';
+
+/**
+ * Reads the lines that a specification printed with `PrintT`: `<<"S", <<variables>>, …>>` for each state,
+ * `<<"T", <<variables>>, actions, <<variables'>>>>` for each transition, or both. The lines do not name the variables,
+ * so they default to `v1`, `v2`, ….
+ */
+export async function readTransitionsGraph(source: GraphSource): Promise<ExportedGraph> {
+  const { file, counts, variables } = source;
+  let lazyBuilder: GraphBuilder | undefined;
+  const numberOf = (state: readonly ValueEntry[], place: Place): number => {
+    const names = variables ?? state.map((_, index) => `v${index + 1}`);
+    if (names.length !== state.length) {
+      const message = `The states have ${state.length} variables, and ${names.length} are named: ${names.join(', ')}.`;
+      throw new InputError('variables', message, { ...place, file });
+    }
+    lazyBuilder ??= new GraphBuilder(source.module ?? '', names);
+    return lazyBuilder.state(state.map(({ value }) => value));
+  };
+  /** The number of states before the first transition, which include the initial ones. */
+  let first: number | undefined;
+  const found = await readTransitions(
+    source.chunks,
+    {
+      state: (state, _, place) => void numberOf(state, place),
+      step(from, actions, to, place) {
+        first ??= lazyBuilder?.size ?? 0;
+        const [sourceState, target] = [numberOf(from, place), numberOf(to, place)];
+        const builder = lazyBuilder as GraphBuilder;
+        if (actions.length === 0) builder.step(sourceState, builder.label('', []), target);
+        for (const { name, parameters } of actions) {
+          builder.step(sourceState, builder.label(name, parameters), target);
+        }
+      },
+    },
+    { file },
+  );
+  const builder = lazyBuilder;
+  if (builder === undefined) throw new InputError('empty', 'The file has no state and no step.', { file });
+  checkCount('states', builder.size, counts?.distinct, file);
+  const { initial, generated } = counts ?? {};
+  const steps = found.steps > 0;
+  if (steps && initial !== undefined && generated !== undefined) {
+    checkCount('steps', found.steps, generated - initial, file);
+  }
+  const initialKnown = initial !== undefined && initial <= (first ?? builder.size);
+  if (initialKnown) for (let state = 0; state < initial; state++) builder.initial(state);
+  return {
+    kind: 'transitions',
+    graph: builder.build(),
+    known: {
+      initial: initialKnown,
+      steps,
+      parameters: true,
+      values: true,
+      complete: generated !== undefined,
+    },
+    formals: new Map(),
+    behaviours: [],
+    warnings: [
+      ...(steps ? [] : ['there are states only, and no line <<"T", …>> with a step']),
+      ...(initialKnown ? [] : ["which states are initial is not in the file: TLC's own output tells"]),
+      ...(source.variables ? [] : ['the lines do not name the variables: they are called v1, v2 and so on']),
+    ],
+  };
+}
+
+/**
+ * Checks a count of states or transitions against TLC's.
+ *
+ * @throws InputError if they differ
+ */
+function checkCount(
+  noun: string,
+  found: number,
+  counted: number | undefined,
+  file: string | undefined,
+): void {
+  if (counted === undefined || found === counted) return;
+  const message = `The file has ${found} ${noun}, TLC counted ${counted}: it is incomplete, or of another run.`;
+  throw new InputError('counts', message, { file });
+}
+
+/**
+ * Reads the output of TLC's `-dump FILE`, which has states but no transitions. The initial states come first, but their
+ * number is known only from the run's counts.
+ */
+export async function readDumpGraph(source: GraphSource): Promise<ExportedGraph> {
+  const { file, counts } = source;
+  let read: StateReader | undefined = source.variables && stateReader(source.variables);
+  let lazyBuilder: GraphBuilder | undefined;
+  const found = await readDump(
+    source.chunks,
+    {
+      state(text, _, place) {
+        read ??= stateReader(variablesIn(text, place));
+        const values = read(text, place);
+        lazyBuilder ??= new GraphBuilder(source.module ?? '', read.variables());
+        addNewState(lazyBuilder, values, place);
+      },
+    },
+    { file },
+  );
+  const builder = lazyBuilder;
+  if (builder === undefined)
+    throw new InputError('dump', 'The dump has no state: TLC found no initial one.', { file });
+  checkCount('states', found, counts?.distinct, file);
+  const initial = counts?.initial;
+  for (let state = 0; state < Math.min(initial ?? 0, found); state++) builder.initial(state);
+  return {
+    kind: 'dump',
+    graph: builder.build(),
+    known: {
+      initial: initial !== undefined,
+      steps: false,
+      parameters: false,
+      values: true,
+      complete: counts !== undefined,
+    },
+    formals: new Map(),
+    behaviours: [],
+    warnings: [
+      'a plain dump has no steps: have TLC write them with -dump dot,actionlabels FILE',
+      ...(initial === undefined
+        ? ["which states are initial is not in the file: TLC's own output tells"]
+        : []),
+    ],
+  };
+}

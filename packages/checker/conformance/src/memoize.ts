@@ -1,0 +1,64 @@
+/** Runs a function on the first call, and caches its result or error. */
+export function once<T>(work: () => T): () => T {
+  let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
+  return () => {
+    if (outcome === undefined) {
+      try {
+        outcome = { value: work() };
+      } catch (error) {
+        outcome = { error };
+      }
+    }
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
+  };
+}
+
+/** Memoizes a function of one argument. */
+export function memoize<Argument, Result>(
+  work: (argument: Argument) => Result,
+): (argument: Argument) => Result {
+  const cache = new Map<Argument, Result>();
+  return (argument) => madeOnce(cache, argument, () => work(argument));
+}
+
+/** Returns a map's value for a key, computing and storing it if it is missing. */
+export function madeOnce<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
+  key: Key,
+  make: () => Value,
+): Value {
+  const cached = map.get(key);
+  if (cached !== undefined) return cached;
+  const value = make();
+  map.set(key, value);
+  return value;
+}
+
+const maxCachedChars = 32_000_000;
+
+/**
+ * Memoizes a function in bounded memory. When the cached text exceeds the limit, the cache is cleared; frequent entries
+ * soon return.
+ *
+ * @param length the number of characters that an entry retains
+ */
+export function boundedMemo<Argument, Result>(
+  compute: (argument: Argument) => Result,
+  length: (argument: Argument, result: Result) => number,
+): (argument: Argument) => Result {
+  const cache = new Map<Argument, Result>();
+  let cachedChars = 0;
+  return (argument) => {
+    const cached = cache.get(argument);
+    if (cached !== undefined) return cached;
+    const result = compute(argument);
+    cachedChars += length(argument, result);
+    if (cachedChars > maxCachedChars) {
+      cache.clear();
+      cachedChars = 0;
+    }
+    cache.set(argument, result);
+    return result;
+  };
+}

@@ -1,0 +1,246 @@
+import type { Constants } from '@synod/spec';
+import { describe, InputError, type TlaValue } from '@synod/tla';
+import { eventCount } from '../trace/events.js';
+import { explainTrace } from '../trace/explain/explain.js';
+import { beyondModel, damagedBefore, nearBound, stringKeysReason } from '../trace/explain/inconclusive.js';
+import type { ExplainGuards } from '../trace/explain/mismatch.js';
+import { shrinkTrace } from '../trace/explain/shrink.js';
+import { suggestHidden } from '../trace/explain/suggest.js';
+import { gapReason } from '../trace/gap.js';
+import { checkInvariants, type InvariantOptions } from '../trace/invariants/check.js';
+import { withInvariants } from '../trace/invariants/report.js';
+import type { TraceReport } from '../trace/report.js';
+import type { SearchOptions } from '../trace/search/search.js';
+import type { Trace } from '../trace/trace.js';
+import { type Validation, validateTrace } from '../trace/validate.js';
+import type { Model } from './model.js';
+import type { Vocabulary } from './vocabulary.js';
+
+/** The result of validating a trace against a model. */
+export interface JudgedTrace {
+  readonly validation: Validation;
+  /** The verdict is `conforms` or `diverges`. A divergence comes with its explanation. */
+  readonly report: TraceReport;
+}
+
+/** How far a trace matches a model, with the data needed to explain a divergence. */
+export interface Judgement {
+  readonly validation: Validation;
+  /** Evaluates guards in the TLA+ module, if there is one. */
+  readonly guards: ExplainGuards | undefined;
+  /** The constants of the model, if known. */
+  readonly constants?: Constants | undefined;
+  /** The largest ballot, if the ballots are chosen per trace. */
+  readonly ballots?: number;
+  /** Why the result is inconclusive. */
+  readonly reason?: string;
+}
+
+/**
+ * Validates a trace against a model, and detects inconclusive results.
+ *
+ * @param advice formats the advice for a trace with a value that a constant of the model lacks
+ * @throws InputError if the trace belongs to another specification, has other constants, or uses unknown names
+ */
+export function judgementOf(
+  trace: Trace,
+  { admit, space, guards, constants }: Pick<Model<Vocabulary>, 'admit' | 'space' | 'guards' | 'constants'>,
+  options: SearchOptions = {},
+  advice?: (constant: string, value: TlaValue) => string,
+): Judgement {
+  const warnings = admit?.(trace) ?? [];
+  const result = validateTrace(trace, space, options);
+  const reason =
+    beyondModel(result, constants, advice) ??
+    stringKeysReason(result) ??
+    damagedBefore(result, trace) ??
+    (result.outcome.conforms ? undefined : gapReason(trace));
+  const validation = { ...result, warnings: [...result.warnings, ...warnings] };
+  return { validation, guards, constants, ...(reason === undefined ? {} : { reason }) };
+}
+
+/**
+ * Validates a trace against a model, and evaluates the model's invariants along it.
+ *
+ * @param files the name of the trace in messages
+ * @throws InputError if the result is inconclusive: the trace does not fit the model or its bounds, diverges after a
+ * corrupt line, reaches a search limit (code `limit`), or leaves an enforced invariant undecided (code `invariant`)
+ */
+export function judgeTrace(
+  trace: Trace,
+  model: Model<Vocabulary>,
+  files: readonly string[],
+  options: InvariantOptions = {},
+): JudgedTrace {
+  const started = performance.now();
+  const { validation, reason, guards } = judgementOf(trace, model, options);
+  const { conforms, matched, first } = validation.outcome;
+  if (reason !== undefined) {
+    const isOutOfBounds = beyondModel(validation, model.constants) !== undefined;
+    const code = stringKeysReason(validation) === undefined ? 'left-out' : 'trace-value';
+    throw new InputError(isOutOfBounds ? 'beyond-model' : code, reason, first?.place);
+  }
+  const divergence = conforms ? undefined : explainTrace(validation, guards, options);
+  const steps: TraceReport = {
+    files,
+    spec: trace.header.spec ?? '',
+    against: model.name,
+    engine: 'graph',
+    order: trace.header.order,
+    events: eventCount(trace),
+    matched,
+    warnings: [...trace.warnings, ...model.warnings, ...validation.warnings],
+    ...(divergence === undefined ? { verdict: 'conforms' } : { verdict: 'diverges', divergence }),
+    seconds: (performance.now() - started) / 1000,
+  };
+  const report = withInvariants(steps, checkInvariants(validation, options), options.invariants);
+  if (report.verdict === 'could not tell') throw new InputError('invariant', report.reason as string);
+  return { validation, report };
+}
+
+/** A custom validator, such as one that instantiates the specification with each trace's own constants. */
+export interface Judging extends Pick<Model, 'name' | 'warnings'> {
+  judge(trace: Trace, options: SearchOptions): Judgement;
+}
+
+/** Options for `reportTrace`. */
+export interface ReportOptions extends InvariantOptions {
+  /** Makes an otherwise conforming trace inconclusive if any of it was skipped or not compared. */
+  readonly strict?: boolean | undefined;
+  /** On a divergence, searches for an unrecorded action that would make the trace conform. */
+  readonly suggestHidden?: boolean | undefined;
+  /** On a divergence, searches for a minimal subtrace that diverges for the same reason. */
+  readonly shrink?: boolean | undefined;
+  /** The engine named in the report. Default: `spec` for a compiled module, otherwise `graph`. */
+  readonly engine?: TraceReport['engine'] | undefined;
+  /** Receives the underlying validation result, if there is one, for callers that also display its states. */
+  readonly onJudged?: ((judgement: Judgement) => void) | undefined;
+}
+
+/**
+ * Validates a trace against a model, and returns the same report as `synod validate`. An inconclusive result is a
+ * report with the verdict `could not tell` and a reason.
+ *
+ * @param files the name of the trace in messages
+ */
+export function reportTrace(
+  trace: Trace,
+  model: Model<Vocabulary> | Judging,
+  files: readonly string[],
+  options: ReportOptions = {},
+): TraceReport {
+  const started = performance.now();
+  const { engine = 'searched' in model ? 'spec' : 'graph' } = options;
+  const common = { ...headOf(files, trace), against: model.name, engine };
+  const seconds = (): number => (performance.now() - started) / 1000;
+  const warnings = [...trace.warnings];
+  let matched = 0;
+  try {
+    const judgement = judgedBy(model, trace, options);
+    options.onJudged?.(judgement);
+    const { validation, ballots } = judgement;
+    const { conforms } = validation.outcome;
+    matched = validation.outcome.matched;
+    warnings.push(...model.warnings, ...validation.warnings);
+    const base = { ...common, matched, warnings, ...(ballots === undefined ? {} : { ballots }) };
+    // The engine `model` has no cfg file, and its invariants are theorems that are slow to evaluate with many ballots.
+    const skipsInvariants =
+      judgement.reason !== undefined || ('judge' in model && options.invariants !== true);
+    const finish = (result: Pick<TraceReport, 'verdict' | 'reason' | 'divergence'>): TraceReport => {
+      const invariants = skipsInvariants ? [] : checkInvariants(validation, options);
+      return withInvariants({ ...base, ...result, seconds: seconds() }, invariants, options.invariants);
+    };
+    const reason = judgement.reason ?? strictReason(trace, { ...validation, conforms }, options);
+    if (reason !== undefined) return finish({ verdict: 'could not tell', reason });
+    if (conforms) return finish({ verdict: 'conforms' });
+    const divergence = divergenceOf(judgement, options, (warning) => warnings.push(warning));
+    return finish({ verdict: 'diverges', divergence });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { ...common, matched, warnings, ...refusal(error), seconds: seconds() };
+  }
+}
+
+/**
+ * Validates a trace, preferring the model's on-demand state space.
+ *
+ * @throws InputError if the trace cannot be validated against the model
+ */
+export function judgedBy(
+  model: Model<Vocabulary> | Judging,
+  trace: Trace,
+  options: SearchOptions = {},
+): Judgement {
+  if ('judge' in model) return model.judge(trace, options);
+  return judgementOf(trace, { ...model, ...model.searched }, options);
+}
+
+/** The fields of a report that describe the trace itself. */
+export function headOf(
+  files: readonly string[],
+  trace: Trace,
+): Pick<TraceReport, 'files' | 'spec' | 'order' | 'events' | 'leftOut'> {
+  const { header, leftOut = [] } = trace;
+  const base = { files, spec: header.spec ?? '', order: header.order, events: eventCount(trace) };
+  return leftOut.length === 0 ? base : { ...base, leftOut };
+}
+
+/**
+ * With `strict`, the reason why a conforming trace is inconclusive: something was not compared. A divergence is
+ * unaffected.
+ */
+export function strictReason(
+  trace: Pick<Trace, 'leftOut'>,
+  { warnings, conforms }: { readonly warnings: readonly string[]; readonly conforms: boolean },
+  { strict }: Pick<ReportOptions, 'strict'>,
+): string | undefined {
+  return strict === true && conforms ? [...strictReasons(trace), ...warnings][0] : undefined;
+}
+
+/** A message for each kind of skipped line, any of which prevents a pass with `strict`. */
+export function strictReasons({ leftOut = [] }: Pick<Trace, 'leftOut'>): readonly string[] {
+  return leftOut.map(({ file, count, lines, reason }) => {
+    const subject =
+      count === 1 ? `line ${lines[0]} was` : `${count} lines, the first of them line ${lines[0]}, were`;
+    return `${file}: ${subject} left out (${reason}), and --strict allows nothing to be left out`;
+  });
+}
+
+/**
+ * Explains a divergence, with suggestions and a shrunk trace if requested.
+ *
+ * @param warn called if a requested search reaches its limit
+ */
+export function divergenceOf(
+  { validation, guards, constants }: Judgement,
+  { suggestHidden: suggest, shrink, ...search }: ReportOptions,
+  warn: (warning: string) => void,
+): NonNullable<TraceReport['divergence']> {
+  // The divergence is already established, so a search that reaches its limit is only omitted.
+  const unlessLimited = <T>(option: string, find: () => T): T | undefined => {
+    try {
+      return find();
+    } catch (error) {
+      if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+      warn(`${option} gave up: ${error.message}`);
+      return undefined;
+    }
+  };
+  const suggestions =
+    suggest === true ? unlessLimited('--suggest-hidden', () => suggestHidden(validation, search)) : undefined;
+  const shrunk =
+    shrink === true ? unlessLimited('--shrink', () => shrinkTrace(validation, guards, search)) : undefined;
+  const explained = explainTrace(validation, guards, search);
+  const bound = nearBound(explained, constants);
+  return {
+    ...explained,
+    ...(bound === undefined ? {} : { bound }),
+    ...(suggestions === undefined ? {} : { suggestions }),
+    ...(shrunk === undefined ? {} : { shrunk }),
+  };
+}
+
+/** The verdict and reason for a trace that could not be validated. */
+export function refusal(error: InputError): Pick<TraceReport, 'verdict' | 'reason'> {
+  return { verdict: 'could not tell', reason: describe(error) };
+}

@@ -1,0 +1,188 @@
+import type { Modules } from '@synod/compiler';
+import { type Constants, explore, instantiate, type Specification, type StateGraph } from '@synod/spec';
+import { type Config, EvaluationError, InputError, modelValue, type TlaValue } from '@synod/tla';
+import { located } from '../conjunct.js';
+import { type StepGraph, stepGraphOf } from '../engine/state-graph.js';
+import { once } from '../memoize.js';
+import { engineInvariants, engineSpace } from '../trace/space/compiled.js';
+import { graphSpace } from '../trace/space/graph.js';
+import type { StateSpace } from '../trace/space/state-space.js';
+import { operatorNames, operatorOf, systemInvariants } from '../trace/space/typescript.js';
+import { modelValuesOf } from './cfg.js';
+import type { Model } from './model.js';
+import { admitted, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
+import { refuseOtherConstants } from './trace-constants.js';
+import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
+
+/**
+ * Creates a bounded model from modules that are already loaded (see `loadModules`).
+ *
+ * @throws InputError if they use a construct that the compiler does not support
+ */
+export function modulesModel<V extends Vocabulary = AnyVocabulary>(
+  modules: Modules,
+  root: string,
+  config: Config,
+  options: ModelOfOptions = {},
+): Model<V> {
+  return engineModel(compiledEngine(openedModule(root, modules, config), `${root}.tla`, true), options);
+}
+
+/** Creates a model from a specification that was compiled with goal-directed successor functions. */
+export function engineModel<V extends Vocabulary = AnyVocabulary>(
+  opened: OpenedEngine,
+  { limit = 1_000_000, name }: ModelOfOptions & { readonly name?: string | undefined } = {},
+): Model<V> {
+  const { engine, spec, file } = opened;
+  const displayName = name ?? file;
+  const explored = once(() => {
+    const { graph, states, expanded } = exploreGraph(opened, limit);
+    if (expanded < states.size) throw stateLimitError(displayName, limit);
+    const operators = spec.formulas.operators.flatMap((defined) => {
+      const operator = engine.operator(defined);
+      if (operator === undefined || operator.formals.length > 0) return [];
+      return [[defined, (state: number): TlaValue => operator.value(states.words(state), 0, [])] as const];
+    });
+    const space = graphSpace(
+      { ...graph, name: '' },
+      {
+        parameters: true,
+        formals: new Map(engine.actions.map((action) => [action.name, action.formals])),
+        operators: new Map(operators),
+        invariants: engineInvariants(engine, states),
+      },
+    );
+    return { graph, space };
+  });
+  // The name is empty because `admit` checks the trace's module name more accurately.
+  const space = lazySpace({ name: '', variables: engine.variables }, () => explored().space);
+  const searched = once(() => {
+    const onDemand = specSpace(opened);
+    return { space: onDemand, guards: moduleGuards(spec, onDemand) };
+  });
+  return {
+    spec: spec.root,
+    name: displayName,
+    space,
+    graph: () => explored().graph,
+    guards: moduleGuards(spec, space),
+    get searched() {
+      return searched();
+    },
+    constants: spec.constants,
+    warnings: [],
+    admit: (trace) => admitted(trace, spec, displayName),
+  };
+}
+
+function exploreGraph({ engine, file }: OpenedEngine, limit: number): StepGraph {
+  try {
+    return stepGraphOf(engine, { limit });
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    const message = `exploring ${file} breaks a rule of TLA+: ${error.message}`;
+    throw new InputError('evaluation', message, error.place, { cause: error });
+  }
+}
+
+/** The state space of a compiled specification, explored on demand. */
+export function specSpace({ engine, spec, config, asked }: OpenedEngine): StateSpace {
+  const modelValues = modelValuesOf(config);
+  const space = engineSpace(engine, {
+    operators: spec.formulas.operators,
+    asked,
+    modelValue: (name) => (modelValues.has(name) ? modelValue(name) : undefined),
+  });
+  const { unfound } = space;
+  return {
+    ...space,
+    // The name is empty because `admit` checks the trace's module name more accurately.
+    name: '',
+    called: spec.root,
+    unfound:
+      unfound &&
+      ((state, query) => {
+        const reason = unfound(state, query);
+        return { ...reason, outside: reason.outside.map(located) };
+      }),
+  };
+}
+
+/** Options for creating a bounded model. */
+export interface ModelOfOptions {
+  /** The maximum number of states to explore. Default: 1,000,000. */
+  readonly limit?: number | undefined;
+}
+
+/**
+ * Creates a bounded model of a TypeScript specification. Its states are explored on first use.
+ *
+ * @param constants the values of the specification's constants
+ * @throws InputError if the constants are invalid. The model later throws `limit` if it has more states than the limit
+ */
+export function modelOf<V extends Vocabulary = AnyVocabulary>(
+  specification: Specification<unknown, unknown, V>,
+  constants: Constants,
+  { limit = 1_000_000 }: ModelOfOptions = {},
+): Model<V> {
+  const system = instantiate(specification, constants);
+  const name = `${system.name} in TypeScript`;
+  const explored = once(() => {
+    const { graph, states, expanded } = explore(system, { limit });
+    if (expanded < states.length) throw stateLimitError(name, limit);
+    const stateAt = (state: number): unknown => states[state];
+    const operators = operatorNames(system).flatMap((operator) => {
+      const value = operatorOf(system, operator, stateAt);
+      return value === undefined ? [] : [[operator, value] as const];
+    });
+    const formals = system.actions.map((action) => [action.name, action.formals.map((f) => f.name)] as const);
+    const space = graphSpace(graph, {
+      parameters: true,
+      formals: new Map(formals),
+      invariants: systemInvariants(system, stateAt),
+      operators: new Map(operators),
+    });
+    return { graph, space };
+  });
+  return {
+    spec: system.name,
+    name,
+    space: lazySpace(system, () => explored().space),
+    graph: (): StateGraph => explored().graph,
+    guards: undefined,
+    warnings: [],
+    admit(trace) {
+      refuseOtherConstants(trace, constants, name);
+      return [];
+    },
+  };
+}
+
+export function stateLimitError(name: string, limit: number): InputError {
+  const message = `${name} has more than ${limit} states with these constants: give smaller constants, or a larger limit.`;
+  return new InputError('limit', message);
+}
+
+/** A state space that is created on first use. */
+function lazySpace(known: Pick<StateSpace, 'name' | 'variables'>, space: () => StateSpace): StateSpace {
+  return {
+    name: known.name,
+    variables: known.variables,
+    get actions() {
+      return space().actions;
+    },
+    get initial() {
+      return space().initial;
+    },
+    get operators() {
+      return space().operators;
+    },
+    get invariants() {
+      return space().invariants;
+    },
+    values: (state) => space().values(state),
+    steps: (state, query) => space().steps(state, query),
+    parameters: (query) => space().parameters(query),
+    operator: (name) => space().operator(name),
+  };
+}

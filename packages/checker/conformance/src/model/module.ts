@@ -1,0 +1,162 @@
+import {
+  type CompiledModel,
+  compileModel,
+  type Engine,
+  type Evaluator,
+  evaluator,
+  type Lowered,
+  type Modules,
+  type StepFormulas,
+  stepFormulas,
+} from '@synod/compiler';
+import type { Constants } from '@synod/spec';
+import { type Config, EvaluationError, InputError, TlaSet, type TlaValue } from '@synod/tla';
+import { located } from '../conjunct.js';
+import { once } from '../memoize.js';
+import { type ExplainGuards, guardsOf } from '../trace/explain/mismatch.js';
+import type { StateSpace } from '../trace/space/state-space.js';
+import type { Trace } from '../trace/trace.js';
+import { refuseOtherConstants } from './trace-constants.js';
+
+/** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */
+export interface OpenedModule {
+  readonly root: string;
+  readonly modules: Modules;
+  /** Its variables, actions and operators. */
+  readonly formulas: StepFormulas;
+  readonly config: Config | undefined;
+  /**
+   * The values of its constants and of the sets that the cfg file overrides. Undefined without a cfg file for this
+   * module.
+   */
+  readonly constants: Constants | undefined;
+  /** An evaluator for the module, if its constants are known. */
+  readonly text: Evaluator | undefined;
+}
+
+/**
+ * Analyses modules that are already loaded.
+ *
+ * @throws InputError if their names cannot be resolved
+ */
+export function openedModule(root: string, modules: Modules, config: Config | undefined): OpenedModule {
+  const formulas = stepFormulas(modules, root, config);
+  const known = config && evaluateConstants(modules, root, config, formulas.constants);
+  return { root, modules, config, formulas, constants: known?.constants, text: known?.text };
+}
+
+/**
+ * Creates a module's evaluator and evaluates its constants. A substitution such as `Ballot <- MCBallot` gives the
+ * constant the value of that operator. Returns undefined if the cfg file is for another module or a constant has no
+ * value.
+ */
+function evaluateConstants(
+  modules: Modules,
+  root: string,
+  config: Config,
+  declared: readonly string[],
+): { readonly text: Evaluator; readonly constants: Constants } | undefined {
+  try {
+    const text = evaluator(modules, root, config.constants, config);
+    const values = declared.map((name): readonly [string, TlaValue] => [
+      name,
+      text.evaluate(name, undefined),
+    ]);
+    return { text, constants: Object.fromEntries([...replacedSets(text, config), ...values]) };
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** Sets that the cfg file overrides although they are not constants, because `Nat <- MCNat` also bounds a model. */
+function replacedSets(text: Evaluator, { substitutions }: Config): readonly (readonly [string, TlaValue])[] {
+  return substitutions.flatMap(({ constant, operator, module }) => {
+    if (module !== undefined) return [];
+    try {
+      const value = text.evaluate(operator, undefined);
+      return value instanceof TlaSet ? [[constant, value] as const] : [];
+    } catch (error) {
+      // The operator has parameters or depends on the state.
+      if (error instanceof EvaluationError || error instanceof InputError) return [];
+      throw error;
+    }
+  });
+}
+
+/** The modules that a trace may claim to follow: the root and those that it extends. */
+export function extendedModules(modules: Modules, root: string): readonly string[] {
+  const module = modules.get(root);
+  return module === undefined
+    ? []
+    : [root, ...module.extends.flatMap(({ name }) => extendedModules(modules, name))];
+}
+
+/** Evaluates guards in the TLA+ module, if its constants are known. */
+export function moduleGuards(spec: OpenedModule, space: StateSpace): ExplainGuards | undefined {
+  if (spec.constants === undefined) return undefined;
+  const guards = once(() => guardsOf(spec.text as Evaluator, space));
+  return (...query) => {
+    const found = guards()(...query);
+    return found && { ...found, conjuncts: found.conjuncts.map(located) };
+  };
+}
+
+/** A compiled specification and its source. */
+export interface OpenedEngine {
+  readonly engine: Engine;
+  readonly lowered: Lowered;
+  readonly spec: OpenedModule;
+  readonly config: Config;
+  /** The path of the module. */
+  readonly file: string;
+  /** Whether the engine has goal-directed successor functions for finding single steps. */
+  readonly asked: boolean;
+}
+
+/**
+ * Compiles a loaded specification.
+ *
+ * @param file its name in messages
+ */
+export function compiledEngine(
+  spec: OpenedModule,
+  file: string,
+  asked: boolean,
+): OpenedEngine & Pick<CompiledModel, 'programs'> {
+  const { modules, root, config, formulas } = spec;
+  if (config === undefined) throw new InputError('no-cfg', 'the cfg file cannot be read', { file });
+  const { engine, lowered, programs } = compileModel({
+    modules,
+    root,
+    config,
+    labels: true,
+    asked: asked ? formulas.actions : undefined,
+  });
+  return { spec, config, file, asked, engine, lowered, programs };
+}
+
+const constantsAdvice = 'check it with the constants that it was recorded with (--cfg, or another --model)';
+
+const uncomparedConstantsWarning = (isNamed: boolean): string =>
+  `the constants of the trace are not compared: name ${isNamed ? 'the cfg file of the module' : 'the module with --spec and its cfg file'} with --cfg.`;
+
+/** Rejects a trace of another module or with other constants, and returns warnings about what was not compared. */
+export function admitted(
+  trace: Pick<Trace, 'header'>,
+  spec: OpenedModule | undefined,
+  name: string,
+): readonly string[] {
+  if (spec !== undefined) assertSameModule(trace, spec);
+  if (spec?.constants !== undefined) refuseOtherConstants(trace, spec.constants, name, constantsAdvice);
+  return trace.header.constants.size > 0 && spec?.constants === undefined
+    ? [uncomparedConstantsWarning(spec !== undefined)]
+    : [];
+}
+
+function assertSameModule({ header }: Pick<Trace, 'header'>, { modules, root }: OpenedModule): void {
+  const names = extendedModules(modules, root);
+  if (header.spec === undefined || names.includes(header.spec)) return;
+  const message = `spec: this trace is one of ${header.spec}, but is checked against ${root}: name the module of ${header.spec} with --spec.`;
+  throw new InputError('other-spec', message, header.place);
+}

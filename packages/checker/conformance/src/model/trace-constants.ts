@@ -1,0 +1,63 @@
+import type { Constants } from '@synod/spec';
+import { fromJson, InputError, type Json, key, modelValue, set, type TlaValue } from '@synod/tla';
+import { didYouMean } from '../spelling.js';
+import { untypedKey } from '../trace/pattern/pattern.js';
+import type { Trace } from '../trace/trace.js';
+
+/**
+ * Decodes the constants in a trace's header. Strings are model values, as in the cfg files of the bundled models.
+ * Arrays are sets, because none of those models has a sequence as a constant.
+ *
+ * @throws InputError for a constant that the specification does not have
+ */
+export function headerConstants({ header }: Pick<Trace, 'header'>, names: readonly string[]): Constants {
+  const constants: { [name: string]: TlaValue } = {};
+  for (const [name, json] of header.constants) {
+    if (!names.includes(name)) {
+      const message = `constants.${name}: ${header.spec ?? 'the specification'} has no constant ${name}${didYouMean(name, names)}; it has ${names.join(', ')}.`;
+      throw new InputError('unknown-constant', message, header.place);
+    }
+    constants[name] = decodeConstant(json, `constants.${name}`, header.place);
+  }
+  return constants;
+}
+
+function decodeConstant(json: Json, field: string, location: Trace['header']['place']): TlaValue {
+  if (typeof json === 'string') return modelValue(json);
+  if (isArray(json))
+    return set(json.map((element, i) => decodeConstant(element, `${field}[${i}]`, location)));
+  if (typeof json === 'object' && json !== null && Object.keys(json).join() === '#set') {
+    return decodeConstant(json['#set'] as Json, field, location);
+  }
+  try {
+    return fromJson(json, { place: location });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(error.code, `${field}: ${error.message}`, location, { cause: error });
+  }
+}
+
+/**
+ * Rejects a trace whose constants differ from the model's.
+ *
+ * @param against the model's name, for the message
+ * @param advice what the message tells the user to do
+ */
+export function refuseOtherConstants(
+  trace: Pick<Trace, 'header'>,
+  constants: Constants,
+  against: string,
+  advice: string = 'choose the model it was recorded for, or --engine model, which takes the constants of the trace',
+): void {
+  for (const [name, value] of Object.entries(headerConstants(trace, Object.keys(constants)))) {
+    const expected = constants[name] as TlaValue;
+    if (key(value) === key(expected)) continue;
+    if (trace.header.format === 'itf' && untypedKey(value) === untypedKey(expected)) continue;
+    const message = `constants.${name}: the trace has ${key(value)}, and ${against} has ${key(expected)}: ${advice}.`;
+    throw new InputError('other-constants', message, trace.header.place);
+  }
+}
+
+function isArray(json: Json): json is readonly Json[] {
+  return Array.isArray(json);
+}

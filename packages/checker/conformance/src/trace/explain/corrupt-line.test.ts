@@ -1,0 +1,26 @@
+import { explore } from '@synod/spec';
+import { expect, it } from 'vitest';
+import { mapping } from '../../../test/mapping-log.js';
+import { ticks } from '../../../test/ticks.js';
+import { readMappedLog } from '../mapping/read-log.js';
+import { graphSpace } from '../space/graph.js';
+import { validateTrace } from '../validate.js';
+import { damagedBefore } from './inconclusive.js';
+
+const space = graphSpace(explore(ticks(['a'], 3)).graph, { parameters: true });
+
+it.each([
+  [
+    'before it, it may be right',
+    ['{"hour":1}', '{"hour":2,"took":NaN}', '{"hour":0}'],
+    'log:3, but log:2 was',
+  ],
+  ['after it, it is wrong', ['{"hour":1}', '{"hour":0}', '{"hour":2,"took":NaN}'], 'wrong'],
+  ['nowhere, it is wrong', ['{"hour":1}', 'open "a": no such file', '{"hour":0}'], 'wrong'],
+])('a diverging trace with a corrupt line %s', async (_, lines, expected) => {
+  const rule = { action: 'Tick', params: ['a'], state: { hands: { a: '$.hour' } } };
+  const ticking = mapping({ spec: 'Ticks', lines: [rule] });
+  const trace = await readMappedLog(ticking, { chunks: [`${lines.join('\n')}\n`], file: 'log' });
+  const reason = damagedBefore(validateTrace(trace, space), trace);
+  expect(reason ?? 'wrong').toContain(expected);
+});

@@ -1,0 +1,284 @@
+import { InputError, key, type TlaValue } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
+import { payloadJson } from '../events.js';
+import { differences, type Pattern } from '../pattern/pattern.js';
+import type {
+  BehaviourStep,
+  DivergenceReport,
+  EventReport,
+  LaneReport,
+  MismatchReport,
+  NearestReport,
+  PrefixReport,
+  StateReport,
+} from '../report.js';
+import { type EventKind, isAsObserved } from '../search/bind.js';
+import { sampleStep } from '../search/matcher.js';
+import { type Cut, cutSize, type SearchOptions } from '../search/search.js';
+import type { StateSpace, StepQuestion } from '../space/state-space.js';
+import { type TraceEvent } from '../trace.js';
+import { nextEvents, type SearchContext, type Validation } from '../validate.js';
+import { type ExplainGuards, explainMismatch, isTruncated, labelsOf } from './mismatch.js';
+import { mistypedInit } from './mistyped-event.js';
+import { spelledType } from './type-mismatch.js';
+
+/** The maximum number of states shown per prefix, and of prefixes explained. */
+const maxStates = 10;
+const maxPrefixes = 100;
+
+/** The maximum number of prefixes that get a matching behaviour. */
+const maxBehaviours = 10;
+
+/**
+ * Explains why a trace diverges. For every longest matching prefix it reports the possible states, the steps enabled in
+ * them, and why no next event matches.
+ *
+ * @param guards evaluates guards in the TLA+ module, if there is one
+ * @param options after the deadline, only the first longest prefix is explained
+ */
+export function explainTrace(
+  validation: Validation,
+  guards?: ExplainGuards,
+  { expired = () => false }: Pick<SearchOptions, 'expired'> = {},
+): DivergenceReport {
+  const { outcome, space } = validation;
+  const report = createEventReporter(validation);
+  const guardsUntilDeadline: ExplainGuards | undefined =
+    guards && ((...args) => (expired() ? undefined : guards(...args)));
+  const prefixes: PrefixReport[] = [];
+  for (const maximal of outcome.maximal.slice(0, maxPrefixes)) {
+    if (prefixes.length > 0 && expired()) break;
+    const { cut, states } = maximal;
+    const behaviour = prefixes.length < maxBehaviours ? behaviourTo(validation, cut, report) : undefined;
+    // Include the states that hidden steps reach, unless that exceeds a search limit.
+    const reachable = withinLimits(() => validation.search.matcher.closures(states)) ?? states;
+    prefixes.push({
+      matched: cutSize(cut),
+      cut,
+      ...behaviour,
+      states: states.slice(0, maxStates).map((state) => stateReport(space, state)),
+      stateCount: states.length,
+      enabled: labelsOf(space, reachable, sampleStep),
+      ...(isTruncated(space, reachable, sampleStep) ? { enabledMore: true } : {}),
+      next: mismatches(validation, cut, reachable, report, guardsUntilDeadline),
+    });
+  }
+  const cuts = prefixes.map(({ cut }) => cut);
+  return {
+    first: firstReport(validation, report),
+    prefixes,
+    prefixCount: outcome.maximal.length,
+    lanes: laneReports(validation, cuts, report),
+  };
+}
+
+/** Reports the first unmatched event, which directly follows one of the longest prefixes. */
+function firstReport({ outcome, order }: Validation, report: EventReporter): EventReport {
+  for (const { cut } of outcome.maximal) {
+    const first = nextEvents(order, cut).find(
+      ({ process, index }) => order.event(process, index) === outcome.first,
+    );
+    if (first !== undefined) return report(first.process, first.index);
+  }
+  throw new Error('the first event that does not match is next after no longest prefix');
+}
+
+/** Explains why each next event does not match. */
+function mismatches(
+  validation: Validation,
+  cut: Cut,
+  reachable: readonly number[],
+  report: EventReporter,
+  guards: ExplainGuards | undefined,
+): readonly MismatchReport[] {
+  const { order, space, search } = validation;
+  return nextEvents(order, cut).map(({ process, index }): MismatchReport => {
+    const kind = kindAt(search, process, index);
+    const found = explainMismatch(space, reachable, kind, report(process, index), guards);
+    if (found.kind !== 'init') return found;
+    const mistyped = mistypedInit(validation);
+    const message = mistyped === undefined ? found.message : `${found.message}: ${mistyped.message}`;
+    return { ...found, message, ...nearestInitial(validation) };
+  });
+}
+
+/** Returns undefined if the computation reaches a search limit, because the divergence is already established. */
+function withinLimits<T>(find: () => T): T | undefined {
+  try {
+    return find();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    return undefined;
+  }
+}
+
+function kindAt({ binder, kinds }: SearchContext, process: number, index: number): EventKind {
+  return binder.kinds[kinds[process]?.[index] as number] as EventKind;
+}
+
+/** The values of a state as TLA+ text. */
+function stateReport(space: StateSpace, state: number): StateReport {
+  const values = space.values(state);
+  return Object.fromEntries(space.variables.map((variable, i) => [variable, key(values[i] as TlaValue)]));
+}
+
+/** The labels of a behaviour that matches the events of a cut. For a long trace, only the last ones. */
+function behaviourTo(
+  validation: Validation,
+  cut: Cut,
+  report: EventReporter,
+): Pick<PrefixReport, 'behaviour' | 'earlier'> {
+  const { search, space, trace } = validation;
+  const walk = withinLimits(() => search.walk(cut, listedBefore(validation)));
+  if (walk === undefined) return {};
+  const hidden = trace.header.hidden.map((action) => ({ action, parameters: [] }));
+  const taken = [...cut];
+  for (const { process } of walk.steps) taken[process] = (taken[process] as number) - 1;
+  const earlier = cutSize(taken);
+  const behaviour: BehaviourStep[] = [];
+  let from = walk.start;
+  for (const { process, state } of walk.steps) {
+    const index = taken[process] as number;
+    taken[process] = index + 1;
+    const between = stepsBetween(space, hidden, kindAt(search, process, index), from, state);
+    behaviour.push(...between.hidden.map((label) => ({ label })));
+    behaviour.push({ label: between.own ?? 'no step', event: report(process, index).index });
+    from = state;
+  }
+  return { behaviour, ...(earlier === 0 ? {} : { earlier }) };
+}
+
+/**
+ * The labels of a shortest path between two states: hidden steps, then the event's own step. `own` is undefined if an
+ * event without an action matches by stuttering.
+ */
+function stepsBetween(
+  space: StateSpace,
+  hidden: readonly StepQuestion[],
+  { question, steps, checks }: EventKind,
+  from: number,
+  to: number,
+): { readonly hidden: readonly string[]; readonly own: string | undefined } {
+  const labels = new Map<number, readonly string[]>([[from, []]]);
+  for (const [state, path] of labels) {
+    if (question === undefined && state === to && isAsObserved(checks, to))
+      return { hidden: path, own: undefined };
+    for (const step of space.steps(state, steps)) {
+      if (step.to === to) return { hidden: path, own: step.label.key };
+    }
+    for (const query of hidden) {
+      for (const step of space.steps(state, query)) {
+        if (!labels.has(step.to)) labels.set(step.to, [...path, step.label.key]);
+      }
+    }
+  }
+  return { hidden: [], own: undefined };
+}
+
+/** Finds the initial state that is closest to the header's `init`. */
+function nearestInitial({ trace, space }: Validation): { readonly nearest?: NearestReport } {
+  const found = space.initial.map((state) => {
+    const values = space.values(state);
+    return [...trace.header.init].flatMap(([name, pattern]) =>
+      differences(pattern, values[space.variables.indexOf(name)] as TlaValue, name),
+    );
+  });
+  const [best] = found.toSorted((a, b) => a.length - b.length);
+  return best === undefined ? {} : { nearest: { differences: best } };
+}
+
+/**
+ * A trace with at most `maxListedEvents` events is listed in full. A longer one shows `contextEvents` on each side of
+ * the divergence.
+ */
+const [maxListedEvents, contextEvents] = [10_000, 1000];
+
+/** The number of events to report before a cut. */
+function listedBefore({ order }: Pick<Validation, 'order'>): number {
+  const events = order.counts.reduce((sum, count) => sum + count, 0);
+  return events > maxListedEvents ? contextEvents : Number.POSITIVE_INFINITY;
+}
+
+/** Creates event reports lazily. */
+export type EventReporter = (process: number, index: number) => EventReport;
+
+export function createEventReporter({ trace, order, space }: Validation): EventReporter {
+  let numbers: ReadonlyMap<TraceEvent, number> | undefined;
+  const numberOf = (event: TraceEvent, index: number): number => {
+    if (trace.header.order === 'total') return index;
+    numbers ??= new Map(trace.events.map((item, number) => [item, number]));
+    return numbers.get(event) as number;
+  };
+  const cache = new Map<TraceEvent, EventReport>();
+  return (process, index) => {
+    const event = order.event(process, index) as TraceEvent;
+    return madeOnce(cache, event, () => eventReport(event, numberOf(event, index), space));
+  };
+}
+
+/** Each process's events near the cuts that are explained. */
+function laneReports(
+  validation: Validation,
+  cuts: readonly (readonly number[])[],
+  report: EventReporter,
+): readonly LaneReport[] {
+  const { order, trace } = validation;
+  const around = listedBefore(validation);
+  return order.counts.map((count, process): LaneReport => {
+    const ends = cuts.map((cut) => cut[process] as number);
+    const from = Math.max(0, Math.min(...ends) - around);
+    const to = Math.min(count, Math.max(...ends) + around);
+    return {
+      ...(trace.header.order === 'total' ? {} : { process: order.processes[process] as string }),
+      ...(from === 0 ? {} : { earlier: from }),
+      events: Array.from({ length: to - from }, (_, i) => report(process, from + i)),
+      ...(to === count ? {} : { later: count - to }),
+    };
+  });
+}
+
+/**
+ * Converts an event to its report.
+ *
+ * @param index its index among all events, in line order
+ * @param space provides the parameter order of actions; without it, parameters are shown with their names
+ */
+export function eventReport(event: TraceEvent, index: number, space: StateSpace | undefined): EventReport {
+  const { process, seq, place } = event;
+  return {
+    index,
+    text: eventText(event, space),
+    ...(process === undefined ? {} : { process }),
+    ...(seq === undefined ? {} : { seq }),
+    ...(place.file === undefined ? {} : { file: place.file }),
+    ...(place.line === undefined ? {} : { line: place.line }),
+    ...payloadJson(event),
+  };
+}
+
+/** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` if there is no action. */
+function eventText({ action, parameters }: TraceEvent, space: StateSpace | undefined): string {
+  if (action === undefined) return 'any step';
+  if (parameters === undefined) return action;
+  if (parameters.by === 'position') return call(action, parameters.values.map(patternText));
+  const formals = space?.actions.get(action)?.formals;
+  const hasAllParameters = formals?.every((formal) => parameters.values.has(formal)) === true;
+  const values = hasAllParameters
+    ? formals.map((formal) => patternText(parameters.values.get(formal) as Pattern))
+    : Array.from(parameters.values, ([name, pattern]) => `${name} = ${patternText(pattern)}`);
+  return call(action, values);
+}
+
+function call(action: string, values: readonly string[]): string {
+  return values.length === 0 ? action : `${action}(${values.join(', ')})`;
+}
+
+/**
+ * A string in a trace may be a model value, so it is shown unquoted like the specification's labels, unless it looks
+ * like a number.
+ */
+function patternText(pattern: Pattern): string {
+  if (pattern.type !== 'whole') return JSON.stringify(pattern.json);
+  const { value } = pattern;
+  return typeof value === 'string' && spelledType(value) === undefined ? value : key(value);
+}

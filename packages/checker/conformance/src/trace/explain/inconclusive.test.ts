@@ -1,0 +1,69 @@
+import { explore } from '@synod/spec';
+import { modelValue, set } from '@synod/tla';
+import { describe, expect, it } from 'vitest';
+import { ticks } from '../../../test/ticks.js';
+import { tick, ticksTrace } from '../../../test/ticks-trace.js';
+import { graphSpace } from '../space/graph.js';
+import { validateTrace } from '../validate.js';
+import { explainTrace } from './explain.js';
+import { beyondModel, nearBound } from './inconclusive.js';
+
+const system = ticks(['a', 'b'], 3);
+const space = graphSpace(explore(system).graph, {
+  parameters: true,
+  formals: new Map(system.actions.map(({ name }) => [name, ['p']])),
+});
+const constants = { Name: set(['a', 'b']), Other: set([modelValue('a'), 'b', 'z', 'x']), Hours: 3 };
+
+const outOfBoundsReason = async (events: readonly object[], header: object = {}) =>
+  beyondModel(validateTrace(await ticksTrace(events, header), space), constants);
+
+const logged = (process: string, seq: number, clock: object, event: object) => ({
+  process,
+  seq,
+  clock: { [process]: seq + 1, ...clock },
+  ...event,
+});
+
+describe('a diverging trace', () => {
+  it('is inconclusive if it leaves the bounds of the model, and the bound is named', async () => {
+    expect(await outOfBoundsReason([tick('a', 1), tick('z', 1), tick('a', 2)])).toBe(
+      'the run goes beyond the model at run.ndjson:3: Tick has p = z, and Name is {"a", "b"} there. Up to there it conforms. Check it against a model with a larger Name, or, if the specification is a bundled one, against --engine model.',
+    );
+  });
+
+  it('diverges if it fails within the bounds, whatever follows', async () => {
+    expect(await outOfBoundsReason([tick('a', 2), tick('z', 1)])).toBeUndefined();
+    expect(await outOfBoundsReason([tick('a', 1), tick('a', 1)])).toBeUndefined();
+  });
+
+  it('of several processes is checked on all events that do not follow an out-of-bounds one', async () => {
+    const beyond = logged('p', 0, {}, tick('z'));
+    const follower = logged('q', 1, { p: 1 }, tick('a', 2));
+    const order = { order: 'clock' };
+    const fine = logged('q', 0, {}, tick('a', 1));
+    expect(await outOfBoundsReason([beyond, fine, follower], order)).toContain(
+      'run.ndjson:2: Tick has p = z',
+    );
+    const wrong = logged('q', 0, {}, tick('a', 2));
+    expect(await outOfBoundsReason([beyond, wrong, follower], order)).toBeUndefined();
+  });
+});
+
+it('a numeric constant in the failing conjunct is suggested as the cause', async () => {
+  const validation = validateTrace(
+    await ticksTrace([{ action: 'Strike', params: ['a'] }, tick('a'), { action: 'Strike', params: ['a'] }]),
+    space,
+  );
+  const because = (text: string) =>
+    nearBound(
+      explainTrace(validation, () => ({
+        holds: false,
+        satisfied: 0,
+        conjuncts: [{ text, file: 'T.tla', line: 1 }],
+      })),
+      constants,
+    );
+  expect(because('hour < Hours')).toBe('Hours is 3 in the model: with another value this may be possible');
+  expect(because('hour < OtherHours')).toBeUndefined();
+});

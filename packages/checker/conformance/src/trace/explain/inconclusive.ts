@@ -1,0 +1,235 @@
+import type { Constants } from '@synod/spec';
+import { key, type Place, TlaSet, type TlaValue } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
+import { looseKey } from '../pattern/pattern.js';
+import type { DivergenceReport } from '../report.js';
+import type { EventKind } from '../search/bind.js';
+import type { StateSpace } from '../space/state-space.js';
+import type { Trace } from '../trace.js';
+import { nextEvents, type Validation } from '../validate.js';
+import { mistypedInit, mistypedParameter, mistypedState, rangeOf } from './mistyped-event.js';
+import { entriesOf, firstOf, spelledType, typeMismatch } from './type-mismatch.js';
+
+/** A value in an event that lies outside the model's bounds. */
+interface OutOfBoundsValue {
+  readonly constant: string;
+  /** The value that the constant lacks. */
+  readonly value: TlaValue;
+  readonly text: string;
+}
+
+/**
+ * Explains why a divergence is inconclusive, if the trace matches up to the point where it leaves the model's bounds.
+ * An event is out of bounds if it has a parameter value that is missing from the constant set that the parameter ranges
+ * over. Returns undefined if the trace also diverges within the bounds.
+ *
+ * @param constants the model's constants
+ * @param advice formats the advice for a constant that lacks a value
+ * @returns the message
+ */
+export function beyondModel(
+  validation: Validation,
+  constants: Constants | undefined,
+  advice: (constant: string, value: TlaValue) => string = largerModelAdvice,
+): string | undefined {
+  const { outcome, search, space, order } = validation;
+  if (outcome.conforms || constants === undefined) return undefined;
+  const domainOf = createDomainLookup(space);
+  const byKind = search.binder.kinds.map(
+    (kind) => outOfBoundsParameter(kind, space, constants, domainOf) ?? unknownKey(kind, space, constants),
+  );
+  const inBounds = order.counts.map((count, process) => {
+    const kinds = search.kinds[process] ?? [];
+    let index = 0;
+    while (index < count && byKind[kinds[index] as number] === undefined) index++;
+    return index;
+  });
+  const firsts = inBounds.map((index, process) => byKind[search.kinds[process]?.[index] ?? -1]);
+  const firstOutside = firsts.findIndex((found) => found !== undefined);
+  const found = firsts[firstOutside];
+  if (found === undefined) return undefined;
+  const { place } = order.event(firstOutside, inBounds[firstOutside] as number) ?? {};
+  excludeDependants(inBounds, order.needs);
+  const matchesUpTo = outcome.maximal.some(({ cut }) => cut.every((count, i) => count === inBounds[i]));
+  if (!matchesUpTo) return undefined;
+  return `the run goes beyond the model${formatLocation(place)}: ${found.text}. Up to there it conforms. ${advice(found.constant, found.value)}`;
+}
+
+function formatLocation(place: Place | undefined): string {
+  if (place?.line === undefined) return '';
+  return ` at ${place.file === undefined ? 'line ' : `${place.file}:`}${place.line}`;
+}
+
+function largerModelAdvice(constant: string): string {
+  return `Check it against a model with a larger ${constant}, or, if the specification is a bundled one, against --engine model.`;
+}
+
+/** Shrinks a cut to exclude every event that depends on an excluded one. */
+function excludeDependants(inBounds: number[], needs: Validation['order']['needs']): void {
+  for (let changed = true; changed; ) {
+    changed = false;
+    for (let process = 0; process < inBounds.length; process++) {
+      const waits = (): boolean =>
+        needs(process, (inBounds[process] as number) - 1).some(
+          (count, other) => count > (inBounds[other] as number),
+        );
+      while ((inBounds[process] as number) > 0 && waits()) {
+        inBounds[process] = (inBounds[process] as number) - 1;
+        changed = true;
+      }
+    }
+  }
+}
+
+/** Returns a cached lookup of the values that an action's parameter ranges over, by loose key. */
+function createDomainLookup(
+  space: StateSpace,
+): (action: string, parameter: number) => ReadonlyMap<string, TlaValue> {
+  const known = new Map<string, ReadonlyMap<string, TlaValue>>();
+  return (action, parameter) =>
+    madeOnce(known, `${action} ${parameter}`, () => {
+      return new Map(rangeOf(space, action, parameter).map((value) => [looseKey(value), value]));
+    });
+}
+
+function outOfBoundsParameter(
+  { question }: EventKind,
+  space: StateSpace,
+  constants: Constants,
+  domainOf: ReturnType<typeof createDomainLookup>,
+): OutOfBoundsValue | undefined {
+  if (question?.action === undefined) return undefined;
+  const { action, parameters } = question;
+  for (const [i, pattern] of parameters.entries()) {
+    if (pattern?.type !== 'whole') continue;
+    const values = domainOf(action, i);
+    if (values.size === 0 || values.has(pattern.key)) continue;
+    // No larger model would have a value of the wrong type.
+    if ([...values.values()].some((value) => typeMismatch(pattern, value, '') !== undefined)) continue;
+    const domain = new Set(values.keys());
+    const from =
+      boundingSet(domain, pattern.key, constants) ?? exceededBound(domain, pattern.value, constants);
+    if (from === undefined) continue;
+    const formal = space.actions.get(action)?.formals?.[i] ?? `parameter ${i + 1}`;
+    const text = `${action} has ${formal} = ${key(pattern.value).replaceAll('"', '')}, and ${from[0]} is ${key(from[1])} there`;
+    return { constant: from[0], value: pattern.value, text };
+  }
+  return undefined;
+}
+
+/** A name that the logged state uses as an argument of a function on a constant set, and that no constant contains. */
+function unknownKey(
+  { steps }: EventKind,
+  space: StateSpace,
+  constants: Constants,
+): OutOfBoundsValue | undefined {
+  const [initial] = space.initial;
+  if (initial === undefined) return undefined;
+  for (const [index, pattern] of (steps.after ?? []).entries()) {
+    if (pattern?.type !== 'at') continue;
+    const entries = entriesOf(space.values(initial)[index] as TlaValue);
+    const domain = new Set(entries.map(([argument]) => looseKey(argument)));
+    for (const { argument, key: name } of pattern.entries) {
+      if (domain.has(name) || typeof argument !== 'string' || spelledType(argument) !== undefined) continue;
+      const from = boundingSet(domain, name, constants);
+      if (from === undefined || from[1].elements.length !== domain.size) continue;
+      if (Object.values(constants).some((value) => looseKey(value).includes(name))) continue;
+      const text = `${space.variables[index]} has the key ${argument}, and ${from[0]} is ${key(from[1])} there`;
+      return { constant: from[0], value: argument, text };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Explains why a divergence is inconclusive, if the first unmatched event has a JSON object where the specification has
+ * a function on integers. Most languages serialize such a map that way, and its values were not compared.
+ *
+ * @returns the message
+ */
+export function stringKeysReason(validation: Validation): string | undefined {
+  const { outcome, order, search, space, trace } = validation;
+  const { first } = outcome;
+  if (first === undefined) return undefined;
+  const inEvent = firstOf(outcome.maximal, ({ cut, states }) => {
+    const next = nextEvents(order, cut).find(({ process, index }) => order.event(process, index) === first);
+    const kind = next && search.binder.kinds[search.kinds[next.process]?.[next.index] as number];
+    return kind && (mistypedParameter(space, states, kind) ?? mistypedState(space, states, kind));
+  });
+  const inHeader = mistypedInit(validation);
+  const [found, place] = inHeader === undefined ? [inEvent, first.place] : [inHeader, trace.header.place];
+  if (found?.kind !== 'keys') return undefined;
+  return `a logged value${formatLocation(place)} cannot be compared: ${found.message}.`;
+}
+
+/** Returns the smallest constant set that contains the domain, unless it also contains the value. */
+function boundingSet(
+  domain: ReadonlySet<string>,
+  value: string,
+  constants: Constants,
+): readonly [name: string, set: TlaSet] | undefined {
+  const sets = Object.entries(constants).flatMap(([name, set]) => {
+    if (!(set instanceof TlaSet)) return [];
+    const elements = new Set(set.elements.map(looseKey));
+    return [...domain].every((element) => elements.has(element)) ? [{ name, set, elements }] : [];
+  });
+  const [smallest] = sets.toSorted((a, b) => a.elements.size - b.elements.size);
+  return smallest === undefined || smallest.elements.has(value) ? undefined : [smallest.name, smallest.set];
+}
+
+/**
+ * Returns the numeric constant that bounds a range, as in `0..MaxBallot` or `0..(N - 1)`, if the value exceeds the
+ * range.
+ */
+function exceededBound(
+  domain: ReadonlySet<string>,
+  value: TlaValue,
+  constants: Constants,
+): readonly [name: string, number: number] | undefined {
+  const numbers = [...domain].map(Number);
+  const [min, max] = [Math.min(...numbers), Math.max(...numbers)];
+  const isRange = Number.isInteger(max - min) && max - min === numbers.length - 1;
+  if (!isRange || typeof value !== 'number' || value <= max) return undefined;
+  for (const [name, number] of Object.entries(constants))
+    if (typeof number === 'number' && (number === max || (min === 0 && number === max + 1)))
+      return [name, number];
+  return undefined;
+}
+
+/** Suggests a model bound as the cause of a divergence, if the failing conjunct mentions a numeric constant. */
+export function nearBound(
+  { first, prefixes }: Pick<DivergenceReport, 'first' | 'prefixes'>,
+  constants: Constants = {},
+): string | undefined {
+  const numbers = Object.entries(constants).flatMap(([name, value]) =>
+    typeof value === 'number' ? [{ name, value }] : [],
+  );
+  const conjuncts = prefixes
+    .flatMap(({ next }) => next.filter(({ event }) => event.index === first.index))
+    .flatMap((mismatch) => mismatch.conjuncts);
+  for (const { text } of conjuncts) {
+    const bound = numbers.find(({ name }) => text.split(/\W+/).includes(name));
+    if (bound !== undefined)
+      return `${bound.name} is ${bound.value} in the model: with another value this may be possible`;
+  }
+  return undefined;
+}
+
+/**
+ * Explains why a divergence is inconclusive, if a corrupt line of JSON was skipped before the unmatched event. That
+ * line may have been the missing step.
+ *
+ * @returns the message
+ */
+export function damagedBefore(
+  { outcome: { first } }: Pick<Validation, 'outcome'>,
+  { leftOut = [] }: Pick<Trace, 'leftOut'>,
+): string | undefined {
+  if (first === undefined) return undefined;
+  const { file, line = 0 } = first.place;
+  const missing = leftOut.find(
+    ({ damaged, file: skippedFile }) => damaged !== undefined && (skippedFile !== file || damaged < line),
+  );
+  if (missing === undefined) return undefined;
+  return `the run matches up to ${file}:${line}, but ${missing.file}:${missing.damaged} was left out before, a damaged piece of JSON that may be the step that is missing: mend that line, or take it out if it is not an event.`;
+}

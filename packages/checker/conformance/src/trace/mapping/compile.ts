@@ -1,0 +1,172 @@
+import { type Json, parseJson } from '@synod/tla';
+import * as z from 'zod';
+import { didYouMean } from '../../spelling.js';
+import { createPatternReader } from '../pattern/read.js';
+import { parseExactly } from '../read/exact-numbers.js';
+import { fieldText, firstFault } from '../read/field-errors.js';
+import { readHeader } from '../read/parse-line.js';
+import type { TraceHeader } from '../trace.js';
+import { createFail, type Fail } from './errors.js';
+import type { Rule } from './rule.js';
+import { readCondition } from './rule.js';
+import { type CommonFields, commonNames, type MappingFile, mappingSchema, type RuleFile } from './schema.js';
+import type { Scope, Template } from './template.js';
+import { compileTemplate, readTable } from './template.js';
+
+/** A compiled mapping file, which defines how the lines of an application log become trace events. */
+export interface Mapping {
+  /** The file name, for messages. */
+  readonly file: string;
+  readonly rules: readonly Rule[];
+  /** The named values of `let`, in order. */
+  readonly names: ReadonlyMap<string, Template>;
+  /** The header of the resulting trace, as JSON and parsed. */
+  readonly headerLine: { readonly [field: string]: Json };
+  readonly header: TraceHeader;
+  /** How lines that are not JSON are handled. */
+  readonly otherLines: 'count' | 'refuse' | 'ignore';
+  /** Whether any rule indexes into a line that is an array. */
+  readonly takesArrays: boolean;
+}
+
+/**
+ * Parses and compiles a mapping file, version 1.
+ *
+ * @param file its name, for messages
+ * @throws InputError that names the invalid rule and field
+ */
+export function readMapping(text: string, file: string): Mapping {
+  const content = text.replace(/^\ufeff/, '');
+  const fail = createFail(content, file);
+  parseJson(content, { file });
+  const mapping = checkMapping(parseExactly(content), fail);
+  const { tables = {}, let: values = {}, every = {}, lines, otherLines = 'count' } = mapping;
+  const { spec, constants, model, init, hidden, order } = mapping;
+  const headerEntries = Object.entries({ spec, constants, model, init, hidden, order });
+  const headerLine = {
+    trace: 1,
+    ...Object.fromEntries(headerEntries.filter(([, value]) => value !== undefined)),
+  } as {
+    readonly [field: string]: Json;
+  };
+  const header = readHeader(headerLine, createPatternReader(), { file });
+  const known = new Set<string>();
+  const allTables = Object.entries(tables).map(
+    ([name, table]) => [name, readTable(table, fieldText(['tables', name]), fail)] as const,
+  );
+  const scope: Scope = { names: known, tables: new Map(allTables), inEach: false, fail };
+  const names = new Map<string, Template>();
+  for (const [name, value] of Object.entries(values)) {
+    if (!/^[A-Za-z_]\w*$/.test(name))
+      fail(`let[${JSON.stringify(name)}]`, 'a name has letters, digits and _ only.');
+    names.set(name, compileTemplate(value, `let.${name}`, scope));
+    known.add(name);
+  }
+  const rules = lines.map((rule, index) => compileRule(rule, every, index + 1, scope));
+  if (rules.every(({ ignore }) => ignore))
+    fail('lines', 'all rules ignore their lines: one must say what is an event.');
+  const catchAll = rules.findIndex(({ conditions }) => conditions.length === 0) + 1;
+  if (catchAll > 0 && catchAll < rules.length) {
+    fail(
+      `rule ${catchAll}`,
+      'it has no "when" and so fits every line, which leaves none to the rules behind it: make it the last.',
+    );
+  }
+  // A line that is an array is one record if any rule indexes into it, and otherwise a list of records.
+  const takesArrays = /"\$(?:"|\[\d)/.test(content);
+  return { file, rules, names, headerLine, header, otherLines, takesArrays };
+}
+
+/** The fields of an event, in trace order. */
+const eventFields = ['action', 'params', ...commonNames] as const;
+
+/**
+ * Compiles a rule.
+ *
+ * @param every the defaults for fields that the rule omits
+ * @param number the rule's number, from 1
+ * @throws the error of `scope.fail`
+ */
+function compileRule(rule: RuleFile, every: CommonFields, number: number, scope: Scope): Rule {
+  const where = `rule ${number}`;
+  const conditions = Object.entries(rule.when ?? {}).map(([field, expected]) =>
+    readCondition(field, expected, (message) =>
+      scope.fail(`${where}: when[${JSON.stringify(field)}]`, message),
+    ),
+  );
+  const groups = conditions.flatMap(({ names }) => names);
+  const duplicate = groups.find((name, index) => groups.indexOf(name) < index || scope.names.has(name));
+  if (duplicate !== undefined) {
+    scope.fail(where, `the name ${duplicate} is given twice: by two groups, or by "let" and a group.`);
+  }
+  const ownFields = eventFields.filter((field) => rule[field] !== undefined);
+  if (rule.ignore === true) {
+    if (ownFields.length > 0)
+      scope.fail(where, `"ignore" excludes ${ownFields.join(', ')}: such a line says nothing.`);
+    return { title: `${where} (ignore)`, conditions, ignore: true, fields: new Map(), counted: false };
+  }
+  const merged: RuleFile = { ...every, ...rule };
+  if (merged.action === undefined && merged.state === undefined && merged.derived === undefined) {
+    scope.fail(
+      where,
+      'it says nothing of a step: it needs at least one of "action", "state", "derived" and "ignore".',
+    );
+  }
+  const inner = { ...scope, names: new Set([...scope.names, ...groups]) };
+  const counted = merged.seq === 'count';
+  const fields = new Map<string, Template>();
+  for (const field of eventFields) {
+    if (merged[field] === undefined || (counted && field === 'seq')) continue;
+    fields.set(field, compileTemplate(merged[field], `${where}: ${field}`, inner));
+  }
+  const name = typeof merged.action === 'string' && /^\w+$/.test(merged.action) ? ` (${merged.action})` : '';
+  return { title: `${where}${name}`, conditions, ignore: false, fields, counted };
+}
+
+/** Templates and conditions are validated when they are compiled. */
+const unchecked = z.unknown();
+const parts = { template: unchecked, condition: unchecked, value: unchecked, observed: unchecked };
+
+const maxDepth = 200;
+
+/**
+ * Validates a mapping file against its schema.
+ *
+ * @throws the error of `fail` for the first invalid field
+ */
+function checkMapping(json: Json, fail: Fail): MappingFile {
+  if (typeof json !== 'object' || json === null || Array.isArray(json) || !Object.hasOwn(json, 'map')) {
+    return fail('the mapping', 'expected is an object with "map": 1, "spec" and "lines", and this is none.');
+  }
+  if (isDeeper(json, maxDepth)) return fail('the mapping', `it is nested deeper than ${maxDepth} levels.`);
+  const fault = firstFault(json, mappingSchema(parts));
+  // Return the original, because zod returns a copy.
+  if (fault === undefined) return json as unknown as MappingFile;
+  const { issue, found } = fault;
+  if (issue.code !== 'unrecognized_keys')
+    return fail(formatPath(issue.path), `${issue.message}; it is ${found}.`);
+  const [key = ''] = issue.keys;
+  const known =
+    issue.path.length === 0 ? mappingFields : issue.path[0] === 'every' ? commonNames : ruleFields;
+  const advice = didYouMean(key, known) || `; known are ${known.join(', ')}`;
+  return fail(formatPath([...issue.path, key]), `there is no such field${advice}.`);
+}
+
+function isDeeper(json: Json, levels: number): boolean {
+  if (typeof json !== 'object' || json === null) return false;
+  return levels === 0 || Object.values(json).some((part: Json) => isDeeper(part, levels - 1));
+}
+
+const ruleFields = ['when', 'ignore', ...eventFields, 'comment'];
+const headerFields = ['spec', 'constants', 'model', 'init', 'hidden', 'order'];
+const shapeFields = ['tables', 'let', 'every', 'lines', 'otherLines'];
+const mappingFields = ['map', ...headerFields, ...shapeFields, 'comment', '$schema'];
+
+/** Formats a path as `rule 3: action`, with rules counted from 1. */
+function formatPath([first, second, ...rest]: readonly PropertyKey[]): string {
+  if (first === undefined) return 'the mapping';
+  if (first !== 'lines' || typeof second !== 'number') {
+    return fieldText(second === undefined ? [first] : [first, second, ...rest]);
+  }
+  return rest.length === 0 ? `rule ${second + 1}` : `rule ${second + 1}: ${fieldText(rest)}`;
+}

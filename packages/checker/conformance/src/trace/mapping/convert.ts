@@ -1,0 +1,139 @@
+import { InputError, type Json } from '@synod/tla';
+import { readPattern } from '../pattern/read.js';
+import { longNumberText } from '../read/exact-numbers.js';
+import { describeValue } from '../read/field-errors.js';
+import { isArray } from '../read/scan-json.js';
+import type { Fail } from './errors.js';
+
+/** The conversions that a mapping can apply to a value. */
+export const conversions = [
+  'int',
+  'string',
+  'boolean',
+  'set',
+  'contains',
+  'function',
+  'microseconds',
+  'nanoseconds',
+] as const;
+
+/** See {@link conversions}. */
+export type Conversion = (typeof conversions)[number];
+
+/** A value that is missing from a line. */
+export class Absent {
+  /** The reason, for messages. */
+  readonly reason: string;
+  /** Whether the mapping marks it optional, in which case its field or element is omitted. */
+  readonly allowed: boolean;
+
+  constructor(reason: string, allowed = false) {
+    this.reason = reason;
+    this.allowed = allowed;
+  }
+}
+
+/** Converts a value, or returns why it cannot be converted. */
+export function convert(json: Json, as: Conversion): Json | Absent {
+  switch (as) {
+    case 'int':
+      return toInt(json);
+    case 'string':
+      return toText(json) ?? new Absent(`${describeValue(json)} ${notTextReason(json)}`);
+    case 'boolean':
+      if (json === true || json === 'true') return true;
+      return json === false || json === 'false'
+        ? false
+        : new Absent(`${describeValue(json)} is neither true nor false`);
+    case 'set':
+      return isArray(json)
+        ? { '#set': json }
+        : new Absent(`a set is made of an array, and this is ${describeValue(json)}`);
+    case 'contains':
+      return isArray(json)
+        ? { '#contains': json }
+        : new Absent(`"contains" is made of an array, and this is ${describeValue(json)}`);
+    case 'function':
+      return isArray(json) && json.every(isPair)
+        ? functionOf(json)
+        : new Absent('a function is made of an array of pairs [argument, value]: make them with "each"');
+    case 'microseconds':
+      return toTime(json, 6);
+    case 'nanoseconds':
+      return toTime(json, 9);
+  }
+}
+
+/** The text of a string, number or boolean. Undefined for other values and for numbers that were rounded. */
+export function toText(json: Json): string | undefined {
+  if (typeof json === 'number' && Number.isInteger(json) && !Number.isSafeInteger(json)) return undefined;
+  return typeof json === 'object' ? longNumberText(json) : String(json);
+}
+
+/** Explains why `toText` failed. */
+export function notTextReason(json: Json): string {
+  return typeof json === 'number'
+    ? 'is beyond 2^53 and was written with an exponent: the log has to write all of its digits'
+    : 'is not a string or number';
+}
+
+function toInt(json: Json): Json | Absent {
+  if (typeof json === 'number' && Number.isSafeInteger(json)) return json;
+  const text = typeof json === 'string' ? json : (longNumberText(json) ?? '');
+  if (!/^[+-]?\d{1,1000}$/.test(text)) return new Absent(`${describeValue(json)} is not an integer`);
+  return integer(text.replace(/^\+/, ''));
+}
+
+/** Encodes an integer for a trace. */
+function integer(digits: string): Json {
+  const number = Number(digits);
+  return Number.isSafeInteger(number) ? number : { '#bigint': String(BigInt(digits)) };
+}
+
+/** Encodes pairs as a function: an object if all arguments are distinct plain strings, otherwise a `#map`. */
+export function functionOf(pairs: readonly (readonly [Json, Json])[]): Json {
+  const named = pairs.every(([argument]) => typeof argument === 'string' && !argument.startsWith('#'));
+  if (!named || pairs.length === 0) return { '#map': pairs };
+  return new Set(pairs.map(([argument]) => argument)).size < pairs.length
+    ? { '#map': pairs }
+    : (Object.fromEntries(pairs) as Json);
+}
+
+const timestampPattern = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,12}))?(Z|[+-]\d\d:?\d\d)$/;
+
+/**
+ * Converts a timestamp with a time zone to an integer since the Unix epoch, with the given number of fractional digits.
+ * Extra digits are truncated, which never reverses the order of two times.
+ */
+function toTime(json: Json, digits: number): Json | Absent {
+  const invalid = new Absent(`${describeValue(json)} is not a time like "2024-05-01T12:00:00.123456Z"`);
+  const parts = typeof json === 'string' ? timestampPattern.exec(json) : null;
+  if (parts === null) return invalid;
+  const [, date = '', clock = '', fraction = '', zone = ''] = parts;
+  const offset = zone === 'Z' ? zone : `${zone.slice(0, 3)}:${zone.slice(-2)}`;
+  const milliseconds = Date.parse(`${date}T${clock}${offset}`);
+  if (Number.isNaN(milliseconds)) return invalid;
+  const subseconds = BigInt(fraction.padEnd(digits, '0').slice(0, digits));
+  return integer(String(BigInt(milliseconds / 1000) * 10n ** BigInt(digits) + subseconds));
+}
+
+function isPair(json: Json): json is readonly [Json, Json] {
+  return Array.isArray(json) && json.length === 2;
+}
+
+/**
+ * Validates a constant in a mapping as a value of the trace format.
+ *
+ * @throws the error of `fail`
+ */
+export function readConstant(json: unknown, where: string, fail: Fail): Json {
+  try {
+    readPattern(json as Json, where, {});
+    return json as Json;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // The message starts with the constant's path, followed by the path within the value.
+    const end = error.message.indexOf(': ', where.length);
+    return fail(error.message.slice(0, end), error.message.slice(end + 2));
+  }
+}

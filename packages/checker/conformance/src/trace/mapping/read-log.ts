@@ -1,0 +1,63 @@
+import { InputError } from '@synod/tla';
+import { checkOrder } from '../order.js';
+import { createPatternReader } from '../pattern/read.js';
+import { readEvent } from '../read/parse-line.js';
+import { logPositions } from '../read/sequence-numbers.js';
+import type { TraceStream } from '../read/stream.js';
+import type { Trace, TraceEvent } from '../trace.js';
+import type { Mapping } from './compile.js';
+import { type LogSource, type MappedLine, mapLog } from './map-log.js';
+
+/**
+ * Reads an application log as a trace, using a mapping. Each event's location is its line in the log.
+ *
+ * @throws InputError if a line lacks a field that its rule needs, if no line is an event, or if the result is not a
+ * valid trace
+ */
+export async function readMappedLog(mapping: Mapping, source: LogSource): Promise<Trace> {
+  const { batches, warnings, leftOut } = mapLog(mapping, source);
+  const reader = createEventReader(mapping, source);
+  const events: TraceEvent[] = [];
+  for await (const batch of batches) for (const line of batch) events.push(reader.read(line));
+  reader.finish();
+  return { header: mapping.header, events, warnings, leftOut };
+}
+
+/**
+ * Like `readMappedLog`, but yields each event as soon as its line is complete. Skipped lines are known only at the end.
+ */
+export function streamMappedLog(mapping: Mapping, source: LogSource): TraceStream {
+  const { batches, warnings, leftOut } = mapLog(mapping, source);
+  const reader = createEventReader(mapping, source);
+  async function* events(): AsyncGenerator<TraceEvent> {
+    for await (const batch of batches) for (const line of batch) yield reader.read(line);
+    reader.finish();
+  }
+  return { header: mapping.header, warnings, leftOut, events: events() };
+}
+
+/** Parses mapped events and checks their sequence numbers. */
+function createEventReader({ header, file }: Mapping, { part }: LogSource) {
+  const values = createPatternReader();
+  const positions = part === true ? undefined : logPositions(header.order);
+  return {
+    read({ json, place, rule }: MappedLine): TraceEvent {
+      let event: TraceEvent;
+      try {
+        event = readEvent(json, values, place);
+      } catch (error) {
+        if (!(error instanceof InputError)) throw error;
+        const advice = /: null is not a value/.test(error.message)
+          ? ' {"#from": …, "map": {"null": "None"}} gives it one.'
+          : '';
+        const message = `${error.message} (${rule.title} of ${file} made this of the line.${advice})`;
+        throw new InputError(error.code, message, error.place, { cause: error });
+      }
+      checkOrder(event, header.order);
+      positions?.add(event);
+      return event;
+    },
+    /** Call after the last event. */
+    finish: (): void => positions?.finish(),
+  };
+}

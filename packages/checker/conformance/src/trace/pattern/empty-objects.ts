@@ -1,0 +1,122 @@
+// `{}` is a partial function without entries, so it matches every function. `JSON.stringify` also writes it for every
+// Map, which makes such a match suspect. It is detected by matching again with `{}` restricted to empty values.
+
+import { describe, InputError, mapping, type Place, product, set, TlaSet, type TlaValue } from '@synod/tla';
+import type { Check, EventKind } from '../search/bind.js';
+import type { Observation, Said, Trace, TraceEvent } from '../trace.js';
+import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from './pattern.js';
+import { readWholePattern } from './read.js';
+
+/** Whether a pattern contains a `{}` that matches any function. */
+export function hasWildcard(pattern: Pattern | undefined): boolean {
+  if (pattern?.type === 'contains') return pattern.elements.some(hasWildcard);
+  if (pattern?.type !== 'at') return false;
+  return pattern.entries.length === 0 || pattern.entries.some((entry) => hasWildcard(entry.pattern));
+}
+
+const empty = readWholePattern({}, '', {});
+
+/** The pattern with each `{}` restricted to the empty set and the empty function. */
+function withoutWildcards(pattern: Pattern): Pattern {
+  if (pattern.type === 'contains') return { ...pattern, elements: pattern.elements.map(withoutWildcards) };
+  if (pattern.type !== 'at') return pattern;
+  if (pattern.entries.length === 0) return empty;
+  const entries = pattern.entries.map((entry) => ({ ...entry, pattern: withoutWildcards(entry.pattern) }));
+  return { ...pattern, entries };
+}
+
+/** The checks with each `{}` restricted to empty values. */
+export function exactChecks(checks: readonly Check[]): readonly Check[] {
+  return checks.map((check) => ({ ...check, pattern: withoutWildcards(check.pattern) }));
+}
+
+/** The event kind with each `{}` restricted to empty values; the same object if it has none. */
+export function exactKind(kind: EventKind): EventKind {
+  const { steps, checks } = kind;
+  if (steps.parameters.some(hasWildcard)) {
+    const parameters = steps.parameters.map((pattern) => pattern && withoutWildcards(pattern));
+    return { ...kind, steps: { ...steps, parameters }, checks: exactChecks(checks) };
+  }
+  // Spaces cache their results by query object, so the query is reused.
+  return checks.some(({ pattern }) => hasWildcard(pattern)) ? { ...kind, checks: exactChecks(checks) } : kind;
+}
+
+/** The trace with each `{}` restricted to empty values; undefined if it has none. */
+export function exactTrace({ header, events, warnings }: Trace): Trace | undefined {
+  const fields = [...wildcardFields('init', header.init), ...events.flatMap(eventWildcards)];
+  if (fields.length === 0) return undefined;
+  return { header: { ...header, init: exactValues(header.init) }, events: events.map(exactEvent), warnings };
+}
+
+function exactValues(values: Observation): Observation {
+  return new Map(Array.from(values, ([name, pattern]) => [name, withoutWildcards(pattern)]));
+}
+
+function exactEvent(event: TraceEvent): TraceEvent {
+  const { parameters, state, derived } = event;
+  return {
+    ...event,
+    parameters:
+      parameters?.by === 'name'
+        ? { by: 'name', values: exactValues(parameters.values) }
+        : parameters && { by: 'position', values: parameters.values.map(withoutWildcards) },
+    state: exactValues(state),
+    derived: exactValues(derived),
+  };
+}
+
+function wildcardFields(
+  field: string,
+  values: Iterable<readonly [string | number, Pattern]>,
+): readonly string[] {
+  return [...values]
+    .filter(([, pattern]) => hasWildcard(pattern))
+    .map(([name]) => (typeof name === 'number' ? `${field}[${name}]` : `${field}.${name}`));
+}
+
+function eventWildcards({ parameters, state, derived }: Said): readonly string[] {
+  return [
+    ...wildcardFields('params', parameters?.values.entries() ?? []),
+    ...wildcardFields('state', state),
+    ...wildcardFields('derived', derived),
+  ];
+}
+
+/**
+ * The warning for a trace that conforms only if some `{}` matches a non-empty function.
+ *
+ * @param unmatched the first event that fails if `{}` means empty; undefined if no initial state matches
+ */
+export function wildcardWarning(trace: Trace, unmatched: TraceEvent | undefined): string {
+  const hasAny = (event: TraceEvent): boolean => eventWildcards(event).length > 0;
+  // The event that fails may have no `{}` itself, if an earlier one left the state open.
+  const event = unmatched && (hasAny(unmatched) ? unmatched : trace.events.find(hasAny));
+  return event === undefined
+    ? wildcardText(wildcardFields('init', trace.header.init), trace.header.place)
+    : wildcardText(eventWildcards(event), event.place);
+}
+
+/** The warning for fields in which `{}` matched a non-empty function. */
+export function wildcardText(fields: readonly string[], place: Place = {}): string {
+  const message = `${fields.join(' or ')}: {} compares nothing, because the specification has a non-empty function there. JSON.stringify writes {} for every Map: log its entries as {"#map":[[key,value],…]}, write [] for an empty function, or omit the field.`;
+  return describe(new InputError('empty-object', message, place));
+}
+
+/** The number of interpretations doubles with each `{}`. */
+const maxEmptyObjects = 6;
+
+/** The values that a logged value may denote, with each `{}` as the empty function or set; undefined if there are too many. */
+export function interpretations(logged: TlaValue): readonly TlaValue[] | undefined {
+  return countEmptyObjects(logged) > maxEmptyObjects ? undefined : expand(logged);
+}
+
+function expand(logged: TlaValue): readonly TlaValue[] {
+  if (typeof logged !== 'object' || countEmptyObjects(logged) === 0) return [logged];
+  if (isEmptyObject(logged)) return [mapping([]), set([])];
+  if (logged instanceof TlaSet)
+    return Array.from(product(logged.elements.map(expand)), (parts) => set(parts));
+  const { domain, values } = entriesOf(logged);
+  return Array.from(product([...domain, ...values].map(expand)), (parts) =>
+    mapping(domain.map((_, i) => [parts[i] as TlaValue, parts[domain.length + i] as TlaValue])),
+  );
+}

@@ -1,0 +1,172 @@
+import { fromJson, InputError, type Json, key, type Place, type TlaValue } from '@synod/tla';
+import { abbreviate, fieldStep, printable } from '../read/field-errors.js';
+import { isArray } from '../read/scan-json.js';
+import type { Observation } from '../trace.js';
+import { countEmptyObjects, type Pattern, type PatternEntry } from './pattern.js';
+
+/** The same nesting limit as in every other reader of values. */
+const maxDepth = 500;
+
+/**
+ * Parses a pattern from trace JSON. Objects, `#map` and `#contains` constrain part of a value; everything inside
+ * `#set`, `#tup` and `[…]` is compared in full.
+ *
+ * @param field its path in the line, for messages: `state.maxBal`
+ * @throws InputError if it is not a valid value
+ */
+export function readPattern(json: Json, field: string, place: Place): Pattern {
+  if (typeof json !== 'object') return readPart(json, field, place);
+  if (nestsDeeper(json, maxDepth))
+    throw invalidValue(`the value is nested deeper than ${maxDepth} levels`, field, place);
+  return readPart(json, field, place);
+}
+
+function readPart(json: Json, field: string, place: Place): Pattern {
+  if (typeof json !== 'object' || json === null || isArray(json)) return readWholePattern(json, field, place);
+  const names = Object.keys(json);
+  const tag = names.find((name) => name.startsWith('#'));
+  if (tag === undefined) {
+    const entries = names.map((name) => {
+      const pattern = readPart(json[name] as Json, fieldStep(field, name), place);
+      return entry(name, pattern);
+    });
+    return { type: 'at', json, entries };
+  }
+  const content = json[tag] as Json;
+  if (tag !== '#contains' && tag !== '#map') return readWholePattern(json, field, place);
+  if (names.length > 1) throw invalidValue(`an object with ${tag} must have nothing else`, field, place);
+  const inner = fieldStep(field, tag);
+  if (!isArray(content)) throw invalidValue(`${tag} must have an array`, field, place);
+  if (tag === '#map') return { type: 'at', json, entries: readPairs(content, inner, place) };
+  const elements = content.map((element, index) => readPart(element, `${inner}[${index}]`, place));
+  return { type: 'contains', elements, json };
+}
+
+function readPairs(pairs: readonly Json[], field: string, place: Place): readonly PatternEntry[] {
+  const seen = new Set<string>();
+  return pairs.map((pair, index) => {
+    const pairPath = `${field}[${index}]`;
+    if (!isArray(pair) || pair.length !== 2) throw invalidValue('#map has pairs only', pairPath, place);
+    const argument = readWhole(pair[0] as Json, `${pairPath}[0]`, place);
+    const found = entry(argument, readPart(pair[1] as Json, `${pairPath}[1]`, place));
+    if (seen.has(found.key)) throw invalidValue('#map has this argument twice', `${pairPath}[0]`, place);
+    seen.add(found.key);
+    return found;
+  });
+}
+
+/** Parsed arguments contain no model values, so their key is already the loose key. */
+function entry(argument: TlaValue, pattern: Pattern): PatternEntry {
+  return { argument, key: key(argument), pattern };
+}
+
+/** Parses a value that is compared in full, even if it is an object. */
+export function readWholePattern(json: Json, field: string, place: Place): Pattern {
+  const value = readWhole(json, field, place);
+  const pattern = { type: 'whole', value, key: key(value), json } as const;
+  return countEmptyObjects(value) === 0 ? pattern : { ...pattern, hasEmptyObject: true };
+}
+
+/**
+ * Parses a complete value.
+ *
+ * @throws InputError if it is invalid
+ */
+export function readWhole(json: Json, field: string, place: Place): TlaValue {
+  try {
+    return fromJson(json, { place });
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // Move the path within the value from the end of the message to the field.
+    const [, message = error.message, path = ''] = /^(.*?)(?: \(at \$(.*)\))?$/s.exec(error.message) ?? [];
+    const known = errorAdvice.find(([start]) => message.startsWith(start));
+    const problem = known?.[1] ?? abbreviate(message);
+    throw invalidValue(problem, `${field}${printable(path)}`, place, error);
+  }
+}
+
+/** Replacement messages with advice, by the start of the original message. */
+const errorAdvice = [
+  [
+    'null is',
+    'null is not a value of TLA+: leave it out, or write what the specification has for "no value", such as "None"',
+  ],
+  ['#decimal', 'a fraction is not a value of TLA+: leave it out'],
+  ['#unserializable', '#unserializable stands for a value that a checker could not write: leave it out'],
+] as const;
+
+/** Whether a value is nested more deeply than this. A tag object and its array count as one level. */
+function nestsDeeper(json: Json, levels: number): boolean {
+  if (typeof json !== 'object' || json === null) return levels < 1;
+  if (levels < 1) return true;
+  if (isArray(json)) return json.some((element) => nestsDeeper(element, levels - 1));
+  return Object.entries(json).some(([name, value]) =>
+    name.startsWith('#') && isArray(value)
+      ? value.some((element) => nestsDeeper(element, levels - 1))
+      : nestsDeeper(value, levels - 1),
+  );
+}
+
+function invalidValue(message: string, field: string, place: Place, cause?: unknown): InputError {
+  return new InputError('trace-value', `${field}: ${message}.`, place, { cause });
+}
+
+/** Parses the patterns in one file. */
+export interface PatternReader {
+  /** Parses the value under a name or index of a field. */
+  pattern(json: Json, field: string, step: PropertyKey, place: Place): Pattern;
+  /** Parses values by name. */
+  observation(values: Values | undefined, field: string, place: Place): Observation;
+}
+
+interface Values {
+  readonly [name: string]: unknown;
+}
+
+/** Longer values rarely repeat. */
+const maxCachedLength = 1000;
+
+const maxCacheSize = 50_000;
+
+const noObservation: Observation = new Map();
+
+/** Traces repeat the same values often, so each distinct one is parsed once and shared. */
+export function createPatternReader(): PatternReader {
+  const cache = new Map<unknown, Pattern>();
+  const pattern: PatternReader['pattern'] = (json, field, step, place) => {
+    const text = memoKey(json);
+    const cached = text === undefined ? undefined : cache.get(text);
+    if (cached !== undefined) return cached;
+    const read = readPattern(json, fieldStep(field, step), place);
+    if (text === undefined) return read;
+    // Frequent values soon return to the cleared cache.
+    if (cache.size >= maxCacheSize) cache.clear();
+    cache.set(text, read);
+    return read;
+  };
+  return {
+    pattern,
+    observation(values, field, place) {
+      if (values === undefined) return noObservation;
+      const observation = new Map<string, Pattern>();
+      for (const name of Object.keys(values)) {
+        observation.set(name, pattern(values[name] as Json, field, name, place));
+      }
+      return observation;
+    },
+  };
+}
+
+/** A cache key that equal values share; undefined if a value should not be cached. */
+function memoKey(json: Json): unknown {
+  // The keys of arrays and objects start with a bracket, so a string that does must not be cached.
+  if (typeof json === 'string') return json.length > maxCachedLength || /^[[{]/.test(json) ? undefined : json;
+  if (typeof json !== 'object' || json === null) return json ?? undefined;
+  try {
+    const text = JSON.stringify(json);
+    return text.length > maxCachedLength ? undefined : text;
+  } catch {
+    // It is nested too deeply, and will be rejected.
+    return undefined;
+  }
+}

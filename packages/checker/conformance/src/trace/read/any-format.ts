@@ -1,0 +1,138 @@
+import { type Chunks, InputError, type Place } from '@synod/tla';
+import type { Trace } from '../trace.js';
+import { readTrace } from './parser.js';
+import { members } from './scan-json.js';
+import type { TraceSource } from './stream.js';
+
+/**
+ * Reads a trace in any supported format: Synod's trace format, the Informal Trace Format, or an error trace from TLC's
+ * `-dumpTrace json`. The format is detected from the content.
+ *
+ * @throws InputError with the file and, if the format has lines, the line, if the format is unknown or the content is
+ * invalid
+ */
+export async function readExecution(source: TraceSource): Promise<Trace> {
+  const { file } = source;
+  const { kind, chunks } = await recogniseExecution(source.chunks, file);
+  if (kind === 'trace') return readTrace({ ...source, chunks });
+  const text = await readAllText(chunks, file);
+  // Readers for the other formats are loaded on demand, because most traces use Synod's.
+  const { readItf, readTlcTrace } = await import('./checker-traces.js');
+  return kind === 'itf' ? readItf(text, file) : readTlcTrace(text, file);
+}
+
+/** The limit for formats that are read into memory at once. Model checkers' traces are far smaller. */
+const maxDocumentBytes = 64 * 1024 * 1024;
+
+/**
+ * Reads an entire file as text.
+ *
+ * @throws InputError if it is too long or not UTF-8
+ */
+async function readAllText(chunks: Chunks, file: string): Promise<string> {
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  const parts: string[] = [];
+  let length = 0;
+  const decode = (bytes?: Uint8Array): string => {
+    try {
+      return bytes === undefined ? decoder.decode() : decoder.decode(bytes, { stream: true });
+    } catch (cause) {
+      throw new InputError('encoding', 'this is not UTF-8 text.', { file }, { cause });
+    }
+  };
+  for await (const chunk of chunks) {
+    length += chunk.length;
+    if (length > maxDocumentBytes) {
+      const message = `this file is longer than ${maxDocumentBytes / 1024 / 1024} MiB, and is not a trace with one event a line: only such a trace may be as long.`;
+      throw new InputError('too-long', message, { file });
+    }
+    parts.push(typeof chunk === 'string' ? chunk : decode(chunk));
+  }
+  parts.push(decode());
+  return parts.join('').replace(/^\ufeff/, '');
+}
+
+/** The supported trace formats. */
+export type ExecutionKind =
+  /** Synod's trace format: a header, then one event per line. */
+  | 'trace'
+  /** The Informal Trace Format. */
+  | 'itf'
+  /** An error trace that TLC wrote with `-dumpTrace json`. */
+  | 'tlc';
+
+/** A file's detected format, and its complete content. */
+export interface RecognisedExecution {
+  readonly kind: ExecutionKind;
+  readonly chunks: AsyncGenerator<Uint8Array | string>;
+}
+
+/**
+ * Detects the format of a trace from its first fields.
+ *
+ * @throws InputError `empty` or `unknown-format`
+ */
+export async function recogniseExecution(chunks: Chunks, file: string): Promise<RecognisedExecution> {
+  const { head, whole } = await lookAhead(chunks);
+  return { kind: detectFormat(head, { file }), chunks: whole };
+}
+
+/** The length of the start of a file that format detection examines. */
+export const lookaheadLength = 65_536;
+
+/** Decodes the start of a file without consuming it. */
+export async function lookAhead(
+  chunks: Chunks,
+): Promise<{ readonly head: string; readonly whole: AsyncGenerator<Uint8Array | string> }> {
+  const iterator = iterate(chunks);
+  const seen: (Uint8Array | string)[] = [];
+  const decoder = new TextDecoder();
+  let head = '';
+  while (head.length < lookaheadLength) {
+    const next = await iterator.next();
+    if (next.done === true) break;
+    seen.push(next.value);
+    // A chunk may be the entire file, so decode only its start.
+    if (typeof next.value === 'string') head += next.value.slice(0, lookaheadLength);
+    else
+      head += decoder.decode(next.value.subarray(0, lookaheadLength), {
+        stream: next.value.length <= lookaheadLength,
+      });
+  }
+  async function* replay(): AsyncGenerator<Uint8Array | string> {
+    yield* seen.splice(0);
+    yield* iterator;
+  }
+  return { head, whole: replay() };
+}
+
+async function* iterate(chunks: Chunks): AsyncGenerator<Uint8Array | string> {
+  yield* chunks;
+}
+
+/** Fields of a trace header, or of an event if the header is missing. */
+const traceFields = ['trace', 'spec', 'action', 'params', 'state', 'derived', 'process', 'seq', 'clock'];
+
+/** Matches the header's version field anywhere, because a prefix may have braces too: `{req=7} {"trace":1,…}`. */
+const headerPattern = /"trace"\s*:\s*\d+\s*[,}]/;
+
+/** Detects the format from the start of a file; see {@link recogniseExecution}. */
+export function detectFormat(head: string, place: Place): ExecutionKind {
+  if (head.trim() === '')
+    throw new InputError('empty', 'the file is empty: expected is an execution.', place);
+  const fields = members(head.replace(/^\ufeff/, ''));
+  const has = (...names: readonly string[]): boolean => fields.some(({ name }) => names.includes(name));
+  const isArray = (name: string): boolean => fields.some((f) => f.name === name && head[f.offset] === '[');
+  if (has('trace')) return 'trace';
+  const isGraph = has('graph', 'header');
+  if (!isGraph && (has('counterexample') || isArray('action') || isArray('state'))) return 'tlc';
+  if (has('#meta', 'vars', 'states') && !isGraph) return 'itf';
+  if (has(...traceFields)) return 'trace';
+  // Lines with a prefix, in an array, or after other lines. The trace reader reports anything wrong with them.
+  const first = fields.length > 0 ? -1 : head.indexOf('{');
+  if (first > 0 && members(head.slice(first)).some(({ name }) => traceFields.includes(name))) return 'trace';
+  if (!isGraph && headerPattern.test(head)) return 'trace';
+  const problem = isGraph ? 'this is a state graph, not an execution' : 'this is not an execution';
+  const message = `${problem}: expected is a trace, whose first line is {"trace": 1, …}, a trace in the Informal Trace Format, or an error trace that TLC wrote with -dumpTrace json.`;
+  throw new InputError('unknown-format', message, place);
+}

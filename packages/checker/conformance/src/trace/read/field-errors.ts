@@ -1,0 +1,93 @@
+import { InputError, type Place } from '@synod/tla';
+import type * as z from 'zod';
+import { didYouMean } from '../../spelling.js';
+import { longNumberText } from './exact-numbers.js';
+
+/**
+ * Validates a line against its schema.
+ *
+ * @throws InputError that names the first invalid field
+ */
+export function checkFields<T>(
+  json: unknown,
+  schema: z.ZodType<T>,
+  { what, known, place }: { what: string; known: readonly string[]; place: Place },
+): T {
+  const fault = firstFault(json, schema);
+  // Return the original, because zod returns a copy.
+  if (fault === undefined) return json as T;
+  const { issue, found } = fault;
+  if (issue.code === 'unrecognized_keys') throw unknownField(issue.keys[0] ?? '', what, known, place);
+  const message =
+    issue.code === 'custom'
+      ? issue.message
+      : `${fieldText(issue.path) || what} ${issue.message}; it is ${found}.`;
+  throw new InputError('trace-field', message, place);
+}
+
+/** Returns the first schema violation, and a short description of the value found there. */
+export function firstFault(
+  json: unknown,
+  schema: z.ZodType,
+): { readonly issue: z.core.$ZodIssue; readonly found: string } | undefined {
+  const { success, error } = schema.safeParse(json);
+  if (success) return undefined;
+  // A misspelled name also explains why the real field is missing.
+  const issue = error.issues.find(({ code }) => code === 'unrecognized_keys') ?? error.issues[0];
+  if (issue === undefined) throw error;
+  let found = json;
+  for (const step of issue.path) found = (found as Record<PropertyKey, unknown> | undefined)?.[step];
+  return { issue, found: describeValue(found) };
+}
+
+function unknownField(name: string, what: string, known: readonly string[], place: Place): InputError {
+  const short = truncate(name);
+  const message = `${what} has an unknown field ${JSON.stringify(short)}${didYouMean(short, known)}; what is not compared goes into "meta".`;
+  return new InputError('trace-field', message, place);
+}
+
+/** Formats a path within a line: `state.maxBal`, `params[0]`, `clock["a 1"]`. */
+export function fieldText(path: readonly PropertyKey[]): string {
+  return path.reduce<string>(fieldStep, '');
+}
+
+/** Appends a field name or index to a formatted path. */
+export function fieldStep(text: string, step: PropertyKey): string {
+  if (typeof step === 'number') return `${text}[${step}]`;
+  const name = String(step);
+  if (!/^[#\w]{1,60}$/.test(name)) return `${text}[${escapeControls(JSON.stringify(truncate(name)))}]`;
+  return text === '' ? name : `${text}.${name}`;
+}
+
+/** Escapes and truncates a name for use in a message. */
+export function printable(text: string): string {
+  return escapeControls(truncate(text));
+}
+
+/** Escapes a message that may quote names from the file, and elides its middle if it is long. */
+export function abbreviate(message: string): string {
+  const text = message.length > 240 ? `${message.slice(0, 120)}…${message.slice(-100)}` : message;
+  return escapeControls(text);
+}
+
+/** Escapes newlines and other control characters. */
+function escapeControls(text: string): string {
+  return text.replaceAll(
+    /[\p{Cc}\u2028\u2029]/gu,
+    (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}
+
+function truncate(text: string): string {
+  return text.length > 60 ? `${text.slice(0, 60)}…` : text;
+}
+
+/** A short description of any value, for messages. */
+export function describeValue(json: unknown): string {
+  if (json === undefined) return 'missing';
+  if (json === null) return 'null';
+  if (Array.isArray(json)) return 'an array';
+  if (typeof json === 'object') return longNumberText(json) ?? 'an object';
+  if (typeof json === 'number') return String(json);
+  return escapeControls(truncate(JSON.stringify(json)));
+}

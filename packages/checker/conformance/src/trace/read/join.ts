@@ -1,0 +1,122 @@
+import { InputError, isTuple, key, type Place, set, TlaSet, type TlaValue } from '@synod/tla';
+import { mergePatterns } from '../pattern/merge.js';
+import type { Pattern } from '../pattern/pattern.js';
+import { readWhole } from '../pattern/read.js';
+import type { Observation, Trace, TraceHeader } from '../trace.js';
+import { fieldText, printable } from './field-errors.js';
+import { type FindPosition, logPositions } from './sequence-numbers.js';
+
+/**
+ * Joins the traces of several files into one execution. Their headers must agree on `spec`, `constants` and `order`,
+ * which must not be `"total"`. Hidden actions are united, and the constraints on the initial state are conjoined. A
+ * process may span several files; its events are joined by `seq`.
+ *
+ * @param traces traces that were read with `part: true`
+ * @throws InputError, naming both files, for incompatible headers, a missing or duplicate `seq`, or a clock that does
+ * not increase
+ */
+export function joinTraces(traces: readonly Trace[]): Trace {
+  const [first, ...others] = traces;
+  if (first === undefined) throw new InputError('no-files', 'There are no traces to be joined.');
+  for (const part of others) {
+    checkAgreement(first.header, part.header);
+    assertPartialOrder(first, part);
+  }
+  const events = traces.flatMap((trace) => trace.events);
+  const find: FindPosition = (process, seq) =>
+    events.find((event) => event.process === process && event.seq === seq)?.place;
+  const positions = logPositions(first.header.order, find);
+  for (const event of events) positions.add(event);
+  positions.finish();
+  const gap = traces.find(({ header }) => header.gap !== undefined)?.header.gap;
+  const models = new Set(traces.flatMap((trace) => trace.header.model ?? []));
+  // If the files name different models, none is used.
+  return {
+    header: {
+      ...first.header,
+      model: models.size === 1 ? [...models][0] : undefined,
+      init: joinInit(traces),
+      ...(gap && { gap }),
+      hidden: [...new Set(traces.flatMap((trace) => trace.header.hidden))],
+    },
+    events,
+    warnings: traces.flatMap((trace) => trace.warnings),
+    leftOut: traces.flatMap((trace) => trace.leftOut ?? []),
+  };
+}
+
+function assertPartialOrder(first: Trace, part: Trace): void {
+  if (part.header.order !== 'total') return;
+  const firstFile = sourceLocation(first).file ?? 'the other file';
+  const message = `with "total", the steps of this file and of ${firstFile} cannot be ordered. Logs of several processes need "clock" or "interval". Join the parts of a rotated log with "cat OLDER NEWER | synod validate -"`;
+  throw disagreement(['order'], message, sourceLocation(part));
+}
+
+/** The location of the header, or the log file if the header comes from a mapping. */
+function sourceLocation({ header: { place }, events }: Trace): Place {
+  const file = events[0]?.place.file ?? place.file;
+  return file === place.file ? place : { file };
+}
+
+function checkAgreement(first: TraceHeader, part: TraceHeader): void {
+  const { place } = part;
+  const firstFile = first.place.file ?? 'the other file';
+  const agree = 'files that are one execution agree on it';
+  if (part.order !== first.order) {
+    throw disagreement(
+      ['order'],
+      `it is "${part.order}" here and "${first.order}" in ${firstFile}; ${agree}`,
+      place,
+    );
+  }
+  const [partSpec, firstSpec] = [part.spec, first.spec].map((spec) => printable(spec ?? 'not given'));
+  if (partSpec !== firstSpec)
+    throw disagreement(['spec'], `it is ${partSpec} here and ${firstSpec} in ${firstFile}; ${agree}`, place);
+  for (const name of new Set([...first.constants.keys(), ...part.constants.keys()])) {
+    const [value, before] = [constantText(part, name), constantText(first, name)];
+    if (value === before) continue;
+    const message = `it is ${printable(value)} here and ${printable(before)} in ${firstFile}; ${agree}`;
+    throw disagreement(['constants', name], message, place);
+  }
+}
+
+function constantText({ constants, place }: TraceHeader, name: string): string {
+  const value = constants.get(name);
+  return value === undefined
+    ? 'not given'
+    : key(asSets(readWhole(value, fieldText(['constants', name]), place)));
+}
+
+/** In constants, an array may denote a set, whose elements may come in any order. */
+function asSets(value: TlaValue): TlaValue {
+  if (value instanceof TlaSet) return set(value.elements.map(asSets));
+  return isTuple(value) ? set(value.map(asSets)) : value;
+}
+
+/** Conjoins the constraints of all files on the initial state. */
+function joinInit(traces: readonly Trace[]): Observation {
+  const joined = new Map<string, Pattern>();
+  traces.forEach(({ header: { init, place } }, index) => {
+    for (const [name, pattern] of init) {
+      const before = joined.get(name);
+      const both = before === undefined ? pattern : mergePatterns(before, pattern);
+      if (both === undefined) {
+        const conflicting = traces
+          .slice(0, index)
+          .findLast(({ header }) => contradicts(header.init.get(name), pattern));
+        const file = conflicting?.header.place.file ?? 'what the files before';
+        throw disagreement(['init', name], `it contradicts ${file}`, place);
+      }
+      joined.set(name, both);
+    }
+  });
+  return joined;
+}
+
+function contradicts(a: Pattern | undefined, b: Pattern): boolean {
+  return a !== undefined && mergePatterns(a, b) === undefined;
+}
+
+function disagreement(field: readonly string[], message: string, place: Place): InputError {
+  return new InputError('together', `${fieldText(field)}: ${message}.`, place);
+}

@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import { JsonValueScanner } from './json-values.js';
+import { splitLines } from './split-lines.js';
+
+/** Each value with its line number, and the lines without one: `!` corrupt, `…` truncated, `-` other. */
+function found(text: string, spread = true): readonly string[] {
+  const lines = splitLines('log');
+  const values = new JsonValueScanner({ spread });
+  const all = [...lines.push(text), ...lines.end()].flatMap((line) => values.line(line));
+  return [...all, ...values.end()].map((item) => {
+    const summary =
+      item.json === undefined ? (item.cut ? '…' : item.damaged ? '!' : '-') : JSON.stringify(item.json);
+    return `${item.place.line} ${summary}`;
+  });
+}
+
+describe('JSON values in a log are found', () => {
+  const both = ['1 {"a":1}', '2 {"b":"}"}'];
+
+  it.each([
+    ['one a line', '{"a":1}\n{"b":"}"}\n', both],
+    ['in an array', '[{"a":1},\n{"b":"}"}]\n', both],
+    ['in an array with commas first', '[ {"a":1}\n, {"b":"}"}\n]\n', both],
+    ['in an array in one line', '[{"a":1},{"b":2}]', ['1 {"a":1}', '1 {"b":2}']],
+    [
+      'in an array, each over several lines',
+      '[\n  {\n    "a": 1\n  },\n  {\n    "b": [\n      2\n    ]\n  }\n]\n',
+      ['2 {"a":1}', '5 {"b":[2]}'],
+    ],
+    ['in arrays of an array', '[[{"a":1}],[{"b":2}]]', ['1 {"a":1}', '1 {"b":2}']],
+    [
+      'in arrays of an array, over several lines',
+      '[\n  [\n    {\n      "a": 1\n    }\n  ],\n  [{"b": 2}]\n]\n{"c":3}\n',
+      ['3 {"a":1}', '7 {"b":2}', '9 {"c":3}'],
+    ],
+    [
+      'over several lines, one after the other',
+      '{\n "a": {\n  "x": 1}\n}{\n "b": 2\n}\n{"c":3}',
+      ['1 {"a":{"x":1}}', '4 {"b":2}', '7 {"c":3}'],
+    ],
+    ['in files that were joined, with their marks', '{"a":1}\n\ufeff{"b":"}"}\n', both],
+  ])('%s', (_, text, expected) => {
+    expect(found(text)).toEqual(expected);
+    expect(found(text.replaceAll('\n', '\r\n'))).toEqual(expected);
+  });
+
+  it.each([
+    'node2  | ',
+    '\u001b[36mnode2  |\u001b[0m ',
+    'INFO ',
+    'INFO:root:',
+    '2026-03-02T09:14:07.5Z stdout F ',
+    'Mar  2 09:14:07 host app[12]: ',
+    '[pod/web-1/app] ',
+    '[12] ',
+    '[1, 2] ',
+    '[] ',
+    '{} ',
+    '{node1} ',
+    'I0302 09:14:07.5 12 door.go:7] ',
+  ])('after the prefix %j, which is never a value itself', (prefix) => {
+    expect(found(`{"a":1}\n${prefix}{"b":"}"}\n`)).toEqual(both);
+    expect(found(`${prefix}{\n${prefix}  "a": 1\n${prefix}}\n${prefix}{"b": 2}\n`)).toEqual([
+      '1 {"a":1}',
+      '4 {"b":2}',
+    ]);
+  });
+
+  it('between arbitrary other lines', () => {
+    const text = 'panic: no {\n\tat door.go:12 {}\n}\n{"a":1}\nfunc () {\n{"b":2}\n[\n{"c":3}\n]\ndone';
+    expect(found(text)).toEqual(['1 -', '2 -', '3 -', '4 {"a":1}', '5 -', '6 {"b":2}', '8 {"c":3}', '10 -']);
+  });
+});
+
+it('prose with quotes is not a corrupt value, but a Python dict or an escaped object is', () => {
+  const prose = 'open "a.txt": no such file\n{node1} up\n';
+  expect(found(`${prose}{'a': 1}\nsaid "{\\"a\\":1}"\n{"a":1}\n`)).toEqual([
+    '1 -',
+    '2 -',
+    '3 !',
+    '4 !',
+    '5 {"a":1}',
+  ]);
+});
+
+describe('a fragment of a value is never a value itself', () => {
+  it.each([
+    ['a line cut at its end', '{"a":{"b":1}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line cut in a text', '{"a":"b\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line cut at its start', 'x":1,"a":{"b":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['a line that goes on in another one', '{"a":1,"x{"b":{"c":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    ['NaN', '{"a":NaN,"b":{"c":1}}\n{"c":3}\n', ['1 !', '2 {"c":3}']],
+    [
+      'NaN over several lines',
+      '{\n  "a": NaN,\n  "b": {"c":1},\n  "d": [\n    {"c":2}\n  ]\n}\n{"c":3}\n',
+      ['2 !', '2 !', '3 !', '4 !', '5 !', '6 -', '7 -', '8 {"c":3}'],
+    ],
+    [
+      'words behind it',
+      '{"a":1} {"b":1} and so on\n{"c":3}\n',
+      ['1 {"a":1}', '1 {"b":1}', '1 !', '2 {"c":3}'],
+    ],
+  ])('%s', (_, text, expected) => {
+    expect(found(text)).toEqual(expected);
+  });
+
+  it('and a file that ends anywhere within a value is truncated', () => {
+    const complete = '[\n{"a":1},\n{"b":\n{"c":"x"}}';
+    for (let length = complete.indexOf('{"b"') + 1; length < complete.length; length++) {
+      // The newline is written last.
+      if (complete[length - 1] === '\n') continue;
+      expect(found(complete.slice(0, length)), complete.slice(0, length)).toEqual(['2 {"a":1}', '3 …']);
+    }
+    expect(found(complete)).toEqual(['2 {"a":1}', '3 {"b":{"c":"x"}}', '4 …']);
+  });
+});
+
+it('lines that are arrays stay arrays if a mapping indexes into them', () => {
+  expect(found('[{"a":1}]\n["b",2]\n', false)).toEqual(['1 [{"a":1}]', '2 ["b",2]']);
+});
+
+it('a log of brackets that never close is read in linear time', () => {
+  const lines = 5000;
+  expect(found(`${'{"a":[\n'.repeat(lines)}x\n`).length).toBeGreaterThan(lines / 2);
+});

@@ -1,0 +1,271 @@
+import { type Json, JsonScanner, jsonFault, type Place } from '@synod/tla';
+import { parseExactly } from './exact-numbers.js';
+import { isArray } from './scan-json.js';
+import type { Line } from './split-lines.js';
+
+/** A JSON value in a log, and the line on which it starts. */
+export interface LogValue {
+  readonly json: Json;
+  readonly place: Place;
+}
+
+/** A line without a JSON value. */
+export interface NonJsonLine {
+  readonly json?: undefined;
+  readonly place: Place;
+  readonly text: string;
+  /** Whether it looks like corrupt JSON rather than prose. */
+  readonly damaged: boolean;
+  /** Whether the file ends in the middle of the value, because its writer was stopped. */
+  readonly cut: boolean;
+  /** Why it is not JSON, if the cause is recognized. */
+  readonly cause: string | undefined;
+}
+
+export type LogItem = LogValue | NonJsonLine;
+
+/** A value that has started but not yet ended. */
+interface PendingValue {
+  readonly scanner: JsonScanner;
+  /** The lines that it spans so far, and its text in each. */
+  readonly lines: Line[];
+  readonly parts: string[];
+  /** The text before it on its first line, which may be repeated on the others. */
+  readonly prefix: string;
+  length: number;
+}
+
+/** The maximum length of a multi-line value, in characters. */
+const maxValueLength = 16 * 1024 * 1024;
+
+/** The maximum nesting of arrays that are searched for objects. */
+const maxArrayDepth = 10;
+
+/**
+ * The maximum number of times that a line is rescanned after a value that seemed to contain it turns out to be invalid.
+ */
+const maxRescans = 3;
+
+/**
+ * Finds the JSON values in the lines of a log, in any layout: one per line, spanning lines, concatenated, as array
+ * elements, or after a prefix. Lines without a value are returned too, so that the caller can report them.
+ */
+export class JsonValueScanner {
+  readonly #spread: boolean;
+  /** The number of arrays that enclose the next value. */
+  #arrays = 0;
+  #pending: PendingValue | undefined;
+  /**
+   * The indentation of an invalid value. More deeply indented lines belonged to it, and are not values of their own.
+   */
+  #broken: { readonly prefix: string; readonly depth: number } | undefined;
+  #last: Line | undefined;
+
+  /** @param spread whether a one-line array of objects is expanded to its elements */
+  constructor({ spread }: { readonly spread: boolean }) {
+    this.#spread = spread;
+  }
+
+  /** Whether the next line may be part of a larger value, even if it looks complete. */
+  get inside(): boolean {
+    return this.#arrays > 0 || this.#pending !== undefined || this.#broken !== undefined;
+  }
+
+  /** Consumes a line. Returns the values that end in it, and the lines now known to have none. */
+  line(line: Line): readonly LogItem[] {
+    this.#last = line;
+    return this.#take(line, 0);
+  }
+
+  /** Call after the last line. */
+  end(): readonly LogItem[] {
+    const [pending, last] = [this.#pending, this.#last];
+    if (pending !== undefined) return [invalidValueLine(pending, last?.open === true)];
+    if (this.#arrays === 0 || last === undefined) return [];
+    const cause = 'the array has no end';
+    return [{ place: last.place, text: last.text, damaged: true, cut: true, cause }];
+  }
+
+  #take(line: Line, rescans: number): readonly LogItem[] {
+    if (this.#broken !== undefined) {
+      const depth = indentation(line.text, this.#broken.prefix) - this.#broken.depth;
+      const isEnd = depth === 0 && /^\s*[}\]]+,?\s*$/.test(line.text);
+      if (depth <= 0) this.#broken = undefined;
+      if (depth > 0 || isEnd) return [nonJsonLine(line, false)];
+    }
+    if (!this.inside) {
+      const json = tryParse(line.text);
+      if (json !== undefined) return this.#expand(json, line.place);
+    }
+    return this.#search(line, rescans);
+  }
+
+  /** Returns a value or, for a possibly nested array of objects, the objects. */
+  #expand(json: Json, place: Place): readonly LogItem[] {
+    const elements = this.#spread && isArray(json) ? (json as readonly unknown[]).flat(maxArrayDepth) : [];
+    const isList = elements.length > 0 && (elements as readonly Json[]).every(isObject);
+    return isList
+      ? (elements as readonly Json[]).map((element) => ({ json: element, place }))
+      : [{ json, place }];
+  }
+
+  #search(line: Line, rescans: number): readonly LogItem[] {
+    const { text } = line;
+    const found: LogItem[] = [];
+    for (let offset = 0; ; ) {
+      if (this.#pending === undefined) {
+        offset = this.#skipSeparators(line, offset);
+        if (offset >= text.length) return found;
+        const isNext = this.#arrays > 0 || (found.length > 0 && text[offset] === '{');
+        const start = isNext ? offset : startAfterPrefix(text, offset);
+        if (start === undefined) return [...found, this.#nonJson(line)];
+        const prefix = start === offset ? '' : text.slice(0, start);
+        this.#pending = { scanner: new JsonScanner(), lines: [], parts: [], prefix, length: 0 };
+        offset = start;
+      }
+      const pending = this.#pending;
+      if (pending.lines.length > 0 && offset === 0 && text.startsWith(pending.prefix))
+        offset = pending.prefix.length;
+      const scanned = pending.scanner.scan(text, offset);
+      const end = scanned.type === 'end' ? scanned.at : text.length;
+      pending.lines.push(line);
+      pending.parts.push(text.slice(offset, end));
+      pending.length += end - offset;
+      if (scanned.type === 'more' && rescans < maxRescans && pending.length <= maxValueLength) return found;
+      this.#pending = undefined;
+      if (scanned.type === 'cut' && line.open)
+        return [...found, this.#endTruncated(invalidValueLine(pending, true))];
+      if (scanned.type !== 'end') return [...found, ...this.#abandon(pending, rescans)];
+      const json = tryParse(pending.parts.join('\n'));
+      const place = (pending.lines[0] as Line).place;
+      found.push(...(json === undefined ? [invalidValueLine(pending, false)] : this.#expand(json, place)));
+      offset = end;
+    }
+  }
+
+  /** Skips the separators between values. Returns the end of the text if nothing else follows. */
+  #skipSeparators({ text, open }: Line, start: number): number {
+    const continues = (offset: number): boolean => {
+      const { type } = new JsonScanner().scan(text, offset);
+      return type === 'more' || (type === 'cut' && open);
+    };
+    for (let offset = start; ; offset += 1) {
+      offset = skipBlanks(text, offset);
+      const c = text[offset];
+      if (c === '[' && (this.#arrays === 0 || this.#spread) && continues(offset)) this.#arrays += 1;
+      else if (c === ']' && this.#arrays > 0) this.#arrays -= 1;
+      else if (c !== ',') return offset;
+    }
+  }
+
+  /** Abandons an invalid value. Its first line is skipped, and the others are rescanned. */
+  #abandon(pending: PendingValue, rescans: number): readonly LogItem[] {
+    const [first, ...others] = pending.lines as [Line, ...Line[]];
+    this.#broken = { prefix: pending.prefix, depth: indentation(first.text, pending.prefix) };
+    return [invalidValueLine(pending, false), ...others.flatMap((line) => this.#take(line, rescans + 1))];
+  }
+
+  /** After a truncated last line, unclosed arrays are not reported separately. */
+  #endTruncated(skipped: NonJsonLine): NonJsonLine {
+    this.#arrays = 0;
+    return skipped;
+  }
+
+  #nonJson(line: Line): NonJsonLine {
+    const skipped = nonJsonLine(line, line.open);
+    if (skipped.cut) return this.#endTruncated(skipped);
+    if (skipped.damaged) this.#broken = { prefix: '', depth: indentation(line.text, '') };
+    return skipped;
+  }
+}
+
+function tryParse(text: string): Json | undefined {
+  try {
+    return parseExactly(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** A line's indentation, after the prefix if it has one. */
+function indentation(text: string, prefix: string): number {
+  const rest = text.startsWith(prefix) ? text.slice(prefix.length) : text;
+  return rest.length - rest.trimStart().length;
+}
+
+/** Reports an invalid value at the line of its error if the cause is recognized, or else at its first line. */
+function invalidValueLine({ lines, parts }: PendingValue, isEnd: boolean): NonJsonLine {
+  const text = parts.join('\n');
+  const fault = jsonFault(text);
+  const index = fault?.cause === undefined ? 0 : text.slice(0, fault.at).split('\n').length - 1;
+  const line = (lines[index] ?? lines[0]) as Line;
+  const cut = isEnd && fault?.cut === true;
+  const damaged = looksLikeJson(text.slice(0, fault?.at));
+  return { place: line.place, text: line.text, damaged, cut, cause: fault?.cause };
+}
+
+/** Reports a line in which no value starts. */
+function nonJsonLine({ text, place }: Line, isEnd: boolean): NonJsonLine {
+  const offset = text.indexOf('{');
+  const damaged = looksLikeJson(text);
+  const isComment = /^\s*(?:\/[/*]|#)/.test(text);
+  const fault = isComment ? jsonFault(text) : offset < 0 || !damaged ? undefined : jsonFault(text, offset);
+  return { place, text, damaged, cut: isEnd && (fault?.cut ?? false), cause: fault?.cause };
+}
+
+/** Whether non-JSON text contains a fragment of an object. Prose such as `open "a.txt": no such file` does not. */
+function looksLikeJson(text: string): boolean {
+  return /\{\s*\\?["']|^[^"]*"\s*:|(?:^|,)\s*"[^"]*"\s*:/m.test(text);
+}
+
+function isObject(json: Json): boolean {
+  return typeof json === 'object' && json !== null && !Array.isArray(json);
+}
+
+/** Limits on the search for the end of a prefix: characters scanned, and opening braces tried. */
+const [maxPrefixLength, maxBraceAttempts] = [1000, 20];
+
+/**
+ * Finds the start of a line's object after a prefix such as a container name (`node2  | {…}`, `[pod/web/app] {…}`), a
+ * timestamp or a log level. A prefix may contain brackets and numbers, but not JSON with field names: such a line is
+ * corrupt, and its tail is part of something else.
+ *
+ * @returns undefined if there is no such object
+ */
+function startAfterPrefix(text: string, from: number): number | undefined {
+  let offset = text.indexOf('{', from);
+  for (
+    let attempts = 0;
+    offset >= 0 && offset <= from + maxPrefixLength && attempts < maxBraceAttempts;
+    attempts++
+  ) {
+    const prefix = text.slice(from, offset);
+    if (/\{\s*"|"\s*:\s*$/.test(prefix)) return undefined;
+    const scanned = new JsonScanner().scan(text, offset);
+    if (scanned.type === 'more' || (scanned.type === 'end' && isFollowedByValues(text, offset, scanned.at)))
+      return offset;
+    offset = text.indexOf('{', offset + 1);
+  }
+  return undefined;
+}
+
+/**
+ * Whether an object is followed only by whitespace or further objects. An empty object followed by anything is a
+ * prefix.
+ */
+function isFollowedByValues(text: string, start: number, offset: number): boolean {
+  if (/^\{\s*\}$/.test(text.slice(start, Math.min(offset, start + 100))))
+    return text.slice(offset).trim() === '';
+  const next = skipBlanks(text, offset);
+  return next >= text.length || text[next] === '{' || text[next] === ',';
+}
+
+/** Skips whitespace, byte order marks and ANSI colour sequences. */
+function skipBlanks(text: string, offset: number): number {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: terminals are told their colours so.
+  // oxlint-disable-next-line no-control-regex
+  const blanks = /(?:[\s\ufeff]|\u001b\[[\d;]*m)*/y;
+  blanks.lastIndex = offset;
+  blanks.test(text);
+  return blanks.lastIndex;
+}

@@ -1,0 +1,184 @@
+import { IntList } from '@synod/spec';
+import type { Place } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
+import type { EventLog, Said, Trace, TraceEvent, TraceHeader } from '../trace.js';
+import { FastEventParser } from './fast-path/events.js';
+import { type Line, LineSplitter } from './split-lines.js';
+import { TraceLineReader, type TraceSource } from './stream.js';
+
+/**
+ * Parses a trace in Synod's format from chunks of bytes. It accepts the same input as {@link TraceLineReader}, but for
+ * a total order it is several times faster and stores only a few bytes per event.
+ */
+export class TraceParser {
+  readonly #source: Pick<TraceSource, 'file' | 'part'>;
+  readonly #reader: TraceLineReader;
+  readonly #fastParser = new FastEventParser();
+  readonly #columns: EventColumns;
+  readonly #events: TraceEvent[] = [];
+  readonly #lines: LineSplitter;
+  /** Whether the fast path applies, which depends on the header. */
+  #fast = false;
+
+  constructor(source: Pick<TraceSource, 'file' | 'part'>) {
+    this.#source = source;
+    this.#lines = new LineSplitter(source.file);
+    this.#reader = new TraceLineReader(source);
+    this.#columns = new EventColumns(this.#fastParser.payloads, source.file);
+  }
+
+  push(chunk: Uint8Array | string): void {
+    this.#lines.take(chunk);
+    while (this.#lines.next()) this.#read();
+  }
+
+  /** Call after the last chunk. */
+  finish(): Trace {
+    for (const line of this.#lines.end()) this.#parse(line, 0, 0);
+    const reader = this.#reader;
+    this.#store(reader.finish(), 0, 0);
+    const { warnings, leftOut } = reader;
+    const header = reader.header as TraceHeader;
+    if (!this.#fast) return { header, events: this.#events, warnings, leftOut };
+    const log = this.#columns;
+    return {
+      header,
+      get events() {
+        return log.events();
+      },
+      log,
+      warnings,
+      leftOut,
+    };
+  }
+
+  #read(): void {
+    const lines = this.#lines;
+    const { buffer, from: start, to: end } = lines;
+    const fastParser = this.#fastParser;
+    const last = buffer[end - 1] === 13 && end > start ? end - 1 : end;
+    const payloadId = this.#fast && !this.#reader.inside ? fastParser.read(buffer, start, last) : -1;
+    if (payloadId >= 0) {
+      const { process, seq } = fastParser;
+      const isCounted = process !== undefined || seq >= 0;
+      this.#reader.counted(process, seq < 0 ? undefined : seq, isCounted ? lines.place() : noLocation);
+      this.#columns.push(payloadId, lines.line, process, seq);
+      return;
+    }
+    const line = lines.text();
+    // Exclude the trailing comma of an array element.
+    if (line !== undefined) this.#parse(line, start, buffer[last - 1] === 44 ? last - 1 : last);
+  }
+
+  /** Fully parses a line. Its event is cached if it is exactly the buffer from `start` to `end`. */
+  #parse(line: Line, start: number, end: number): void {
+    const events = this.#reader.line(line);
+    const { header } = this.#reader;
+    this.#fast = header?.order === 'total' && this.#source.part !== true;
+    this.#store(events, start, end);
+  }
+
+  #store(events: readonly TraceEvent[], start: number, end: number): void {
+    for (const event of events) {
+      const { line = this.#lines.line } = event.place;
+      if (!this.#fast) this.#events.push(event);
+      else if (events.length === 1 && line === this.#lines.line && end > start)
+        this.#columns.add(this.#fastParser.learn(this.#lines.buffer, start, end, event), line, event);
+      else this.#columns.add(this.#fastParser.learn(empty, 0, 0, event), line, event);
+    }
+  }
+}
+
+/** Events without a process and `seq` never appear in error messages, so they need no location. */
+const noLocation = {};
+
+const empty = new Uint8Array();
+
+/** Stores a file's events as columns of numbers, and materializes objects on demand. */
+class EventColumns implements EventLog {
+  readonly said: readonly Said[];
+  readonly #file: string;
+  readonly #payloadIds = new IntList();
+  readonly #lines = new IntList();
+  /** The process and `seq` of each event. The arrays stay empty until an event has them. */
+  readonly #processes: (string | undefined)[] = [];
+  readonly #seqs: number[] = [];
+  /** Events with a clock or times, which the columns cannot hold. */
+  readonly #fullEvents = new Map<number, TraceEvent>();
+  /** The events materialized so far. */
+  readonly #materialized = new Map<number, TraceEvent>();
+  #all: readonly TraceEvent[] | undefined;
+
+  constructor(said: readonly Said[], file: string) {
+    this.said = said;
+    this.#file = file;
+  }
+
+  get length(): number {
+    return this.#payloadIds.length;
+  }
+
+  saidBy(index: number): number {
+    return this.#payloadIds.at(index);
+  }
+
+  place(index: number): Place {
+    return { file: this.#file, line: this.#lines.at(index) };
+  }
+
+  push(payloadId: number, line: number, process: string | undefined, seq: number): void {
+    if (process !== undefined) this.#processes[this.length] = process;
+    if (seq >= 0) this.#seqs[this.length] = seq;
+    this.#payloadIds.push(payloadId);
+    this.#lines.push(line);
+  }
+
+  /** Adds an event that is already an object. */
+  add(payloadId: number, line: number, event: TraceEvent): void {
+    const { process, seq = -1, clock, start, end } = event;
+    if (clock !== undefined || start !== undefined || end !== undefined)
+      this.#fullEvents.set(this.length, event);
+    this.push(payloadId, line, process, seq);
+  }
+
+  event(index: number): TraceEvent {
+    return this.#all?.[index] ?? madeOnce(this.#materialized, index, () => this.#materialize(index));
+  }
+
+  events(): readonly TraceEvent[] {
+    this.#all ??= Array.from(
+      { length: this.length },
+      (_, index) => this.#materialized.get(index) ?? this.#materialize(index),
+    );
+    return this.#all;
+  }
+
+  #materialize(index: number): TraceEvent {
+    const other = this.#fullEvents.get(index);
+    if (other !== undefined) return other;
+    const { action, parameters, state, derived } = this.said[this.saidBy(index)] as Said;
+    return {
+      action,
+      parameters,
+      state,
+      derived,
+      process: this.#processes[index],
+      seq: this.#seqs[index],
+      clock: undefined,
+      start: undefined,
+      end: undefined,
+      place: this.place(index),
+    };
+  }
+}
+
+/**
+ * Reads a trace in Synod's trace format, version 1.
+ *
+ * @throws InputError with file, line and field for invalid input, and for a trace without events
+ */
+export async function readTrace(source: TraceSource): Promise<Trace> {
+  const reader = new TraceParser(source);
+  for await (const chunk of source.chunks) reader.push(chunk);
+  return reader.finish();
+}

@@ -1,0 +1,136 @@
+import { InputError, type Place } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
+import type { TraceEvent, TraceOrder } from '../trace.js';
+import { printable } from './field-errors.js';
+
+/** Checks the sequence numbers and own clock entries of each process's events. */
+export interface LogPositions {
+  /**
+   * Adds the next event, from one file or several.
+   *
+   * @throws InputError if the sequence is already certainly invalid
+   */
+  add(event: Pick<TraceEvent, 'process' | 'seq' | 'clock' | 'place'>): void;
+  /**
+   * Signals the end of the events.
+   *
+   * @throws InputError if a sequence number is missing
+   */
+  finish(): void;
+}
+
+/** Locates the event with a given process and `seq`, for messages. */
+export type FindPosition = (process: string, seq: number) => Place | undefined;
+
+/** Creates the checker for an order. It retains as little as possible about past events. */
+export function logPositions(order: TraceOrder, find: FindPosition = () => undefined): LogPositions {
+  return order === 'total' ? totalOrderChecker() : partialOrderChecker(order, find);
+}
+
+/** In a total order, lines are sorted by `seq`. A line without one may or may not have been counted. */
+function totalOrderChecker(): LogPositions {
+  const sequences = new Map<string, { last: number; uncounted: number; place: Place | undefined }>();
+  return {
+    add(event) {
+      const { process, seq, place } = event;
+      const sequence = madeOnce(sequences, process ?? '', () => ({
+        last: -1,
+        uncounted: 0,
+        place: undefined,
+      }));
+      if (seq === undefined) {
+        sequence.uncounted += 1;
+        return;
+      }
+      const expected = sequence.last + 1;
+      if (seq < expected) throw seqError(event, expected, 'back', sequence.place);
+      if (seq > expected + sequence.uncounted) throw seqError(event, expected, 'gap', sequence.place);
+      sequence.last = seq;
+      sequence.uncounted = 0;
+      sequence.place = place;
+    },
+    finish() {},
+  };
+}
+
+/** An event's own clock entry and source location. */
+interface Position {
+  readonly ownClock: number | undefined;
+  readonly place: Place;
+}
+
+/** One process's events: a gapless prefix, and those that arrived early. */
+interface ProcessSequence {
+  next: number;
+  last: Position | undefined;
+  readonly early: Map<number, Position>;
+}
+
+/** In a partial order, the lines of a process may come in any order. */
+function partialOrderChecker(order: 'clock' | 'interval', find: FindPosition): LogPositions {
+  const sequences = new Map<string, ProcessSequence>();
+  return {
+    add(event) {
+      const { process = '', seq = 0, clock, place } = event;
+      const sequence = madeOnce(sequences, process, () => ({ next: 0, last: undefined, early: new Map() }));
+      if (seq < sequence.next || sequence.early.has(seq))
+        throw seqError(event, sequence.next, 'twice', sequence.early.get(seq)?.place ?? find(process, seq));
+      const position = { ownClock: order === 'clock' ? clock?.get(process) : undefined, place };
+      if (seq > sequence.next) {
+        sequence.early.set(seq, position);
+        return;
+      }
+      for (
+        let current: Position | undefined = position;
+        current !== undefined;
+        current = sequence.early.get(sequence.next)
+      ) {
+        sequence.early.delete(sequence.next);
+        checkOwnClock(process, sequence, current);
+        sequence.last = current;
+        sequence.next += 1;
+      }
+    },
+    finish() {
+      for (const [process, { next, last, early }] of sequences) {
+        const [first] = [...early].toSorted(([a], [b]) => a - b);
+        if (first === undefined) continue;
+        const [seq, { place }] = first;
+        throw seqError({ process, seq, place }, next, 'gap', last?.place);
+      }
+    },
+  };
+}
+
+function checkOwnClock(
+  process: string,
+  { next, last }: ProcessSequence,
+  { ownClock, place }: Position,
+): void {
+  if (ownClock === undefined || last?.ownClock === undefined || ownClock > last.ownClock) return;
+  const message = `clock: the own entry of process ${printable(process)} is ${ownClock} at seq ${next}, and ${last.ownClock} at seq ${next - 1}${formatPrevious(place, last.place)}: it must rise with every event.`;
+  throw new InputError('trace-clock', message, place);
+}
+
+function seqError(
+  { process, seq = 0, place }: Pick<TraceEvent, 'process' | 'seq' | 'place'>,
+  expected: number,
+  problem: 'gap' | 'back' | 'twice',
+  before: Place | undefined,
+): InputError {
+  const subject = process === undefined ? 'the log without a process' : `process ${printable(process)}`;
+  const previous = formatPrevious(place, before);
+  const found = {
+    gap: expected === 0 ? `begins with ${seq}` : `goes from ${expected - 1}${previous} to ${seq}`,
+    back: `goes back to ${seq} from ${expected - 1}${previous}`,
+    twice: `has ${seq} twice${previous}`,
+  };
+  const message = `seq: ${subject} ${found[problem]}; expected is ${expected}, for a log is numbered from 0 without gaps or repeats.`;
+  return new InputError('trace-seq', message, place);
+}
+
+/** Formats the location of the previous event, omitting the file if it is the same. */
+function formatPrevious({ file }: Place, before: Place | undefined): string {
+  if (before === undefined) return '';
+  return before.file === file ? ` (line ${before.line})` : ` (${before.file}:${before.line})`;
+}

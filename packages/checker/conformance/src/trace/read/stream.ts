@@ -1,0 +1,162 @@
+import { type Chunks, describe, InputError, type Json, type Place } from '@synod/tla';
+import { checkOrder } from '../order.js';
+import { createPatternReader } from '../pattern/read.js';
+import type { LeftOut, TraceEvent, TraceHeader } from '../trace.js';
+import { JsonValueScanner, type LogItem, type NonJsonLine } from './json-values.js';
+import { readEvent, readHeader } from './parse-line.js';
+import { type LogPositions, logPositions } from './sequence-numbers.js';
+import { type Line, readLines } from './split-lines.js';
+
+/** The content of a trace file, and its name in messages. */
+export interface TraceSource {
+  readonly chunks: Chunks;
+  readonly file: string;
+  /**
+   * Whether it is one of several files to be passed to {@link joinTraces}. A process may have started in another file,
+   * so `seq` and clocks are checked only after joining.
+   */
+  readonly part?: boolean | undefined;
+}
+
+/** A trace whose header has been read and whose events are streamed. */
+export interface TraceStream {
+  readonly header: TraceHeader;
+  /** The events in line order, each available once its line is complete. Can be iterated only once. */
+  readonly events: AsyncIterable<TraceEvent>;
+  /** Warnings about the lines skipped so far. */
+  readonly warnings: readonly string[];
+  /** The skipped lines that may have been meant as events. */
+  readonly leftOut: readonly LeftOut[];
+}
+
+/**
+ * Streams a trace, holding only the current value in memory.
+ *
+ * @throws InputError for an invalid header. Iterating the events throws for an invalid line and, at the end, for
+ * missing sequence numbers or a trace without events
+ */
+export async function streamTrace(source: TraceSource): Promise<TraceStream> {
+  const lines = readLines(source.chunks, source.file);
+  const reader = new TraceLineReader(source);
+  let first: readonly TraceEvent[] = [];
+  while (reader.header === undefined) {
+    const next = await lines.next();
+    first = next.done === true ? reader.finish() : reader.line(next.value);
+  }
+  const { header, warnings, leftOut } = reader;
+  async function* events(): AsyncGenerator<TraceEvent> {
+    yield* first;
+    for await (const line of lines) yield* reader.line(line);
+    yield* reader.finish();
+  }
+  return { header, warnings, leftOut, events: events() };
+}
+
+/** Parses a trace line by line. Its methods throw an InputError for invalid input, and for a trace without events. */
+export class TraceLineReader {
+  /** Set once the header has been read. */
+  header: TraceHeader | undefined;
+  /** Warnings about the lines skipped so far. */
+  readonly warnings: string[] = [];
+  readonly leftOut: LeftOut[] = [];
+  readonly #file: string;
+  readonly #part: boolean;
+  readonly #scanner = new JsonValueScanner({ spread: true });
+  readonly #values = createPatternReader();
+  #positions: LogPositions | undefined;
+  #count = 0;
+  #headerText = '';
+  /** The next value is the first of a rotated file, so it may repeat the header. */
+  #isRotated = false;
+
+  constructor({ file, part }: Pick<TraceSource, 'file' | 'part'>) {
+    this.#file = file;
+    this.#part = part === true;
+  }
+
+  /** Whether the next line may continue a value that has already started. */
+  get inside(): boolean {
+    return this.#scanner.inside;
+  }
+
+  /** Returns the events that end in this line: usually one, and none if it is truncated. */
+  line(line: Line): readonly TraceEvent[] {
+    if (line.rotated === true) this.#isRotated = true;
+    return this.#events(this.#scanner.line(line));
+  }
+
+  /** Records an event of a total order that the fast path parsed. */
+  counted(process: string | undefined, seq: number | undefined, place: Place): void {
+    this.#positions?.add({ process, seq, clock: undefined, place });
+    this.#count += 1;
+  }
+
+  /** Call after the last line. */
+  finish(): readonly TraceEvent[] {
+    const events = this.#events(this.#scanner.end());
+    const place = { file: this.#file };
+    if (this.header === undefined) {
+      const message = 'the file is empty: expected is a trace, with a header as its first line.';
+      throw new InputError('empty', message, place);
+    }
+    this.#positions?.finish();
+    if (this.#count > 0) return events;
+    const message = 'the trace has no events: a check that compared nothing proves nothing.';
+    throw new InputError('no-events', message, place);
+  }
+
+  #events(items: readonly LogItem[]): readonly TraceEvent[] {
+    const events: TraceEvent[] = [];
+    for (const item of items) {
+      if (item.json === undefined) this.#skipLine(item);
+      else if (this.header === undefined) {
+        this.header = readHeader(item.json, this.#values, item.place);
+        this.#headerText = withoutMeta(item.json);
+        if (!this.#part) this.#positions = logPositions(this.header.order);
+      } else if (!this.#isRotated || withoutMeta(item.json) !== this.#headerText)
+        events.push(this.#event(item.json, item.place, this.header));
+      this.#isRotated = false;
+    }
+    return events;
+  }
+
+  #event(json: Json, place: Place, header: TraceHeader): TraceEvent {
+    rejectSecondHeader(json, header, place);
+    const event = readEvent(json, this.#values, place);
+    checkOrder(event, header.order);
+    this.#positions?.add(event);
+    this.#count += 1;
+    return event;
+  }
+
+  /**
+   * Rejects a line that is not JSON, except a truncated last line of a file that is still being written or whose writer
+   * was stopped.
+   */
+  #skipLine({ place, cut, cause }: NonJsonLine): void {
+    if (!cut || this.header === undefined) {
+      const reason = cause ?? 'or it was cut: a trace has one JSON object a line';
+      throw new InputError(
+        'json',
+        `this line is not JSON${cause === undefined ? ', ' : ': '}${reason}.`,
+        place,
+      );
+    }
+    const message =
+      'the last line has no newline and is not JSON: it was cut while it was written, and is left out.';
+    this.warnings.push(describe(new InputError('json', message, place)));
+    const { file = this.#file, line = 0 } = place;
+    this.leftOut.push({ file, count: 1, lines: [line], reason: 'cut while it was written' });
+  }
+}
+
+function withoutMeta(header: Json): string {
+  return JSON.stringify({ ...(header as object), meta: undefined });
+}
+
+/** Otherwise a second header would be reported, confusingly, as an event with unknown fields. */
+function rejectSecondHeader(json: Json, { place: first }: TraceHeader, place: Place): void {
+  if (typeof json !== 'object' || json === null || !Object.hasOwn(json, 'trace')) return;
+  const message = `this is a second header, after that of line ${first.line}: another execution begins here. Each needs a file of its own: perhaps the program added to the file of an earlier run.`;
+  throw new InputError('second-header', message, place);
+}

@@ -1,0 +1,169 @@
+import type { Json } from '@synod/tla';
+import type { Conjunct } from '../conjunct.js';
+import type { Difference } from './pattern/pattern.js';
+import type { LeftOut } from './trace.js';
+
+/** The result of validating one trace, as plain data for `--json`. TLA+ values are given as text. */
+export interface TraceReport {
+  /** The files of the trace, as the caller named them. */
+  readonly files: readonly string[];
+  readonly spec: string;
+  /** The model or graph that the trace was validated against. */
+  readonly against: string;
+  readonly engine: 'graph' | 'model' | 'spec' | 'tlc' | 'window';
+  readonly verdict: 'conforms' | 'diverges' | 'could not tell';
+  /** Why the result is inconclusive (`could not tell`), or why the trace diverges if no single event is the cause. */
+  readonly reason?: string;
+  /** With the `model` engine, the largest ballot. */
+  readonly ballots?: number;
+  readonly order: 'total' | 'clock' | 'interval';
+  /** The number of events. `matched` is the maximum that some behaviour matches. */
+  readonly events: number;
+  readonly matched: number;
+  readonly warnings: readonly string[];
+  /** Skipped lines that may have been meant as events. The verdict does not cover them. */
+  readonly leftOut?: readonly LeftOut[];
+  readonly divergence?: DivergenceReport;
+  /** Invariants that are violated along the trace, or that could not be decided. */
+  readonly invariants?: readonly InvariantReport[];
+  readonly seconds: number;
+}
+
+/** A problem with the invariants along a trace. */
+export interface InvariantReport {
+  /** `violated`: every behaviour that matches the trace violates one of `names`. */
+  readonly status: 'violated' | 'unknown';
+  readonly names: readonly string[];
+  readonly file?: string;
+  readonly line?: number;
+  /** A message that starts with the location. */
+  readonly message: string;
+}
+
+/** Why a trace is not a behaviour of the specification. */
+export interface DivergenceReport {
+  /** The first event that no behaviour matches. */
+  readonly first: EventReport;
+  /** The longest matching prefixes, largest first. */
+  readonly prefixes: readonly PrefixReport[];
+  /** The total number of longest prefixes. If there are very many, not all are explained. */
+  readonly prefixCount: number;
+  /** The events of each process, sorted by process name. */
+  readonly lanes: readonly LaneReport[];
+  /** A message that names a model bound that may be the cause, rather than a bug. */
+  readonly bound?: string;
+  readonly suggestions?: readonly SuggestionReport[];
+  readonly shrunk?: ShrunkReport;
+}
+
+/** An event as it was recorded. */
+export interface EventReport {
+  /** Its index among all events, from 0, in line order. */
+  readonly index: number;
+  /** The process that recorded it. Absent in a total order without process names. */
+  readonly process?: string;
+  readonly seq?: number;
+  readonly file?: string;
+  readonly line?: number;
+  readonly action?: string;
+  readonly params?: Json;
+  readonly state?: { readonly [variable: string]: Json };
+  readonly derived?: { readonly [operator: string]: Json };
+  /** `Phase1b(a1)`; `Phase2a(b = 1)` if some parameters are missing; `any step` if there is no action. */
+  readonly text: string;
+}
+
+/** The events of one process. */
+export interface LaneReport {
+  /** Absent for the single lane of a total order. */
+  readonly process?: string;
+  /** All of its events or, if the trace has more than 10,000, those near the longest matching prefixes. */
+  readonly events: readonly EventReport[];
+  /** The number of events omitted before `events`; absent if there are none. */
+  readonly earlier?: number;
+  /** The number of events omitted after `events`. */
+  readonly later?: number;
+}
+
+/** A longest matching prefix, and what the specification allows after it. */
+export interface PrefixReport {
+  readonly matched: number;
+  /** The number of events matched in each lane. */
+  readonly cut: readonly number[];
+  /** The steps of a matching behaviour, including hidden ones, if one was stored. */
+  readonly behaviour?: readonly BehaviourStep[];
+  /** The number of events of the prefix before `behaviour` starts; absent if it is complete. */
+  readonly earlier?: number;
+  /** At most ten of the possible states after the prefix. */
+  readonly states: readonly StateReport[];
+  /** The total number of possible states. */
+  readonly stateCount: number;
+  /**
+   * The distinct, sorted labels that are enabled there, including after hidden steps, such as `Phase1b(a1)`. Absent if
+   * unknown.
+   */
+  readonly enabled?: readonly string[];
+  /** Set if there were too many enabled steps to enumerate. */
+  readonly enabledMore?: true;
+  /** The next event of each process, and why it does not match. */
+  readonly next: readonly MismatchReport[];
+}
+
+/** A step of a behaviour that matches a prefix. */
+export interface BehaviourStep {
+  readonly label: string;
+  /** The index of the event that it matches; absent for a hidden step. */
+  readonly event?: number;
+}
+
+/** The values of the variables, as TLA+ text. */
+export type StateReport = { readonly [variable: string]: string };
+
+/** Why an event does not match after a prefix. */
+export interface MismatchReport {
+  readonly event: EventReport;
+  readonly kind: /** No initial state matches `init`. */
+    | 'init'
+    /** The action is disabled. */
+    | 'action'
+    /** The action is enabled, but not with these parameters. */
+    | 'parameters'
+    /** The step is enabled, but none of its successors matches the observation. */
+    | 'observation';
+  /** A description of the mismatch. */
+  readonly message: string;
+  /** The action's false conjuncts, with their lines in the TLA+ module. */
+  readonly conjuncts: readonly Conjunct[];
+  /** The enabled labels of this action. */
+  readonly possible: readonly string[];
+  /** The closest step, and how it differs from the observation. */
+  readonly nearest?: NearestReport;
+}
+
+/** The step that is closest to an event. */
+export interface NearestReport {
+  /** Its label; absent for stuttering or an initial state. */
+  readonly label?: string;
+  readonly differences: readonly Difference[];
+}
+
+/** An unrecorded step that would let the trace continue. */
+export interface SuggestionReport {
+  /** `once`: one such step before the first unmatched event. `hidden`: the action added to the hidden ones. */
+  readonly type: 'once' | 'hidden';
+  /** `Phase1a(1)`, or the name of the action. */
+  readonly step: string;
+  /** The number of events that would then match. */
+  readonly matched: number;
+  readonly conforms: boolean;
+}
+
+/** A shortest subtrace that diverges at the same event for the same reason. */
+export interface ShrunkReport {
+  /** Whether it is certainly the shortest. Otherwise it is only minimal: no single event can be removed. */
+  readonly shortest: boolean;
+  /** The remaining events. The last one does not match. */
+  readonly events: readonly EventReport[];
+  /** The subtrace as trace lines. */
+  readonly lines: readonly string[];
+}

@@ -1,0 +1,160 @@
+import { TupleTable } from '@synod/spec';
+import type { Matcher } from './matcher.js';
+import {
+  defaultMaxFrontier,
+  hiddenLimitError,
+  limitError,
+  type SearchOptions,
+  timeoutMessage,
+} from './search.js';
+
+/**
+ * In the priority of a pair, one hidden step cancels this many matched events, so the search backtracks that far before
+ * trying one more.
+ */
+const hiddenStepCost = 8;
+
+/** The memory limit: this many pairs take a few gigabytes. */
+const maxPairs = 40_000_000;
+
+/** The number of expanded pairs between deadline checks. */
+const deadlineCheckInterval = 64;
+
+/**
+ * Matches a totally ordered trace when hidden steps reach too many states to enumerate. It first expands the state that
+ * has matched the most events with the fewest hidden steps since the last one, and backtracks if that fails. Each
+ * (position, state) pair is expanded once, so the search is exhaustive if no behaviour matches.
+ */
+export class BestFirstSearch {
+  readonly #matcher: Matcher;
+  readonly #options: SearchOptions;
+  readonly #kinds: number[] = [];
+  /** (events matched, state) pairs. */
+  readonly #pairs = new TupleTable(2);
+  /** For each pair, the number of hidden steps since the last event. */
+  readonly #steps: number[] = [];
+  /** For each pair, the pair directly after the last event on its path, which may be itself. */
+  readonly #origins: number[] = [];
+  /**
+   * For a pair directly after an event, the pair directly after the previous event, or -1 for a start. Undefined if
+   * only hidden steps reach it.
+   */
+  readonly #before: (number | undefined)[] = [];
+  /** The unexpanded pairs, bucketed by priority. */
+  readonly #queue = new Map<number, number[]>();
+  #topPriority = 0;
+  #queued = 0;
+  #furthest = 0;
+  /** The number of pairs at the furthest position. */
+  #frontierSize = 0;
+  #expanded = 0;
+
+  constructor(matcher: Matcher, starts: readonly number[], options: SearchOptions) {
+    this.#matcher = matcher;
+    this.#options = options;
+    for (const state of starts) this.#add(0, state, 0, -1, -1);
+  }
+
+  /** The number of events matched. */
+  get matched(): number {
+    return this.#furthest;
+  }
+
+  /** The number of pairs generated. */
+  get visited(): number {
+    return this.#pairs.size;
+  }
+
+  /**
+   * The states found directly after the matched events. They are all possible states if the next event failed to match.
+   */
+  get states(): readonly number[] {
+    return this.#furthestPairs().map((pair) => this.#pairs.at(pair, 1));
+  }
+
+  /**
+   * Searches until one more event is matched.
+   *
+   * @returns whether the event can be matched
+   * @throws InputError `limit`, without a location, if a limit is reached
+   */
+  push(kind: number): boolean {
+    this.#kinds.push(kind);
+    while (this.#furthest < this.#kinds.length) {
+      const pair = this.#next();
+      if (pair === undefined) return false;
+      this.#expand(pair);
+    }
+    return true;
+  }
+
+  /** The states of one matching behaviour: its initial state, then the state after each event. */
+  walk(): readonly number[] {
+    const states: number[] = [];
+    for (let pair = this.#furthestPairs()[0] ?? -1; pair >= 0; pair = this.#before[pair] ?? -1) {
+      states.push(this.#pairs.at(pair, 1));
+    }
+    return states.toReversed();
+  }
+
+  #furthestPairs(): readonly number[] {
+    const last: number[] = [];
+    for (let pair = 0; pair < this.#pairs.size; pair++) {
+      if (this.#pairs.at(pair, 0) === this.#furthest && this.#before[pair] !== undefined) last.push(pair);
+    }
+    return last;
+  }
+
+  #next(): number | undefined {
+    if (this.#queued === 0) return undefined;
+    for (;;) {
+      const pair = this.#queue.get(this.#topPriority)?.pop();
+      if (pair !== undefined) {
+        this.#queued--;
+        return pair;
+      }
+      this.#queue.delete(this.#topPriority--);
+    }
+  }
+
+  #expand(pair: number): void {
+    if (++this.#expanded % deadlineCheckInterval === 0 && this.#options.expired?.() === true)
+      throw limitError(timeoutMessage, undefined);
+    const [events, state] = [this.#pairs.at(pair, 0), this.#pairs.at(pair, 1)];
+    const origin = this.#origins[pair] as number;
+    for (const next of this.#matcher.directly(this.#kinds[events] as number, state)) {
+      this.#add(events + 1, next, 0, -1, origin);
+    }
+    const steps = (this.#steps[pair] as number) + 1;
+    for (const next of this.#matcher.hiddenSteps(state)) this.#add(events, next, steps, origin, undefined);
+  }
+
+  /** @param origin -1 if the pair is its own origin */
+  #add(events: number, state: number, steps: number, origin: number, before: number | undefined): void {
+    const { size } = this.#pairs;
+    const pair = this.#pairs.add([events, state]);
+    if (pair < size) {
+      this.#before[pair] ??= before;
+      return;
+    }
+    this.#steps.push(steps);
+    this.#origins.push(origin < 0 ? pair : origin);
+    this.#before.push(before);
+    const priority = events - hiddenStepCost * steps;
+    const bucket = this.#queue.get(priority);
+    if (bucket === undefined) this.#queue.set(priority, [pair]);
+    else bucket.push(pair);
+    this.#topPriority = this.#queued++ === 0 ? priority : Math.max(this.#topPriority, priority);
+    this.#checkLimits(events);
+  }
+
+  #checkLimits(events: number): void {
+    if (events > this.#furthest) [this.#furthest, this.#frontierSize] = [events, 0];
+    if (events === this.#furthest) this.#frontierSize++;
+    const maxFrontier = this.#options.maxFrontier ?? defaultMaxFrontier;
+    if (this.#frontierSize > maxFrontier) throw hiddenLimitError(maxFrontier);
+    if (this.#pairs.size <= maxPairs) return;
+    const message = `hidden steps lead to more states than there is memory for: log more of what happens.`;
+    throw limitError(message, undefined);
+  }
+}

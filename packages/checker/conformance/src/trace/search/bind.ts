@@ -1,0 +1,247 @@
+import type { Label } from '@synod/spec';
+import { InputError, type TlaValue } from '@synod/tla';
+import { didYouMean } from '../../spelling.js';
+import { matches, type Pattern } from '../pattern/pattern.js';
+import {
+  type ActionVocabulary,
+  type CoarseLabels,
+  type StateSpace,
+  type StepQuestion,
+} from '../space/state-space.js';
+import type { EventParameters, Observation, TraceEvent, TraceHeader } from '../trace.js';
+
+/** A condition on one variable or operator after a step. */
+export interface Check {
+  readonly name: string;
+  readonly pattern: Pattern;
+  readonly read: (state: number) => TlaValue;
+}
+
+/** The conditions that an event places on a step. Events with equal conditions share one kind. */
+export interface EventKind {
+  /** Undefined for an event without an action, which matches any single step or stuttering. */
+  readonly question: StepQuestion | undefined;
+  /** The query for candidate transitions: `question` or any action, narrowed by the observed state. */
+  readonly steps: StepQuestion;
+  readonly checks: readonly Check[];
+}
+
+/** The fields of an event that binding uses. */
+type BoundEvent = Pick<TraceEvent, 'action' | 'parameters' | 'state' | 'derived' | 'place'>;
+
+/** Whether a state satisfies all checks of an observation. */
+export function isAsObserved(checks: readonly Check[], state: number): boolean {
+  return checks.every(({ pattern, read }) => matches(pattern, read(state)));
+}
+
+/** Whether transitions with this label match a query. */
+export function matchesQuery(
+  label: Pick<Label, 'action' | 'parameters'>,
+  { action, parameters, or }: StepQuestion,
+): boolean {
+  if (or?.has(label.action) === true) return true;
+  if (action !== undefined && action !== label.action) return false;
+  return parameters.every((pattern, i) => {
+    const value = label.parameters[i];
+    return pattern === undefined || (value !== undefined && matches(pattern, value));
+  });
+}
+
+/**
+ * Resolves the names in a trace's events against a state space. An unknown name is an input error. Anything that cannot
+ * be compared becomes a warning, reported once.
+ */
+export class Binder {
+  readonly kinds: EventKind[] = [];
+  readonly #space: StateSpace;
+  /** The name of the space in messages. */
+  readonly #name: string;
+  readonly #format: TraceHeader['format'];
+  readonly #or: ReadonlySet<string> | undefined;
+  readonly #ids = new Map<string, number>();
+  readonly #warnings = new Set<string>();
+
+  /** @param or labels that match any action */
+  constructor(space: StateSpace, header: Pick<TraceHeader, 'format'>, or?: ReadonlySet<string>) {
+    this.#space = space;
+    this.#or = or;
+    this.#name = spaceName(space);
+    this.#format = header.format;
+  }
+
+  get warnings(): readonly string[] {
+    return [...this.#warnings];
+  }
+
+  /** Returns the index of an event's kind in `kinds`. */
+  kind(event: BoundEvent): number {
+    const text = kindKey(event);
+    const known = this.#ids.get(text);
+    if (known !== undefined) return known;
+    const question = this.#query(event);
+    const observed = this.observation(event.state, event.place);
+    const after = this.#space.variables.map((name) => event.state.get(name));
+    const kind: EventKind = {
+      question,
+      steps: { action: undefined, parameters: [], ...question, after },
+      checks: [
+        ...observed,
+        ...[...event.derived].flatMap(([name, pattern]) => this.#derived(name, pattern, event.place)),
+      ],
+    };
+    this.#ids.set(text, this.kinds.length);
+    return this.kinds.push(kind) - 1;
+  }
+
+  /** Converts observed variables to checks. */
+  observation(observation: Observation, place: TraceEvent['place'], field = 'state'): readonly Check[] {
+    const { variables } = this.#space;
+    return Array.from(observation, ([name, pattern]) => {
+      const index = variables.indexOf(name);
+      if (index < 0) {
+        const message = `${field}.${name}: ${this.#name} has no variable ${name}${didYouMean(name, variables)}; it has ${variables.join(', ')}.`;
+        throw new InputError('unknown-variable', message, place);
+      }
+      return { name, pattern, read: (state) => this.#space.values(state)[index] as TlaValue };
+    });
+  }
+
+  /** Returns the query for any transition of an action. */
+  action(name: string, field: string, place: TraceEvent['place']): StepQuestion {
+    this.#assertLabelled(name, field, place);
+    return { action: this.#requireAction(name, field, place)[0], parameters: [], or: this.#or };
+  }
+
+  /** Finds an action by name. The INSTANCE prefix may be omitted (`Act` for `J!Act`) if that is unambiguous. */
+  #find(name: string): readonly [string, ActionVocabulary] | undefined {
+    const { actions } = this.#space;
+    const found = actions.get(name);
+    if (found !== undefined) return [name, found];
+    const [only, ...others] = [...actions].filter(([action]) => action.endsWith(`!${name}`));
+    return others.length === 0 ? only : undefined;
+  }
+
+  #requireAction(
+    name: string,
+    field: string,
+    place: TraceEvent['place'],
+  ): readonly [string, ActionVocabulary] {
+    const { actions } = this.#space;
+    const found = this.#find(name);
+    if (found !== undefined) return found;
+    const known = [...actions.keys()];
+    const message = `${field}: ${this.#name} has no action ${name}${didYouMean(name, known)}; it has ${known.join(', ')}.`;
+    throw new InputError('unknown-action', message, place);
+  }
+
+  #query({ action, parameters, place }: BoundEvent): StepQuestion | undefined {
+    if (action === undefined) return undefined;
+    const isNameless = this.#space.coarse?.all === true && !this.#space.coarse.labels.has(action);
+    if (this.#format === 'tlc' && (isNameless || this.#find(action) === undefined)) {
+      // TLC names some steps after the formula that contains them.
+      this.#warnings.add(
+        `TLC calls a step ${action}, which is not an action here: any step is taken for it.`,
+      );
+      return { action: undefined, parameters: [] };
+    }
+    this.#assertLabelled(action, 'action', place);
+    const [name, vocabulary] = this.#requireAction(action, 'action', place);
+    const patterns = parameters === undefined ? [] : this.#parameters(name, vocabulary, parameters, place);
+    return { action: name, parameters: patterns, or: this.#or };
+  }
+
+  /** If no transition is labelled with its action, a failed lookup by action is inconclusive, not a divergence. */
+  #assertLabelled(name: string, field: string, place: TraceEvent['place']): void {
+    const { coarse } = this.#space;
+    if (coarse?.all !== true || coarse.labels.has(name)) return;
+    const message = `${field}: whether ${name} is possible cannot be told: ${describeUnlabelled(this.#name, coarse)}. ${labelledExportAdvice}; or leave the actions out of the trace, so that only its states are compared.`;
+    throw new InputError('no-actions', message, place);
+  }
+
+  #parameters(
+    action: string,
+    { formals, arity }: ActionVocabulary,
+    parameters: EventParameters,
+    place: TraceEvent['place'],
+  ): readonly (Pattern | undefined)[] {
+    const count = arity ?? formals?.length;
+    if (parameters.by === 'position') {
+      const actualCount = parameters.values.length;
+      if (count !== undefined && actualCount !== count) {
+        const message = `params: ${action} has ${count} parameter${count === 1 ? '' : 's'}, and ${actualCount} are given; give all of them, or some by name.`;
+        throw new InputError('parameters', message, place);
+      }
+    } else if (formals !== undefined) {
+      for (const name of parameters.values.keys()) {
+        if (formals.includes(name) || this.#format === 'tlc') continue;
+        const has = formals.length === 0 ? 'it has none' : `it has ${formals.join(', ')}`;
+        const message = `params.${name}: ${action} has no parameter ${name}${didYouMean(name, formals)}; ${has}.`;
+        throw new InputError('parameters', message, place);
+      }
+    }
+    if (arity === undefined) {
+      this.#warnings.add(
+        `parameters are not compared: the steps of the graph carry none (an export that names each step with its parameters does).`,
+      );
+      return [];
+    }
+    if (parameters.by === 'position') return parameters.values;
+    if (formals !== undefined) return formals.map((formal) => parameters.values.get(formal));
+    this.#warnings.add(
+      `the parameters of ${action} are not compared: their names are not known. Name the module with --spec, or give them by position.`,
+    );
+    return [];
+  }
+
+  #derived(requested: string, pattern: Pattern, place: TraceEvent['place']): readonly Check[] {
+    const { operators } = this.#space;
+    if (operators === undefined) {
+      this.#warnings.add(
+        `derived operators are not compared: the graph does not carry them. To have them evaluated, name the module with --spec and its cfg file with --cfg.`,
+      );
+      return [];
+    }
+    const name = qualifyOperator(requested, operators);
+    const read = name === undefined ? undefined : this.#space.operator(name);
+    if (read !== undefined) return [{ name: requested, pattern, read }];
+    const message = `derived.${requested}: ${this.#name} has no operator ${requested} without arguments${didYouMean(requested, [...operators, ...operators.map(lastPart)])}.`;
+    throw new InputError('unknown-operator', message, place);
+  }
+}
+
+/** The name of a space in messages. A graph on its own may not name its specification. */
+export function spaceName({ name, called = 'the graph' }: Pick<StateSpace, 'name' | 'called'>): string {
+  return name === '' ? called : name;
+}
+
+/** Describes the transitions whose labels do not identify an action. */
+export function describeUnlabelled(name: string, { all, labels }: CoarseLabels): string {
+  const called = [...labels].filter((label) => label !== '').toSorted();
+  const description = called.length === 0 ? 'have no label' : `are labelled ${called.join(' or ')}`;
+  return `${all ? 'the' : 'some'} steps of ${name} ${description}, and do not say which action they are of`;
+}
+
+/** Advice on how to get a graph with action labels. */
+export const labelledExportAdvice =
+  'Have TLC write the graph with -dump dot,actionlabels, or let "synod export --spec MODULE.tla" do it, which names every step';
+
+function lastPart(operator: string): string {
+  return operator.split('!').at(-1) ?? operator;
+}
+
+function patternKeys(values: Iterable<readonly [string, Pattern]>): unknown {
+  return Array.from(values, ([name, pattern]) => [name, pattern.type, pattern.json]);
+}
+
+/** Resolves an operator name, which may omit its instance path: `chosen` is `V!chosen` unless a shorter path has it. */
+function qualifyOperator(name: string, operators: readonly string[]): string | undefined {
+  if (operators.includes(name)) return name;
+  const ends = operators.filter((operator) => operator.endsWith(`!${name}`));
+  return ends.toSorted((a, b) => a.split('!').length - b.split('!').length)[0];
+}
+
+function kindKey({ action, parameters, state, derived }: BoundEvent): string {
+  const parameterKeys =
+    parameters?.by === 'name' ? patternKeys(parameters.values) : parameters?.values.map(({ json }) => json);
+  return JSON.stringify([action, parameters?.by, parameterKeys, patternKeys(state), patternKeys(derived)]);
+}

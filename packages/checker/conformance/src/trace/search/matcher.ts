@@ -1,0 +1,168 @@
+import { madeOnce } from '../../memoize.js';
+import type { StateSpace, StepQuestion } from '../space/state-space.js';
+import { type EventKind, isAsObserved } from './bind.js';
+import {
+  defaultMaxFrontier,
+  hiddenLimitError,
+  limitError,
+  type SearchOptions,
+  timeoutMessage,
+} from './search.js';
+
+/** The number of expanded states between deadline checks. */
+const deadlineCheckInterval = 256;
+
+/** The number of calls to `after` between deadline checks, even if all are cache hits. */
+const cachedDeadlineCheckInterval = 4096;
+
+/** Computes the states that events lead to in a space, including hidden steps. Results are memoized. */
+export class Matcher {
+  readonly #space: StateSpace;
+  readonly #kinds: readonly EventKind[];
+  readonly #hidden: readonly StepQuestion[];
+  readonly #options: SearchOptions;
+  readonly #closures = new Map<number, readonly number[]>();
+  readonly #after: Map<number, readonly number[]>[] = [];
+  /** Interned single-state results. Most results have one state, and sharing them saves memory. */
+  readonly #single = new Map<number, readonly number[]>();
+  #calls = 0;
+
+  /**
+   * @param kinds grows as further events are bound
+   * @param hidden one query for each hidden action
+   * @param options the limits on the size of a result and on time
+   */
+  constructor(
+    space: StateSpace,
+    kinds: readonly EventKind[],
+    hidden: readonly StepQuestion[],
+    options: SearchOptions = {},
+  ) {
+    this.#space = space;
+    this.#kinds = kinds;
+    this.#hidden = hidden;
+    this.#options = options;
+  }
+
+  /** A matcher for a restriction of the space or of the kinds, with the same hidden actions. */
+  restricted(space: StateSpace, kinds: readonly EventKind[] = this.#kinds): Matcher {
+    return new Matcher(space, kinds, this.#hidden, this.#options);
+  }
+
+  /** Whether there are any hidden actions. */
+  get hides(): boolean {
+    return this.#hidden.length > 0;
+  }
+
+  /**
+   * Returns a state and every state that hidden steps reach from it.
+   *
+   * @throws InputError `limit`, without a location, if there are too many or time runs out
+   */
+  closure(state: number): readonly number[] {
+    if (!this.hides) return [state];
+    return madeOnce(this.#closures, state, () => this.closures([state]));
+  }
+
+  /**
+   * The union of the closures of several states.
+   *
+   * @throws InputError as `closure` does
+   */
+  closures(states: readonly number[]): readonly number[] {
+    const maxStates = this.#options.maxFrontier ?? defaultMaxFrontier;
+    const reached = this.#reach(states, maxStates);
+    if (reached === undefined) throw hiddenLimitError(maxStates);
+    return [...reached];
+  }
+
+  /** The successors of a state by one hidden step. */
+  hiddenSteps(state: number): readonly number[] {
+    return this.#hidden.flatMap((query) => Array.from(this.#space.steps(state, query), ({ to }) => to));
+  }
+
+  #reach(states: readonly number[], maxStates: number): ReadonlySet<number> | undefined {
+    const reached = new Set(states);
+    if (!this.hides) return reached;
+    let expanded = 0;
+    for (const from of reached) {
+      if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
+      for (const query of this.#hidden) {
+        for (const { to } of this.#space.steps(from, query)) reached.add(to);
+      }
+      if (reached.size > maxStates) return undefined;
+    }
+    return reached;
+  }
+
+  /**
+   * Returns the states directly after an event of a kind, allowing hidden steps before it. Every search advances
+   * through this method, so checking the deadline here stops all of them.
+   *
+   * @throws InputError as `closure` does
+   */
+  after(kind: number, state: number): readonly number[] {
+    if (++this.#calls % cachedDeadlineCheckInterval === 0) this.#checkTime();
+    const cache = (this.#after[kind] ??= new Map<number, readonly number[]>());
+    const cached = cache.get(state);
+    if (cached !== undefined) return cached;
+    this.#checkTime();
+    const found = this.#intern([...this.#find(this.#kinds[kind] as EventKind, this.closure(state))]);
+    cache.set(state, found);
+    return found;
+  }
+
+  #intern(found: readonly number[]): readonly number[] {
+    const [only] = found;
+    if (only === undefined) return noStates;
+    if (found.length > 1) return found;
+    const cached = this.#single.get(only) ?? found;
+    this.#single.set(only, cached);
+    return cached;
+  }
+
+  /**
+   * Returns the states after an event that follows any of several states, and the number of states examined. Returns
+   * undefined if that number exceeds the limit.
+   *
+   * @throws InputError as `closure` does
+   */
+  afterAny(
+    kind: number,
+    states: readonly number[],
+    maxStates: number,
+  ): { readonly after: ReadonlySet<number>; readonly looked: number } | undefined {
+    const reached = this.#reach(states, maxStates);
+    return reached && { after: this.#find(this.#kinds[kind] as EventKind, reached), looked: reached.size };
+  }
+
+  /** Returns the states after an event of a kind, with no hidden steps before it. */
+  directly(kind: number, state: number): Iterable<number> {
+    return this.#find(this.#kinds[kind] as EventKind, [state]);
+  }
+
+  #find({ question, steps, checks }: EventKind, states: Iterable<number>): ReadonlySet<number> {
+    const found = new Set<number>();
+    let expanded = 0;
+    for (const from of states) {
+      if (++expanded % deadlineCheckInterval === 0) this.#checkTime();
+      if (question === undefined && isAsObserved(checks, from)) found.add(from);
+      for (const { to } of this.#space.steps(from, steps)) {
+        if (!found.has(to) && isAsObserved(checks, to)) found.add(to);
+      }
+    }
+    return found;
+  }
+
+  #checkTime(): void {
+    if (this.#options.expired?.() === true) throw limitError(timeoutMessage, undefined);
+  }
+}
+
+const noStates: readonly number[] = [];
+
+/** The query for all transitions. */
+export const anyStep: StepQuestion = { action: undefined, parameters: [] };
+
+/** The query for all transitions, or a sample if there are too many. */
+export const sampleStep: StepQuestion = { ...anyStep, some: true };

@@ -1,0 +1,94 @@
+import type { EventOrder } from '../order.js';
+import type { Matcher } from './matcher.js';
+
+/** The events of a partial order, and the matcher that applies them. */
+export interface PartialEvents {
+  readonly matcher: Matcher;
+  readonly order: EventOrder;
+  /** The kind of each event, by process. */
+  readonly kinds: readonly (readonly number[])[];
+}
+
+/** Selects a sufficient subset of the processes whose next event is enabled after a cut. */
+export type StubbornSetSelector = (cut: ArrayLike<number>, enabled: readonly number[]) => readonly number[];
+
+/** The successor function of the partial-order search. A pair is an array that holds a cut followed by a state. */
+export class PartialMoves {
+  readonly order: EventOrder;
+  readonly #matcher: Matcher;
+  readonly #kinds: PartialEvents['kinds'];
+  readonly #selector: StubbornSetSelector | undefined;
+  /** The number of processes. */
+  readonly width: number;
+  /** The total number of events. */
+  readonly events: number;
+  /** The size of the largest cut seen. */
+  furthest = 0;
+
+  /** @param selector the partial-order reduction; without it, every enabled event is tried */
+  constructor({ matcher, order, kinds }: PartialEvents, selector?: StubbornSetSelector) {
+    this.#matcher = matcher;
+    this.order = order;
+    this.#kinds = kinds;
+    this.#selector = selector;
+    this.width = kinds.length;
+    this.events = kinds.reduce((sum, processKinds) => sum + processKinds.length, 0);
+  }
+
+  /** Returns the processes whose next events must be tried. It is empty if none is enabled. */
+  choose(pair: Int32Array): readonly number[] {
+    const enabled = this.candidates(pair).filter((process) => this.#targets(pair, process).length > 0);
+    return enabled.length > 1 && this.#selector !== undefined ? this.#selector(pair, enabled) : enabled;
+  }
+
+  /** Returns the processes whose next event has all its predecessors in the cut. */
+  candidates(pair: Int32Array): readonly number[] {
+    const candidates: number[] = [];
+    for (let process = 0; process < this.width; process++) {
+      const { length } = this.#kinds[process] as readonly number[];
+      if ((pair[process] as number) < length && this.#isReady(process, pair)) candidates.push(process);
+    }
+    return candidates;
+  }
+
+  /**
+   * Visits each pair after a process's next event, reusing the same array.
+   *
+   * @returns the number of pairs
+   */
+  take(pair: Int32Array, process: number, visit: (next: Int32Array) => void): number {
+    const state = pair[this.width] as number;
+    const targets = this.#targets(pair, process);
+    const index = pair[process] as number;
+    pair[process] = index + 1;
+    for (const next of targets) {
+      pair[this.width] = next;
+      visit(pair);
+    }
+    pair[process] = index;
+    pair[this.width] = state;
+    return targets.length;
+  }
+
+  /** Returns the size of a pair's cut, and updates `furthest`. */
+  size(pair: Int32Array): number {
+    let size = 0;
+    for (let process = 0; process < this.width; process++) size += pair[process] as number;
+    if (size > this.furthest) this.furthest = size;
+    return size;
+  }
+
+  /** The states after a process's next event. */
+  #targets(pair: Int32Array, process: number): readonly number[] {
+    const kind = (this.#kinds[process] as readonly number[])[pair[process] as number] as number;
+    return this.#matcher.after(kind, pair[this.width] as number);
+  }
+
+  #isReady(process: number, pair: Int32Array): boolean {
+    const needs = this.order.needs(process, pair[process] as number);
+    for (let other = 0; other < this.width; other++) {
+      if ((needs[other] as number) > (pair[other] as number)) return false;
+    }
+    return true;
+  }
+}

@@ -1,0 +1,265 @@
+import { IntList, TupleTable } from '@synod/spec';
+import { madeOnce } from '../../memoize.js';
+import type { EventOrder } from '../order.js';
+import type { TraceEvent } from '../trace.js';
+import { type PartialEvents, PartialMoves } from './partial-moves.js';
+import {
+  type Cut,
+  cutSize,
+  defaultMaxFrontier,
+  defaultStrategyThreshold,
+  limitError,
+  type MaximalCut,
+  type PartialResult,
+  type SearchNode,
+  type SearchOptions,
+  timeoutError,
+  type Walk,
+  withLimitLocation,
+} from './search.js';
+import { commuting, stubbornSets } from './stubborn-sets.js';
+
+/**
+ * Matches a partially ordered trace by searching over (cut, state) pairs. It starts depth first, which is fast if the
+ * trace conforms. If that takes too long, it switches to breadth-first search with stubborn sets, so that commuting
+ * events are tried in only one order: first as a beam search near the apparent order of events, and then exhaustively.
+ *
+ * @param from the events already matched; none by default
+ * @throws InputError `limit` if a limit is reached
+ */
+export function searchPartial(
+  events: PartialEvents,
+  starts: readonly number[],
+  options: SearchOptions = {},
+  from: Cut = events.kinds.map(() => 0),
+): PartialResult {
+  const { matcher, order, kinds } = events;
+  const { patience = defaultStrategyThreshold, maxFrontier = defaultMaxFrontier } = options;
+  const pairs = starts.map((state) => Int32Array.from([...from, state]));
+  const moves = new PartialMoves(events);
+  const search = (): PartialResult => {
+    const found = searchDepthFirst(moves, pairs, Math.min(patience, maxFrontier));
+    if (found !== undefined) return found;
+    const commute = commuting(matcher, starts, [...new Set(kinds.flat())]);
+    const reduced = new PartialMoves(events, commute && stubbornSets(events, commute));
+    const beamResult = searchByLevels(reduced, pairs, options, createBeamFilter(order));
+    return beamResult.end === undefined ? searchByLevels(reduced, pairs, options) : beamResult;
+  };
+  return withLimitLocation(order.logs[0]?.[0]?.place, () => moves.furthest, search);
+}
+
+/**
+ * Returns the maximal cuts among the dead-end pairs, each with all of its states.
+ *
+ * @throws InputError as {@link maximalAmong} does
+ */
+export function maximalCuts(
+  stuck: readonly SearchNode[],
+  options: Pick<SearchOptions, 'expired'> = {},
+): readonly MaximalCut[] {
+  const byCut = new Map<string, { readonly cut: Cut; readonly states: Set<number> }>();
+  for (const { cut, state } of stuck) {
+    madeOnce(byCut, cut.join(' '), () => ({ cut, states: new Set() })).states.add(state);
+  }
+  const cuts = maximalAmong(
+    Array.from(byCut.values(), ({ cut }) => cut),
+    options,
+  );
+  return cuts.map((cut) => ({ cut, states: [...(byCut.get(cut.join(' '))?.states ?? [])] }));
+}
+
+/**
+ * Returns the maximal elements of a set of distinct cuts, largest first. Ties go to the cut with fewer events of the
+ * first process.
+ *
+ * @throws InputError `limit` if time runs out
+ */
+export function maximalAmong(
+  reached: Iterable<Cut>,
+  { expired }: Pick<SearchOptions, 'expired'> = {},
+): readonly Cut[] {
+  const sorted = [...reached].toSorted((a, b) => {
+    const index = a.findIndex((count, process) => count !== b[process]);
+    return cutSize(b) - cutSize(a) || (a[index] ?? 0) - (b[index] ?? 0);
+  });
+  const maximal: Cut[] = [];
+  for (const cut of sorted) {
+    if (expired?.() === true) throw timeoutError(cutSize(sorted[0] ?? cut), undefined);
+    const isDominated = maximal.some((larger) => larger.every((count, i) => count >= (cut[i] as number)));
+    if (!isDominated) maximal.push(cut);
+  }
+  return maximal;
+}
+
+/** A pair on the search stack, and the processes not yet tried from it. */
+interface Branch {
+  readonly id: number;
+  readonly untried: number[];
+  hasSuccessor: boolean;
+}
+
+/**
+ * Searches depth first, visiting each pair once, and stops at the first behaviour that matches every event. This is
+ * fast if such a behaviour exists and nearly follows the line order.
+ *
+ * @returns undefined if more than `maxPairs` pairs are needed
+ */
+function searchDepthFirst(
+  moves: PartialMoves,
+  starts: readonly Int32Array[],
+  maxPairs: number,
+): PartialResult | undefined {
+  const { width } = moves;
+  const pairs = new TupleTable(width + 1);
+  const parents = new IntList();
+  const stuck: number[] = [];
+  const stack: Branch[] = [];
+  const priorities = prioritiesOf(moves.order);
+  let end: number | undefined;
+  /** Adds a pair if it is new. A cut with every event ends the search. */
+  const add = (pair: Int32Array, parent: number): void => {
+    const before = pairs.size;
+    const id = pairs.add(pair);
+    if (pairs.size === before) return;
+    parents.push(parent);
+    if (moves.size(pair) === moves.events) {
+      end = id;
+      return;
+    }
+    const priority = (process: number): number =>
+      (priorities[process] as readonly number[])[pair[process] as number] as number;
+    // The last entry is tried first, so it is the event that seems to have happened first.
+    const untried = moves.candidates(pair).toSorted((a, b) => priority(b) - priority(a));
+    stack.push({ id, untried, hasSuccessor: false });
+  };
+  const walkTo = (last: number, maxSteps: number = Number.POSITIVE_INFINITY): Walk => {
+    const steps: { process: number; state: number }[] = [];
+    for (let id = last; ; ) {
+      const parent = parents.at(id);
+      if (parent < 0 || steps.length >= maxSteps)
+        return { start: pairs.at(id, width), steps: steps.toReversed() };
+      let process = 0;
+      while (pairs.at(id, process) === pairs.at(parent, process)) process++;
+      steps.push({ process, state: pairs.at(id, width) });
+      id = parent;
+    }
+  };
+  const found = (id: number): SearchNode => ({
+    cut: Array.from({ length: width }, (_, process) => pairs.at(id, process)),
+    state: pairs.at(id, width),
+    walk: (maxSteps) => walkTo(id, maxSteps),
+  });
+
+  for (const start of starts) add(start, -1);
+  const pair = new Int32Array(width + 1);
+  // Successors are generated one event at a time, because the first one usually succeeds.
+  for (let branch = stack.at(-1); branch !== undefined; branch = stack.at(-1)) {
+    if (pairs.size > maxPairs) return undefined;
+    const { id } = branch;
+    const process = branch.untried.pop();
+    if (process === undefined) {
+      stack.pop();
+      if (!branch.hasSuccessor) stuck.push(id);
+      continue;
+    }
+    for (let i = 0; i < pair.length; i++) pair[i] = pairs.at(id, i);
+    const next: Int32Array[] = [];
+    moves.take(pair, process, (target) => next.push(target.slice()));
+    // The last one added is tried first, which favours stuttering.
+    for (const target of next.toReversed()) add(target, id);
+    if (end !== undefined) break;
+    branch.hasSuccessor ||= next.length > 0;
+  }
+  return end === undefined
+    ? { end, stuck: stuck.map(found), visited: pairs.size }
+    : { end: found(end), stuck: [], visited: pairs.size };
+}
+
+/** Estimates when each event happened. The estimate affects only speed. */
+function prioritiesOf({ logs }: EventOrder): readonly (readonly number[])[] {
+  const files = new Set(logs.flatMap((log) => log.map(({ place }) => place.file)));
+  return logs.map((log) =>
+    log.map((event) => (files.size === 1 ? (event.place.line ?? 0) : apparentTime(event))),
+  );
+}
+
+function apparentTime({ start, clock }: TraceEvent): number {
+  if (start !== undefined) return start;
+  let sum = 0;
+  for (const entry of clock?.values() ?? []) sum += entry;
+  return sum;
+}
+
+/** The number of pairs per level that the beam search keeps. */
+const narrow = 300;
+
+/**
+ * Returns a beam filter that keeps the cuts closest to the apparent order of events. A search with it can find a
+ * behaviour, but cannot prove that there is none.
+ */
+function createBeamFilter(order: EventOrder): (level: TupleTable) => TupleTable {
+  const priorities = prioritiesOf(order);
+  const sorted = priorities.flat().toSorted((a, b) => a - b);
+  const ranks = new Map(sorted.map((priority, rank) => [priority, rank]));
+  // For each process, the prefix sums of its events' ranks.
+  const sums = priorities.map((log) => {
+    const prefixSums = [0];
+    for (const priority of log)
+      prefixSums.push((prefixSums.at(-1) as number) + (ranks.get(priority) as number));
+    return prefixSums;
+  });
+  return (level) => {
+    if (level.size <= narrow) return level;
+    const scores = Float64Array.from({ length: level.size }, (_, row) =>
+      sums.reduce((sum, prefixSums, process) => sum + (prefixSums[level.at(row, process)] as number), 0),
+    );
+    const best = Array.from(scores.keys()).toSorted((a, b) => (scores[a] as number) - (scores[b] as number));
+    const kept = new TupleTable(level.width);
+    for (const row of best.slice(0, narrow))
+      kept.add(Int32Array.from({ length: level.width }, (_, column) => level.at(row, column)));
+    return kept;
+  };
+}
+
+/**
+ * Searches breadth first by cut size. Only two levels are stored, so memory depends on the amount of concurrency and
+ * not on the length of the trace.
+ *
+ * @param keep selects the pairs of a level to keep
+ * @throws InputError `limit` if a level is too large or time runs out
+ */
+function searchByLevels(
+  moves: PartialMoves,
+  starts: readonly Int32Array[],
+  options: SearchOptions,
+  keep: (level: TupleTable) => TupleTable = (level) => level,
+): PartialResult {
+  const maxFrontier = options.maxFrontier ?? defaultMaxFrontier;
+  const place = moves.order.logs[0]?.[0]?.place;
+  const pair = new Int32Array(moves.width + 1);
+  const stuck: SearchNode[] = [];
+  let visited = 0;
+  let level = new TupleTable(moves.width + 1);
+  for (const start of starts) level.add(start);
+  while (level.size > 0) {
+    const next = new TupleTable(moves.width + 1);
+    for (let row = 0; row < level.size; row++) {
+      for (let i = 0; i < pair.length; i++) pair[i] = level.at(row, i);
+      if ((++visited & 255) === 0 && options.expired?.() === true)
+        throw timeoutError(moves.size(pair), place);
+      const chosen = moves.choose(pair);
+      for (const process of chosen) moves.take(pair, process, (reached) => next.add(reached));
+      if (chosen.length > 0) continue;
+      const cut = Array.from(pair.subarray(0, moves.width));
+      const found = { cut, state: pair[moves.width] as number, walk: () => undefined };
+      if (moves.size(pair) === moves.events) return { end: found, stuck: [], visited };
+      stuck.push(found);
+    }
+    if (next.size > maxFrontier) {
+      const message = `more than ${maxFrontier} pairs of a cut and a state are possible after ${moves.size(pair) + 1} of ${moves.events} events: give a greater --max-frontier, or log more of what happens.`;
+      throw limitError(message, place);
+    }
+    level = keep(next);
+  }
+  return { end: undefined, stuck, visited };
+}

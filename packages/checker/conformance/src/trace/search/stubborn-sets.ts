@@ -1,0 +1,127 @@
+import type { Matcher } from './matcher.js';
+import type { PartialEvents, StubbornSetSelector } from './partial-moves.js';
+
+/** The maximum number of (kind, state) results computed to find the states in which commutativity is checked. */
+const maxRegionResults = 5_000_000;
+
+/** After this many (kind, state) lookups, the remaining pairs of kinds are assumed to be dependent. */
+const maxLookups = 50_000_000;
+
+/** Whether two kinds of events are known to commute. */
+type Commute = (a: number, b: number) => boolean;
+
+/**
+ * Computes which kinds of events commute: neither enables or disables the other, and both orders lead to the same
+ * states. This is checked in every state that the events can reach in any order, so it holds after any prefix.
+ *
+ * @returns undefined if there are too many such states
+ */
+export function commuting(
+  matcher: Matcher,
+  starts: readonly number[],
+  kinds: readonly number[],
+): Commute | undefined {
+  const region = new Set(starts);
+  for (const state of region) {
+    for (const kind of kinds) for (const next of matcher.after(kind, state)) region.add(next);
+    if (region.size > Math.ceil(maxRegionResults / kinds.length)) return undefined;
+  }
+  const states = [...region];
+  const width = Math.max(...kinds) + 1;
+  const cache = new Map<number, boolean>();
+  let lookups = 0;
+  /** The states after a second event. Undefined if it was enabled before the first event and no longer is. */
+  const afterBoth = (
+    firsts: readonly number[],
+    second: number,
+    wasEnabled: boolean,
+  ): Set<number> | undefined => {
+    const reached = new Set<number>();
+    for (const next of firsts) {
+      const found = matcher.after(second, next);
+      if (wasEnabled && found.length === 0) return undefined;
+      for (const last of found) reached.add(last);
+    }
+    return reached;
+  };
+  const commuteIn = (state: number, a: number, b: number): boolean => {
+    const [afterA, afterB] = [matcher.after(a, state), matcher.after(b, state)];
+    lookups += 2 + afterA.length + afterB.length;
+    if (afterA.length === 0 && afterB.length === 0) return true;
+    const aThenB = afterBoth(afterA, b, afterB.length > 0);
+    const bThenA = aThenB && afterBoth(afterB, a, afterA.length > 0);
+    if (bThenA === undefined || aThenB?.size !== bThenA.size) return false;
+    for (const last of aThenB) if (!bThenA.has(last)) return false;
+    return true;
+  };
+  return (a, b) => {
+    const pair = a < b ? a * width + b : b * width + a;
+    let result = cache.get(pair);
+    if (result !== undefined) return result;
+    if (lookups >= maxLookups) return false;
+    result = states.every((state) => lookups < maxLookups && commuteIn(state, a, b));
+    cache.set(pair, result);
+    return result;
+  };
+}
+
+/** The maximum number of entries in the dependency index: 100 MB. */
+const maxIndexEntries = 25_000_000;
+
+/**
+ * Partial-order reduction with stubborn sets (Valmari 1989), which preserves every cut at which the search gets stuck.
+ * With an event, the set contains every non-commuting event that may precede it; with a blocked event, those that it
+ * waits for.
+ */
+export function stubbornSets({ order, kinds }: PartialEvents, commute: Commute): StubbornSetSelector {
+  /** For a kind and a process, maps each index to the next index whose event does not commute with the kind. */
+  const dependents = new Map<number, Int32Array>();
+  let indexEntries = 0;
+  /** Returns undefined once the index is full. Every event is then treated as dependent. */
+  const dependentsOf = (kind: number, process: number): Int32Array | undefined => {
+    const name = kind * kinds.length + process;
+    const known = dependents.get(name);
+    if (known !== undefined) return known;
+    const processKinds = kinds[process] as readonly number[];
+    if (indexEntries + processKinds.length > maxIndexEntries) return undefined;
+    indexEntries += processKinds.length + 1;
+    const next = new Int32Array(processKinds.length + 1).fill(processKinds.length);
+    for (let i = processKinds.length - 1; i >= 0; i--) {
+      next[i] = commute(kind, processKinds[i] as number) ? (next[i + 1] as number) : i;
+    }
+    dependents.set(name, next);
+    return next;
+  };
+  /**
+   * Whether another process has an event, at or after `from`, that may precede this one and does not commute with it.
+   */
+  const mayConflict = (process: number, index: number, other: number, from: number): boolean => {
+    const kind = (kinds[process] as readonly number[])[index] as number;
+    const conflict = dependentsOf(kind, other)?.[from] ?? from;
+    if (conflict >= (kinds[other] as readonly number[]).length) return false;
+    return (order.needs(other, conflict)[process] as number) <= index;
+  };
+  const stubbornSet = (cut: ArrayLike<number>, seed: number): ReadonlySet<number> => {
+    const chosen = new Set([seed]);
+    for (const process of chosen) {
+      const index = cut[process] as number;
+      const needs = order.needs(process, index);
+      for (const [other, processKinds] of kinds.entries()) {
+        const next = cut[other] as number;
+        if (chosen.has(other) || next >= processKinds.length) continue;
+        if ((needs[other] as number) > next || mayConflict(process, index, other, next)) chosen.add(other);
+      }
+    }
+    return chosen;
+  };
+  return (cut, enabled) => {
+    let best = enabled;
+    for (const seed of enabled) {
+      const chosen = stubbornSet(cut, seed);
+      const taken = enabled.filter((process) => chosen.has(process));
+      if (taken.length < best.length) best = taken;
+      if (best.length === 1) break;
+    }
+    return best;
+  };
+}

@@ -1,0 +1,307 @@
+import { type AskedSteps, askFor, type Engine, type KnownValue, type StepNotes } from '@synod/compiler';
+import type { Label } from '@synod/spec';
+import { EvaluationError, InputError, key, mapping, product, type TlaValue } from '@synod/tla';
+import type { Conjunct } from '../../conjunct.js';
+import { type EngineStates, engineStates, satisfiesConstraints } from '../../engine/state-graph.js';
+import { madeOnce } from '../../memoize.js';
+import { interpretations } from '../pattern/empty-objects.js';
+import { looseKey, matches, type Pattern, resolveModelValues } from '../pattern/pattern.js';
+import { matchesQuery } from '../search/bind.js';
+import type { NoStepReason, SpaceStep, StateInvariant, StateSpace, StepQuestion } from './state-space.js';
+
+/** The memory limit: this many transitions take about a gigabyte. */
+const maxSteps = 20_000_000;
+
+/** Information about a compiled specification that its engine does not provide. */
+export interface EngineSpaceOptions {
+  /** The parameterless operators, for spelling suggestions. */
+  readonly operators: readonly string[];
+  /** Returns the model value with a given name, if there is one. */
+  readonly modelValue: ModelValueLookup;
+  /** Whether the engine has goal-directed successor functions for finding single steps. */
+  readonly asked?: boolean | undefined;
+}
+
+/**
+ * The state space of a compiled specification, explored on demand, so a trace can be validated against a model that is
+ * too large to enumerate. As in TLC's graph, states that the constraints exclude do not exist.
+ */
+export function engineSpace(
+  engine: Engine,
+  { operators, modelValue, asked = false }: EngineSpaceOptions,
+): StateSpace {
+  const states = engineStates(engine);
+  const initial = initialStates(engine, states);
+  const numbers = new Map(engine.actions.map(({ name }, index) => [name, index]));
+  const stepsOf = createStepFinder(engine, states, (query) => {
+    const action = query.action === undefined ? undefined : numbers.get(query.action);
+    return translateQuery(query, action, modelValue);
+  });
+  const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
+  const formals = new Map(engine.actions.map((action) => [action.name, action.formals]));
+  // Parameters with the same name are assumed to range over the same values in every action.
+  const seenValues = (formal: string): readonly TlaValue[] => {
+    const values = new Map<string, TlaValue>();
+    for (const { action, parameters } of stepsOf.labels()) {
+      formals.get(action)?.forEach((name, i) => {
+        const value = parameters[i];
+        if (name === formal && value !== undefined) values.set(key(value), value);
+      });
+    }
+    return [...values.values()];
+  };
+  return {
+    name: engine.name,
+    variables: engine.variables,
+    actions: new Map(
+      engine.actions.map(({ name, formals: names }) => [name, { formals: names, arity: names.length }]),
+    ),
+    initial,
+    values: (state) => states.values(state),
+    steps(state, query) {
+      const known = madeOnce(results, query, () => new Map<number, readonly SpaceStep[]>());
+      return madeOnce(known, state, () =>
+        stepsOf(state, asked ? query : undefined).filter(({ label }) => matchesQuery(label, query)),
+      );
+    },
+    range: asked ? createRangeFinder(stepsOf, states) : undefined,
+    unfound: asked ? (state, query) => unfound(stepsOf, state, query) : undefined,
+    parameters({ action, parameters }) {
+      const names = action === undefined ? undefined : formals.get(action);
+      if (names === undefined) return [];
+      const domains = names.map((name, i) => {
+        const pattern = parameters[i];
+        const values = seenValues(name);
+        if (pattern === undefined) return values;
+        const fitting = values.filter((value) => matches(pattern, value));
+        // If no known transition has the value, take it from the trace, preferring model values to strings.
+        return fitting.length > 0 ? fitting : (valuesOf(pattern, modelValue)?.slice(-1) ?? []);
+      });
+      return product(domains);
+    },
+    operator(name) {
+      const operator = engine.operator(name);
+      if (operator === undefined || operator.formals.length > 0) return undefined;
+      return (state) =>
+        withEvaluationContext(`derived.${name}`, () => operator.value(states.words(state), 0, []));
+    },
+    operators,
+    invariants: engineInvariants(engine, states),
+  };
+}
+
+/** The invariants of a compiled specification, evaluated in numbered states. */
+export function engineInvariants(engine: Engine, states: EngineStates): readonly StateInvariant[] {
+  return engine.invariants.map(({ name, holds }) => ({
+    name,
+    holds: (state) => holds(states.words(state), 0),
+  }));
+}
+
+function initialStates(engine: Engine, states: EngineStates): readonly number[] {
+  const found = new Set<number>();
+  withEvaluationContext('the initial states', () =>
+    engine.init(() => {
+      if (satisfiesConstraints(engine, engine.successor)) found.add(states.add());
+    }),
+  );
+  return [...found];
+}
+
+/** The maximum number of set elements enumerated to cache all transitions of an action. */
+const maxCachedElements = 1000;
+
+interface StepFinder {
+  /** Returns the distinct transitions from a state: all of them (cached), or those that a query selects. */
+  (state: number, query: StepQuestion | undefined, overrides?: Partial<AskedSteps>): readonly SpaceStep[];
+  /** The labels seen so far. */
+  labels(): readonly Label[];
+}
+
+function createStepFinder(
+  engine: Engine,
+  states: EngineStates,
+  toEngineQuery: (query: StepQuestion) => AskedSteps,
+): StepFinder {
+  const { successor, actionConstraints } = engine;
+  const known: (readonly SpaceStep[] | undefined)[] = [];
+  const labels = new Map<number, Label>();
+  const from = new Int32Array(engine.width);
+  let count = 0;
+  const labelOf = (number: number): Label => madeOnce(labels, number, () => engine.label(number));
+  const find = (state: number): readonly SpaceStep[] => {
+    const steps: SpaceStep[] = [];
+    const seen = new Set<string>();
+    from.set(states.words(state));
+    withEvaluationContext(`the steps of ${engine.name}`, () =>
+      engine.next(from, 0, (number) => {
+        const isAllowed = actionConstraints.every(({ holds }) => holds(from, 0, successor, 0));
+        if (!isAllowed || !satisfiesConstraints(engine, successor)) return;
+        const to = states.add();
+        const id = `${number} ${to}`;
+        if (seen.has(id)) return;
+        seen.add(id);
+        steps.push({ label: labelOf(number), to });
+      }),
+    );
+    count += steps.length;
+    if (count > maxSteps) {
+      const message = `following the trace takes more memory than there is: ${states.size} states of ${engine.name} are possible. Log more of what happens, or give a smaller --max-frontier.`;
+      throw new InputError('limit', message);
+    }
+    return steps;
+  };
+  const engineQueries = new WeakMap<StepQuestion, AskedSteps>();
+  const runQuery = (
+    state: number,
+    query: StepQuestion,
+    overrides?: Partial<AskedSteps>,
+  ): readonly SpaceStep[] => {
+    const steps = madeOnce(engineQueries, query, () => toEngineQuery(query));
+    return askFor({ ...steps, ...overrides }, () => find(state));
+  };
+  const cachedSteps = createActionCache(runQuery);
+  return Object.assign(
+    (state: number, query: StepQuestion | undefined, overrides?: Partial<AskedSteps>) => {
+      if (query === undefined) return (known[state] ??= find(state));
+      const isSpecial = query.some === true || overrides !== undefined;
+      return (isSpecial ? undefined : cachedSteps(state, query.action)) ?? runQuery(state, query, overrides);
+    },
+    { labels: () => [...labels.values()] },
+  );
+}
+
+/** Caches all transitions of an action from a state, if they are requested repeatedly and are few. */
+function createActionCache(
+  runQuery: (state: number, query: StepQuestion, overrides: Partial<AskedSteps>) => readonly SpaceStep[],
+): (state: number, action: string | undefined) => readonly SpaceStep[] | undefined {
+  const cache = new Map<string, readonly SpaceStep[] | 'once' | 'many'>();
+  const allIfFew = (state: number, action: string | undefined): readonly SpaceStep[] | 'many' => {
+    const notes: StepNotes = { leftOut: false, taken: new Map() };
+    try {
+      const steps = runQuery(state, { action, parameters: [] }, { notes, some: maxCachedElements });
+      return notes.leftOut ? 'many' : steps;
+    } catch (error) {
+      // The evaluation error may belong to a transition that no event needs.
+      if (error instanceof InputError) return 'many';
+      throw error;
+    }
+  };
+  return (state, action) => {
+    const id = `${state} ${action}`;
+    let all = cache.get(id);
+    if (all === 'once') all = allIfFew(state, action);
+    cache.set(id, all ?? 'once');
+    return typeof all === 'object' ? all : undefined;
+  };
+}
+
+/** The maximum number of states tried when looking for the set that a parameter ranges over. */
+const maxRangeProbes = 10;
+
+function createRangeFinder(stepsOf: StepFinder, states: EngineStates): NonNullable<StateSpace['range']> {
+  const known = new Map<string, readonly TlaValue[]>();
+  return (action, parameter) => {
+    const name = `${action} ${parameter}`;
+    let values = known.get(name) ?? [];
+    // A guard may precede the quantifier, so try an initial state and then the most recent states.
+    for (let i = 0; i < Math.min(maxRangeProbes, states.size) && values.length === 0; i++) {
+      const range = (elements: readonly TlaValue[]): void => void (values = elements);
+      const knownValues = Array.from({ length: parameter + 1 }, (_, j) =>
+        j === parameter ? { values: [], partial: true, range } : undefined,
+      );
+      stepsOf(
+        i === 0 ? 0 : states.size - i,
+        { action, parameters: [], some: true },
+        { parameters: knownValues },
+      );
+    }
+    known.set(name, values);
+    return values;
+  };
+}
+
+function unfound(stepsOf: StepFinder, state: number, query: StepQuestion): NoStepReason {
+  const notes: StepNotes = { leftOut: false, taken: new Map() };
+  stepsOf(state, { ...query, some: true }, { notes });
+  const outside = [...notes.taken.values()].flatMap((taken): readonly Conjunct[] => {
+    if (taken === undefined) return [];
+    const { text, file, line } = taken.span;
+    return [{ text: text.replaceAll(/\s+/g, ' '), file, line, bindings: { [taken.name]: key(taken.value) } }];
+  });
+  return { outside, leftOut: notes.leftOut };
+}
+
+/** Converts an evaluation error in the specification to a one-line InputError with its location. */
+function withEvaluationContext<T>(subject: string, evaluate: () => T): T {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    const message = `${subject} cannot be evaluated: ${error.message}`;
+    throw new InputError('evaluation', message, error.place, { cause: error });
+  }
+}
+
+/** Returns the model value that a string in a trace may also denote, if there is one. */
+type ModelValueLookup = (name: string) => TlaValue | undefined;
+
+/** The maximum number of set elements enumerated when a sample of transitions is enough. */
+const maxSampleElements = 10_000;
+
+/**
+ * Translates a query for the engine's goal-directed successor functions.
+ *
+ * @param action the action's index; undefined for all actions
+ */
+function translateQuery(
+  { parameters, after = [], some }: StepQuestion,
+  action: number | undefined,
+  modelValue: ModelValueLookup,
+): AskedSteps {
+  const toKnown = (pattern: Pattern | undefined): KnownValue | undefined =>
+    pattern && knownValueOf(pattern, modelValue);
+  return {
+    action,
+    parameters: parameters.map(toKnown),
+    after: after.map(toKnown),
+    some: some === true ? maxSampleElements : undefined,
+  };
+}
+
+/** What a pattern implies about a value. Undefined if it does not determine the candidates. */
+function knownValueOf(pattern: Pattern, modelValue: ModelValueLookup): KnownValue | undefined {
+  const values = valuesOf(pattern, modelValue);
+  if (pattern.type !== 'at') return values && { values, partial: false };
+  return {
+    values: values ?? [],
+    partial: true,
+    at(argument) {
+      const found = pattern.entries.find((entry) => entry.key === looseKey(argument));
+      return found && knownValueOf(found.pattern, modelValue);
+    },
+  };
+}
+
+/**
+ * The values that match a pattern and have no other entries. Undefined if there are too many or the pattern is too
+ * weak.
+ */
+function valuesOf(pattern: Pattern, modelValue: ModelValueLookup): readonly TlaValue[] | undefined {
+  const value = valueOf(pattern);
+  const found = (value === undefined ? undefined : interpretations(value))?.map((interpretation) =>
+    resolveModelValues(interpretation, modelValue),
+  );
+  return found?.every((values) => values !== undefined) === true ? found.flat() : undefined;
+}
+
+function valueOf(pattern: Pattern): TlaValue | undefined {
+  if (pattern.type === 'whole') return pattern.untyped === undefined ? pattern.value : undefined;
+  if (pattern.type !== 'at') return undefined;
+  if (pattern.entries.length === 0) return {};
+  const pairs = pattern.entries.flatMap((entry): readonly (readonly [TlaValue, TlaValue])[] => {
+    const value = valueOf(entry.pattern);
+    return value === undefined ? [] : [[entry.argument, value]];
+  });
+  return pairs.length < pattern.entries.length ? undefined : mapping(pairs);
+}

@@ -1,0 +1,94 @@
+import type { Label } from '@synod/spec';
+import type { TlaValue } from '@synod/tla';
+import type { Conjunct } from '../../conjunct.js';
+import type { Pattern } from '../pattern/pattern.js';
+
+/** Why a query has no further transitions. */
+export interface NoStepReason {
+  /**
+   * The membership conditions that the event's values violate: they are not in the set that the specification takes
+   * them from.
+   */
+  readonly outside: readonly Conjunct[];
+  /** Whether there were too many transitions to enumerate. */
+  readonly leftOut: boolean;
+}
+
+/** An action's signature, as far as a state space knows it. */
+export interface ActionVocabulary {
+  /** The names of its parameters; undefined if they are unknown. */
+  readonly formals: readonly string[] | undefined;
+  /** The number of arguments in its labels; undefined if the labels have none that could be compared. */
+  readonly arity: number | undefined;
+}
+
+/** A transition from a known state: its label and target state ID. */
+export interface SpaceStep {
+  readonly label: Label;
+  readonly to: number;
+}
+
+/** A query for transitions. */
+export interface StepQuestion {
+  /** Undefined matches any action. */
+  readonly action: string | undefined;
+  /** The pattern for each parameter, by position; undefined matches any value. */
+  readonly parameters: readonly (Pattern | undefined)[];
+  /** Labels that also match, whatever their parameters. See `StateSpace.coarse`. */
+  readonly or?: ReadonlySet<string> | undefined;
+  /** Patterns for the variables after the step, in order. A space may omit transitions that do not match them. */
+  readonly after?: readonly (Pattern | undefined)[] | undefined;
+  /** Whether a sample is enough if there are too many transitions to enumerate. */
+  readonly some?: boolean | undefined;
+}
+
+/**
+ * Labels that do not identify an action: the empty label, or the enclosing formula after which TLC names some steps. A
+ * transition with such a label may belong to any action.
+ */
+export interface CoarseLabels {
+  readonly labels: ReadonlySet<string>;
+  /** Whether all transitions have such labels. */
+  readonly all: boolean;
+}
+
+/**
+ * The states and transitions of a specification, from any source, in which validation searches for behaviours. State
+ * IDs are meaningful only within their space.
+ */
+export interface StateSpace {
+  /** The name of the module; empty if it is unknown or checked elsewhere. */
+  readonly name: string;
+  /** The name to use in messages if `name` is empty. Default: `the graph`. */
+  readonly called?: string;
+  readonly variables: readonly string[];
+  readonly actions: ReadonlyMap<string, ActionVocabulary>;
+  /** Undefined if every label identifies its action. */
+  readonly coarse?: CoarseLabels | undefined;
+  readonly initial: readonly number[];
+  values(state: number): readonly TlaValue[];
+  /** Returns the distinct transitions from a state that match a query. */
+  steps(state: number, query: StepQuestion): Iterable<SpaceStep>;
+  /**
+   * Explains a query's missing transitions. Absent if the space enumerates all transitions and does not test parameters
+   * for membership.
+   */
+  readonly unfound?: ((state: number, query: StepQuestion) => NoStepReason) | undefined;
+  /** Returns the argument tuples that may label an action anywhere and that match the query. */
+  parameters(query: StepQuestion): Iterable<readonly TlaValue[]>;
+  /** Returns the set that one parameter of an action ranges over, if that is known without enumerating transitions. */
+  readonly range?: ((action: string, parameter: number) => readonly TlaValue[]) | undefined;
+  /** Looks up a parameterless operator as a function of a state. Returns undefined if it is unknown. */
+  operator(name: string): ((state: number) => TlaValue) | undefined;
+  /** The names of the known operators; undefined if the space has none. */
+  readonly operators: readonly string[] | undefined;
+  /** The invariants of the model; undefined if they are not known. */
+  readonly invariants?: readonly StateInvariant[] | undefined;
+}
+
+/** An invariant, evaluated in the states of a space. */
+export interface StateInvariant {
+  readonly name: string;
+  /** @throws SynodError if it cannot be evaluated */
+  readonly holds: (state: number) => boolean;
+}

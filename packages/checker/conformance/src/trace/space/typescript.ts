@@ -1,0 +1,161 @@
+import { type Action, type Label, labelKey, type TransitionSystem } from '@synod/spec';
+import { InputError, key, product, type TlaValue } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
+import { matches } from '../pattern/pattern.js';
+import type { SpaceStep, StateInvariant, StateSpace, StepQuestion } from './state-space.js';
+
+/** The memory limit, in characters of state text. With their other data, the states then take over a gigabyte. */
+const maxStateChars = 200_000_000;
+
+/**
+ * The state space of a TypeScript specification, explored on demand. An action whose parameters are known is evaluated
+ * alone, so a trace can be validated against a model that is too large to enumerate.
+ */
+export function modelSpace<S>(system: TransitionSystem<S>): StateSpace {
+  const states = new StateTable(system);
+  const initial = [...new Set(Array.from(system.init(), (state) => states.add(state)))];
+  const actions = new Map(system.actions.map((action) => [action.name, action]));
+  const labels = new Map<string, Label>();
+  const labelOf = (action: string, parameters: readonly TlaValue[]): Label => {
+    const name = labelKey(action, parameters);
+    return madeOnce(labels, name, () => ({ action, parameters, key: name }));
+  };
+  const choices = new WeakMap<StepQuestion, readonly (readonly TlaValue[])[]>();
+  const choicesOf = (query: StepQuestion, action: Action): readonly (readonly TlaValue[])[] =>
+    madeOnce(choices, query, () => parametersFor(query, action));
+  // Hidden steps reach the same states from many others, so their transitions are cached.
+  const results = new WeakMap<StepQuestion, Map<number, readonly SpaceStep[]>>();
+  function* generateSteps(state: number, query: StepQuestion): Iterable<SpaceStep> {
+    const from = states.at(state);
+    const seen = new Set<string>();
+    const isNew = (label: Label, to: number): boolean => {
+      const step = `${to} ${label.key}`;
+      if (seen.has(step)) return false;
+      seen.add(step);
+      return true;
+    };
+    if (query.action === undefined) {
+      for (const step of system.next(from)) {
+        const [label, to] = [labelOf(step.action, step.parameters), states.add(step.state)];
+        if (isNew(label, to)) yield { label, to };
+      }
+      return;
+    }
+    const action = actions.get(query.action);
+    if (action === undefined) return;
+    for (const parameters of choicesOf(query, action)) {
+      for (const target of system.perform(from, action.name, parameters)) {
+        const [label, to] = [labelOf(action.name, parameters), states.add(target)];
+        if (isNew(label, to)) yield { label, to };
+      }
+    }
+  }
+  return {
+    name: system.name,
+    variables: system.variables,
+    actions: new Map(
+      system.actions.map(({ name, formals }) => [
+        name,
+        { formals: formals.map((formal) => formal.name), arity: formals.length },
+      ]),
+    ),
+    initial,
+    values: (state) => states.values(state),
+    steps(state, query): Iterable<SpaceStep> {
+      const found = madeOnce(results, query, () => new Map<number, readonly SpaceStep[]>());
+      return madeOnce(found, state, () => [...generateSteps(state, query)]);
+    },
+    parameters: (query) => {
+      const action = query.action === undefined ? undefined : actions.get(query.action);
+      return action === undefined ? [] : choicesOf(query, action);
+    },
+    operator: (name) => operatorOf(system, name, (state) => states.at(state)),
+    operators: operatorNames(system),
+    invariants: systemInvariants(system, (state) => states.at(state)),
+  };
+}
+
+/** The invariants of a TypeScript specification, evaluated by state ID. */
+export function systemInvariants(
+  system: TransitionSystem,
+  stateAt: (state: number) => unknown,
+): readonly StateInvariant[] {
+  return system.invariants.map((name) => {
+    const value = operatorOf(system, name, stateAt);
+    return { name, holds: (state) => value?.(state) === true };
+  });
+}
+
+/** The argument tuples of an action that match a query. */
+function parametersFor({ parameters }: StepQuestion, { formals }: Action): readonly (readonly TlaValue[])[] {
+  const domains = formals.map(({ domain }, i) => {
+    const pattern = parameters[i];
+    return pattern === undefined ? domain : domain.filter((value) => matches(pattern, value));
+  });
+  return [...product(domains)];
+}
+
+/** Interns the states seen so far. */
+class StateTable<S> {
+  readonly #system: TransitionSystem<S>;
+  readonly #states: S[] = [];
+  readonly #values: (readonly TlaValue[])[] = [];
+  readonly #numbers = new Map<string, number>();
+  #chars = 0;
+
+  constructor(system: TransitionSystem<S>) {
+    this.#system = system;
+  }
+
+  add(state: S): number {
+    const values = this.#system.decode(state);
+    const text = values.map(key).join('\n');
+    const known = this.#numbers.get(text);
+    if (known !== undefined) return known;
+    this.#chars += text.length;
+    if (this.#chars > maxStateChars) {
+      const message = `following the trace takes more memory than there is: ${this.#states.length} states of ${this.#system.name} are possible. Log more of what happens, or give a smaller --max-frontier.`;
+      throw new InputError('limit', message);
+    }
+    this.#numbers.set(text, this.#states.length);
+    this.#values.push(values);
+    return this.#states.push(state) - 1;
+  }
+
+  at(state: number): S {
+    return this.#states[state] as S;
+  }
+
+  values(state: number): readonly TlaValue[] {
+    return this.#values[state] as readonly TlaValue[];
+  }
+}
+
+/**
+ * Looks up a parameterless operator of a TypeScript specification. A name such as `V!chosen` refers to an abstract
+ * specification, through the refinement mapping.
+ *
+ * @param stateAt returns the state with an ID
+ * @returns undefined if there is no such operator
+ */
+export function operatorOf(
+  system: TransitionSystem,
+  name: string,
+  stateAt: (state: number) => unknown,
+): ((state: number) => TlaValue) | undefined {
+  const found = system.operators.find((operator) => operator.name === name);
+  if (found !== undefined && found.formals.length === 0) return (state) => found.value(stateAt(state), []);
+  const mark = name.indexOf('!');
+  const refinement = system.refinements.find((candidate) => candidate.name === name.slice(0, mark));
+  if (mark < 0 || refinement === undefined) return undefined;
+  return operatorOf(refinement.above, name.slice(mark + 1), (state) => refinement.map(stateAt(state)));
+}
+
+/** The names of the parameterless operators of a specification and of those that it refines. */
+export function operatorNames(system: TransitionSystem, prefix = ''): readonly string[] {
+  const parameterless = system.operators.filter(({ formals }) => formals.length === 0);
+  return [
+    ...parameterless.map(({ name }) => prefix + name),
+    ...system.refinements.flatMap(({ name, above }) => operatorNames(above, `${prefix}${name}!`)),
+  ];
+}

@@ -1,0 +1,220 @@
+import { counted, thousands } from '@synod/tla';
+import type {
+  DivergenceReport,
+  MismatchReport,
+  PrefixReport,
+  ShrunkReport,
+  StateReport,
+  SuggestionReport,
+  TraceReport,
+} from '../report.js';
+import { chiefFirst, contradictsInit, eventText, headline, placeText, whereText } from './headline.js';
+import { lanesText } from './lanes.js';
+import { formatList, shorten, truncateList, visible } from './layout.js';
+import { mismatchText } from './mismatch.js';
+import { type Colours, noColours, stateDifferences, wholeState } from './values.js';
+
+/** The number of longest prefixes shown in full, and the number summarized in one line each. */
+const [maxFullPrefixes, maxSummaryPrefixes] = [2, 5];
+
+/** Formats a trace's divergence for a terminal. Returns undefined if the trace does not diverge. */
+export function divergenceText(rawReport: TraceReport, colours: Colours = noColours): string | undefined {
+  const report = visible(rawReport);
+  const title = headline(report);
+  if (title === undefined) return undefined;
+  const prefixes = report.divergence === undefined ? [] : prefixesText(report.divergence, colours);
+  return [colours.bold(title), ...prefixes, ...remediesText(report, colours)].join('\n');
+}
+
+function prefixesText(divergence: DivergenceReport, colours: Colours): readonly string[] {
+  const { prefixCount } = divergence;
+  const ordered = chiefFirst(divergence);
+  const heading = (index: number): string => colours.bold(`longest prefix ${index + 1} of ${prefixCount}:`);
+  const lines = ordered.slice(0, maxFullPrefixes + maxSummaryPrefixes).flatMap((prefix, index) => {
+    const cut = cutText(divergence, prefix);
+    const reference = index === 0 ? undefined : ordered[0]?.states[0];
+    const text = index < maxFullPrefixes ? prefixText(divergence, prefix, reference, colours) : [];
+    if (prefixCount === 1) return text;
+    const next = prefix.next.map(({ event }) => eventText(event)).join(' nor ');
+    return [
+      `  ${heading(index)} ${cut}${index < maxFullPrefixes || next === '' ? '' : `, then not ${next}`}`,
+      ...text,
+    ];
+  });
+  const rest = prefixCount - Math.min(ordered.length, maxFullPrefixes + maxSummaryPrefixes);
+  return rest > 0 ? [...lines, `  and ${rest} more longest prefixes`] : lines;
+}
+
+/** The maximum number of suggestions, and of events of the shrunk trace. */
+const [maxSuggestions, maxEvents] = [6, 20];
+
+/**
+ * Formats the possible remedies: a model bound, missing lines that would explain the divergence, and a shorter trace
+ * that diverges in the same way.
+ */
+export function remediesText(report: TraceReport, colours: Colours): readonly string[] {
+  const { divergence } = report;
+  // Neither a missing line nor a shorter trace can fix `init`.
+  if (divergence === undefined || contradictsInit(divergence)) return [];
+  return [
+    ...(divergence.bound === undefined ? [] : [`  ${colours.bold('the bound?')} ${divergence.bound}`]),
+    ...suggestionsText(divergence, report.events, colours),
+    ...(divergence.shrunk === undefined ? [] : shrunkText(divergence.shrunk, report.events, colours)),
+  ];
+}
+
+function suggestionsText(divergence: DivergenceReport, events: number, colours: Colours): readonly string[] {
+  const { suggestions } = divergence;
+  if (suggestions === undefined) return [];
+  const head = `  ${colours.bold('is a line missing?')}`;
+  if (suggestions.length === 0) return [`${head} no single missing line explains this`];
+  const lines = suggestions.map((suggestion) => `      ${suggestionText(suggestion, divergence, events)}`);
+  return [head, ...truncateList(lines, maxSuggestions, '      ', 'such steps')];
+}
+
+/**
+ * Formats a suggestion, such as `if the log lacks a step Phase1a(1) before trace.ndjson:7, the whole trace conforms`.
+ */
+export function suggestionText(
+  { type, step, matched, conforms }: SuggestionReport,
+  divergence: DivergenceReport,
+  events: number,
+): string {
+  const name = shorten(step, 60);
+  const cause =
+    type === 'once'
+      ? `if the log lacks a step ${name} before ${whereText(divergence)}`
+      : `if ${name} is an action that is never logged (hidden)`;
+  const effect = conforms
+    ? 'the whole trace conforms'
+    : `${thousands(matched)} of ${thousands(events)} events match`;
+  return `${cause}, ${effect}`;
+}
+
+/** A one-line summary of the shrunk trace. */
+export function shrunkTitle({ shortest, events }: ShrunkReport, total: number): string {
+  const size = `${thousands(events.length)} of ${thousands(total)} ${total === 1 ? 'event' : 'events'}`;
+  return shortest
+    ? `a shortest sub-trace that diverges in the same way: ${size}`
+    : `a sub-trace that diverges in the same way and needs each of its events: ${size}`;
+}
+
+function shrunkText(shrunk: ShrunkReport, total: number, colours: Colours): readonly string[] {
+  const locations = shrunk.events.map(placeText);
+  const shown = shrunk.events.slice(-maxEvents);
+  const width = Math.max(0, ...locations.slice(-maxEvents).map((location) => location.length));
+  const omitted = shrunk.events.length - shown.length;
+  return [
+    `  ${colours.bold(shrunkTitle(shrunk, total))}`,
+    ...(omitted > 0 ? [`      ... ${thousands(omitted)} earlier events`] : []),
+    ...shown.map((event, index) => {
+      const last = index === shown.length - 1;
+      const text = `${last ? 'x' : '+'} ${placeText(event).padEnd(width)}  ${eventText(event)}`;
+      return `      ${last ? colours.red(text) : text}`;
+    }),
+  ];
+}
+
+/** The maximum number of mismatches per prefix, and of lines of enabled steps. */
+const [maxMismatches, maxEnabledLines] = [4, 3];
+
+/**
+ * Formats a longest prefix: the mismatches, the lanes, the enabled steps and the states.
+ *
+ * @param reference a state that has already been shown
+ */
+function prefixText(
+  divergence: DivergenceReport,
+  prefix: PrefixReport,
+  reference: StateReport | undefined,
+  colours: Colours,
+): readonly string[] {
+  const mismatches = firstFirst(divergence, prefix);
+  const inHeadline = mismatches.length === 1 && mismatches[0]?.event.index === divergence.first.index;
+  const explanations = mismatches.map((mismatch) => [
+    ...(inHeadline
+      ? []
+      : [`  ${colours.red('x')} ${colours.bold(placeText(mismatch.event))}: ${eventText(mismatch.event)}`]),
+    ...mismatchText(mismatch, colours),
+  ]);
+  const isInit = contradictsInit(divergence);
+  return [
+    ...truncateList(explanations, maxMismatches, '  ', 'events that do not match'),
+    ...(isInit ? [] : lanesText(divergence, prefix, colours)),
+    ...(isInit ? [] : enabledText(prefix)),
+    ...statesText(prefix, reference),
+  ];
+}
+
+/** The mismatches after a prefix, starting with that of the first unmatched event. */
+export function firstFirst(
+  { first: { index } }: DivergenceReport,
+  { next }: PrefixReport,
+): readonly MismatchReport[] {
+  const isFirst = ({ event }: MismatchReport): number => (event.index === index ? 0 : 1);
+  return next.toSorted((a, b) => isFirst(a) - isFirst(b));
+}
+
+function enabledText({ enabled, enabledMore }: PrefixReport): readonly string[] {
+  if (enabled === undefined) return [];
+  const none = enabledMore === true ? 'too many steps to look at' : 'no step at all';
+  if (enabled.length === 0) return [`  possible here: ${none}`];
+  const heading = enabledMore === true ? 'possible here, among others:' : 'possible here:';
+  return formatList(heading, enabled, 'step', maxEnabledLines);
+}
+
+/** Formats a cut: `21 events (a1 7, a2 7, p0 7)`. */
+export function cutText({ lanes }: DivergenceReport, { matched, cut }: PrefixReport): string {
+  const events = counted(matched, 'event');
+  const parts = lanes.flatMap(({ process }, lane) =>
+    process === undefined ? [] : [`${shorten(process, 20)} ${thousands(cut[lane] ?? 0)}`],
+  );
+  if (parts.length === 0) return events;
+  const shown = parts.length > 8 ? [...parts.slice(0, 8), `and ${parts.length - 8} more`] : parts;
+  return `${events} (${shown.join(', ')})`;
+}
+
+/** The maximum number of states shown as differences from the first, and of lines for each. */
+const [maxStates, maxDiffLines] = [4, 6];
+/** The maximum number of lines for a full state, and of characters per line. */
+const [maxStateLines, maxLineLength] = [30, 400];
+
+/**
+ * Formats the possible states after a prefix: the first in full, some as differences from it, and the rest as a count.
+ *
+ * @param reference a state that has already been shown; the first is then shown as differences from it
+ */
+function statesText(
+  { states, stateCount }: PrefixReport,
+  reference: StateReport | undefined,
+): readonly string[] {
+  const [firstState, ...others] = states;
+  if (firstState === undefined) return [];
+  const fullState = wholeState(firstState).map((line) => shorten(line, maxLineLength));
+  const shown = others.slice(0, maxStates);
+  const rest = stateCount - 1 - shown.length;
+  const many = `in one of ${thousands(stateCount)} states; the first is`;
+  return [
+    ...(reference === undefined
+      ? [
+          `  ${stateCount === 1 ? 'in the state' : many}`,
+          ...truncateList(fullState, maxStateLines, '      ', 'lines'),
+        ]
+      : [
+          `  ${stateCount === 1 ? 'in the state' : many} of the first prefix, but`,
+          ...differencesText(reference, firstState),
+        ]),
+    ...shown.flatMap((state, index) => [
+      `  state ${index + 2}: like the first, but`,
+      ...differencesText(firstState, state),
+    ]),
+    ...(rest > 0 ? [`  and ${thousands(rest)} more ${rest === 1 ? 'state' : 'states'}`] : []),
+  ];
+}
+
+function differencesText(from: StateReport, to: StateReport): readonly string[] {
+  const lines = stateDifferences(from, to).map((line) => `      ${shorten(line, maxLineLength)}`);
+  return lines.length === 0
+    ? ['      nothing differs']
+    : truncateList(lines, maxDiffLines, '      ', 'differences');
+}

@@ -1,0 +1,88 @@
+import { thousands } from '@synod/tla';
+import type { Conjunct } from '../../conjunct.js';
+import type { Difference } from '../pattern/pattern.js';
+import type { MismatchReport, NearestReport } from '../report.js';
+import { kinds } from './headline.js';
+import { columns, formatList, shorten, truncateList } from './layout.js';
+import type { Colours } from './values.js';
+import { conjunctText, setDifference, traceText } from './values.js';
+
+/** The maximum length of a conjunct or bound value. */
+const maxTextLength = 200;
+
+/** Formats a mismatch: its kind and message, the false conjuncts, the closest step, and the other enabled steps. */
+export function mismatchText(mismatch: MismatchReport, colours: Colours): readonly string[] {
+  const { kind, message, conjuncts, nearest, possible, event } = mismatch;
+  return [
+    `  ${colours.red(kinds[kind])}: ${shorten(message, 4 * maxTextLength)}`,
+    ...truncateList(
+      conjuncts.map((conjunct) => `  ${colours.bold('false:')} ${conjunctText(shortened(conjunct))}`),
+      4,
+      '  ',
+      'false conjuncts',
+    ),
+    ...(nearest === undefined ? [] : nearestText(nearest)),
+    ...(possible.length === 0
+      ? []
+      : formatList(`possible steps of ${shorten(event.action ?? 'any action', 40)}:`, possible, 'step', 2)),
+  ];
+}
+
+function shortened(conjunct: Conjunct): Conjunct {
+  const bindings = Object.entries(conjunct.bindings ?? {}).map(
+    ([name, value]) => [name, shorten(value, maxTextLength)] as const,
+  );
+  return { ...conjunct, text: shorten(conjunct.text, maxTextLength), bindings: Object.fromEntries(bindings) };
+}
+
+/** The maximum length of a difference that is shown on one line. */
+const maxInlineLength = columns - 6;
+/** Longer values are truncated. `--json` has them in full. */
+const maxValueLength = 300;
+
+/** Formats the first few differences between the closest step and the observation. */
+function nearestText({ label, differences }: NearestReport): readonly string[] {
+  const head =
+    label === undefined
+      ? '  closest possible state:'
+      : `  closest possible step: ${shorten(label, maxInlineLength - 25)}`;
+  return [head, ...truncateList(differences.map(differenceText), 8, '      ', 'differences')];
+}
+
+function differenceText(difference: Difference): readonly string[] {
+  const { path, trace, specification } = difference;
+  const short = `${path}: the trace says ${traceText(trace)}, the specification has ${specification ?? 'nothing there'}`;
+  if (short.length <= maxInlineLength) return [`      ${short}`];
+  return [`      ${path}`, ...sidesText(difference)];
+}
+
+function sidesText(difference: Difference): readonly string[] {
+  const sets = setDifference(difference);
+  if (sets?.type === 'contains') {
+    return [
+      side('the trace says that it contains:', sets.missing),
+      sets.closest === undefined
+        ? `        the specification has ${thousands(sets.size)} elements there, none like it`
+        : side('the closest element there is:   ', sets.closest),
+    ];
+  }
+  if (sets !== undefined && sets.onlyTrace.length + sets.onlySpecification.length > 0) {
+    return [
+      ...elements('only the trace has:        ', sets.onlyTrace),
+      ...elements('only the specification has:', sets.onlySpecification),
+    ];
+  }
+  return [
+    side('the trace says:        ', traceText(difference.trace)),
+    side('the specification has: ', difference.specification ?? 'nothing there'),
+  ];
+}
+
+function elements(head: string, texts: readonly string[]): readonly string[] {
+  const lines = texts.map((text) => side(head, text));
+  return truncateList(lines, 6, '        ', 'elements');
+}
+
+function side(head: string, text: string): string {
+  return `        ${head} ${shorten(text, maxValueLength)}`;
+}

@@ -1,0 +1,326 @@
+import type { StepFormulas } from '@synod/compiler';
+import { type Config, configValue, InputError, nameOf, parseValue, TlaSet, type TlaValue } from '@synod/tla';
+import type { EventOrder } from '../order.js';
+import { entriesOf } from '../pattern/pattern.js';
+import type { Trace } from '../trace.js';
+import {
+  type Call,
+  createNameAllocator,
+  type Names,
+  type StringTable,
+  selectByIndex,
+  standardOperators,
+  tupleText,
+} from './codegen.js';
+import {
+  buildEventTables,
+  createEventFormulas,
+  type EventFormulas,
+  type EventTables,
+  moduleSignature,
+} from './event-formulas.js';
+import { createMatchers } from './matchers.js';
+import { valueText } from './value-text.js';
+
+/** The parts of a model that generating a trace module needs. */
+export interface TraceModel {
+  /** The module that the generated one extends. */
+  readonly root: string;
+  /** The name of the specification in messages. */
+  readonly spec: string;
+  readonly formulas: StepFormulas;
+  readonly config: Config;
+  /** Constant values as TLA+ text. They override those of the cfg file. */
+  readonly constants: ReadonlyMap<string, string>;
+  /** Every identifier in the modules. */
+  readonly taken: ReadonlySet<string>;
+}
+
+/** A trace with its partial order. */
+export interface OrderedTrace {
+  readonly trace: Trace;
+  readonly order: EventOrder;
+}
+
+/** A generated module and cfg file that make TLC validate traces against a specification. */
+export interface TraceModule {
+  readonly name: string;
+  readonly module: string;
+  readonly cfg: string;
+  /** The variable that holds the number of the trace, from 1. */
+  readonly trace: string;
+  /** The tag at the start of the lines that the module prints. */
+  readonly tag: string;
+  readonly violatedTag: string;
+  /** Each trace's warnings about what could not be compared. */
+  readonly warnings: readonly (readonly string[])[];
+}
+
+/**
+ * Generates a module that makes TLC validate all traces in one run. For each cut that a trace reaches and each possible
+ * state directly after it, the module prints a line for {@link readReached}.
+ *
+ * @param invariants if given, it also prints the indices of those violated on the path to the state, under
+ * `violatedTag`
+ * @throws InputError if a trace uses a name that the module does not have
+ */
+export function traceModule(
+  model: TraceModel,
+  traces: readonly OrderedTrace[],
+  invariants: readonly string[] = [],
+): TraceModule {
+  const { root, formulas, config } = model;
+  const names = createNameAllocator(model.taken);
+  const name = names.fresh(`${root}Traces`);
+  const { definitions, call } = standardOperators(names);
+  const constants = constantTexts(config, model.constants, formulas.constants, names, call);
+  const vocabulary = moduleSignature(model.spec, formulas);
+  const matchers = createMatchers(names, call, constants.modelValues);
+  const events = createEventFormulas(formulas, vocabulary, matchers, names, config.actionConstraints);
+  const tables = buildEventTables(traces, vocabulary.space, events);
+  const search = searchText({ formulas, config, names, call, events, tables, invariants });
+  const { declared } = constants;
+  const module = [
+    `---- MODULE ${name} ----`,
+    `EXTENDS ${root}`,
+    ...definitions,
+    ...(declared.length === 0 ? [] : [`CONSTANTS ${declared.join(', ')}`]),
+    ...constants.definitions,
+    ...matchers.lines(),
+    ...search.lines,
+    '====',
+    '',
+  ];
+  const cfg = cfgText(constants.lines, config, search);
+  return {
+    name,
+    module: module.join('\n'),
+    cfg,
+    trace: search.trace,
+    tag: search.tag,
+    violatedTag: violatedTag(search.tag),
+    warnings: tables.warnings,
+  };
+}
+
+function cfgText(
+  constants: readonly string[],
+  { constraints }: Config,
+  search: ReturnType<typeof searchText>,
+): string {
+  return [
+    ...(constants.length === 0 ? [] : ['CONSTANTS', ...constants.map((line) => `    ${line}`)]),
+    `INIT ${search.init}`,
+    `NEXT ${search.next}`,
+    ...constraints.map((name) => `CONSTRAINT ${name}`),
+    `INVARIANT ${search.invariant}`,
+    'CHECK_DEADLOCK FALSE',
+    '',
+  ].join('\n');
+}
+
+/**
+ * Generates a model's constants for the cfg file and the generated module.
+ *
+ * @param overriding constant values as TLA+ text, which override those of the cfg file
+ * @param known the constants of the module
+ * @throws InputError `unknown-constant`, or if a text is not a value
+ */
+function constantTexts(
+  config: Config,
+  overriding: ReadonlyMap<string, string>,
+  known: readonly string[],
+  names: Names,
+  call: Call,
+) {
+  const values = new Map(Object.entries(config.constants));
+  for (const [name, text] of overriding) {
+    if (!known.includes(name)) {
+      const message = `constants.${name}: the module has no constant ${name}; it has ${known.join(', ')}.`;
+      throw new InputError('unknown-constant', message);
+    }
+    values.set(name, valueOf(name, text));
+  }
+  const substitutions = config.substitutions.filter(({ constant }) => !overriding.has(constant));
+  const found = new Set<string>();
+  for (const value of values.values()) addModelValues(value, found);
+  const modelValueName = names.series('ModelValue');
+  const modelValues = new Map([...found].toSorted().map((name, i) => [name, modelValueName(i + 1)]));
+  const definitions: string[] = [];
+  const lines = Array.from(values, ([name, value]) => {
+    const cfgValue = configValue(value);
+    if (cfgValue !== undefined) return `${name} = ${cfgValue}`;
+    const text = valueText(value, modelValues, call);
+    if (text === undefined) throw new InputError('tla-constant', `constants.${name}: TLC has no such value.`);
+    const definition = names.fresh(`ValueOf${name}`);
+    definitions.push(`${definition} == ${text}`);
+    return `${name} <- ${definition}`;
+  });
+  return {
+    /** The lines after CONSTANTS in the cfg file. */
+    lines: [
+      ...lines,
+      ...substitutions.map(
+        ({ constant, module, operator }) =>
+          `${constant} <- ${module === undefined ? '' : `[${module}]`}${operator}`,
+      ),
+      ...Array.from(modelValues, ([value, name]) => `${name} = ${value}`),
+    ],
+    /** The constants that the generated module declares: one for each model value. */
+    declared: [...modelValues.values()],
+    /** Definitions for constants whose values a cfg file cannot express. */
+    definitions,
+    modelValues,
+  };
+}
+
+function valueOf(name: string, text: string): TlaValue {
+  try {
+    return parseValue(text);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(error.code, `constants.${name}: ${error.message}`, error.place, { cause: error });
+  }
+}
+
+function addModelValues(value: TlaValue, found: Set<string>): void {
+  if (typeof value === 'symbol') found.add(nameOf(value));
+  else if (value instanceof TlaSet) for (const element of value) addModelValues(element, found);
+  else if (typeof value === 'object') {
+    const { domain, values } = entriesOf(value);
+    for (const inner of [...domain, ...values]) addModelValues(inner, found);
+  }
+}
+
+/** The inputs for generating the search. */
+interface SearchSource {
+  readonly formulas: StepFormulas;
+  readonly config: Config;
+  readonly names: Names;
+  readonly call: Call;
+  readonly events: EventFormulas;
+  readonly tables: EventTables;
+  readonly invariants: readonly string[];
+}
+
+/** The preferred names in the search, used unless the model has them. */
+const preferredNames = {
+  trace: 'trace',
+  cut: 'cut',
+  own: 'ownStep',
+  n: 'n',
+  p: 'p',
+  q: 'q',
+  event: 'event',
+  take: 'TakeEvent',
+  hide: 'TakeHidden',
+  begin: 'Begins',
+  events: 'Events',
+  needs: 'Needs',
+  logs: 'Logs',
+  headers: 'Headers',
+  complete: 'Complete',
+  advance: 'Advance',
+  init: 'TraceInit',
+  next: 'TraceNext',
+  reached: 'Reached',
+  tag: 'reached',
+  before: 'violatedBefore',
+  violated: 'Violated',
+} as const;
+
+type SearchNames = { readonly [Name in keyof typeof preferredNames]: string };
+
+/**
+ * Generates the search. Its state consists of a specification state, a trace number, a cut, and a flag for states
+ * directly after an event, which are printed. A step is either the next event of some process or a hidden step. No
+ * steps are taken after the last event.
+ */
+function searchText(source: SearchSource) {
+  const { formulas, names, tables, events, call } = source;
+  const name = Object.fromEntries(
+    Object.entries(preferredNames).map(([key, text]) => [key, names.fresh(text)]),
+  ) as SearchNames;
+  const { trace, cut, own, n, p } = name;
+  const chosen = (texts: StringTable, fallback: string): string => selectByIndex(texts, n, call, fallback);
+  // A history variable, so that a violation neither stops TLC nor hides the behaviours without one.
+  const violated = source.invariants.map((invariant, i) => `(IF ${invariant} THEN {} ELSE {${i}})`);
+  const tracked = (text: string): string => (violated.length === 0 ? '' : text);
+  const lines = [
+    `VARIABLES ${trace}, ${cut}, ${own}${tracked(`, ${name.before}`)}`,
+    ...(violated.length === 0 ? [] : [`${name.violated} == ${[name.before, ...violated].join(' \\cup ')}`]),
+    ...events.lines(),
+    `${name.take}(${n}) == ${chosen(events.kinds, 'FALSE')}`,
+    `${name.hide}(${n}) == ${chosen(events.hidden, 'FALSE')}`,
+    `${name.begin}(${n}) == ${chosen(events.initial, 'TRUE')}`,
+    `${name.events} == ${tupleText(tables.events.texts)}`,
+    `${name.needs} == ${tupleText(tables.needs.texts)}`,
+    `${name.logs} == ${linesOf(tables.logs)}`,
+    `${name.headers} == ${linesOf(tables.headers)}`,
+    `${name.complete} == \\A ${p} \\in DOMAIN ${cut} : ${cut}[${p}] = ${call('Len', `${name.logs}[${trace}][${p}]`)}`,
+    `${name.init} == ${initText(name, formulas.init)}${tracked(` /\\ ${name.before} = {}`)}`,
+    `${name.advance}(${p}) == ${advanceText(name, source)}`,
+    `${name.next} == ${tracked(`${name.before}' = ${name.violated} /\\ `)}${nextText(name)}`,
+    `${name.reached} == ${reachedText(name, source)}`,
+  ];
+  return { lines, init: name.init, next: name.next, invariant: name.reached, trace, tag: name.tag };
+}
+
+function initText({ trace, cut, own, p, begin, logs, headers }: SearchNames, init: string): string {
+  return [
+    `(${init})`,
+    `${trace} \\in DOMAIN ${logs}`,
+    `${begin}(${headers}[${trace}][1])`,
+    `${cut} = [${p} \\in DOMAIN ${logs}[${trace}] |-> 0]`,
+    `${own} = TRUE`,
+  ].join(' /\\ ');
+}
+
+/** The step that takes the next event of a process. */
+function advanceText(name: SearchNames, { call }: SearchSource): string {
+  const { trace, cut, own, p, q, event, needs } = name;
+  const log = `${name.logs}[${trace}][${p}]`;
+  const needed = call('>=', `${cut}[${q}]`, `${needs}[${event}[2]][${q}]`);
+  const taken = [
+    `(IF ${event}[2] = 0 THEN TRUE ELSE \\A ${q} \\in DOMAIN ${cut} : ${needed})`,
+    `${name.take}(${event}[1])`,
+    `${cut}' = [${cut} EXCEPT ![${p}] = ${call('+', '@', 1)}]`,
+    `${own}' = TRUE`,
+  ].join(' /\\ ');
+  const found = `${name.events}[${log}[${call('+', `${cut}[${p}]`, 1)}]]`;
+  return `${call('<', `${cut}[${p}]`, call('Len', log))} /\\ (LET ${event} == ${found} IN ${taken})`;
+}
+
+function nextText(name: SearchNames): string {
+  const { trace, cut, own, p } = name;
+  const steps = `${name.headers}[${trace}][2]`;
+  const hidden = [
+    `${steps} # 0`,
+    `~${name.complete}`,
+    `${name.hide}(${steps})`,
+    `${cut}' = ${cut}`,
+    `${own}' = FALSE`,
+  ].join(' /\\ ');
+  return `${trace}' = ${trace} /\\ ((\\E ${p} \\in DOMAIN ${cut} : ${name.advance}(${p})) \\/ (${hidden}))`;
+}
+
+function reachedText(
+  { tag, trace, cut, own, violated }: SearchNames,
+  { config, formulas, call, invariants }: SearchSource,
+): string {
+  // TLC also evaluates the invariant in states that violate the constraint.
+  const conditions = [...config.constraints, own].join(' /\\ ');
+  const print = (label: string, values: readonly string[]): string =>
+    call('PrintT', tupleText([`"${label}"`, trace, cut, tupleText(values)]));
+  const state = print(tag, formulas.variables);
+  return `(${conditions}) => ${invariants.length === 0 ? state : `(${state} /\\ ${print(violatedTag(tag), [violated])})`}`;
+}
+
+function violatedTag(tag: string): string {
+  return `${tag} violated`;
+}
+
+/** A tuple with each element on a line of its own. */
+function linesOf(elements: readonly string[]): string {
+  return `<<\n${elements.join(',\n')}\n>>`;
+}

@@ -1,0 +1,296 @@
+import { InputError, type Json, key, parseValue, set, TlaSet, type TlaValue } from '@synod/tla';
+import { madeOnce } from '../../memoize.js';
+import { countEmptyObjects, entriesOf, isEmptyObject, type Pattern } from '../pattern/pattern.js';
+import { isArray } from '../read/scan-json.js';
+import { type Call, createDefinitions, type Names, type Test, typeTests } from './codegen.js';
+import { isBuildable, type ModelValueNames, namesModelValue, stringText, valueText } from './value-text.js';
+
+/** Generates the TLA+ formulas that test whether a value matches a pattern. */
+export interface Matchers {
+  /** The definitions that they use. */
+  readonly lines: () => readonly string[];
+  readonly of: (pattern: Pattern) => Test;
+}
+
+/**
+ * TLC throws when it compares values of different types, but here a value of another type must simply not match. The
+ * formulas therefore compare `ToString` results: equal strings mean equal values. If the strings differ, possibly only
+ * because a string denotes a model value, the parts are compared.
+ */
+export function createMatchers(names: Names, call: Call, modelValues: ModelValueNames): Matchers {
+  const emitter = createTestEmitter(names, call, modelValues);
+  const exact = exactTest(emitter);
+  const resembling = resemblingTest(emitter, exact);
+  const logged = loggedTest(emitter, exact);
+  const of = (pattern: Pattern): Test => {
+    switch (pattern.type) {
+      case 'whole':
+        return (pattern.hasEmptyObject === true ? logged : exact)(pattern.value);
+      case 'at': {
+        if (pattern.entries.length === 0) return either([emitter.isFunction, exact(set([]))]);
+        const sorted = pattern.entries.toSorted((a, b) => (a.key < b.key ? -1 : 1));
+        const entries = sorted.map((entry) =>
+          emitter.someArgument({ argument: logged(entry.argument), value: of(entry.pattern) }),
+        );
+        return emitter.define(all([emitter.isFunction, ...entries]));
+      }
+      case 'contains':
+        return emitter.define(
+          all([emitter.isSet, ...pattern.elements.map((element) => emitter.someElement(of(element)))]),
+        );
+      case 'resembles':
+        return resembling(pattern.json);
+    }
+  };
+  return { lines: emitter.lines, of };
+}
+
+/** Tests whether TLC may have written a value as this JSON in an error trace. */
+function resemblingTest(emitter: TestEmitter, exact: ExactTest): (json: Json) => Test {
+  const { isSet, isFunction, exactly, define } = emitter;
+  const resembling = (json: Json): Test => {
+    if (typeof json === 'string' || typeof json === 'boolean') return exact(json);
+    if (typeof json === 'number' && Number.isInteger(json)) return exact(json);
+    if (typeof json !== 'object' || json === null) return () => 'FALSE';
+    if (isArray(json)) {
+      const items = json.map(resembling);
+      const elements = items.map(
+        (value, i): EntryTest => ({ argument: exact(i + 1), value, expression: String(i + 1) }),
+      );
+      const asSet = all(multisetTests(json, items, emitter));
+      const asSequence = all([isFunction, exactly(elements)]);
+      return define((value) => `IF ${isSet(value)} THEN ${asSet(value)} ELSE ${asSequence(value)}`);
+    }
+    const fields = Object.entries(json);
+    // The empty function is written as an array.
+    if (fields.length === 0) return () => 'FALSE';
+    // So is a function on 1..n.
+    const areIndices = fields.every((_, i) => Object.hasOwn(json, String(i + 1)));
+    const entries = fields.map(
+      ([name, inner]): EntryTest => ({
+        argument: areIndices ? exact(name) : printedAs(name, exact),
+        value: resembling(inner),
+      }),
+    );
+    return define(all([isFunction, exactly(entries)]));
+  };
+  return resembling;
+}
+
+/** Requires as many elements as items, and as many of each kind, because two elements may have the same JSON. */
+function multisetTests(json: readonly Json[], items: readonly Test[], emitter: TestEmitter): readonly Test[] {
+  const counts = new Map<string, { readonly test: Test; count: number }>();
+  json.forEach((item, i) => {
+    const kind = JSON.stringify(sortDeep(item));
+    const known = counts.get(kind);
+    if (known === undefined) counts.set(kind, { test: items[i] as Test, count: 1 });
+    else known.count += 1;
+  });
+  const each = Array.from(counts.values(), ({ test, count }) => emitter.elementsLike(test, count));
+  return [emitter.hasSize('=', json.length), ...each];
+}
+
+/** Matches a function argument that was written as an object key: a string, or the text of any other value. */
+function printedAs(name: string, exact: ExactTest): Test {
+  const printed = tryParse(name);
+  if (printed === undefined || typeof printed === 'symbol') return exact(name);
+  return either([exact(name), exact(printed)]);
+}
+
+function tryParse(text: string): TlaValue | undefined {
+  try {
+    return parseValue(text);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** Sorts all arrays recursively, because they may be sets. */
+function sortDeep(json: Json): Json {
+  if (typeof json !== 'object' || json === null) return json;
+  if (isArray(json)) {
+    const sorted = json.map(sortDeep).map((item) => [JSON.stringify(item), item] as const);
+    return sorted.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
+  }
+  const fields = Object.entries(json).toSorted(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(fields.map(([name, inner]) => [name, sortDeep(inner)]));
+}
+
+/** Tests for equality with a value whose strings may also denote model values. */
+type ExactTest = (value: TlaValue) => Test;
+
+function exactTest(emitter: TestEmitter): ExactTest {
+  const known = new Map<string, Test>();
+  const exact: ExactTest = (value) => madeOnce(known, key(value), () => make(value));
+  const make = (value: TlaValue): Test => {
+    const texts = scalarTexts(value, emitter);
+    if (texts !== undefined) return emitter.hasText(texts);
+    if (emitter.expression(value) === undefined) return () => 'FALSE';
+    const parts =
+      value instanceof TlaSet
+        ? setParts(value, exact, emitter)
+        : functionParts(value as Structure, exact, emitter);
+    const constructed = constructedText(value, emitter);
+    return emitter.define(constructed.length === 0 ? parts : either([emitter.hasText(constructed), parts]));
+  };
+  return exact;
+}
+
+/** Like the exact test, but each `{}` in the value equals both the empty set and the empty function. */
+function loggedTest(emitter: TestEmitter, exact: ExactTest): ExactTest {
+  const logged: ExactTest = (value) => {
+    if (countEmptyObjects(value) === 0 || emitter.expression(value) === undefined) return exact(value);
+    if (isEmptyObject(value)) return either([exact(set([])), exact([])]);
+    return emitter.define(
+      value instanceof TlaSet
+        ? setParts(value, logged, emitter)
+        : functionParts(value as Structure, logged, emitter),
+    );
+  };
+  return logged;
+}
+
+/** The expression for a value's `ToString`, if TLC can construct the value. */
+function constructedText(
+  value: TlaValue,
+  { expression, textOf, modelValues }: TestEmitter,
+): readonly string[] {
+  return isBuildable(value, modelValues) ? [textOf(expression(value) as string)] : [];
+}
+
+type Structure = Parameters<typeof entriesOf>[0];
+
+function setParts({ elements }: TlaSet, exact: ExactTest, emitter: TestEmitter): Test {
+  const { isSet, hasSize, hasText, eachElement, someElement, modelValues } = emitter;
+  // A set may contain both a string and the model value with that name, which are one element in the observation.
+  const loose = elements.some((element) => namesModelValue(element, modelValues));
+  const size = [isSet, hasSize(loose ? '>=' : '=', elements.length)];
+  if (elements.length === 0) return all(size);
+  const others = elements.filter((element) => scalarTexts(element, emitter) === undefined);
+  const texts = elements.flatMap(
+    (element) => scalarTexts(element, emitter) ?? constructedText(element, emitter),
+  );
+  const each = eachElement(either([...(texts.length === 0 ? [] : [hasText(texts)]), ...others.map(exact)]));
+  return all([...size, each, ...(loose ? elements.map((element) => someElement(exact(element))) : [])]);
+}
+
+function functionParts(value: Structure, exact: ExactTest, emitter: TestEmitter): Test {
+  const { domain, values } = entriesOf(value);
+  const entries = domain.map(
+    (argument, i): EntryTest => ({
+      argument: exact(argument),
+      value: exact(values[i] as TlaValue),
+      expression: plainText(argument, emitter),
+    }),
+  );
+  return all([emitter.isFunction, emitter.exactly(entries)]);
+}
+
+/** The expression for an unambiguous scalar. */
+function plainText(argument: TlaValue, { expression, modelValues }: TestEmitter): string | undefined {
+  return typeof argument === 'object' || namesModelValue(argument, modelValues)
+    ? undefined
+    : expression(argument);
+}
+
+/** The possible texts of a scalar, because a string may also denote a model value. Undefined for other values. */
+function scalarTexts(
+  value: TlaValue,
+  { expression, textOf, modelValues }: TestEmitter,
+): readonly string[] | undefined {
+  if (typeof value === 'object') return undefined;
+  const expressions =
+    typeof value === 'string' ? [stringText(value), modelValues.get(value)] : [expression(value)];
+  return expressions.flatMap((text) => (text === undefined ? [] : [textOf(text)]));
+}
+
+/** The primitives from which tests are generated. */
+type TestEmitter = ReturnType<typeof createTestEmitter>;
+
+/** The conditions on one argument of a function and on its value. */
+interface EntryTest {
+  readonly argument: Test;
+  readonly value: Test;
+  /** The argument as an expression, if it is unambiguous. */
+  readonly expression?: string | undefined;
+}
+
+function all(tests: readonly Test[]): Test {
+  return (value) => `(${tests.map((test) => test(value)).join(' /\\ ')})`;
+}
+
+function either(tests: readonly Test[]): Test {
+  return (value) => `(${tests.map((test) => test(value)).join(' \\/ ')})`;
+}
+
+function createTestEmitter(names: Names, call: Call, modelValues: ModelValueNames) {
+  const kinds = typeTests(names, call);
+  const [parameter, e, d] = ['value', 'element', 'argument'].map(names.fresh) as [string, string, string];
+  const definitions = createDefinitions(names, 'Matches', 'Text');
+  /** Returns the name of a constant that holds the `ToString` of an expression. */
+  const textOf = (expression: string): string => definitions.constant(call('ToString', expression));
+  const expression = (value: TlaValue): string | undefined => valueText(value, modelValues, call);
+  const hasText = (texts: readonly string[]): Test => {
+    const [only, second] = texts;
+    if (only === undefined) return () => 'FALSE';
+    if (second === undefined) return (value) => `${call('ToString', value)} = ${only}`;
+    const name = definitions.constant(`{${[...new Set(texts)].toSorted().join(', ')}}`);
+    return (value) => `${call('ToString', value)} \\in ${name}`;
+  };
+  const hasSize = (compare: '=' | '>=', size: number): Test =>
+    compare === '='
+      ? (value) => `${call('Cardinality', value)} = ${size}`
+      : (value) => call('>=', call('Cardinality', value), String(size));
+  const someArgument =
+    ({ argument, value }: EntryTest): Test =>
+    (of) =>
+      `(\\E ${d} \\in DOMAIN ${of} : ${argument(d)} /\\ ${value(`${of}[${d}]`)})`;
+  return {
+    lines: () => [...kinds.definitions, ...definitions.lines],
+    /** Defines a test as a named operator. Equal bodies share one definition. */
+    define: (body: Test): Test => {
+      const name = definitions.operator(parameter, body(parameter));
+      return (value) => `${name}(${value})`;
+    },
+    modelValues,
+    expression,
+    textOf,
+    hasText,
+    isSet: (value: string): string => kinds.isSet(call('ToString', value)),
+    isFunction: (value: string): string => kinds.isFunction(call('ToString', value)),
+    hasSize,
+    eachElement:
+      (test: Test): Test =>
+      (value) =>
+        `(\\A ${e} \\in ${value} : ${test(e)})`,
+    someElement:
+      (test: Test): Test =>
+      (value) =>
+        `(\\E ${e} \\in ${value} : ${test(e)})`,
+    /** At least this many elements pass the test. */
+    elementsLike:
+      (test: Test, count: number): Test =>
+      (value) =>
+        hasSize('>=', count)(`{${e} \\in ${value} : ${test(e)}}`),
+    someArgument,
+    /** The function has exactly these entries. */
+    exactly: (entries: readonly EntryTest[]): Test => {
+      const size: Test = (value) => hasSize('=', entries.length)(`DOMAIN ${value}`);
+      const plain = entries.flatMap((entry) => (entry.expression === undefined ? [] : [entry.expression]));
+      if (entries.length === 0 || plain.length < entries.length) {
+        return all([size, ...entries.map(someArgument)]);
+      }
+      const isArgument = hasText(plain.map(textOf));
+      return all([
+        size,
+        (value) => `(\\A ${d} \\in DOMAIN ${value} : ${isArgument(d)})`,
+        ...entries.map(
+          (entry): Test =>
+            (value) =>
+              entry.value(`${value}[${entry.expression}]`),
+        ),
+      ]);
+    },
+  };
+}

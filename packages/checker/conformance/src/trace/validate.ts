@@ -1,0 +1,309 @@
+import { InputError } from '@synod/tla';
+import { type EventOrder, orderEvents } from './order.js';
+import { exactChecks, exactKind, hasWildcard, wildcardWarning } from './pattern/empty-objects.js';
+import { Binder, describeUnlabelled, isAsObserved, labelledExportAdvice, spaceName } from './search/bind.js';
+import { Matcher } from './search/matcher.js';
+import type { PartialEvents } from './search/partial-moves.js';
+import { maximalCuts, searchPartial } from './search/partial-order.js';
+import {
+  type Cut,
+  cutSize,
+  type MaximalCut,
+  type Outcome,
+  type SearchOptions,
+  type Walk,
+} from './search/search.js';
+import { TotalSearch } from './search/total-order.js';
+import type { StateSpace } from './space/state-space.js';
+import type { EventLog, Said, Trace, TraceEvent, TraceHeader } from './trace.js';
+
+/** The result of validating a trace against a state space, with the data needed to explain it. */
+export interface Validation {
+  readonly trace: Trace;
+  readonly space: StateSpace;
+  readonly order: EventOrder;
+  readonly outcome: Outcome;
+  /** A message for each part that could not be compared. */
+  readonly warnings: readonly string[];
+  readonly search: SearchContext;
+}
+
+/** The state of a finished search. */
+export interface SearchContext {
+  readonly binder: Binder;
+  readonly matcher: Matcher;
+  /** The kind of each event, by process. */
+  readonly kinds: readonly ArrayLike<number>[];
+  /** The initial states that match `init`. */
+  readonly starts: readonly number[];
+  /**
+   * Returns the states of a behaviour that reaches a cut of the outcome, one after each event. Undefined if none was
+   * stored.
+   *
+   * @param maxSteps if given, only the last events
+   */
+  walk(cut: Cut, maxSteps?: number): Walk | undefined;
+}
+
+/**
+ * Checks whether a trace is a behaviour of a specification. It considers every state and cut that the trace allows, so
+ * the result does not depend on the search order.
+ *
+ * @throws InputError if the trace uses a name that the specification lacks; `no-actions` if the labels are too coarse
+ * to decide; `limit` if a limit is reached
+ */
+export function validateTrace(trace: Trace, space: StateSpace, options: SearchOptions = {}): Validation {
+  assertSameSpec(trace, space);
+  const order = orderEvents(trace);
+  const exact = runValidation(trace, order, space, options);
+  const { coarse } = space;
+  const namesActions = exact.search.binder.kinds.some(({ question }) => question?.action !== undefined);
+  if (exact.outcome.conforms)
+    return { ...exact, warnings: [...exact.warnings, ...wildcardWarnings(exact, options)] };
+  if (coarse === undefined || !namesActions) return exact;
+  // A transition whose label does not identify its action may be the missing one.
+  const loose = runValidation(trace, order, space, options, coarse.labels);
+  if (!loose.outcome.conforms) return loose;
+  const { action = 'this event', place = {} } = exact.outcome.first ?? {};
+  const message = `action: whether ${action} is possible here cannot be told: ${describeUnlabelled(spaceName(space), coarse)}. ${labelledExportAdvice}.`;
+  throw new InputError('no-actions', message, place);
+}
+
+/** A warning if a conforming trace relies on `{}` matching a non-empty function. */
+function wildcardWarnings(validation: Validation, options: SearchOptions): readonly string[] {
+  const { trace, space, search } = validation;
+  const { init, place } = trace.header;
+  const kinds = search.binder.kinds.map(exactKind);
+  if (kinds.every((kind, i) => kind === search.binder.kinds[i]) && ![...init.values()].some(hasWildcard))
+    return [];
+  const initial = exactChecks(search.binder.observation(init, place, 'init'));
+  const starts = search.starts.filter((state) => isAsObserved(initial, state));
+  try {
+    const failure = rematch(validation, search.matcher.restricted(space, kinds), starts, options);
+    return failure === undefined ? [] : [wildcardWarning(trace, failure.event)];
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'limit') throw error;
+    return [`could not determine whether each {} in the trace denotes an empty value: ${error.message}`];
+  }
+}
+
+/** The point that no behaviour of a restricted search gets past. */
+export interface MatchFailure {
+  /** Undefined if there is no initial state. */
+  readonly event: TraceEvent | undefined;
+}
+
+/**
+ * Matches a validated trace again under a restriction. The trace must conform or be totally ordered; of a diverging
+ * trace, only the matched prefix is used.
+ *
+ * @returns undefined if some behaviour still matches
+ * @throws InputError with the code `limit` if a search limit is reached
+ */
+export function rematch(
+  validation: Validation,
+  matcher: Matcher,
+  starts: readonly number[],
+  options: SearchOptions,
+): MatchFailure | undefined {
+  if (starts.length === 0) return { event: undefined };
+  const { trace, order, search } = validation;
+  // The order that the first search found usually still works, and is much cheaper to try than all orders.
+  const kinds = linearization(validation)?.kinds;
+  const matched = kinds && searchTotal(trace, kinds, matcher, starts, options).matched;
+  if (kinds !== undefined && matched === kinds.length) return undefined;
+  if (trace.header.order === 'total') return { event: order.event(0, matched as number) };
+  const { maximal } = matchPartial(
+    { matcher, order, kinds: search.kinds as readonly number[][] },
+    starts,
+    options,
+  );
+  return maximal && { event: firstUnmatched(order, maximal) };
+}
+
+/** Events in a total order. */
+export interface Linearization {
+  readonly kinds: ArrayLike<number>;
+  readonly event: (position: number) => TraceEvent | undefined;
+}
+
+/** The matched events in the order in which the search took them; undefined if it did not store that order. */
+export function linearization({ trace, order, outcome, search }: Validation): Linearization | undefined {
+  if (trace.header.order === 'total') {
+    const all = search.kinds[0] ?? [];
+    const kinds = outcome.conforms ? all : Int32Array.from(all).subarray(0, outcome.matched);
+    return { kinds, event: (position) => order.event(0, position) };
+  }
+  const taken = order.counts.map(() => 0);
+  const steps = search.walk(order.counts)?.steps.map(({ process }) => {
+    const index = taken[process] as number;
+    taken[process] = index + 1;
+    return [process, index] as const;
+  });
+  return (
+    steps && {
+      kinds: steps.map(([process, index]) => search.kinds[process]?.[index] as number),
+      event: (position) => order.event(...(steps[position] as readonly [number, number])),
+    }
+  );
+}
+
+/** @param or labels that match any action */
+function runValidation(
+  trace: Trace,
+  order: EventOrder,
+  space: StateSpace,
+  options: SearchOptions,
+  or?: ReadonlySet<string>,
+): Validation {
+  const { binder, matcher, starts } = bindHeader(trace.header, space, options, or);
+  const bound =
+    trace.header.order === 'total' && trace.log !== undefined
+      ? [kindsOf(trace.log, binder)]
+      : order.logs.map((log) => log.map((event) => binder.kind(event)));
+  const found =
+    trace.header.order === 'total'
+      ? matchTotal(trace, bound[0] ?? [], matcher, starts, options)
+      : matchPartial({ matcher, order, kinds: bound as readonly number[][] }, starts, options);
+  const { matched, visited, maximal, walk } = found;
+  const first = maximal && firstUnmatched(order, maximal);
+  const outcome = { conforms: maximal === undefined, matched, maximal: maximal ?? [], first, visited };
+  const search = { binder, matcher, kinds: bound, starts, walk };
+  return { trace, space, order, outcome, warnings: binder.warnings, search };
+}
+
+/** Binds a trace's header to a state space. */
+function bindHeader(
+  header: Trace['header'],
+  space: StateSpace,
+  options: SearchOptions = {},
+  or?: ReadonlySet<string>,
+): Pick<SearchContext, 'binder' | 'matcher' | 'starts'> {
+  const binder = new Binder(space, header, or);
+  const hidden = header.hidden.map((name, i) => binder.action(name, `hidden[${i}]`, header.place));
+  const init = binder.observation(header.init, header.place, 'init');
+  const starts = space.initial.filter((state) => isAsObserved(init, state));
+  return { binder, matcher: new Matcher(space, binder.kinds, hidden, options), starts };
+}
+
+/** Rejects a trace that claims to follow another module. */
+function assertSameSpec({ header }: Pick<Trace, 'header'>, { name }: StateSpace): void {
+  if (header.spec === undefined || name === '' || header.spec === name) return;
+  const message = `spec: this trace is one of ${header.spec}, but is checked against ${name}: name the model or the graph of ${header.spec}.`;
+  throw new InputError('other-spec', message, header.place);
+}
+
+/** Binds each distinct payload once, at its first occurrence, and returns the kind of each event. */
+function kindsOf(log: EventLog, binder: Binder): Int32Array {
+  const kinds = new Int32Array(log.length);
+  const known = new Int32Array(log.said.length).fill(-1);
+  for (let i = 0; i < log.length; i++) {
+    const payloadId = log.saidBy(i);
+    if (known[payloadId] === -1)
+      known[payloadId] = binder.kind({ ...(log.said[payloadId] as Said), place: log.place(i) });
+    kinds[i] = known[payloadId] as number;
+  }
+  return kinds;
+}
+
+/** The result of a search. `maximal` is undefined if some behaviour matches every event. */
+interface SearchResult extends Pick<Outcome, 'matched' | 'visited'>, Pick<SearchContext, 'walk'> {
+  readonly maximal: readonly MaximalCut[] | undefined;
+}
+
+/** Matches a total order from an event onwards, as far as some behaviour does. */
+export function searchTotal(
+  trace: Trace,
+  kinds: ArrayLike<number>,
+  matcher: Matcher,
+  starts: readonly number[],
+  options: SearchOptions,
+  from = 0,
+): TotalSearch {
+  const search = new TotalSearch(matcher, starts, options);
+  const index = (): number => from + search.matched;
+  const event = {
+    // The location is needed only if the search reaches a limit.
+    get place() {
+      return trace.log?.place(index()) ?? (trace.events[index()] as TraceEvent).place;
+    },
+  };
+  while (index() < kinds.length && search.push(kinds[index()] as number, event));
+  return search;
+}
+
+function matchTotal(...args: Parameters<typeof searchTotal>): SearchResult {
+  const search = searchTotal(...args);
+  const { matched, states, visited } = search;
+  const conforms = matched === args[1].length && states.length > 0;
+  const maximal = conforms ? undefined : [{ cut: [matched], states }];
+  return { matched, visited, maximal, walk: (_, maxSteps) => search.walk(maxSteps) };
+}
+
+function matchPartial(
+  events: PartialEvents,
+  starts: readonly number[],
+  options: SearchOptions,
+): SearchResult {
+  const { end, stuck, visited } = searchPartial(events, starts, options);
+  const emptyCut = { cut: events.kinds.map(() => 0), states: [] };
+  const maximal = end ? undefined : starts.length === 0 ? [emptyCut] : maximalCuts(stuck, options);
+  return {
+    matched: cutSize((end ?? maximal?.[0] ?? emptyCut).cut),
+    visited,
+    maximal,
+    walk(cut, maxSteps) {
+      const name = cut.join(' ');
+      return (end ?? stuck.find((candidate) => candidate.cut.join(' ') === name))?.walk(maxSteps);
+    },
+  };
+}
+
+/** The events that may directly follow a cut: each process's next event, if the cut has all its predecessors. */
+export function nextEvents(order: EventOrder, cut: Cut): readonly { process: number; index: number }[] {
+  return order.counts.flatMap((count, process) => {
+    const index = cut[process] as number;
+    if (index >= count) return [];
+    const isReady = order.needs(process, index).every((needed, other) => needed <= (cut[other] as number));
+    return isReady ? [{ process, index }] : [];
+  });
+}
+
+/** The first next event of the largest cuts, ordered by process and then by index. */
+export function firstUnmatched(order: EventOrder, maximal: readonly MaximalCut[]): TraceEvent | undefined {
+  const maxSize = maximal.reduce((size, { cut }) => Math.max(size, cutSize(cut)), 0);
+  const [first] = maximal
+    .filter((candidate) => cutSize(candidate.cut) === maxSize)
+    .flatMap(({ cut }) => nextEvents(order, cut))
+    .toSorted((a, b) => a.process - b.process || a.index - b.index);
+  return first && order.event(first.process, first.index);
+}
+
+/** An incremental validator for a trace that is still being written. */
+export interface Following {
+  /** Matches one more event. Returns false if no behaviour does, and for every later event. */
+  push(event: TraceEvent): boolean;
+  /** A message for each part that could not be compared so far. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Validates a totally ordered trace incrementally, event by event.
+ *
+ * @throws InputError as {@link validateTrace} does, from `push` too
+ */
+export function followTrace(header: TraceHeader, space: StateSpace, options: SearchOptions = {}): Following {
+  assertSameSpec({ header }, space);
+  const { binder, matcher, starts } = bindHeader(header, space, options);
+  const search = new TotalSearch(matcher, starts, options);
+  let isMatching = starts.length > 0;
+  return {
+    push(event) {
+      isMatching &&= search.push(binder.kind(event), event);
+      return isMatching;
+    },
+    get warnings() {
+      return binder.warnings;
+    },
+  };
+}

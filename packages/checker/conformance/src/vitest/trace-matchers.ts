@@ -1,0 +1,262 @@
+import { describe, InputError, type Json, thousands } from '@synod/tla';
+import { readBytesSync } from '@synod/tla/node';
+import type { CoverageCount, CoverageReport, MissingStep } from '../coverage/report.js';
+import { coverageSuite } from '../coverage/suite.js';
+import { missedThresholds, rateText, type Thresholds } from '../coverage/thresholds.js';
+import { type JudgedTrace, judgeTrace } from '../model/check-trace.js';
+import type { FileReference } from '../model/files.js';
+import { pathOf } from '../model/files.js';
+import type { Model } from '../model/model.js';
+import type { Vocabulary } from '../model/vocabulary.js';
+import { readExecutionSync } from '../trace/read/any-format-sync.js';
+import type { TraceReport } from '../trace/report.js';
+import { divergenceText } from '../trace/text/divergence.js';
+import { shorten } from '../trace/text/layout.js';
+import type { Trace } from '../trace/trace.js';
+import { observationWithExactMaps, replaceCollection, withExactMaps } from './maps-and-sets.js';
+
+/** The options of `toConformTo`. */
+export interface ConformOptions {
+  /** `true`: a violated invariant fails the assertion. `false`: invariants are not evaluated. By default, a violation is a warning. */
+  readonly invariants?: boolean | undefined;
+}
+
+export interface MatcherResult {
+  readonly pass: boolean;
+  readonly message: () => string;
+}
+
+/**
+ * Asserts that a trace is a behaviour of a specification. It is synchronous, because an asynchronous assertion that is
+ * not awaited would not fail its test.
+ *
+ * @throws InputError if the result is inconclusive
+ */
+export function toConformTo(
+  received: TraceInput,
+  model: Model<Vocabulary>,
+  options?: ConformOptions,
+): MatcherResult {
+  assertModel(model, 'toConformTo');
+  const { report } = validateInput(received, model, 'the trace', options);
+  const { verdict, events, against, files } = report;
+  const conforms = `${files.join(', ')} conforms to ${against}, and is expected not to: a behaviour takes all of its ${thousands(events)} events`;
+  return {
+    pass: verdict === 'conforms',
+    message: () => divergenceText(report) ?? conforms,
+  };
+}
+
+/**
+ * Asserts that conforming traces certainly cover enough of a specification.
+ *
+ * @param thresholds the minimum coverage, in percent
+ * @throws InputError if there are no traces or no thresholds, or a trace is unreadable or diverges
+ */
+export function toCover(
+  received: readonly TraceInput[],
+  model: Model<Vocabulary>,
+  thresholds: Thresholds,
+): MatcherResult {
+  assertModel(model, 'toCover');
+  assertCoverArguments(received, thresholds);
+  const report = withLocation(() => measureCoverage(received, model));
+  const missed = withLocation(() => missedThresholds(report, thresholds));
+  return { pass: missed.length === 0, message: () => coverageMessage(report, missed) };
+}
+
+function measureCoverage(traces: readonly TraceInput[], model: Model<Vocabulary>): CoverageReport {
+  const suite = coverageSuite({ graph: model.graph(), spec: model.spec, against: model.name });
+  for (const [index, input] of traces.entries()) {
+    const { report, validation } = validateInput(input, model, `traces[${index}]`);
+    const divergence = divergenceText(report);
+    // A diverging trace is an error even with `not`, which asserts low coverage and not a divergence.
+    if (divergence !== undefined) throw new InputError('diverges', divergence);
+    suite.add(report.files, { type: 'judged', validation });
+  }
+  return suite.report();
+}
+
+function assertCoverArguments(traces: readonly TraceInput[], thresholds: Thresholds | undefined): void {
+  if (!Array.isArray(traces) || traces.length === 0) {
+    const what = Array.isArray(traces) ? 'there are none' : `this is ${typeof traces}`;
+    throw new InputError('no-traces', `toCover takes an array of traces, and ${what}.`);
+  }
+  if (Object.values(thresholds ?? {}).some((threshold) => threshold !== undefined)) return;
+  const message =
+    'toCover is asked for nothing: name what is to be covered, such as { steps: 95 }, in percent.';
+  throw new InputError('threshold', message);
+}
+
+/** Forgetting to await the model is a common error. */
+function assertModel(model: Model<Vocabulary>, matcher: string): void {
+  if (typeof (model as Partial<Model> | undefined)?.graph === 'function') return;
+  const message = `${matcher} takes a model, of openSpecification, and this is none: openSpecification must be awaited.`;
+  throw new InputError('no-model', message);
+}
+
+/** The maximum number of behaviours in a message, and the maximum length of each in characters. */
+const [maxBehaviours, maxBehaviourLength] = [5, 400];
+
+/** Formats a coverage report as an assertion message. */
+function coverageMessage(report: CoverageReport, missed: readonly string[]): string {
+  const { actions, steps, states, against, byAction, missing, traces } = report;
+  const isSingle = traces.length === 1;
+  const suite = isSingle ? 'the trace' : `the ${thousands(traces.length)} traces`;
+  const enough = isSingle ? 'covers' : 'cover';
+  const tooLittle = isSingle ? 'does not cover enough of' : 'do not cover enough of';
+  const title = `${suite} ${missed.length === 0 ? enough : tooLittle}`;
+  const never = byAction.filter(({ taken }) => !taken).map(({ action }) => action);
+  const lines = missing.slice(0, maxBehaviours).map((step) => `  ${behaviourText(step)}`);
+  const rest = missing.length - lines.length;
+  return [
+    `${title} ${against}`,
+    ...missed.map((message) => `  ${message}`),
+    '',
+    rates('actions', actions),
+    rates('steps', steps),
+    rates('states', states),
+    ...(never.length === 0 ? [] : [`actions never surely taken: ${never.join(', ')}`]),
+    ...(lines.length === 0 ? [] : ['', 'shortest behaviours to a step of each action that was not taken:']),
+    ...lines,
+    ...(rest > 0 ? [`  and ${thousands(rest)} more`] : []),
+  ].join('\n');
+}
+
+function rates(what: string, count: CoverageCount): string {
+  const perhaps = count.perhaps > 0 ? `, and perhaps ${thousands(count.perhaps)} more` : '';
+  return `${what}: ${thousands(count.taken)} of ${thousands(count.total)} (${rateText(count)})${perhaps}`;
+}
+
+function behaviourText({ behaviour, perhaps }: MissingStep): string {
+  return `${shorten(behaviour.join(' → '), maxBehaviourLength)}${perhaps ? ' (perhaps taken)' : ''}`;
+}
+
+/**
+ * Reads a trace and validates it against a model.
+ *
+ * @param fallbackName the trace's name if it has no file
+ * @throws InputError with the location in its message if the result is inconclusive, even under `not`
+ */
+function validateInput(
+  input: TraceInput,
+  model: Model<Vocabulary>,
+  fallbackName: string,
+  options?: ConformOptions,
+): JudgedTrace {
+  return withLocation(() => {
+    const { name, trace } = readInput(input, model.spec, fallbackName);
+    const result = judgeTrace(trace, model, [name], options);
+    warn(result.report);
+    return result;
+  });
+}
+
+/** Adds the location to the message of an InputError, because a test runner shows only the message. */
+function withLocation<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(error.code, describe(error), error.place, { cause: error });
+  }
+}
+
+const printedWarnings = new Set<string>();
+
+/** Prints each warning once per process. */
+function warn({ warnings }: TraceReport): void {
+  for (const warning of warnings) {
+    if (printedWarnings.has(warning)) continue;
+    printedWarnings.add(warning);
+    console.warn(`synod: warning: ${warning}`);
+  }
+}
+
+/** A trace line as an object: an event or, if it comes first and has the field `trace`, the header. */
+export type TraceLine = { readonly [field: string]: TraceValue | undefined };
+
+/** JSON that may contain Sets and Maps, which are compared by content. */
+export type TraceValue =
+  | Json
+  | ReadonlySet<TraceValue>
+  | ReadonlyMap<TraceValue, TraceValue>
+  | readonly TraceValue[]
+  | { readonly [field: string]: TraceValue };
+
+/**
+ * A trace: the path or URL of a file, the text itself (which starts with `{` or has several lines), an array of events,
+ * or a parsed trace.
+ */
+export type TraceInput = FileReference | readonly TraceLine[] | Trace;
+
+/** A trace and its name in messages. */
+export interface NamedTrace {
+  readonly name: string;
+  readonly trace: Trace;
+}
+
+/**
+ * Reads a trace synchronously, so that a test has nothing to await.
+ *
+ * @param spec the module name for events without a header
+ * @param fallbackName the trace's name if it has no file
+ * @throws InputError if it cannot be read
+ */
+function readInput(input: TraceInput, spec: string, fallbackName: string): NamedTrace {
+  if (isLines(input)) return { name: fallbackName, trace: readLines(input, spec, fallbackName) };
+  if (isTrace(input)) return { name: input.header.place.file ?? fallbackName, trace: input };
+  if (typeof input === 'string' && (/^\s*\{/.test(input) || input.includes('\n')))
+    return { name: fallbackName, trace: readExecutionSync(input, fallbackName) };
+  if (!isReference(input)) {
+    const message = `${fallbackName}: expected is a path, a URL, the text of a trace, an array of events, or a trace, and this is ${typeof input}.`;
+    throw new InputError('no-trace', message);
+  }
+  const file = pathOf(input);
+  if (file === '') throw new InputError('no-trace', `${fallbackName}: this is an empty text, and no trace.`);
+  return { name: file, trace: readExecutionSync(readBytesSync(file), file) };
+}
+
+function readLines(lines: readonly TraceLine[], spec: string, fallbackName: string): Trace {
+  const hasHeader = lines[0] !== undefined && 'trace' in Object(lines[0]);
+  const all = hasHeader ? lines : [{ trace: 1, spec }, ...lines];
+  const text = all.map((line, i) => `${lineText(line, hasHeader ? i : i - 1, fallbackName)}\n`).join('');
+  try {
+    const { header, events, warnings } = readExecutionSync(text, fallbackName);
+    return {
+      header: {
+        ...header,
+        init: observationWithExactMaps(header.init, hasHeader ? lines[0]?.['init'] : undefined),
+      },
+      // These events have no source location.
+      events: events.map((event, i) => ({ ...withExactMaps(event, all[i + 1]), place: {} })),
+      warnings,
+    };
+  } catch (error) {
+    if (!(error instanceof InputError) || error.place.line === undefined) throw error;
+    const where = `${fallbackName}[${error.place.line - (hasHeader ? 1 : 2)}]`;
+    throw new InputError(error.code, error.message, { file: where }, { cause: error });
+  }
+}
+
+function lineText(line: TraceLine, index: number, fallbackName: string): string {
+  try {
+    return JSON.stringify(line, replaceCollection);
+  } catch (cause) {
+    const message = `this is nothing that can stand in a trace: ${(cause as Error).message.split('\n', 1)[0]}`;
+    throw new InputError('json', message, { file: `${fallbackName}[${index}]` }, { cause });
+  }
+}
+
+function isLines(input: unknown): input is readonly TraceLine[] {
+  return Array.isArray(input);
+}
+
+function isTrace(input: unknown): input is Trace {
+  return typeof input === 'object' && input !== null && 'header' in input && 'events' in input;
+}
+
+/** JavaScript callers may pass anything. */
+function isReference(input: unknown): input is FileReference {
+  return typeof input === 'string' || (typeof input === 'object' && input !== null && 'href' in input);
+}
