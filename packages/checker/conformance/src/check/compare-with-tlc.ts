@@ -4,7 +4,7 @@ import { compareGraphs, compareSides } from './compare-graphs.js';
 import { compareValues } from './compare-operators.js';
 import type { Divergence, Side } from './divergence.js';
 import type { RefinementCheck } from './refinement.js';
-import { type FoundInCode, type FoundInText } from './sides/result.js';
+import type { FoundInCode, FoundInText } from './sides/result.js';
 import type { TlcExport } from './sides/tlc-export.js';
 import { lookAtCode } from './sides/typescript.js';
 

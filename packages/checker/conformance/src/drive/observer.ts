@@ -52,7 +52,7 @@ export function createObserver(space: StateSpace): Observer {
       const name = JSON.stringify(json);
       const cached = cache.get(name);
       if (cached !== undefined) return cached;
-      const observation = read(binder, json as JsonValues);
+      const observation = readObservation(binder, json as JsonValues);
       for (const variable of Object.keys(json)) variables.add(variable);
       if (cache.size >= maxCacheSize) cache.clear();
       cache.set(name, observation);
@@ -61,7 +61,7 @@ export function createObserver(space: StateSpace): Observer {
   };
 }
 
-function read(binder: Binder, json: JsonValues): Observation {
+function readObservation(binder: Binder, json: JsonValues): Observation {
   const patterns = Object.entries(json).map(
     ([name, value]) => [name, readPattern(value, `observe().${name}`, {})] as const,
   );

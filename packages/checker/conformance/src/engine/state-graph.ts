@@ -110,7 +110,7 @@ export function stepGraphOf(engine: Engine, options: StepGraphOptions = {}): Ste
   return { graph, states, expanded, isCut: (number) => cut.has(number) };
 }
 
-/** The original form of {@link stepGraphOf}. */
+/** Like `stepGraphOf`, with the state limit as the only option. */
 export function graphOfEngine(engine: Engine, limit?: number): StepGraph {
   return stepGraphOf(engine, { limit });
 }

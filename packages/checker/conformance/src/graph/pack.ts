@@ -1,7 +1,7 @@
 import { type StateGraph, TupleTable } from '@synod/spec';
 import { key, parseValue, type TlaValue } from '@synod/tla';
 
-// Converts exploration results to plain data, which can be cached in a file or sent to another thread.
+// Converts state graphs to plain data, which can be cached in a file or sent to another thread.
 
 /** A state graph as plain data, with values as canonical text. */
 export interface PackedGraph
