@@ -193,9 +193,9 @@ describe('two against one', () => {
       what: 'compiled operators of other values',
       change: {
         package: 'conformance',
-        file: 'check/operators/compiled-column.js',
-        from: 'meaning(number) === true ? 1 : 0',
-        to: 'meaning(number) === true ? 0 : 1',
+        file: 'check/operators/evaluate-compiled.js',
+        from: 'decode(number) === true ? 1 : 0',
+        to: 'decode(number) === true ? 0 : 1',
       },
       says: [
         /V!ChosenAt has another value in the compiled text than in TLC and the code/,
