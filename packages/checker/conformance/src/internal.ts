@@ -101,6 +101,7 @@ export {
   strictReason,
   strictReasons,
 } from './model/check-trace.js';
+export { headerConstants, refuseOtherConstants } from './model/config.js';
 export { graphBytes, readConfig, standardInput } from './model/files.js';
 export { openModel } from './model/from-graph.js';
 export { engineModel, modelOf, specSpace } from './model/from-spec.js';
@@ -113,20 +114,18 @@ export {
   openedModule,
 } from './model/module.js';
 export { specModel } from './model/open-specification.js';
-export { headerConstants, refuseOtherConstants } from './model/trace-constants.js';
 export * from './public.js';
 export { didYouMean, nearest } from './spelling.js';
 export { named, stateValues } from './state-values.js';
-export { asksForOperators, eventCount } from './trace/events.js';
+export { asksForOperators, eventCount, gapReason, gapText, isMidRun } from './trace/events.js';
 export { eventReport } from './trace/explain/explain.js';
 export { beyondModel, damagedBefore, nearBound } from './trace/explain/inconclusive.js';
 export { guardsOf } from './trace/explain/mismatch.js';
-export { gapReason, gapText, isMidRun } from './trace/gap.js';
-export { withoutViolations } from './trace/invariants/check.js';
 export {
   uncheckedInvariants,
   withInvariants,
-} from './trace/invariants/report.js';
+  withoutViolations,
+} from './trace/invariants.js';
 export { streamMappedLog } from './trace/mapping/read-log.js';
 export { type EventOrder, orderEvents } from './trace/order.js';
 export { recogniseExecution } from './trace/read/any-format.js';

@@ -2,9 +2,9 @@
 // also in `@synod/conformance`.
 
 export { type PackedGraph, packGraph, unpackGraph } from './graph/pack.js';
+export { headerConstants, refuseOtherConstants } from './model/config.js';
 export { graphBytes, standardInput } from './model/files.js';
 export { openGraph } from './model/open-graph.js';
-export { headerConstants, refuseOtherConstants } from './model/trace-constants.js';
 export { nearest } from './spelling.js';
 export { asksForOperators, eventCount } from './trace/events.js';
 export { explainTrace } from './trace/explain/explain.js';

@@ -50,7 +50,7 @@ export { explainTrace } from './trace/explain/explain.js';
 export type { ExplainGuards, Guards } from './trace/explain/mismatch.js';
 export { shrinkTrace } from './trace/explain/shrink.js';
 export { suggestHidden } from './trace/explain/suggest.js';
-export type { InvariantOptions } from './trace/invariants/check.js';
+export type { InvariantOptions } from './trace/invariants.js';
 export { type Mapping, readMapping } from './trace/mapping/compile.js';
 export { readMappedLog } from './trace/mapping/read-log.js';
 export type { Difference, Pattern, PatternEntry } from './trace/pattern/pattern.js';

@@ -1,14 +1,12 @@
 import type { Constants } from '@synod/spec';
 import { describe, InputError, type TlaValue } from '@synod/tla';
-import { eventCount } from '../trace/events.js';
+import { eventCount, gapReason } from '../trace/events.js';
 import { explainTrace } from '../trace/explain/explain.js';
 import { beyondModel, damagedBefore, nearBound, stringKeysReason } from '../trace/explain/inconclusive.js';
 import type { ExplainGuards } from '../trace/explain/mismatch.js';
 import { shrinkTrace } from '../trace/explain/shrink.js';
 import { suggestHidden } from '../trace/explain/suggest.js';
-import { gapReason } from '../trace/gap.js';
-import { checkInvariants, type InvariantOptions } from '../trace/invariants/check.js';
-import { withInvariants } from '../trace/invariants/report.js';
+import { checkInvariants, type InvariantOptions, withInvariants } from '../trace/invariants.js';
 import type { TraceReport } from '../trace/report.js';
 import type { SearchOptions } from '../trace/search/search.js';
 import type { Trace } from '../trace/trace.js';

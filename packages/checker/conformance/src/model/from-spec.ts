@@ -8,10 +8,9 @@ import { engineInvariants, engineSpace } from '../trace/space/compiled.js';
 import { graphSpace } from '../trace/space/graph.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import { operatorNames, operatorOf, systemInvariants } from '../trace/space/typescript.js';
-import { modelValuesOf } from './cfg.js';
+import { modelValuesOf, refuseOtherConstants } from './config.js';
 import type { Model } from './model.js';
 import { admitted, compiledEngine, moduleGuards, type OpenedEngine, openedModule } from './module.js';
-import { refuseOtherConstants } from './trace-constants.js';
 import type { AnyVocabulary, Vocabulary } from './vocabulary.js';
 
 /**

@@ -16,7 +16,7 @@ import { once } from '../memoize.js';
 import { type ExplainGuards, guardsOf } from '../trace/explain/mismatch.js';
 import type { StateSpace } from '../trace/space/state-space.js';
 import type { Trace } from '../trace/trace.js';
-import { refuseOtherConstants } from './trace-constants.js';
+import { refuseOtherConstants } from './config.js';
 
 /** A loaded TLA+ specification: its modules and, given a cfg file, its constants. */
 export interface OpenedModule {

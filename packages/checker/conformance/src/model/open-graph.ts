@@ -15,7 +15,7 @@ import { packGraph, unpackGraph } from '../graph/pack.js';
 import { readGraphAs, recogniseGraph } from '../graph/read/any-format.js';
 import { readPrintedTraces } from '../graph/read/error-traces.js';
 import { exportSource } from '../graph/read/export-directory.js';
-import { assertNoAlias, isConstrained, modelValuesOf } from './cfg.js';
+import { assertNoAlias, isConstrained, modelValuesOf } from './config.js';
 import { graphBytes, readConfig, standardInput } from './files.js';
 import type { Keep } from './model.js';
 

@@ -1,28 +1,4 @@
-import { longNumberText } from './read/exact-numbers.js';
 import type { ExactTimes, TraceEvent } from './trace.js';
-
-/**
- * Replaces times that are too precise for a number with approximations for the schema, and returns their exact digits
- * separately. Nanoseconds since 1970 have 19 digits.
- */
-export function splitTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
-  if (typeof json !== 'object' || json === null) return { line: json };
-  const { start, end } = json as { readonly start?: unknown; readonly end?: unknown };
-  if (start === undefined || end === undefined) return { line: json };
-  const [first, last] = [longNumberText(start), longNumberText(end)];
-  if (first === undefined && last === undefined) return { line: json };
-  const line = {
-    ...json,
-    start: first === undefined ? start : Number(first),
-    end: last === undefined ? end : Number(last),
-  };
-  return { line, exact: { start: first ?? textOf(start), end: last ?? textOf(end) } };
-}
-
-/** The schema rejects anything that is not a number. */
-function textOf(time: unknown): string {
-  return typeof time === 'number' ? String(time) : '0';
-}
 
 /** Numbers with the same order as the actual times. */
 export type Times = Pick<TraceEvent, 'start' | 'end'>;

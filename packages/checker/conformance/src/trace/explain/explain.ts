@@ -19,8 +19,7 @@ import type { StateSpace, StepQuestion } from '../space/state-space.js';
 import { type TraceEvent } from '../trace.js';
 import { nextEvents, type SearchContext, type Validation } from '../validate.js';
 import { type ExplainGuards, explainMismatch, isTruncated, labelsOf } from './mismatch.js';
-import { mistypedInit } from './mistyped-event.js';
-import { spelledType } from './type-mismatch.js';
+import { mistypedInit, spelledType } from './type-mismatch.js';
 
 /** The maximum number of states shown per prefix, and of prefixes explained. */
 const maxStates = 10;

@@ -7,8 +7,16 @@ import type { EventKind } from '../search/bind.js';
 import type { StateSpace } from '../space/state-space.js';
 import type { Trace } from '../trace.js';
 import { nextEvents, type Validation } from '../validate.js';
-import { mistypedInit, mistypedParameter, mistypedState, rangeOf } from './mistyped-event.js';
-import { entriesOf, firstOf, spelledType, typeMismatch } from './type-mismatch.js';
+import {
+  entriesOf,
+  firstOf,
+  mistypedInit,
+  mistypedParameter,
+  mistypedState,
+  rangeOf,
+  spelledType,
+  typeMismatch,
+} from './type-mismatch.js';
 
 /** A value in an event that lies outside the model's bounds. */
 interface OutOfBoundsValue {

@@ -6,7 +6,7 @@ import { differences } from '../pattern/pattern.js';
 import type { EventReport, MismatchReport, NearestReport } from '../report.js';
 import { type EventKind, isAsObserved } from '../search/bind.js';
 import type { StateSpace, StepQuestion } from '../space/state-space.js';
-import { mistypedParameter, mistypedState } from './mistyped-event.js';
+import { mistypedParameter, mistypedState } from './type-mismatch.js';
 
 /** The result of evaluating an action's guards in a state: how many conjuncts hold, and which are false. */
 export interface Guards {

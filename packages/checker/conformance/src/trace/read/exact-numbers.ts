@@ -1,4 +1,5 @@
 import type { Json } from '@synod/tla';
+import type { ExactTimes } from '../trace.js';
 
 /** Matches a number that may lose precision. Digits inside strings usually follow a quote or a letter. */
 const longNumberPattern = /[:,[\s]-?\d[\d.]{15}|^-?\d[\d.]{15}/;
@@ -56,4 +57,27 @@ export function longNumberText(json: unknown): string | undefined {
   const number = json as { readonly [tag: string]: unknown };
   const text = number['#bigint'] ?? number['#decimal'];
   return typeof text === 'string' && /^-?\d{1,10000}(?:\.\d+)?$/.test(text) ? text : undefined;
+}
+
+/**
+ * Replaces times that are too precise for a number with approximations for the schema, and returns their exact digits
+ * separately. Nanoseconds since 1970 have 19 digits.
+ */
+export function splitTimes(json: unknown): { readonly line: unknown; readonly exact?: ExactTimes } {
+  if (typeof json !== 'object' || json === null) return { line: json };
+  const { start, end } = json as { readonly start?: unknown; readonly end?: unknown };
+  if (start === undefined || end === undefined) return { line: json };
+  const [first, last] = [longNumberText(start), longNumberText(end)];
+  if (first === undefined && last === undefined) return { line: json };
+  const line = {
+    ...json,
+    start: first === undefined ? start : Number(first),
+    end: last === undefined ? end : Number(last),
+  };
+  return { line, exact: { start: first ?? textOf(start), end: last ?? textOf(end) } };
+}
+
+/** The schema rejects anything that is not a number. */
+function textOf(time: unknown): string {
+  return typeof time === 'number' ? String(time) : '0';
 }

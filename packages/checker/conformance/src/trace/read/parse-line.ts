@@ -1,10 +1,10 @@
 import { InputError, type Json, type Place } from '@synod/tla';
 import { zod } from '#zod';
-import { isMidRun } from '../gap.js';
+import { isMidRun } from '../events.js';
 import type { Pattern } from '../pattern/pattern.js';
 import { type PatternReader, readWhole } from '../pattern/read.js';
-import { splitTimes } from '../times.js';
 import type { EventParameters, TraceEvent, TraceHeader } from '../trace.js';
+import { splitTimes } from './exact-numbers.js';
 import { checkFields, describeValue, fieldText } from './field-errors.js';
 import { type EventLine, eventSchema, type HeaderLine, headerSchema } from './line-schema.js';
 

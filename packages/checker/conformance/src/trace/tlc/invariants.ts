@@ -1,4 +1,4 @@
-import { possibleViolation, violations } from '../invariants/report.js';
+import { possibleViolation, violations } from '../invariants.js';
 import type { InvariantReport } from '../report.js';
 import { maximalAmong } from '../search/partial-order.js';
 import type { OrderedTrace } from './generate-module.js';

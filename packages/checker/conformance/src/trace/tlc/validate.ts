@@ -11,7 +11,7 @@ import {
   type TlaValue,
   tupleReader,
 } from '@synod/tla';
-import { uncheckedInvariants } from '../invariants/report.js';
+import { uncheckedInvariants } from '../invariants.js';
 import { orderEvents } from '../order.js';
 import { exactTrace, wildcardWarning } from '../pattern/empty-objects.js';
 import type { InvariantReport } from '../report.js';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { modelOfText, traceOfLines } from '../../../test/text-model.js';
-import { invariantCases, tillConfig, tillModule } from '../../../test/till.js';
-import { reportTrace } from '../../model/check-trace.js';
-import '../../vitest/index.js';
+import { modelOfText, traceOfLines } from '../../test/text-model.js';
+import { invariantCases, tillConfig, tillModule } from '../../test/till.js';
+import { reportTrace } from '../model/check-trace.js';
+import '../vitest/index.js';
 
 const model = await modelOfText(tillModule, tillConfig);
 const header = { trace: 1, spec: 'Till', init: { cash: 2 } };
