@@ -5,15 +5,15 @@ import type { TlsFiles } from '../src/transport/tls/credentials.js';
 
 const manual = join(import.meta.dirname, '../../../../docs/services.md');
 
-/** A folder with certificates. */
+/** A directory with a CA and its certificates. */
 export interface Authority {
   readonly folder: string;
-  /** Does as the manual says, and more: `issue NAME USES NAMES` makes another certificate. */
+  /** Runs shell commands with the manual's helper: `issue NAME USES NAMES` creates another certificate. */
   run(commands: string): void;
   files(name: string): TlsFiles;
 }
 
-/** Follows the manual: it makes an authority, members a1 to a3, and a client. */
+/** Runs the manual's commands, which create a CA, members a1 to a3, and a client. */
 export function authority(folder: string): Authority {
   const [, section = ''] = readFileSync(manual, 'utf8').split('\n## Certificates\n');
   const [, commands = ''] = /```sh\n(.*?)```/s.exec(section) ?? [];

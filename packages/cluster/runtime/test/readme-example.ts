@@ -5,13 +5,13 @@ const cluster = clusterOf(['a1', 'a2', 'a3']);
 const network = memoryNetwork(cluster.acceptors);
 const disk = memoryDisk();
 
-/** Starts a node with the records of its ledger. */
+/** Starts a node from its ledger. */
 async function start(id: string): Promise<RunningNode> {
   const ledger = await openLedger(id, { cluster: cluster.name, node: id, disk });
   return startNode({ id, cluster, ledger, transport: network.transport(id) });
 }
 
-/** Proposes two values at once, starts a node again, and asks it. */
+/** Proposes two values concurrently, restarts a node, and queries it. */
 export async function chosen(): Promise<readonly string[]> {
   const [a1, a2, a3] = await Promise.all([start('a1'), start('a2'), start('a3')]);
   const answers = await Promise.all([
@@ -19,8 +19,8 @@ export async function chosen(): Promise<readonly string[]> {
     network.client('a2').propose('law', 'cheese'),
   ]);
   await a3.stop();
-  const again = await start('a3');
+  const restarted = await start('a3');
   const known = await network.client('a3').query('law');
-  await Promise.all([a1.stop(), a2.stop(), again.stop()]);
+  await Promise.all([a1.stop(), a2.stop(), restarted.stop()]);
   return [...answers, known].map((answer) => (answer.type === 'chosen' ? answer.val : 'unknown'));
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { namesOf, unknownName } from './index.js';
 
-it('names what nobody reads, and what there is', () => {
+it('reports an unknown option and lists the known ones', () => {
   const known = namesOf<{ id: string; data?: string }>()('id data');
   // @ts-expect-error data is missing.
   namesOf<{ id: string; data?: string }>()('id');

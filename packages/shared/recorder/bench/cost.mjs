@@ -1,5 +1,5 @@
-// Measures the cost of recording a step, next to the same step without recording. Run after a build: node
-// packages/shared/recorder/bench/cost.mjs [steps]
+// Measures the cost of recording a step, compared with the same step without recording.
+// Run it after a build: node packages/shared/recorder/bench/cost.mjs [steps]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { fileSink, memorySink, noRecorder, recorder } from '../dist/index.js';
 const steps = Number(process.argv[2] ?? 100_000);
 const header = { trace: 1, spec: 'Paxos' };
 const folder = mkdtempSync(join(tmpdir(), 'synod-bench-'));
-const on = (sink) => recorder({ process: 'a1', header, sink });
+const recorderOn = (sink) => recorder({ process: 'a1', header, sink });
 
 /** A step of an acceptor: a message arrives, the step is recorded, and a message is sent. */
 function measure(name, trace, count) {
@@ -22,18 +22,23 @@ function measure(name, trace, count) {
     }
   };
   run(Math.min(count, 10_000));
-  const began = performance.now();
+  const start = performance.now();
   run(count);
-  const nanoseconds = ((performance.now() - began) * 1e6) / count;
-  const shown = nanoseconds < 1000 ? `${nanoseconds.toFixed(1)} ns` : `${(nanoseconds / 1000).toFixed(1)} µs`;
-  console.log(`${name.padEnd(24)} ${shown.padStart(10)} a step`);
+  const nanoseconds = ((performance.now() - start) * 1e6) / count;
+  const formatted =
+    nanoseconds < 1000 ? `${nanoseconds.toFixed(1)} ns` : `${(nanoseconds / 1000).toFixed(1)} µs`;
+  console.log(`${name.padEnd(24)} ${formatted.padStart(10)} a step`);
 }
 
 try {
   measure('off', noRecorder, steps * 1000);
-  measure('in memory', on(memorySink()), steps);
-  measure('in a file', on(fileSink(join(folder, 'file'))), steps);
-  measure('in a file, synced', on(fileSink(join(folder, 'synced'), { sync: true })), Math.ceil(steps / 50));
+  measure('in memory', recorderOn(memorySink()), steps);
+  measure('in a file', recorderOn(fileSink(join(folder, 'file'))), steps);
+  measure(
+    'in a file, synced',
+    recorderOn(fileSink(join(folder, 'synced'), { sync: true })),
+    Math.ceil(steps / 50),
+  );
 } finally {
   rmSync(folder, { recursive: true });
 }

@@ -22,12 +22,12 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** Starts a process that records one event and ends. */
-function life(action: string, process = 'a', given: RecordedHeader = header): readonly WrittenEvent[] {
+/** Simulates one run of a process that records one event. Returns the events that it found in the file. */
+function runOnce(action: string, process = 'a', runHeader: RecordedHeader = header): readonly WrittenEvent[] {
   const events: WrittenEvent[] = [];
   const { recorder } = openRecorder(path, {
     process,
-    header: given,
+    header: runHeader,
     onEvent: (event) => void events.push(event),
   });
   recorder.record({ action });
@@ -36,17 +36,17 @@ function life(action: string, process = 'a', given: RecordedHeader = header): re
 }
 
 describe('a recorder on a file', () => {
-  it('makes no file before there is an event', () => {
+  it('creates no file before the first event', () => {
     const { recorder, found } = openRecorder(path, { process: 'a', header });
     recorder.close();
     expect(found).toBeUndefined();
     expect(existsSync(path)).toBe(false);
   });
 
-  it('goes on where the process had left off, and tells what is there', () => {
-    expect(life('A')).toEqual([]);
-    expect(life('B', 'a', { ...header, constants: { M: { y: 2, x: 1 }, N: 3 }, meta: 1 })).toHaveLength(1);
-    const events = life('C');
+  it('resumes an existing trace, and reports its events', () => {
+    expect(runOnce('A')).toEqual([]);
+    expect(runOnce('B', 'a', { ...header, constants: { M: { y: 2, x: 1 }, N: 3 }, meta: 1 })).toHaveLength(1);
+    const events = runOnce('C');
     expect(events).toEqual([
       { process: 'a', seq: 0, clock: { a: 1 }, action: 'A' },
       { process: 'a', seq: 1, clock: { a: 2 }, action: 'B' },
@@ -54,8 +54,8 @@ describe('a recorder on a file', () => {
     expect(readFileSync(path, 'utf8').split('\n')).toHaveLength(5);
   });
 
-  it('cuts off a torn last line, that of the header too', () => {
-    life('A');
+  it('truncates a torn last line, even if it is the header', () => {
+    runOnce('A');
     const before = readFileSync(path, 'utf8');
     appendFileSync(path, '{"process":"a","seq":1,"clock":{"a":2},"action":"B"}');
     const { recorder, found } = openRecorder(path, { process: 'a', header });
@@ -63,12 +63,12 @@ describe('a recorder on a file', () => {
     expect(found).toMatchObject({ cut: 52, seq: 1 });
     expect(readFileSync(path, 'utf8')).toBe(before);
     writeFileSync(path, before.slice(0, 10));
-    life('A');
+    runOnce('A');
     expect(readFileSync(path, 'utf8')).toBe(before);
   });
 
-  it('that waits for the disk writes anew what it goes on from', () => {
-    life('A');
+  it('with sync rewrites the trace that it resumes', () => {
+    runOnce('A');
     const before = readFileSync(path, 'utf8');
     const { ino } = statSync(path);
     appendFileSync(path, 'torn');
@@ -78,32 +78,32 @@ describe('a recorder on a file', () => {
     expect(statSync(path).ino).not.toBe(ino);
     recorder.record({ action: 'B' });
     recorder.close();
-    expect(life('C').map(({ action }) => action)).toEqual(['A', 'B']);
+    expect(runOnce('C').map(({ action }) => action)).toEqual(['A', 'B']);
     expect(readdirSync(folder)).toEqual(['a.ndjson']);
   });
 
-  it('refuses a file that is not its own, and leaves it alone', () => {
-    life('A');
+  it('rejects the trace of another process or header, and leaves it unchanged', () => {
+    runOnce('A');
     appendFileSync(path, 'torn');
     const before = readFileSync(path, 'utf8');
-    expect(() => life('B', 'b')).toThrow(`${path}:2: this event is one of the process a,`);
-    expect(() => life('B', 'a', { ...header, spec: 'Q' })).toThrow(
+    expect(() => runOnce('B', 'b')).toThrow(`${path}:2: this event is one of the process a,`);
+    expect(() => runOnce('B', 'a', { ...header, spec: 'Q' })).toThrow(
       `${path}:1: spec: this trace was begun with "P", and now it is "Q". Give the process what it had then, or another trace.`,
     );
-    expect(() => life('B', 'a', { ...header, hidden: ['H'] })).toThrow(
+    expect(() => runOnce('B', 'a', { ...header, hidden: ['H'] })).toThrow(
       'hidden: this trace was begun with none, and now it is ["H"].',
     );
-    expect(() => life('B', 'a', { ...header, constants: { N: 'x'.repeat(99) } })).toThrow(
+    expect(() => runOnce('B', 'a', { ...header, constants: { N: 'x'.repeat(99) } })).toThrow(
       /and now it is \{"N":"x{74}…\. Give/u,
     );
     expect(readFileSync(path, 'utf8')).toBe(before);
     writeFileSync(path, before.replace('"clock"', '"total"'));
-    expect(() => life('B')).toThrow(
+    expect(() => runOnce('B')).toThrow(
       'order: this trace was begun with "total", and a recorder writes "clock".',
     );
   });
 
-  it('says at once what it cannot read or write', () => {
+  it('fails immediately if the file cannot be read or written', () => {
     expect(() => openRecorder(folder, { process: 'a', header })).toThrow(/cannot read the trace .*EISDIR/u);
     expect(() => openRecorder(join(folder, 'no', 'a'), { process: 'a', header })).toThrow(
       /cannot write the trace .*ENOENT/u,

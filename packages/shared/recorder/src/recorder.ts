@@ -1,9 +1,10 @@
-import { unknownName } from '@synod/options';
+import { namesOf } from '@synod/options';
+import { RecorderError, rejectUnknownOptions } from './errors.js';
+import type { Sink } from './sink.js';
+import { traceJson } from './trace-json.js';
+import { createProcessClock, type VectorClock } from './vector-clock.js';
 
-/** For each process, the number of its last event that the owner of the clock knows of. */
-export type VectorClock = Readonly<Record<string, number>>;
-
-/** An event as a program gives it (docs/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
+/** An event as the application provides it (docs/trace-format.md). The recorder adds `process`, `seq` and `clock`. */
 export interface RecordedEvent {
   readonly action?: string;
   readonly params?: unknown;
@@ -12,7 +13,7 @@ export interface RecordedEvent {
   readonly meta?: unknown;
 }
 
-/** An event as it stands in a trace. */
+/** An event as it appears in a trace. */
 export interface WrittenEvent extends RecordedEvent {
   readonly process: string;
   readonly seq: number;
@@ -20,8 +21,8 @@ export interface WrittenEvent extends RecordedEvent {
 }
 
 /**
- * The first line of a trace. It has at least the version of the format and the module. `order` is always
- * `"clock"`, and may be left out.
+ * The first line of a trace. It has at least the format version and the module name. `order` is always `"clock"`, and
+ * may be omitted.
  */
 export interface RecordedHeader {
   readonly trace: 1;
@@ -31,21 +32,20 @@ export interface RecordedHeader {
 
 /** Records the events of one process. */
 export interface Recorder {
-  /** Whether anything is written. Ask first if it costs much to describe an event. */
+  /** Whether recording is enabled. Check it first if an event is expensive to build. */
   readonly on: boolean;
   /**
-   * Records an event. It comes after everything recorded and received before. The next `flush` writes it.
+   * Records an event, which happens after everything recorded or received so far. The next `flush` writes it.
    *
-   * @throws RecorderError if the event is empty, or JSON cannot express it
+   * @throws RecorderError if the event is empty or cannot be serialized as JSON
    */
   record(event: RecordedEvent): void;
-  /** The clock for a message that is sent now. It tells the receiver which events came before. */
+  /** The vector clock to attach to a message that is sent now. */
   stamp(): VectorClock | undefined;
   /**
-   * Merges the clock of a message that has arrived. Later events then come after those that its sender had
-   * recorded.
+   * Merges the clock of a received message, so that later events happen after those that its sender had recorded.
    *
-   * @throws RecorderError if it is not a clock: see `isVectorClock`
+   * @throws RecorderError if it is not a valid clock: see `isVectorClock`
    */
   receive(clock: VectorClock | undefined): void;
   /**
@@ -54,11 +54,11 @@ export interface Recorder {
    */
   markGap?(): void;
   /**
-   * Hands all recorded events to the operating system. Call it before you send a message that depends on
-   * them: then a crash of the process loses nothing that others have heard of.
+   * Writes all recorded events to the operating system. Call it before you send a message that depends on them, so that
+   * a crash of the process loses nothing that others have observed.
    *
-   * @throws RecorderError if the events cannot be written: the process must send nothing more. Every later
-   * flush throws the same error
+   * @throws RecorderError if the write fails. The process must then send nothing more, and every later flush throws the
+   * same error
    */
   flush(): void;
   /** Flushes, and closes the sink. */
@@ -75,77 +75,119 @@ export const noRecorder: Recorder = {
   close() {},
 };
 
-/** Whether a process can have this name. Programs in JavaScript stumble over `__proto__`. */
-function isProcessName(name: string): boolean {
-  return name !== '' && name !== '__proto__';
+/** Reports flushes that block the process for too long. */
+export interface SlowFlush {
+  /** The threshold in milliseconds. */
+  readonly limit: number;
+  /** Returns the time in milliseconds, as `() => performance.now()` does. */
+  readonly now: () => number;
+  /** Called after a flush that exceeded the threshold. */
+  readonly onSlow: (milliseconds: number) => void;
 }
+
+/** The point at which a restarted process resumes its trace. {@link resumeTrace} finds it. */
+export interface ResumePoint {
+  /** The header that the sink already has, if any. */
+  readonly header: RecordedHeader | undefined;
+  /** The sequence number of the next event. */
+  readonly seq: number;
+  /** The clock of the last event. */
+  readonly clock: VectorClock;
+}
+
+export interface RecorderOptions {
+  /** The name of this process, in the trace and in vector clocks. */
+  readonly process: string;
+  readonly header: RecordedHeader;
+  readonly sink: Sink;
+  readonly resume?: ResumePoint;
+  readonly slow?: SlowFlush;
+}
+
+const optionNames = namesOf<RecorderOptions>()('process header sink resume slow');
 
 /**
- * Whether a value is a vector clock: an object of whole numbers from 0 on, by names of processes. Check every
- * clock that comes from outside.
+ * Records the trace of one process.
+ *
+ * The header is written together with the first events, because readers reject a trace without events.
  */
-export function isVectorClock(value: unknown): value is VectorClock {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
-  return Object.entries(value).every(
-    ([name, entry]) => isProcessName(name) && Number.isSafeInteger(entry) && (entry as number) >= 0,
-  );
-}
-
-/** The events that a process knows of, its own and others. It only grows. */
-export interface Knowledge {
-  /** Counts an event of this process. */
-  tick(): void;
-  /** Adds the knowledge of another process. */
-  merge(clock: VectorClock): void;
-  now(): VectorClock;
-}
-
-export function knowledge(process: string, start: VectorClock = {}): Knowledge {
-  if (!isProcessName(process)) {
-    throw new RecorderError('process', `a process of a trace cannot be called ${JSON.stringify(process)}.`);
-  }
-  const latest = new Map(Object.entries(start));
+export function recorder(options: RecorderOptions): Recorder {
+  const { process, header, sink, resume, slow } = options;
+  rejectUnknownOptions(options, optionNames, 'recorder');
+  const processClock = createProcessClock(process, resume?.clock);
+  const linePrefix = `{"process":${JSON.stringify(process)},"seq":`;
+  let seq = resume?.seq ?? 0;
+  let pendingHeader = resume?.header === undefined ? `${traceJson({ ...header, order: 'clock' })}\n` : '';
+  let pendingLines = '';
+  let gap: 'pending' | 'marked' | undefined;
+  let failure: { readonly error: unknown } | undefined;
+  const flush = (): void => {
+    if (failure !== undefined) throw failure.error;
+    if (pendingLines === '') return;
+    const start = slow?.now() ?? 0;
+    try {
+      sink.write(pendingHeader + pendingLines);
+    } catch (error) {
+      // It is unknown how much was written, so nothing may follow.
+      failure = { error };
+      throw error;
+    }
+    pendingHeader = pendingLines = '';
+    const elapsedMs = (slow?.now() ?? 0) - start;
+    if (slow !== undefined && elapsedMs > slow.limit) slow.onSlow(elapsedMs);
+  };
   return {
-    tick: () => void latest.set(process, (latest.get(process) ?? 0) + 1),
-    merge(clock) {
-      if (!isVectorClock(clock)) {
-        const message = 'a message came with a clock that is none: check what comes with isVectorClock.';
-        throw new RecorderError('clock', message);
-      }
-      for (const name of Object.keys(clock)) {
-        const count = clock[name] as number;
-        if (count > (latest.get(name) ?? 0)) latest.set(name, count);
+    on: true,
+    record(event) {
+      if (failure !== undefined) return;
+      const fields = serializeFields(gap === 'pending' ? withGapMark(event) : event);
+      if (gap === 'pending') gap = 'marked';
+      processClock.tick();
+      pendingLines += `${linePrefix}${seq},"clock":${JSON.stringify(processClock.now())},${fields}\n`;
+      seq += 1;
+    },
+    stamp: () => processClock.now(),
+    receive(clock) {
+      if (clock !== undefined) processClock.merge(clock);
+    },
+    markGap() {
+      gap ??= 'pending';
+    },
+    flush,
+    close() {
+      try {
+        if (failure === undefined) flush();
+      } finally {
+        sink.close();
       }
     },
-    now: () => Object.fromEntries(latest),
   };
 }
 
-/**
- * An error after which a recorder cannot go on. The message is one sentence: it says what happened, where,
- * and what to do.
- */
-export class RecorderError extends Error {
-  override readonly name = 'RecorderError';
-  /**
-   * A code for programs: `write-failed`, `damaged`, `other-process`, `other-header`, `event`, `clock`,
-   * `process`, `read-failed`, `unknown-option`.
-   */
-  readonly code: string;
+function withGapMark(event: RecordedEvent): RecordedEvent {
+  const { meta = {} } = event;
+  return { ...event, meta: { ...(isRecord(meta) ? meta : { value: meta }), midRun: true } };
+}
 
-  constructor(code: string, message: string, options?: ErrorOptions) {
-    super(message, options);
-    this.code = code;
+function isRecord(value: unknown): value is object {
+  return Object.prototype.toString.call(value) === '[object Object]';
+}
+
+/** Serializes the fields of an event as the rest of a JSON object, without the opening brace. */
+function serializeFields({ action, params, state, derived, meta }: RecordedEvent): string {
+  if (action === undefined && isEmpty(state) && isEmpty(derived)) {
+    const message = 'an event must say something: it needs at least one of action, state and derived.';
+    throw new RecorderError('event', message);
+  }
+  try {
+    return traceJson({ action, params, state, derived, meta }).slice(1);
+  } catch (cause) {
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new RecorderError('event', `an event cannot be written as JSON: ${reason}.`, { cause });
   }
 }
 
-/** @throws RecorderError `unknown-option` if there is an option that nobody reads */
-export function refuseUnknown(given: object | undefined, known: object, of: string): void {
-  const problem = unknownName(given, known, of);
-  if (problem !== undefined) throw new RecorderError('unknown-option', problem);
-}
-
-/** The place at the beginning of a message. */
-export function at(file: string | undefined, line: number): string {
-  return file === undefined ? `line ${line}` : `${file}:${line}`;
+function isEmpty(observed: unknown): boolean {
+  if (observed instanceof Map) return observed.size === 0;
+  return typeof observed !== 'object' || observed === null || Object.keys(observed).length === 0;
 }

@@ -1,49 +1,39 @@
 import { namesOf } from '@synod/options';
-import {
-  at,
-  isVectorClock,
-  type RecordedHeader,
-  RecorderError,
-  refuseUnknown,
-  type VectorClock,
-  type WrittenEvent,
-} from './recorder.js';
-import type { ResumePoint } from './trace-recorder.js';
+import { formatLocation, RecorderError, rejectUnknownOptions } from './errors.js';
+import type { RecordedHeader, ResumePoint, WrittenEvent } from './recorder.js';
+import { isVectorClock, type VectorClock } from './vector-clock.js';
 
-/** The content of a trace that was written before. */
+/** The result of reading an existing trace. */
 export interface Resumed extends ResumePoint {
-  /** The process that wrote the trace; undefined if there are no events. */
+  /** The process that wrote the trace, or undefined if it has no events. */
   readonly process: string | undefined;
-  /** The number of bytes in whole lines. */
+  /** The number of bytes in complete lines. */
   readonly kept: number;
-  /**
-   * The number of bytes after them: a line that was cut when its writer died. No other process has heard of
-   * its event.
-   */
+  /** The number of bytes after them: a line torn by a crash of its writer. No other process has observed its event. */
   readonly cut: number;
 }
 
 export interface ResumeOptions {
-  /** The name of the file in messages. */
+  /** The file name, for error messages. */
   readonly file?: string;
   /** The process that must have written the trace (default: that of the first event). */
   readonly process?: string;
 }
 
-const names = namesOf<ResumeOptions>()('file process');
+const optionNames = namesOf<ResumeOptions>()('file process');
 
-/** Reads a trace piece by piece, and keeps no more than one line in memory. */
+/** Reads a trace incrementally, with at most one line in memory. */
 export interface TraceResumer {
-  /** @throws RecorderError with the line, if the trace is damaged or belongs to another process */
+  /** @throws RecorderError with the line number, if the trace is corrupt or belongs to another process */
   push(bytes: Uint8Array): void;
-  /** Call it after the last piece. */
+  /** Call it after the last chunk. */
   end(): Resumed;
 }
 
 /**
- * Finds the place in a trace at which a process that starts again goes on.
+ * Finds the point at which a restarted process resumes its trace.
  *
- * @throws RecorderError with the line, if the trace is damaged before its last line or belongs to another
+ * @throws RecorderError with the line number, if the trace is corrupt before its last line or belongs to another
  * process
  */
 export function resumeTrace(
@@ -57,33 +47,35 @@ export function resumeTrace(
 }
 
 /**
- * Does the same as {@link resumeTrace}, for traces that are too large for the memory.
+ * A streaming version of {@link resumeTrace}, for traces that do not fit in memory.
  *
- * @param onEvent called with each event, in their order
+ * @param onEvent called with each event, in order
  */
 export function traceResumer(
   onEvent: (event: WrittenEvent) => void,
   options: ResumeOptions = {},
 ): TraceResumer {
   const { file, process: expected } = options;
-  refuseUnknown(options, names, 'resumeTrace');
+  rejectUnknownOptions(options, optionNames, 'resumeTrace');
   let header: RecordedHeader | undefined;
   let process = expected;
   let last: { readonly seq: number; readonly clock: VectorClock } | undefined;
-  const line = (text: string, number: number): void => {
-    const place = at(file, number);
-    const said = parse(text, place);
+  const handleLine = (text: string, number: number): void => {
+    const location = formatLocation(file, number);
+    const value = parse(text, location);
     if (header === undefined) {
-      header = asHeader(said, place);
+      header = asHeader(value, location);
       return;
     }
-    const event = asEvent(said, place);
+    const event = asEvent(value, location);
     process ??= event.process;
-    checkPosition(event, { process, last }, place);
+    checkPosition(event, { process, last }, location);
     last = event;
     onEvent(event);
   };
-  const lines = lineCutter(line, (number, why) => damaged(at(file, number), why));
+  const lines = createLineSplitter(handleLine, (number, reason) =>
+    corruptionError(formatLocation(file, number), reason),
+  );
   return {
     push: (bytes) => lines.push(bytes),
     end: () => ({
@@ -91,31 +83,31 @@ export function traceResumer(
       process: last === undefined ? undefined : process,
       seq: last === undefined ? 0 : last.seq + 1,
       clock: last?.clock ?? {},
-      kept: lines.whole,
-      cut: lines.rest,
+      kept: lines.completeBytes,
+      cut: lines.pendingBytes,
     }),
   };
 }
 
-function parse(text: string, place: string): unknown {
+function parse(text: string, location: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw damaged(place, 'this line is not JSON, and it is not the last one');
+    throw corruptionError(location, 'this line is not JSON, and it is not the last one');
   }
 }
 
-function asHeader(said: unknown, place: string): RecordedHeader {
-  const header = said as Partial<RecordedHeader> | null;
+function asHeader(value: unknown, location: string): RecordedHeader {
+  const header = value as Partial<RecordedHeader> | null;
   if (header?.trace === 1 && typeof header.spec === 'string') return header as RecordedHeader;
-  throw damaged(place, 'this is not the header of a trace of version 1');
+  throw corruptionError(location, 'this is not the header of a trace of version 1');
 }
 
-function asEvent(said: unknown, place: string): WrittenEvent {
-  const event = said as Partial<WrittenEvent> | null;
-  const whole = typeof event?.process === 'string' && isCount(event.seq) && isVectorClock(event.clock);
-  if (whole) return event as WrittenEvent;
-  throw damaged(place, 'this is not an event with process, seq and clock');
+function asEvent(value: unknown, location: string): WrittenEvent {
+  const event = value as Partial<WrittenEvent> | null;
+  const isValid = typeof event?.process === 'string' && isCount(event.seq) && isVectorClock(event.clock);
+  if (isValid) return event as WrittenEvent;
+  throw corruptionError(location, 'this is not an event with process, seq and clock');
 }
 
 function isCount(value: unknown): boolean {
@@ -128,81 +120,81 @@ function checkPosition(
     readonly process: string;
     readonly last: { readonly seq: number; readonly clock: VectorClock } | undefined;
   },
-  place: string,
+  location: string,
 ): void {
   if (process !== before.process) {
-    const message = `${place}: this event is one of the process ${process}, and the trace is to be that of ${before.process}: give each process a file of its own.`;
+    const message = `${location}: this event is one of the process ${process}, and the trace is to be that of ${before.process}: give each process a file of its own.`;
     throw new RecorderError('other-process', message);
   }
   const { last } = before;
   if (last === undefined) return;
-  if (seq !== last.seq + 1) throw damaged(place, `seq is ${seq}, and ${last.seq} comes before it`);
+  if (seq !== last.seq + 1) throw corruptionError(location, `seq is ${seq}, and ${last.seq} comes before it`);
   const [own, earlier] = [clock[process] ?? 0, last.clock[process] ?? 0];
   if (own <= earlier)
-    throw damaged(place, `the own entry of the clock does not rise: ${own} after ${earlier}`);
+    throw corruptionError(location, `the own entry of the clock does not rise: ${own} after ${earlier}`);
 }
 
-function damaged(place: string, why: string): RecorderError {
-  const message = `${place}: ${why}. The trace is damaged: keep it for whoever looks into it, and let the process begin another one.`;
+function corruptionError(location: string, reason: string): RecorderError {
+  const message = `${location}: ${reason}. The trace is damaged: keep it for whoever looks into it, and let the process begin another one.`;
   return new RecorderError('damaged', message);
 }
 
 const newline = 10;
 
-/** The longest line of a trace, in bytes (docs/trace-format.md). */
-const longestLine = 16 * 1024 * 1024;
+/** The maximum size of a line in a trace (docs/trace-format.md). */
+const maxLineBytes = 16 * 1024 * 1024;
 
-interface LineCutter {
+interface LineSplitter {
   push(bytes: Uint8Array): void;
-  /** The number of bytes in whole lines, with their newlines. */
-  readonly whole: number;
+  /** The number of bytes in complete lines, including their newlines. */
+  readonly completeBytes: number;
   /** The number of bytes after the last newline. */
-  readonly rest: number;
+  readonly pendingBytes: number;
 }
 
 /**
- * Cuts pieces of bytes into lines, and keeps no more than one line in memory.
+ * Splits chunks of bytes into lines, with at most one line in memory.
  *
- * @param onLine called with the text of each line, without its newline, and its number from 1 on
- * @param refuse makes the error for a line that is too long or not UTF-8
+ * @param onLine called with each line, without its newline, and with its 1-based number
+ * @param createError creates the error for a line that is too long or not UTF-8
  */
-function lineCutter(
+function createLineSplitter(
   onLine: (text: string, number: number) => void,
-  refuse: (number: number, why: string) => Error,
-): LineCutter {
+  createError: (number: number, reason: string) => Error,
+): LineSplitter {
   const decoder = new TextDecoder('utf-8', { fatal: true });
   let parts: Uint8Array[] = [];
-  let [whole, rest, number] = [0, 0, 1];
-  const keep = (bytes: Uint8Array): void => {
+  let [completeBytes, pendingBytes, number] = [0, 0, 1];
+  const append = (bytes: Uint8Array): void => {
     if (bytes.length === 0) return;
-    rest += bytes.length;
-    if (rest > longestLine) throw refuse(number, 'this line is longer than 16 MiB');
-    // This must be a copy, which `slice` of a Buffer is not: the caller may reuse its bytes.
+    pendingBytes += bytes.length;
+    if (pendingBytes > maxLineBytes) throw createError(number, 'this line is longer than 16 MiB');
+    // Copy the bytes, because the caller may reuse them. A Buffer's `slice` would not copy.
     parts.push(Uint8Array.from(bytes));
   };
   const text = (): string => {
     try {
       return decoder.decode(Buffer.concat(parts));
     } catch {
-      throw refuse(number, 'this line is not UTF-8');
+      throw createError(number, 'this line is not UTF-8');
     }
   };
   return {
     push(bytes) {
       let start = 0;
       for (let end = bytes.indexOf(newline); end >= 0; end = bytes.indexOf(newline, start)) {
-        keep(bytes.subarray(start, end));
+        append(bytes.subarray(start, end));
         onLine(text(), number);
-        whole += rest + 1;
-        [parts, rest, number, start] = [[], 0, number + 1, end + 1];
+        completeBytes += pendingBytes + 1;
+        [parts, pendingBytes, number, start] = [[], 0, number + 1, end + 1];
       }
-      keep(bytes.subarray(start));
+      append(bytes.subarray(start));
     },
-    get whole() {
-      return whole;
+    get completeBytes() {
+      return completeBytes;
     },
-    get rest() {
-      return rest;
+    get pendingBytes() {
+      return pendingBytes;
     },
   };
 }

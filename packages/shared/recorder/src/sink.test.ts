@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Files, fileSink, sinkOn } from './sink.js';
+import { createSink, type FileOperations, fileSink } from './sink.js';
 
 let folder: string;
 beforeEach(() => {
@@ -10,9 +10,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-/** A disk that accepts a given number of bytes with each write. */
-function disk(...takes: readonly number[]): Files & { text: string; readonly calls: string[] } {
-  const rest = [...takes];
+/** A disk whose successive writes accept these numbers of bytes. */
+function disk(...writeSizes: readonly number[]): FileOperations & { text: string; readonly calls: string[] } {
+  const rest = [...writeSizes];
   return {
     text: '',
     calls: [],
@@ -35,7 +35,7 @@ function disk(...takes: readonly number[]): Files & { text: string; readonly cal
   };
 }
 
-it('appends, and makes the file at the first write', () => {
+it('appends, and creates the file at the first write', () => {
   const path = join(folder, 't.ndjson');
   const sink = fileSink(path, { sync: true });
   expect(() => readFileSync(path)).toThrow(/ENOENT/u);
@@ -49,24 +49,26 @@ it('appends, and makes the file at the first write', () => {
   expect(readFileSync(path, 'utf8')).toBe('one\ntwo ü\n');
 });
 
-it('gives the disk the rest of what it took only in part, and syncs when all is there', () => {
+it('continues after short writes, and syncs at the end', () => {
   const files = disk(2, 1, 9);
-  sinkOn(files, 't', { sync: true }).write('abcdef\n');
+  createSink(files, 't', { sync: true }).write('abcdef\n');
   expect(files.text).toBe('abcdef\n');
   expect(files.calls).toEqual(['open', 'write', 'write', 'write', 'sync']);
 });
 
-it('says what is wrong with a disk that is full or fails', () => {
-  const message = (why: string): string =>
-    `cannot write the trace t (${why}): the process must stop, since what it does from now on would be missing there.`;
-  expect(() => sinkOn(disk(2), 't').write('abc\n')).toThrow(message('it takes no more bytes'));
-  const full: Files = {
+it('reports a full or failing disk', () => {
+  const message = (reason: string): string =>
+    `cannot write the trace t (${reason}): the process must stop, since what it does from now on would be missing there.`;
+  expect(() => createSink(disk(2), 't').write('abc\n')).toThrow(message('it takes no more bytes'));
+  const full: FileOperations = {
     ...disk(),
     write() {
       throw new Error('ENOSPC: no space left on device, write');
     },
   };
-  expect(() => sinkOn(full, 't').write('abc\n')).toThrow(message('ENOSPC: no space left on device, write'));
+  expect(() => createSink(full, 't').write('abc\n')).toThrow(
+    message('ENOSPC: no space left on device, write'),
+  );
   const path = join(folder, 'nowhere', 't.ndjson');
   expect(() => fileSink(path).write('abc\n')).toThrow(/cannot write the trace .*ENOENT/u);
 });

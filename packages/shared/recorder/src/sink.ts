@@ -10,12 +10,12 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
-import { RecorderError, refuseUnknown } from './recorder.js';
+import { RecorderError, rejectUnknownOptions } from './errors.js';
 
 /** The destination of a trace's lines. */
 export interface Sink {
   /**
-   * Writes whole lines. When it returns, a crash of the process cannot take them away.
+   * Writes complete lines. Once it returns, they survive a crash of the process.
    *
    * @throws if not all of them could be written
    */
@@ -23,7 +23,7 @@ export interface Sink {
   close(): void;
 }
 
-/** A sink in memory, for tests and simulators. */
+/** An in-memory sink, for tests and simulators. */
 export interface MemorySink extends Sink {
   /** All lines that were written. */
   readonly text: string;
@@ -42,27 +42,24 @@ export function memorySink(): MemorySink {
   };
 }
 
-/** The functions of node:fs that a sink needs. Tests give others, which fail. */
-export interface Files {
+/** The file operations that a sink needs. Tests inject failing ones. */
+export interface FileOperations {
   open(path: string): number;
-  /**
-   * Returns the number of bytes that were written, from the first on. A disk may accept fewer than it is
-   * given.
-   */
+  /** Returns the number of leading bytes written, which may be fewer than all. */
   write(file: number, bytes: Uint8Array): number;
   sync(file: number): void;
   close(file: number): void;
 }
 
-const disk: Files = {
+const disk: FileOperations = {
   open: (path) => openSync(path, 'a'),
   write: (file, bytes) => writeSync(file, bytes),
   sync: fdatasyncSync,
   close: closeSync,
 };
 
-/** Makes the name of a new file durable too. */
-const durableDisk: Files = {
+/** Also makes the directory entry of a new file durable. */
+const durableDisk: FileOperations = {
   ...disk,
   open(path) {
     const file = disk.open(path);
@@ -73,23 +70,27 @@ const durableDisk: Files = {
 
 export interface FileSinkOptions {
   /**
-   * Whether each write waits until the disk has the data (default: no). Without it, a crash of the process
-   * loses nothing, but a crash of the machine may take the last lines.
+   * Whether each write is synced to disk (default: false). Without it, a crash of the process loses nothing, but a
+   * crash of the machine may lose the last lines.
    */
   readonly sync?: boolean;
 }
 
 /**
- * Appends to a file, with one write for each flush. It waits for the operating system, because the trace must
- * have a step before others hear of it. The file is made at the first write.
+ * Appends to a file, with one write per flush. Writes are synchronous, because the trace must contain a step before
+ * other processes observe it. The file is created at the first write.
  */
 export function fileSink(path: string, options: FileSinkOptions = {}): Sink {
-  refuseUnknown(options, { sync: true } satisfies Record<keyof FileSinkOptions, true>, 'fileSink');
-  return sinkOn(options.sync === true ? durableDisk : disk, path, options);
+  rejectUnknownOptions(options, { sync: true } satisfies Record<keyof FileSinkOptions, true>, 'fileSink');
+  return createSink(options.sync === true ? durableDisk : disk, path, options);
 }
 
-/** Makes a sink with other file functions. */
-export function sinkOn(files: Files, path: string, { sync = false }: FileSinkOptions = {}): Sink {
+/** Creates a sink on the given file operations. */
+export function createSink(
+  files: FileOperations,
+  path: string,
+  { sync = false }: FileSinkOptions = {},
+): Sink {
   let file: number | undefined;
   return {
     write(lines) {
@@ -102,7 +103,7 @@ export function sinkOn(files: Files, path: string, { sync = false }: FileSinkOpt
         }
         if (sync) files.sync(file);
       } catch (cause) {
-        throw unwritable(path, cause);
+        throw writeError(path, cause);
       }
     },
     close() {
@@ -113,20 +114,20 @@ export function sinkOn(files: Files, path: string, { sync = false }: FileSinkOpt
 }
 
 /** The error for a trace that cannot be written. */
-export function unwritable(path: string, cause: unknown): RecorderError {
-  const why = cause instanceof Error ? cause.message : String(cause);
-  const message = `cannot write the trace ${path} (${why}): the process must stop, since what it does from now on would be missing there.`;
+export function writeError(path: string, cause: unknown): RecorderError {
+  const reason = cause instanceof Error ? cause.message : String(cause);
+  const message = `cannot write the trace ${path} (${reason}): the process must stop, since what it does from now on would be missing there.`;
   return new RecorderError('write-failed', message, { cause });
 }
 
-const pieceSize = 1024 * 1024;
+const chunkBytes = 1024 * 1024;
 
 /**
- * Makes the names in a folder durable. Without this, a crash of the machine may take a new file although its
- * bytes are synced.
+ * Makes the entries of a directory durable. Otherwise a crash of the machine may lose a new file even though its bytes
+ * are synced.
  */
 function syncFolder(folder: string): void {
-  // Windows cannot sync folders.
+  // Windows cannot sync directories.
   if (process.platform === 'win32') return;
   const handle = openSync(folder, 'r');
   try {
@@ -137,24 +138,25 @@ function syncFolder(folder: string): void {
 }
 
 /**
- * Replaces a file by a new copy of its first bytes, durably. The last writer may have stopped because of a
- * failed sync: then Linux treats lost data as written, and a second sync would succeed without writing it.
+ * Atomically and durably replaces a file with a copy of its first `length` bytes. The previous writer may have stopped
+ * because of a failed sync. Linux then marks the lost pages as clean, and a second sync would succeed without writing
+ * them.
  */
-export function writeAnew(path: string, length: number): void {
+export function rewriteAtomically(path: string, length: number): void {
   const file = realpathSync(path);
-  const fresh = `${file}.new`;
+  const tempFile = `${file}.new`;
   const from = openSync(file, 'r');
   try {
-    const to = openSync(fresh, 'w');
+    const to = openSync(tempFile, 'w');
     try {
       copy(from, to, length);
       fsyncSync(to);
     } finally {
       closeSync(to);
     }
-    renameSync(fresh, file);
+    renameSync(tempFile, file);
   } catch (error) {
-    rmSync(fresh, { force: true });
+    rmSync(tempFile, { force: true });
     throw error;
   } finally {
     closeSync(from);
@@ -162,13 +164,13 @@ export function writeAnew(path: string, length: number): void {
   syncFolder(dirname(file));
 }
 
-/** `copyFileSync` will not do: both files may then share the same data on the disk. */
+/** Not `copyFileSync`, because the two files might then share their blocks on disk. */
 function copy(from: number, to: number, length: number): void {
-  const piece = Buffer.alloc(pieceSize);
-  for (let left = length; left > 0; ) {
-    const size = readSync(from, piece, 0, Math.min(left, pieceSize), null);
+  const chunk = Buffer.alloc(chunkBytes);
+  for (let remaining = length; remaining > 0; ) {
+    const size = readSync(from, chunk, 0, Math.min(remaining, chunkBytes), null);
     if (size === 0) throw new Error('it has become shorter');
-    for (let at = 0; at < size; ) at += writeSync(to, piece, at, size - at);
-    left -= size;
+    for (let offset = 0; offset < size; ) offset += writeSync(to, chunk, offset, size - offset);
+    remaining -= size;
   }
 }

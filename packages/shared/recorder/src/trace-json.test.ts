@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recorder } from './trace-recorder.js';
+import { recorder } from './recorder.js';
 
 it('records Sets and Maps by content, at any depth', () => {
   let text = '';

@@ -6,44 +6,44 @@ import { type Recorder, recorder, resumeTrace, type Sink, type VectorClock } fro
 const header = { trace: 1, spec: 'P' } as const;
 const names = ['a1', 'constructor', 'p 0'];
 
-/** The next thing that a process of the run does. Numbers of messages wrap around. */
-type Act =
+/** The next step of a process. Message numbers wrap around. */
+type Operation =
   | { readonly type: 'event'; readonly of: number; readonly lines: number }
   | { readonly type: 'send'; readonly of: number }
-  /** Receives any message that was sent before, perhaps twice, late, or meant for another process. */
+  /** Receives any earlier message, possibly duplicated, delayed, or meant for another process. */
   | { readonly type: 'receive'; readonly of: number; readonly message: number }
-  /** The process dies while it writes events. A part of their bytes is written. */
+  /** The process crashes while it writes events, and only some of their bytes are written. */
   | { readonly type: 'crash'; readonly of: number; readonly lines: number; readonly kept: number };
 
 const of = fc.nat(names.length - 1);
-const act: fc.Arbitrary<Act> = fc.oneof(
+const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ type: fc.constant('event' as const), of, lines: fc.integer({ min: 1, max: 3 }) }),
   fc.record({ type: fc.constant('send' as const), of }),
   fc.record({ type: fc.constant('receive' as const), of, message: fc.nat(20) }),
   fc.record({ type: fc.constant('crash' as const), of, lines: fc.nat(3), kept: fc.nat(400) }),
 );
 
-/** The names of all events that came before, kept by hand. A clock must say the same in fewer words. */
-type Known = ReadonlySet<string>;
+/** The explicit set of all events that happened before. A vector clock must describe the same set. */
+type Predecessors = ReadonlySet<string>;
 
-/** A process: its file, and its memory until it dies. */
+/** A process: its file, and its memory until it crashes. */
 interface Process {
   text: string;
-  /** The number of bytes that the next write accepts before the process dies. */
-  dies: number;
+  /** The number of bytes that the next write accepts before the process crashes. */
+  crashAfterBytes: number;
   recorder: Recorder;
-  known: Known;
-  /** The events that came before each event of the process. */
-  readonly before: Map<string, Known>;
+  known: Predecessors;
+  /** For each event of the process, the events that happened before it. */
+  readonly before: Map<string, Predecessors>;
 }
 
-function started(name: string, text: string, before: Process['before']): Process {
+function startProcess(name: string, text: string, before: Process['before']): Process {
   const { header: found, kept, seq, clock } = resumeTrace(Buffer.from(text));
-  const process = { text: Buffer.from(text).subarray(0, kept).toString(), dies: Infinity, before };
+  const process = { text: Buffer.from(text).subarray(0, kept).toString(), crashAfterBytes: Infinity, before };
   const sink: Sink = {
     write(lines) {
-      process.text += Buffer.from(lines).subarray(0, process.dies).toString();
-      if (process.dies < Infinity) throw new Error('dead');
+      process.text += Buffer.from(lines).subarray(0, process.crashAfterBytes).toString();
+      if (process.crashAfterBytes < Infinity) throw new Error('dead');
     },
     close() {},
   };
@@ -58,9 +58,9 @@ function started(name: string, text: string, before: Process['before']): Process
 }
 
 /** Runs the processes. The result has their traces, and the events that came before each event. */
-function execute(acts: readonly Act[]): readonly Process[] {
-  const processes = names.map((name) => started(name, '', new Map()));
-  const messages: { readonly clock: VectorClock | undefined; readonly known: Known }[] = [];
+function execute(operations: readonly Operation[]): readonly Process[] {
+  const processes = names.map((name) => startProcess(name, '', new Map()));
+  const messages: { readonly clock: VectorClock | undefined; readonly known: Predecessors }[] = [];
   const events = (process: Process, name: string, lines: number): void => {
     for (let line = 0; line < lines; line += 1) {
       const key = `${name}#${process.before.size}`;
@@ -69,7 +69,7 @@ function execute(acts: readonly Act[]): readonly Process[] {
       process.known = new Set([...process.known, key]);
     }
   };
-  for (const next of acts) {
+  for (const next of operations) {
     const [process, name] = [processes[next.of] as Process, names[next.of] as string];
     if (next.type === 'event') {
       events(process, name, next.lines);
@@ -82,22 +82,22 @@ function execute(acts: readonly Act[]): readonly Process[] {
       process.known = new Set([...process.known, ...(message?.known ?? [])]);
     } else {
       events(process, name, next.lines);
-      process.dies = next.kept;
+      process.crashAfterBytes = next.kept;
       try {
         process.recorder.flush();
       } catch {
-        // The process is dead.
+        // The process has crashed.
       }
-      processes[next.of] = started(name, process.text, process.before);
+      processes[next.of] = startProcess(name, process.text, process.before);
     }
   }
   return processes;
 }
 
-test('the recorded traces, read together, order exactly those events that happened before each other', async () => {
+test('the merged traces order exactly the events that are related by happens-before', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(act, { maxLength: 40, size: 'max' }), async (acts) => {
-      const processes = execute(acts).filter(({ before }) => before.size > 0);
+    fc.asyncProperty(fc.array(operation, { maxLength: 40, size: 'max' }), async (operations) => {
+      const processes = execute(operations).filter(({ before }) => before.size > 0);
       const read = processes.map(({ text }, file) =>
         readTrace({ chunks: [text], file: `${file}`, part: true }),
       );
@@ -109,10 +109,10 @@ test('the recorded traces, read together, order exactly those events that happen
         for (const [key, known] of before) {
           const [name, seq] = key.split('#') as [string, string];
           const needs = order.needs(order.processes.indexOf(name), Number(seq));
-          const come = order.processes.flatMap((other, at) =>
-            Array.from({ length: needs[at] as number }, (_, index) => `${other}#${index}`),
+          const earlier = order.processes.flatMap((other, i) =>
+            Array.from({ length: needs[i] as number }, (_, index) => `${other}#${index}`),
           );
-          expect(new Set(come)).toEqual(known);
+          expect(new Set(earlier)).toEqual(known);
         }
       }
     }),

@@ -2,7 +2,7 @@ import { memorySink, openRecorder, type Recorder, recorder, type VectorClock } f
 
 const header = { trace: 1, spec: 'Paxos', constants: { Acceptor: ['a1', 'a2', 'a3'] } } as const;
 
-/** An acceptor promises, after its ledger has the promise. The returned clock goes along with its answer. */
+/** An acceptor records a promise, once that is durable. The returned clock is sent with its reply. */
 function promise(
   trace: Recorder,
   ballot: number,
@@ -14,22 +14,20 @@ function promise(
   return trace.stamp();
 }
 
-/** Records in memory, for a test that runs everything in one program. */
+/** Records in memory, for a test that runs everything in one process. */
 export function inMemory(): string {
   const sink = memorySink();
   promise(recorder({ process: 'a1', header, sink }), 0, { p0: 1 });
   return sink.text;
 }
 
-/**
- * Records in a file. If there is one already, it goes on at its end. Returns the clock for the next message.
- */
+/** Records in a file, and resumes it if it exists. Returns the clock for the next message. */
 export function inFile(path: string): VectorClock | undefined {
   let promised = -1;
   const { recorder: trace } = openRecorder(path, {
     process: 'a1',
     header,
-    // Record here the steps that the ledger has and the trace lacks.
+    // Use these events to find the durable steps that the trace lacks, and record those first.
     onEvent: ({ state }) => {
       promised = (state as { maxBal: { a1: number } }).maxBal.a1;
     },

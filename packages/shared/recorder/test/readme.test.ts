@@ -7,12 +7,12 @@ import { inFile, inMemory } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example in the README is the one that is tested here', () => {
+test('the README contains the tested example', () => {
   const example = /```ts\n(.*?)```/su.exec(text('../README.md'))?.[1];
   expect(example).toBe(text('readme-example.ts'));
 });
 
-test('it does what the README says', async () => {
+test('the example behaves as the README describes', async () => {
   expect((await readTrace({ chunks: [inMemory()], file: 'a1' })).events[0]?.clock).toEqual(
     new Map(Object.entries({ p0: 1, a1: 1 })),
   );

@@ -1,79 +1,78 @@
-import { RuntimeError } from '../runtime-error.js';
+import { RuntimeError } from '../error.js';
 
-/** A request of a client to a node. */
+/** A client's request to a node. */
 export type ClientRequest =
-  /** Proposes a value. The answer is `chosen`, with that value or another. */
+  /** Proposes a value. The response is `chosen`, with that value or another. */
   | { readonly type: 'propose'; readonly instance: string; readonly value: string }
-  /**
-   * Asks for the chosen value. The answer is `chosen`, or `unknown` if no node that can be reached knows one.
-   */
+  /** Queries the chosen value. The response is `chosen`, or `unknown` if no reachable node knows one. */
   | { readonly type: 'query'; readonly instance: string }
-  /** Asks for the state of the node. The answer is `status`. */
+  /** Requests the node's status. The response is `status`. */
   | { readonly type: 'status' };
 
-/** Facts that a node tells about itself. */
+/** A node's status fields. */
 export type NodeStatus = Readonly<Record<string, string | number | boolean>>;
 
-/** A node's answer to a client. */
+/** A node's response to a client. */
 export type ClientResponse =
   | { readonly type: 'chosen'; readonly val: string }
   | { readonly type: 'unknown' }
   | { readonly type: 'status'; readonly status: NodeStatus }
-  /** The node cannot answer: a code for programs, and a sentence for people. */
+  /** The request failed: a machine-readable code and a human-readable message. */
   | { readonly type: 'failed'; readonly code: string; readonly message: string };
 
-/** The answer to a client: a value was chosen, or none is known yet. */
+/** The result of a query: the chosen value, or that none is known yet. */
 export type Answer = { readonly type: 'chosen'; readonly val: string } | { readonly type: 'unknown' };
 
 /**
- * A connection of a client to a node. Many requests may be under way at once. A request rejects with a
- * RuntimeError: `time-out`, `connection-lost`, `bad-request` (an instance or a value is too long), or the
- * code that the node gave. After a `time-out` or a `connection-lost`, the proposed value may still be chosen:
- * `query` tells.
+ * A client's connection to a node. Many requests may be in flight concurrently. A request rejects with a RuntimeError:
+ * `time-out`, `connection-lost`, `bad-request` (the instance name or value is too long), or the node's own code. After
+ * `time-out` or `connection-lost`, the proposed value may still be chosen; use `query` to find out.
  */
 export interface Client {
-  /** The id of the node at the other end. */
+  /** The ID of the connected node. */
   readonly node: string;
   readonly cluster: string;
-  /** Proposes a value. Resolves with the chosen one, which may be another. */
+  /** Proposes a value. Resolves with the chosen value, which may be a different one. */
   propose(instance: string, value: string): Promise<{ readonly type: 'chosen'; readonly val: string }>;
   query(instance: string): Promise<Answer>;
   status(): Promise<NodeStatus>;
-  /** Ends the connection. Requests under way fail with `connection-lost`. */
+  /** Closes the connection. Requests in flight fail with `connection-lost`. */
   close(): Promise<void>;
 }
 
-/** The connection over which a client reaches its node. */
-export interface Line {
+/** A request-response connection to a node. */
+export interface RpcConnection {
   readonly node: string;
   readonly cluster: string;
-  ask(request: ClientRequest): Promise<ClientResponse>;
+  send(request: ClientRequest): Promise<ClientResponse>;
   close(): Promise<void>;
 }
 
-/** Makes a client that uses a connection. An answer that does not fit its question is an error. */
-export function clientOf(line: Line): Client {
-  const { node, cluster } = line;
+/** Creates a client on a connection. A response of the wrong type is an error. */
+export function createClient(connection: RpcConnection): Client {
+  const { node, cluster } = connection;
   return {
     node,
     cluster,
-    close: () => line.close(),
+    close: () => connection.close(),
     async propose(instance, value) {
-      const response = await line.ask({ type: 'propose', instance, value });
-      return response.type === 'chosen' ? response : wrong(node, response);
+      const response = await connection.send({ type: 'propose', instance, value });
+      return response.type === 'chosen' ? response : throwUnexpected(node, response);
     },
     async query(instance) {
-      const response = await line.ask({ type: 'query', instance });
-      return response.type === 'chosen' || response.type === 'unknown' ? response : wrong(node, response);
+      const response = await connection.send({ type: 'query', instance });
+      return response.type === 'chosen' || response.type === 'unknown'
+        ? response
+        : throwUnexpected(node, response);
     },
     async status() {
-      const response = await line.ask({ type: 'status' });
-      return response.type === 'status' ? response.status : wrong(node, response);
+      const response = await connection.send({ type: 'status' });
+      return response.type === 'status' ? response.status : throwUnexpected(node, response);
     },
   };
 }
 
-function wrong(node: string, response: ClientResponse): never {
+function throwUnexpected(node: string, response: ClientResponse): never {
   if (response.type === 'failed') throw new RuntimeError(response.code, response.message);
   throw new RuntimeError(
     'bad-answer',

@@ -1,32 +1,27 @@
 import { namesOf } from '@synod/options';
 import { refuseUnknown } from '../config/check-options.js';
-import { RuntimeError } from '../runtime-error.js';
+import { RuntimeError } from '../error.js';
+import { type Address, addressText, validateAddress } from '../transport/address.js';
+import { defaultLimits, type Limits } from '../transport/limits.js';
+import { newCounters } from '../transport/statistics.js';
 import type { Connection } from '../transport/tcp/connection.js';
-import { type Dialled, dial } from '../transport/tcp/dial.js';
-import { callOptions, clientCredentials, type TlsFiles } from '../transport/tls/credentials.js';
-import {
-  type Address,
-  addressProblem,
-  addressText,
-  defaultLimits,
-  type Limits,
-} from '../transport/transport.js';
-import { newCounters } from '../transport/transport-statistics.js';
+import { type DialResult, dial } from '../transport/tcp/dial.js';
+import { clientCredentials, type TlsFiles, tlsConnectOptions } from '../transport/tls/credentials.js';
 import { encodeFrame, headerLength } from '../transport/wire/codec.js';
-import { readRequest } from '../transport/wire/read-frame.js';
-import { Malformed, nameProblem } from '../transport/wire/shape.js';
-import { type ClientHello, type NodeHello, wireVersion } from '../transport/wire/wire-frame.js';
-import { type Client, type ClientRequest, type ClientResponse, clientOf } from './client.js';
+import { type ClientHello, type NodeHello, wireVersion } from '../transport/wire/frame.js';
+import { readRequest } from '../transport/wire/validate-frame.js';
+import { Malformed, nameProblem } from '../transport/wire/validators.js';
+import { type Client, type ClientRequest, type ClientResponse, createClient } from './client.js';
 
 /** Options for connecting as a client. Times are in milliseconds. */
 export interface ConnectOptions {
   /** The name of the cluster that the node must belong to (default: any). */
   readonly cluster?: string;
-  /** The time that the node has to greet (default 5000). */
+  /** The timeout for connecting and receiving the node's hello (default 5000). */
   readonly connectTimeout?: number;
-  /** The time that the node has to answer a request (default 30000). */
+  /** The timeout for each request (default 30000). */
   readonly requestTimeout?: number;
-  /** The certificates of this client (default: none, and nothing is encrypted). */
+  /** This client's certificates (default: none, and no encryption). */
   readonly tls?: TlsFiles;
   /**
    * Marks a short administrative connection, such as a status check. A node at its connection limit still serves it, but
@@ -35,37 +30,37 @@ export interface ConnectOptions {
   readonly admin?: boolean;
 }
 
-/** Options for connecting with a protocol of one's own. */
+/** Options for connecting with a custom protocol. */
 export interface ChannelOptions extends Omit<ConnectOptions, 'requestTimeout'> {
-  /** The longest answer, what may wait to be sent, and the time between signs of life. */
+  /** The maximum response size and send queue in bytes, and the ping interval in milliseconds. */
   readonly limits?: Partial<Pick<Limits, 'frame' | 'queue' | 'heartbeat'>>;
 }
 
-const names = namesOf<ConnectOptions>()('cluster connectTimeout tls admin requestTimeout');
-const channelNames = namesOf<ChannelOptions>()('cluster connectTimeout tls admin limits');
+const optionNames = namesOf<ConnectOptions>()('cluster connectTimeout tls admin requestTimeout');
+const channelOptionNames = namesOf<ChannelOptions>()('cluster connectTimeout tls admin limits');
 
 /**
  * Connects to a node as a client.
  *
- * @throws RuntimeError `cannot-connect`, `time-out`, `not-a-node`, `other-version`, `other-cluster`, `bad-address`, `bad-name`,
- * `certificate`, `tls`, or the reason for which the node refused
+ * @throws RuntimeError `cannot-connect`, `time-out`, `not-a-node`, `other-version`, `other-cluster`, `bad-address`,
+ * `bad-name`, `certificate`, `tls`, or the node's reason for rejecting the connection
  */
 export async function connect(address: Address, options: ConnectOptions = {}): Promise<Client> {
   const { requestTimeout = 30_000 } = options;
-  refuseUnknown(options, names, 'connect');
-  return reach(address, options, (link, hello) =>
-    talk(link, hello, address, requestTimeout, defaultLimits.frame),
+  refuseUnknown(options, optionNames, 'connect');
+  return openConnection(address, options, (link, hello) =>
+    createRpcClient(link, hello, address, requestTimeout, defaultLimits.frame),
   );
 }
 
-/** A connection to a node, for requests of a protocol that the transport knows nothing of. */
+/** A connection to a node, for a protocol that is opaque to the transport. */
 export interface ClientChannel {
   readonly node: string;
   readonly cluster: string;
-  /** The bytes that have come so far, also those of an answer that is not complete. */
+  /** The bytes received so far, including those of an incomplete response. */
   readonly bytesRead?: number;
   send(request: Uint8Array): void;
-  /** Called with each answer. Set it before anything is sent. */
+  /** Called with each response. Set it before sending anything. */
   onAnswer: (answer: Uint8Array) => void;
   /** Called once, with the reason, when the connection is lost or closed. */
   onClose: (detail: string) => void;
@@ -73,23 +68,23 @@ export interface ClientChannel {
 }
 
 /**
- * Connects to a node as a client that talks another protocol than that of single values.
+ * Connects to a node as a client of a protocol other than single-decree Paxos.
  *
- * @param signal gives up the call, as long as the node has not greeted
- * @throws RuntimeError as `connect` does
+ * @param signal aborts the attempt until the node's hello has arrived
+ * @throws RuntimeError the same errors as `connect`
  */
 export async function connectChannel(
   address: Address,
   options: ChannelOptions = {},
   signal?: AbortSignal,
 ): Promise<ClientChannel> {
-  refuseUnknown(options, channelNames, 'connectChannel');
+  refuseUnknown(options, channelOptionNames, 'connectChannel');
   refuseUnknown(options.limits, defaultLimits, 'The option "limits"');
-  return reach(address, options, channelOver, signal);
+  return openConnection(address, options, createChannel, signal);
 }
 
-function channelOver(link: Connection, hello: NodeHello): ClientChannel {
-  const gone = new Promise<void>((resolve) => link.socket.once('close', () => resolve()));
+function createChannel(link: Connection, hello: NodeHello): ClientChannel {
+  const socketClosed = new Promise<void>((resolve) => link.socket.once('close', () => resolve()));
   const channel: ClientChannel = {
     node: hello.node,
     cluster: hello.cluster,
@@ -101,7 +96,7 @@ function channelOver(link: Connection, hello: NodeHello): ClientChannel {
     onClose: () => undefined,
     async close() {
       link.close(undefined, 'it was closed here', []);
-      await gone;
+      await socketClosed;
     },
   };
   link.onFrame = (frame) => {
@@ -115,169 +110,170 @@ function channelOver(link: Connection, hello: NodeHello): ClientChannel {
 }
 
 /**
- * Calls a node, and says hello.
+ * Connects to a node and exchanges hellos.
  *
- * @param begin makes something of the connection at once, before anything else can come over it
+ * @param onConnected wraps the connection synchronously, before another frame can arrive
  */
-async function reach<T>(
+async function openConnection<T>(
   address: Address,
   options: ConnectOptions & ChannelOptions,
-  begin: (link: Connection, hello: NodeHello) => T,
+  onConnected: (link: Connection, hello: NodeHello) => T,
   signal?: AbortSignal,
 ): Promise<T> {
   const { cluster } = options;
-  const problem = addressProblem(address);
+  const problem = validateAddress(address);
   if (problem !== undefined) throw new RuntimeError('bad-address', `A client cannot connect: ${problem}.`);
-  const wrong = cluster === undefined ? undefined : nameProblem(cluster);
-  if (wrong !== undefined)
-    throw new RuntimeError('bad-name', `The name of the cluster cannot be used: ${wrong}.`);
-  const greeting = { type: 'hello', as: 'client', version: wireVersion } as const;
-  const hello = cluster === undefined ? greeting : { ...greeting, cluster };
+  const nameError = cluster === undefined ? undefined : nameProblem(cluster);
+  if (nameError !== undefined)
+    throw new RuntimeError('bad-name', `The name of the cluster cannot be used: ${nameError}.`);
+  const baseHello = { type: 'hello', as: 'client', version: wireVersion } as const;
+  const hello = cluster === undefined ? baseHello : { ...baseHello, cluster };
   try {
-    return await call(address, hello, options, begin, signal);
+    return await dialNode(address, hello, options, onConnected, signal);
   } catch (error) {
     if (options.admin !== true || !(error instanceof RuntimeError) || error.code !== 'too-many') throw error;
-    return call(address, { ...hello, admin: true }, options, begin, signal);
+    return dialNode(address, { ...hello, admin: true }, options, onConnected, signal);
   }
 }
 
-function call<T>(
+function dialNode<T>(
   address: Address,
   hello: ClientHello,
   options: ChannelOptions,
-  begin: (link: Connection, hello: NodeHello) => T,
+  onConnected: (link: Connection, hello: NodeHello) => T,
   signal: AbortSignal | undefined,
 ): Promise<T> {
   const limits = { ...defaultLimits, ...options.limits, patience: options.connectTimeout ?? 5000 };
-  const tls = options.tls && callOptions(clientCredentials(options.tls), address);
-  const givenUp = (): RuntimeError =>
+  const tls = options.tls && tlsConnectOptions(clientCredentials(options.tls), address);
+  const abortedError = (): RuntimeError =>
     new RuntimeError('cannot-connect', `The call to ${addressText(address)} was given up.`);
-  if (signal?.aborted === true) throw givenUp();
+  if (signal?.aborted === true) throw abortedError();
   return new Promise((resolve, reject) => {
-    const giveUp = (): void => {
+    const abort = (): void => {
       dialling.abort();
-      reject(givenUp());
+      reject(abortedError());
     };
     const dialling = dial(address, hello, limits, newCounters(), tls, (dialled) => {
-      signal?.removeEventListener('abort', giveUp);
+      signal?.removeEventListener('abort', abort);
       const error = connectError(dialled, address, options);
       if (dialled.type === 'greeted' && error === undefined)
-        return resolve(begin(dialled.link, dialled.hello));
+        return resolve(onConnected(dialled.link, dialled.hello));
       if (dialled.type === 'greeted') dialled.link.close();
       reject(error);
     });
-    signal?.addEventListener('abort', giveUp, { once: true });
+    signal?.addEventListener('abort', abort, { once: true });
   });
 }
 
-function connectError(dialled: Dialled, address: Address, options: ConnectOptions): RuntimeError | undefined {
-  const where = addressText(address);
+function connectError(
+  dialled: DialResult,
+  address: Address,
+  options: ConnectOptions,
+): RuntimeError | undefined {
+  const target = addressText(address);
   switch (dialled.type) {
     case 'greeted':
       return options.cluster === undefined || dialled.hello.cluster === options.cluster
         ? undefined
         : new RuntimeError(
             'other-cluster',
-            `The node at ${where} is of the cluster "${dialled.hello.cluster}", not of "${options.cluster}".`,
+            `The node at ${target} is of the cluster "${dialled.hello.cluster}", not of "${options.cluster}".`,
           );
     case 'refused':
-      return new RuntimeError(dialled.reason, `The node at ${where} refuses: ${dialled.message}`);
+      return new RuntimeError(dialled.reason, `The node at ${target} refuses: ${dialled.message}`);
     case 'failed':
-      return failedError(dialled.code, dialled.detail, where);
+      return failedError(dialled.code, dialled.detail, target);
   }
 }
 
-const unknownHost = (where: string): string => `Nobody knows the host of ${where}. Correct its name.`;
+const unknownHost = (target: string): string => `Nobody knows the host of ${target}. Correct its name.`;
 
-/** The words for each failure of a call that has a code of its own. */
-const failures: Readonly<Record<string, (where: string, detail: string) => string>> = {
-  'time-out': (where) => `Nobody answered at ${where} in time. Is it the address of a node?`,
-  'not-a-node': (where, detail) => `At ${where} something else than a node answers: ${detail}.`,
-  'other-version': (where, detail) => `The node at ${where} cannot be talked to: ${detail}.`,
-  tls: (where, detail) => `No encrypted connection to ${where} can be had: ${detail}.`,
-  certificate: (where, detail) => `The certificate of the node at ${where} is not accepted: ${detail}.`,
-  ECONNREFUSED: (where) => `Nobody listens at ${where}. Start a node there, or name another address.`,
+/** The message for each connection failure that has a specific code. */
+const failureMessages: Readonly<Record<string, (target: string, detail: string) => string>> = {
+  'time-out': (target) => `Nobody answered at ${target} in time. Is it the address of a node?`,
+  'not-a-node': (target, detail) => `At ${target} something else than a node answers: ${detail}.`,
+  'other-version': (target, detail) => `The node at ${target} cannot be talked to: ${detail}.`,
+  tls: (target, detail) => `No encrypted connection to ${target} can be had: ${detail}.`,
+  certificate: (target, detail) => `The certificate of the node at ${target} is not accepted: ${detail}.`,
+  ECONNREFUSED: (target) => `Nobody listens at ${target}. Start a node there, or name another address.`,
   ENOTFOUND: unknownHost,
   EAI_AGAIN: unknownHost,
 };
 
-function failedError(code: string, detail: string, where: string): RuntimeError {
-  const message = failures[code]?.(where, detail) ?? `${where} cannot be reached: ${detail}.`;
-  // Those of the system are in capitals.
-  return new RuntimeError(/^[a-z]/.test(code) && code in failures ? code : 'cannot-connect', message);
+function failedError(code: string, detail: string, target: string): RuntimeError {
+  const message = failureMessages[code]?.(target, detail) ?? `${target} cannot be reached: ${detail}.`;
+  // System error codes are upper case, and are reported as `cannot-connect`.
+  return new RuntimeError(/^[a-z]/.test(code) && code in failureMessages ? code : 'cannot-connect', message);
 }
 
-interface Waiting {
+interface PendingRequest {
   resolve(response: ClientResponse): void;
   reject(error: RuntimeError): void;
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
-/**
- * Sends requests over a connection that was greeted, each with a number, and matches answers by their
- * numbers.
- */
-function talk(
+/** Sends numbered requests over an established connection, and matches responses by their IDs. */
+function createRpcClient(
   link: Connection,
   { node, cluster }: NodeHello,
   address: Address,
-  timeout: number,
-  longest: number,
+  timeoutMs: number,
+  maxFrameBytes: number,
 ): Client {
-  const waiting = new Map<number, Waiting>();
-  const who = `${node} at ${addressText(address)}`;
-  const gone = new Promise<void>((resolve) => link.socket.once('close', () => resolve()));
-  let next = 0;
-  let lost = '';
+  const pending = new Map<number, PendingRequest>();
+  const peer = `${node} at ${addressText(address)}`;
+  const socketClosed = new Promise<void>((resolve) => link.socket.once('close', () => resolve()));
+  let nextId = 0;
+  let closeReason = '';
 
-  const take = (id: number): Waiting | undefined => {
-    const found = waiting.get(id);
-    waiting.delete(id);
-    clearTimeout(found?.timer);
-    return found;
+  const takePending = (id: number): PendingRequest | undefined => {
+    const request = pending.get(id);
+    pending.delete(id);
+    clearTimeout(request?.timer);
+    return request;
   };
   const connectionLost = (): RuntimeError =>
-    new RuntimeError('connection-lost', `The connection to ${who} is lost: ${lost}.`);
+    new RuntimeError('connection-lost', `The connection to ${peer} is lost: ${closeReason}.`);
 
   link.onFrame = (frame) => {
-    // An answer that comes after its time-out has nobody waiting for it.
-    if (frame.type === 'response') take(frame.id)?.resolve(frame.response);
+    // A response that arrives after its timeout is ignored.
+    if (frame.type === 'response') takePending(frame.id)?.resolve(frame.response);
     else link.close('unexpected', `a frame "${frame.type}" came where only answers do`);
   };
   link.onClose = ({ detail }) => {
-    lost = detail;
-    for (const id of Array.from(waiting.keys())) take(id)?.reject(connectionLost());
+    closeReason = detail;
+    for (const id of Array.from(pending.keys())) takePending(id)?.reject(connectionLost());
   };
   link.trust();
 
-  const ask = (request: ClientRequest): Promise<ClientResponse> =>
+  const send = (request: ClientRequest): Promise<ClientResponse> =>
     new Promise((resolve, reject) => {
-      const id = next;
-      next += 1;
-      const frame = { type: 'request', id, request: checked(request) } as const;
-      if (encodeFrame(frame).length - headerLength > longest) {
+      const id = nextId;
+      nextId += 1;
+      const frame = { type: 'request', id, request: validateRequest(request) } as const;
+      if (encodeFrame(frame).length - headerLength > maxFrameBytes) {
         throw new RuntimeError(
           'bad-request',
-          `The value is too long: a request may have at most ${longest} bytes.`,
+          `The value is too long: a request may have at most ${maxFrameBytes} bytes.`,
         );
       }
       if (!link.open) throw connectionLost();
       const timer = setTimeout(() => {
-        const message = `${who} did not answer within ${timeout} ms. What was proposed may be chosen nevertheless: ask again.`;
-        take(id)?.reject(new RuntimeError('time-out', message));
-      }, timeout);
-      waiting.set(id, { resolve, reject, timer });
+        const message = `${peer} did not answer within ${timeoutMs} ms. What was proposed may be chosen nevertheless: ask again.`;
+        takePending(id)?.reject(new RuntimeError('time-out', message));
+      }, timeoutMs);
+      pending.set(id, { resolve, reject, timer });
       link.write(frame);
     });
 
   const close = async (): Promise<void> => {
     link.close(undefined, 'it was closed here', []);
-    await gone;
+    await socketClosed;
   };
-  return clientOf({ node, cluster, ask, close });
+  return createClient({ node, cluster, send, close });
 }
 
-function checked(request: ClientRequest): ClientRequest {
+function validateRequest(request: ClientRequest): ClientRequest {
   try {
     return readRequest(request);
   } catch (error) {

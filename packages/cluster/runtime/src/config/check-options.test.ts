@@ -8,7 +8,7 @@ interface Options {
 }
 
 const known: Kinds<Options> = { timeout: 'time', stale: 'flag', signal: 'signal' };
-const problem = (given: unknown): string | undefined => wrongOption(given as Options, known, 'read');
+const problem = (options: unknown): string | undefined => wrongOption(options as Options, known, 'read');
 
 it.each([
   [{ timeuot: 5 }, 'read does not know "timeuot": it takes timeout, stale, signal.'],
@@ -18,11 +18,11 @@ it.each([
   [{ timeout: Infinity }, '"timeout" of read must be a number of milliseconds'],
   [{ stale: 'no' }, `"stale" of read must be true or false, and is 'no'.`],
   [{ signal: new AbortController() }, '"signal" of read must be an AbortSignal, and is AbortController'],
-])('names what is wrong with %o', (given, message) => {
-  expect(problem(given)).toContain(message);
+])('reports the problem with %o', (options, message) => {
+  expect(problem(options)).toContain(message);
 });
 
-it('finds nothing wrong with what is left out', () => {
+it('accepts omitted options', () => {
   expect([undefined, {}, { timeout: undefined, other: undefined }, { stale: null }].map(problem)).toEqual([
     undefined,
     undefined,

@@ -1,12 +1,12 @@
 import { inspect } from 'node:util';
 import { unknownName } from '@synod/options';
-import { RuntimeError } from '../runtime-error.js';
+import { RuntimeError } from '../error.js';
 
 type Kind = 'flag' | 'number' | 'lease' | 'text' | 'time' | 'signal' | 'list' | 'object' | 'any';
 
-/** The values that an option may have, each with the words for them. */
+/** The kinds of option values, each with its description and its validator. */
 const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean]>> = {
-  // In the requests of a store, null has always stood for what is left out.
+  // In store requests, null has always meant the same as an omitted option.
   flag: ['true or false', (value) => typeof value === 'boolean' || value === null],
   number: ['a number from 0 on', (value) => (typeof value === 'number' && value >= 0) || value === null],
   lease: [
@@ -14,7 +14,7 @@ const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean
     (value) => (typeof value === 'number' && value >= 0) || value === null,
   ],
   text: ['a text', (value) => typeof value === 'string'],
-  /** Timers of Node run out at once if they are given a longer one. */
+  /** Node's timers fire immediately if they are given a longer delay. */
   time: [
     'a number of milliseconds from 0 to 2147483647',
     (value) => typeof value === 'number' && value >= 0 && value < 2 ** 31,
@@ -22,68 +22,68 @@ const kinds: Readonly<Record<Kind, readonly [string, (value: unknown) => boolean
   signal: ['an AbortSignal', (value) => value instanceof AbortSignal],
   list: ['a list', (value) => Array.isArray(value)],
   object: ['an object', (value) => typeof value === 'object' && value !== null],
-  /** Whoever reads it looks at it. */
+  /** Validated by the code that uses it. */
   any: ['anything', () => true],
 };
 
-/** A value in one line of a message. */
+/** Formats a value on one line, for an error message. */
 export function shown(value: unknown): string {
   return inspect(value, { depth: 0, breakLength: Infinity });
 }
 
-/** The kind of each option: given for all of `Options`, none can be forgotten. */
+/** The kind of each option. The type requires an entry for every member of `Options`. */
 export type Kinds<Options> = { readonly [Name in keyof Options]-?: Kind };
 
 /**
- * Looks for an option that nobody reads, or whose value is of another kind. Types say the same, but not to programs in JavaScript.
+ * Finds an unknown option, or one with a value of the wrong kind. The types do not protect callers that use JavaScript.
  *
- * @param of names what has them, such as "connectStore"
- * @returns a sentence that names it
+ * @param owner the function that takes the options, such as "connectStore"
+ * @returns an error message, or undefined if the options are valid
  */
 export function wrongOption<Options extends object>(
-  given: Options | null | undefined,
+  options: Options | null | undefined,
   known: Kinds<Options>,
-  of: string,
+  owner: string,
 ): string | undefined {
-  // JavaScript has null in places where there is nothing.
-  if (given === undefined || given === null) return undefined;
-  if (typeof given !== 'object' || Array.isArray(given))
-    return `${of} takes an object with ${Object.keys(known).join(', ')}, and not ${shown(given)}.`;
-  const unknown = unknownName(given, known, of);
+  // JavaScript callers may pass null for no options.
+  if (options === undefined || options === null) return undefined;
+  if (typeof options !== 'object' || Array.isArray(options))
+    return `${owner} takes an object with ${Object.keys(known).join(', ')}, and not ${shown(options)}.`;
+  const unknown = unknownName(options, known, owner);
   if (unknown !== undefined) return unknown;
-  for (const [name, value] of Object.entries(given)) {
-    const [words, isRight] = kinds[known[name as keyof Options]] ?? kinds.any;
-    if (value !== undefined && !isRight(value))
-      return `"${name}" of ${of} must be ${words}, and is ${shown(value)}.`;
+  for (const [name, value] of Object.entries(options)) {
+    const [description, isValid] = kinds[known[name as keyof Options]] ?? kinds.any;
+    if (value !== undefined && !isValid(value))
+      return `"${name}" of ${owner} must be ${description}, and is ${shown(value)}.`;
   }
   return undefined;
 }
 
-/** @throws RuntimeError `unknown-option` if one is misspelt, `bad-option` if it has a value of another kind */
+/** @throws RuntimeError `unknown-option` for a misspelt option, `bad-option` for a value of the wrong kind */
 export function checkOptions<Options extends object>(
   options: Options | undefined,
   known: Kinds<Options>,
-  of: string,
+  owner: string,
 ): void {
-  refuseUnknown(options, known, of);
-  const problem = wrongOption(options, known, of);
+  refuseUnknown(options, known, owner);
+  const problem = wrongOption(options, known, owner);
   if (problem !== undefined) throw new RuntimeError('bad-option', problem);
 }
 
-/** @throws RuntimeError `bad-option` if no options are given where there must be some */
-export function needOptions(given: unknown, of: string): void {
-  if (Object(given) !== given)
-    throw new RuntimeError('bad-option', `${of} needs options: give at least "id" and "members".`);
+/** @throws RuntimeError `bad-option` if the required options are missing */
+export function needOptions(options: unknown, owner: string): void {
+  if (Object(options) !== options)
+    throw new RuntimeError('bad-option', `${owner} needs options: give at least "id" and "members".`);
 }
 
 /**
- * Refuses an option that nobody reads.
+ * Rejects unknown options.
  *
- * @param known has all names that there are
- * @param of names what has them, such as "replicate"
+ * @param known an object with all valid names as keys
+ * @param owner the function that takes the options, such as "replicate"
  * @throws RuntimeError `unknown-option`
  */
-export function refuseUnknown(given: object | undefined, known: object, of: string): void {
-  const problem = unknownName(given, known, of);
+export function refuseUnknown(options: object | undefined, known: object, owner: string): void {
+  const problem = unknownName(options, known, owner);
   if (problem !== undefined) throw new RuntimeError('unknown-option', problem);
 }

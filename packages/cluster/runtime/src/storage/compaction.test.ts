@@ -1,7 +1,7 @@
 import { compactEntries, readLedger } from '@synod/roles';
 import { describe, expect, test } from 'vitest';
 import type { DiskLedger } from './disk-ledger.js';
-import type { LedgerEntry } from './ledger-records.js';
+import type { LedgerEntry } from './ledger.js';
 import { type DiskOperation, type MemoryDisk, memoryDisk } from './memory-disk.js';
 import { openLedger } from './open-ledger.js';
 
@@ -20,7 +20,7 @@ async function write(ledger: DiskLedger, entries: readonly LedgerEntry[]): Promi
 
 const many = Array.from({ length: 40 }, (_, bal) => entry(bal % 3 === 0 ? 'law' : 'bill', bal));
 
-test('a ledger that has grown is made smaller, and is the same for its node', async () => {
+test('a large ledger is compacted, and restores the same state', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
   await write(ledger, many.slice(0, 5));
@@ -38,7 +38,7 @@ test('a ledger that has grown is made smaller, and is the same for its node', as
   expect(entries.length).toBeLessThanOrEqual(5);
   const { head } = readLedger(disk.bytes('data/ledger') as Uint8Array);
   const { identity } = ledger.origin;
-  // The number of entries is still known, though most of them are gone.
+  // The position is preserved, although most entries are gone.
   expect(head).toEqual({
     ledger: 2,
     cluster: 'synod',
@@ -50,7 +50,7 @@ test('a ledger that has grown is made smaller, and is the same for its node', as
   expect((await open(disk.crashed())).origin).toMatchObject({ identity, position: many.length + 1 });
 });
 
-test('one that stays large is not rewritten again and again', async () => {
+test('a ledger that stays large is not compacted repeatedly', async () => {
   const operations: string[] = [];
   const disk = memoryDisk({ fault: ({ type }) => void operations.push(type) as undefined });
   const ledger = await open(disk, 10);
@@ -59,24 +59,24 @@ test('one that stays large is not rewritten again and again', async () => {
   expect(operations.filter((type) => type === 'rename')).toHaveLength(2);
 });
 
-test('what was synced after it was allowed is kept as it is: its steps may not be in the trace', async () => {
+test('entries synced after the compaction was requested are kept, because their actions may not be traced yet', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
   await write(ledger, many.slice(0, 10));
-  // Another write is asked for while one is under way, as is allowed.
+  // Another write is requested while one is in flight, which is allowed.
   ledger.append(many[10] as LedgerEntry);
-  const under = ledger.sync();
+  const inFlight = ledger.sync();
   const done = ledger.compact();
   ledger.append(many[11] as LedgerEntry);
   const after = ledger.sync();
-  await Promise.all([under, done, after]);
+  await Promise.all([inFlight, done, after]);
   expect((await open(disk.crashed())).entries).toEqual([
     ...compactEntries(many.slice(0, 10)),
     ...many.slice(10, 12),
   ]);
 });
 
-describe('a crash at every step of it', () => {
+describe('a crash at any step of a compaction', () => {
   test('loses nothing', async () => {
     let steps = 0;
     for (let crash = 0; crash <= steps; crash += 1) {
@@ -96,18 +96,18 @@ describe('a crash at every step of it', () => {
         () => false,
       );
       if (!done) steps = crash + 1;
-      for (const left of leftovers(disk)) {
+      for (const left of crashStates(disk)) {
         const { entries } = await open(left);
         expect(compactEntries(entries)).toEqual(compactEntries(many));
         expect([many.length, compactEntries(many).length]).toContain(entries.length);
       }
     }
-    // The steps are read, create, write, sync, rename, and sync the folder.
+    // The steps are read, create, write, sync, rename, and sync the directory.
     expect(steps).toBe(6);
   });
 
-  /** The disks that a crash may leave: any number of the unsynced bytes, and the new name or the old. */
-  function leftovers(disk: MemoryDisk): readonly MemoryDisk[] {
+  /** The disks that a crash may leave: any prefix of the unsynced bytes, with the old or the new name. */
+  function crashStates(disk: MemoryDisk): readonly MemoryDisk[] {
     const bytes = disk.unsynced('data/ledger') + disk.unsynced('data/ledger.new');
     return Array.from({ length: bytes + 1 }, (_, kept) =>
       [false, true].map((renamed) => disk.crashed({ kept, renamed })),
@@ -115,7 +115,7 @@ describe('a crash at every step of it', () => {
   }
 });
 
-test('a failure of it is one of the disk: nothing is acknowledged from then on', async () => {
+test('a failed compaction is a disk failure: nothing is acknowledged afterwards', async () => {
   const fault = ({ type, path }: DiskOperation): undefined => {
     if (type === 'write' && path.endsWith('.new') && full)
       throw Object.assign(new Error(), { code: 'ENOSPC' });
@@ -130,7 +130,7 @@ test('a failure of it is one of the disk: nothing is acknowledged from then on',
   expect((await open(disk.crashed({ renamed: true }))).entries).toEqual(many);
 });
 
-test('a file that somebody else has written to is not made smaller', async () => {
+test('a file that another process has written to is not compacted', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
   await write(ledger, many);

@@ -1,31 +1,24 @@
-import {
-  compactLedger,
-  encodeAcquaintance,
-  encodeEntry,
-  type ReplaceStep,
-  readLedger,
-  replaceSteps,
-} from '@synod/roles';
-import { RuntimeError } from '../runtime-error.js';
-import { attempt, type Disk, type DiskFile } from './disk-files.js';
+import { compactLedger, encodeAcquaintance, encodeEntry, readLedger } from '@synod/roles';
+import { RuntimeError } from '../error.js';
+import { attempt, type DiskFile } from './disk.js';
+import { type FilePlace, replaceFile, writeDurably } from './durable-write.js';
 import {
   compactAt as compactFrom,
   type Ledger,
   type LedgerEntry,
   type LedgerOrigin,
-  longestLedger,
-  pieceLength,
-} from './ledger-records.js';
+  maxLedgerBytes,
+} from './ledger.js';
 import { encodeAll, total, WriteQueue } from './write-queue.js';
 
 export interface DiskLedger extends Ledger {
   readonly origin: LedgerOrigin;
-  /** The length of the file in bytes. All of it is durable. */
+  /** The file size in bytes. All of it is durable. */
   readonly size: number;
-  /** The number of bytes that wait for the disk. */
+  /** The number of bytes waiting to be written. */
   readonly waiting: number;
   compactIfLarge(): Promise<void>;
-  /** Does the same as `compactIfLarge`, however small the file is. */
+  /** Compacts the ledger regardless of its size. */
   compact(): Promise<void>;
 }
 
@@ -34,24 +27,24 @@ export interface DiskLedgerOptions {
   readonly size: number;
   readonly entries: readonly LedgerEntry[];
   readonly origin: Omit<LedgerOrigin, 'remember'>;
-  readonly place: FilePlace;
+  readonly paths: FilePlace;
   readonly release: () => Promise<void>;
   readonly compactAt: number | undefined;
 }
 
-/** A ledger whose file is open, and durable up to its size. The file is used for one thing at a time. */
-export function diskLedger(options: DiskLedgerOptions): DiskLedger {
-  const { place, entries, release, compactAt = compactFrom } = options;
+/** A ledger on an open file that is durable up to `size`. Operations on the file are serialized. */
+export function createDiskLedger(options: DiskLedgerOptions): DiskLedger {
+  const { paths, entries, release, compactAt = compactFrom } = options;
   let { opened, size } = options;
-  let large = compactAt;
+  let compactThreshold = compactAt;
   const queue = new WriteQueue({
-    file: () => place.file,
+    file: () => paths.file,
     position: options.origin.position,
-    async write(pieces) {
-      if (pieces.length === 0) return;
-      const length = total(pieces);
-      if (size + length > longestLedger) throw full(place.file);
-      await writeDurably(opened, pieces, size, place.file);
+    async write(chunks) {
+      if (chunks.length === 0) return;
+      const length = total(chunks);
+      if (size + length > maxLedgerBytes) throw ledgerFullError(paths.file);
+      await writeDurably(opened, chunks, size, paths.file);
       size += length;
     },
     close: () => opened.close().finally(release),
@@ -59,12 +52,12 @@ export function diskLedger(options: DiskLedgerOptions): DiskLedger {
   const compact = (): Promise<void> => {
     const upTo = size;
     return queue.take(async () => {
-      const pieces = await compacted(place, upTo, size);
-      const before = opened;
-      opened = await replaceFile(place, pieces);
-      size = total(pieces);
-      large = Math.max(compactAt, 2 * size);
-      await before.close();
+      const chunks = await readCompacted(paths, upTo, size);
+      const previous = opened;
+      opened = await replaceFile(paths, chunks);
+      size = total(chunks);
+      compactThreshold = Math.max(compactAt, 2 * size);
+      await previous.close();
     });
   };
   return {
@@ -87,123 +80,25 @@ export function diskLedger(options: DiskLedgerOptions): DiskLedger {
     sync: () => queue.sync(),
     compact: () => (queue.isOpen ? compact() : Promise.reject(queue.closed())),
     compactIfLarge: async () => {
-      if (size > large && queue.isOpen) await compact();
+      if (size > compactThreshold && queue.isOpen) await compact();
     },
     close: () => queue.close(),
   };
 }
 
-function full(file: string): RuntimeError {
+function ledgerFullError(file: string): RuntimeError {
   return new RuntimeError(
     'ledger-full',
-    `${file} has reached ${longestLedger} bytes: it holds too many instances for one node.`,
+    `${file} has reached ${maxLedgerBytes} bytes: it holds too many instances for one node.`,
   );
 }
 
-/** The place of a file that is replaced as a whole. */
-export interface FilePlace {
-  readonly disk: Disk;
-  readonly folder: string;
-  readonly file: string;
-  /** The name under which new bytes are written before they take the place of the old ones. */
-  readonly fresh: string;
-}
-
 /**
- * Writes all pieces, in as many parts as the system wants, and waits until they are durable.
+ * Reads a ledger and returns its compacted bytes.
  *
- * @param maxWriteBytes the most that one system call writes. Each call takes a turn of the event loop
+ * @param upTo the end of the part to compact; everything after it is kept
  */
-export async function writeDurably(
-  file: DiskFile,
-  pieces: readonly Uint8Array[],
-  position: number,
-  path: string,
-  maxWriteBytes: number = pieceLength,
-): Promise<void> {
-  const { writeThrough } = file;
-  // What fits in one write needs no sync of its own.
-  if (writeThrough !== undefined && total(pieces) <= maxWriteBytes)
-    return await writeAll({ write: writeThrough }, pieces, position, path, maxWriteBytes);
-  await writeAll(file, pieces, position, path, maxWriteBytes);
-  await attempt(path, 'synced', () => file.sync());
-}
-
-function writeAll(
-  file: Pick<DiskFile, 'write'>,
-  pieces: readonly Uint8Array[],
-  position: number,
-  path: string,
-  maxWriteBytes: number = pieceLength,
-): Promise<void> {
-  let at = position;
-  return attempt(path, 'written', async () => {
-    for (const bytes of joined(pieces)) {
-      for (let done = 0; done < bytes.length; ) {
-        const written = await file.write(bytes.subarray(done, done + maxWriteBytes), at);
-        if (written === 0) throw new Error('nothing was written');
-        done += written;
-        at += written;
-      }
-    }
-  });
-}
-
-/** Joins small pieces to larger ones. */
-function* joined(pieces: readonly Uint8Array[]): Iterable<Uint8Array> {
-  let some: Uint8Array[] = [];
-  let length = 0;
-  for (const piece of pieces) {
-    if (length > 0 && length + piece.length > pieceLength) {
-      yield Buffer.concat(some);
-      some = [];
-      length = 0;
-    }
-    some.push(piece);
-    length += piece.length;
-  }
-  // A single piece may be a whole ledger, so it is not copied.
-  if (length > 0) yield some.length === 1 && some[0] !== undefined ? some[0] : Buffer.concat(some);
-}
-
-/**
- * Replaces a file by a new one, or makes it. The steps are those that the simulator takes too: after a crash at
- * any moment, the old or the new file is there, whole.
- *
- * @returns the new file, open for writing; its content is durable
- */
-export async function replaceFile(
-  { disk, folder, file, fresh }: FilePlace,
-  pieces: readonly Uint8Array[],
-): Promise<DiskFile> {
-  const made = await attempt(fresh, 'created', () => disk.create(fresh));
-  let named = false;
-  const steps: Readonly<Record<ReplaceStep, () => Promise<void>>> = {
-    write: () => writeAll(made, pieces, 0, fresh),
-    sync: () => attempt(fresh, 'synced', () => made.sync()),
-    rename: () => attempt(file, 'replaced', () => disk.rename(fresh, file)),
-    'sync-folder': () => attempt(folder, 'synced', () => disk.syncFolder(folder)),
-  };
-  try {
-    for (const step of replaceSteps) {
-      named ||= step === 'rename';
-      await steps[step]();
-    }
-    return made;
-  } catch (error) {
-    // A full disk gets its room back.
-    if (!named) await made.truncate(0).catch(() => {});
-    await made.close().catch(() => {});
-    throw error;
-  }
-}
-
-/**
- * The bytes of a ledger without the entries that its node no longer needs.
- *
- * @param upTo the number of bytes from which entries may be left out; everything after them stays
- */
-async function compacted(
+async function readCompacted(
   { disk, file }: FilePlace,
   upTo: number,
   size: number,

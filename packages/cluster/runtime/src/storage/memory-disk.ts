@@ -1,8 +1,8 @@
 import { basename, dirname, resolve } from 'node:path';
 import { namesOf } from '@synod/options';
 import { refuseUnknown } from '../config/check-options.js';
-import { RuntimeError } from '../runtime-error.js';
-import type { DiskFile, LogDisk } from './disk-files.js';
+import { RuntimeError } from '../error.js';
+import type { DiskFile, LogDisk } from './disk.js';
 
 export interface DiskOperation {
   readonly type:
@@ -23,85 +23,83 @@ export interface DiskOperation {
 }
 
 export interface MemoryDiskOptions {
-  /** The files that the disk has durably: paths and bytes. */
+  /** The initial, durable files: paths and contents. */
   readonly files?: Iterable<readonly [string, Uint8Array]>;
   /**
-   * Called before every operation; it may throw the error of the disk. For a write, it may return the number
-   * of bytes that are written. After a failed sync, the disk does as Linux: the bytes that are not durable
-   * can still be read, later syncs skip them, and a crash of the machine takes them.
+   * Called before every operation, and may throw to inject a disk error. For a write, it may return the length of a
+   * short write. After a failed sync, the disk behaves like Linux: the non-durable bytes stay readable, later syncs
+   * skip them, and a crash loses them.
    */
   readonly fault?: (operation: DiskOperation) => number | undefined;
 }
 
 const optionNames = namesOf<MemoryDiskOptions>()('files fault');
 
-/** The fate of data that was not durable when the machine crashed. */
+/** What happens to non-durable data in a crash. */
 export interface CrashOptions {
-  /**
-   * The number of bytes that are left of the unsynced writes to each file, from the first on (default: none).
-   */
+  /** How many leading bytes of each file's unsynced writes survive (default: 0). */
   readonly kept?: number;
-  /** The number of zeros after them, if the file had grown (default: none). */
+  /** The number of zeros after them, if the file was growing (default: 0). */
   readonly zeros?: number;
-  /**
-   * Whether files have their new names that were made or renamed since the last sync of their folder
-   * (default: no).
-   */
+  /** Whether creations and renames since the last directory sync survive (default: false). */
   readonly renamed?: boolean;
 }
 
-const crashNames = namesOf<CrashOptions>()('kept zeros renamed');
+const crashOptionNames = namesOf<CrashOptions>()('kept zeros renamed');
 
-/** A disk in memory that can fail and crash. */
+/** An in-memory disk that can fail and crash. */
 export interface MemoryDisk extends LogDisk {
-  /** The bytes of a file, durable or not. */
+  /** The contents of a file, durable or not. */
   bytes(file: string): Uint8Array | undefined;
-  /** The number of written bytes of a file that are not durable. */
+  /** The number of bytes written to a file that are not durable. */
   unsynced(file: string): number;
-  /** The disk after a crash of the machine. The original stays as it is. */
+  /** A copy of the disk as it would be after a crash of the machine. */
   crashed(options?: CrashOptions): MemoryDisk;
 }
 
-/** Makes a disk in memory, to test what is written. Folders need not be made. */
+/** Creates an in-memory disk for tests. Directories need not be created. */
 export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
   const { files = [], fault = () => undefined } = options;
   refuseUnknown(options, optionNames, 'memoryDisk');
   const names = new Map([...files].map(([path, bytes]) => [path, memoryFile(bytes)]));
   const durableNames = new Map(names);
-  /** The names that the next sync of their folder makes durable. */
+  /** The paths that the next sync of their directory makes durable. */
   const changed = new Set<string>();
   const locked = new Set<string>();
-  const ask = async (type: DiskOperation['type'], path: string, length = 0): Promise<number | undefined> =>
-    fault({ type, path, length });
+  const injectFault = async (
+    type: DiskOperation['type'],
+    path: string,
+    length = 0,
+  ): Promise<number | undefined> => fault({ type, path, length });
   return {
     bytes: (path) => names.get(path)?.bytes(),
     unsynced: (path) => names.get(path)?.unsynced() ?? 0,
-    crashed(fate = {}) {
-      const { kept = 0, zeros = 0, renamed = false } = fate;
-      refuseUnknown(fate, crashNames, 'crashed');
-      const left = renamed ? names : durableNames;
-      return memoryDisk({ files: [...left].map(([path, file]) => [path, file.crashed(kept, zeros)]) });
+    crashed(crash = {}) {
+      const { kept = 0, zeros = 0, renamed = false } = crash;
+      refuseUnknown(crash, crashOptionNames, 'crashed');
+      const surviving = renamed ? names : durableNames;
+      return memoryDisk({ files: [...surviving].map(([path, file]) => [path, file.crashed(kept, zeros)]) });
     },
     makeFolder: async () => {},
     async read(path) {
-      await ask('read', path);
+      await injectFault('read', path);
       return names.get(path)?.bytes();
     },
     async open(path) {
-      await ask('open', path);
+      await injectFault('open', path);
       const file = names.get(path);
       if (file === undefined) throw Object.assign(new Error(`no file ${path}`), { code: 'ENOENT' });
-      return diskFile(path, file, ask);
+      return diskFile(path, file, injectFault);
     },
     async create(path) {
-      await ask('create', path);
+      await injectFault('create', path);
       const file = memoryFile(new Uint8Array());
       names.set(path, file);
       changed.add(path);
-      return diskFile(path, file, ask);
+      return diskFile(path, file, injectFault);
     },
     async rename(from, to) {
-      await ask('rename', to);
+      await injectFault('rename', to);
       const file = names.get(from);
       if (file === undefined) throw Object.assign(new Error(`no file ${from}`), { code: 'ENOENT' });
       names.delete(from);
@@ -111,16 +109,16 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
     async syncFolder(folder) {
       const within = [...changed].filter((path) => isIn(path, folder));
       for (const path of within) changed.delete(path);
-      await ask('sync-folder', folder);
+      await injectFault('sync-folder', folder);
       for (const path of within) {
         const file = names.get(path);
         if (file === undefined) durableNames.delete(path);
         else durableNames.set(path, file);
       }
     },
-    ...logOperations(names, changed, ask),
+    ...logOperations(names, changed, injectFault),
     async lock(folder) {
-      await ask('lock', folder);
+      await injectFault('lock', folder);
       if (locked.has(folder)) throw new RuntimeError('locked', `${folder} is in use.`);
       locked.add(folder);
       return async () => void locked.delete(folder);
@@ -132,20 +130,20 @@ export function memoryDisk(options: MemoryDiskOptions = {}): MemoryDisk {
 function logOperations(
   names: Map<string, MemoryFile>,
   changed: Set<string>,
-  ask: (type: DiskOperation['type'], path: string) => Promise<unknown>,
+  injectFault: (type: DiskOperation['type'], path: string) => Promise<unknown>,
 ): Pick<LogDisk, 'list' | 'remove' | 'openToRead'> {
   return {
     async list(folder) {
-      await ask('list', folder);
+      await injectFault('list', folder);
       return [...names.keys()].filter((path) => isIn(path, folder)).map((path) => basename(path));
     },
     async remove(path) {
-      await ask('remove', path);
+      await injectFault('remove', path);
       names.delete(path);
       changed.add(path);
     },
     async openToRead(path) {
-      await ask('open', path);
+      await injectFault('open', path);
       const file = names.get(path);
       if (file === undefined) return undefined;
       return {
@@ -164,21 +162,21 @@ function isIn(path: string, folder: string): boolean {
 function diskFile(
   path: string,
   file: MemoryFile,
-  ask: (type: DiskOperation['type'], path: string, length?: number) => Promise<number | undefined>,
+  injectFault: (type: DiskOperation['type'], path: string, length?: number) => Promise<number | undefined>,
 ): DiskFile {
   return {
     async write(bytes, position) {
-      const written = (await ask('write', path, bytes.length)) ?? bytes.length;
+      const written = (await injectFault('write', path, bytes.length)) ?? bytes.length;
       file.write(bytes.slice(0, written), position);
       return written;
     },
     async truncate(length) {
-      await ask('truncate', path);
+      await injectFault('truncate', path);
       file.truncate(length);
     },
     async sync() {
       try {
-        await ask('sync', path);
+        await injectFault('sync', path);
       } catch (error) {
         file.failSync();
         throw error;
@@ -189,20 +187,20 @@ function diskFile(
   };
 }
 
-/** The bytes of a file, durable or not. */
+/** A file with durable and non-durable contents. */
 interface MemoryFile {
   bytes(): Uint8Array;
   write(bytes: Uint8Array, position: number): void;
   truncate(length: number): void;
   sync(): void;
   /**
-   * Fails a sync as Linux does: from then on, the bytes that were not durable count as written. They can be
-   * read, the next sync skips them, and a crash takes them.
+   * Fails a sync as Linux does: the non-durable bytes are marked as written. They stay readable, the next sync skips
+   * them, and a crash loses them.
    */
   failSync(): void;
   /** The number of written bytes that are not durable. */
   unsynced(): number;
-  /** The file after a crash: `kept` bytes of the writes that were not durable, then `zeros` zeros. */
+  /** The file after a crash: `kept` bytes of the non-durable writes, followed by `zeros` zeros. */
   crashed(kept: number, zeros: number): Uint8Array;
 }
 
@@ -210,58 +208,60 @@ type Change =
   | { readonly type: 'write'; readonly bytes: Uint8Array; readonly position: number }
   | { readonly type: 'truncate'; readonly length: number };
 
-/** @param start the durable bytes at the beginning */
-function memoryFile(start: Uint8Array): MemoryFile {
-  let durable = start;
-  let now = start;
+/** @param initial the initial durable contents */
+function memoryFile(initial: Uint8Array): MemoryFile {
+  let durable = initial;
+  let current = initial;
   let changes: Change[] = [];
-  /** The number of changes that the next sync skips. `lost` tells whether any was ever skipped. */
-  let passedOver = 0;
+  /** The number of changes that the next sync skips. `lost` records whether any was ever skipped. */
+  let skipped = 0;
   let lost = false;
-  const change = (made: Change): void => {
-    changes.push(made);
-    now = after(now, made);
+  const change = (pending: Change): void => {
+    changes.push(pending);
+    current = applyChange(current, pending);
   };
   return {
-    bytes: () => now,
+    bytes: () => current,
     write: (bytes, position) => change({ type: 'write', bytes, position }),
     truncate: (length) => change({ type: 'truncate', length }),
     sync() {
-      const written = changes.slice(passedOver);
-      durable = lost ? written.reduce(after, durable) : now;
-      // Once more was written, it no longer matters which bytes a failed sync has written after all.
+      const written = changes.slice(skipped);
+      durable = lost ? written.reduce(applyChange, durable) : current;
+      // After further writes, it no longer matters which bytes the failed sync did write.
       if (written.length > 0) changes = [];
-      passedOver = changes.length;
+      skipped = changes.length;
     },
     failSync() {
       lost ||= changes.length > 0;
-      passedOver = changes.length;
+      skipped = changes.length;
     },
-    unsynced: () => changes.reduce((sum, made) => sum + (made.type === 'write' ? made.bytes.length : 0), 0),
+    unsynced: () =>
+      changes.reduce((sum, pending) => sum + (pending.type === 'write' ? pending.bytes.length : 0), 0),
     crashed(kept, zeros) {
-      let left = durable;
-      let more = kept;
-      for (const made of changes) {
-        if (more === 0) break;
-        const part = made.type === 'write' ? { ...made, bytes: made.bytes.subarray(0, more) } : made;
-        left = after(left, part);
-        if (part.type === 'write') more -= part.bytes.length;
+      let result = durable;
+      let remaining = kept;
+      for (const pending of changes) {
+        if (remaining === 0) break;
+        const part =
+          pending.type === 'write' ? { ...pending, bytes: pending.bytes.subarray(0, remaining) } : pending;
+        result = applyChange(result, part);
+        if (part.type === 'write') remaining -= part.bytes.length;
       }
-      // Only a file that was growing can have them.
+      // Only a growing file can end in zeros.
       return zeros === 0 || changes.length === 0
-        ? left
-        : after(left, { type: 'truncate', length: left.length + zeros });
+        ? result
+        : applyChange(result, { type: 'truncate', length: result.length + zeros });
     },
   };
 }
 
-function after(bytes: Uint8Array, change: Change): Uint8Array {
+function applyChange(bytes: Uint8Array, change: Change): Uint8Array {
   const length =
     change.type === 'truncate'
       ? change.length
       : Math.max(bytes.length, change.position + change.bytes.length);
-  const made = new Uint8Array(length);
-  made.set(bytes.subarray(0, length));
-  if (change.type === 'write') made.set(change.bytes, change.position);
-  return made;
+  const result = new Uint8Array(length);
+  result.set(bytes.subarray(0, length));
+  if (change.type === 'write') result.set(change.bytes, change.position);
+  return result;
 }

@@ -1,4 +1,3 @@
-import { execFile } from 'node:child_process';
 import { constants, mkdirSync, statSync, write } from 'node:fs';
 import {
   type FileHandle,
@@ -9,26 +8,25 @@ import {
   rm,
   rmdir,
   stat,
-  statfs,
 } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
-import { RuntimeError } from '../runtime-error.js';
-import type { DiskFile, DiskReader, LogDisk } from './disk-files.js';
-import { longestLedger } from './ledger-records.js';
-import { lockFolder } from './lock-folder.js';
+import { RuntimeError } from '../error.js';
+import type { DiskFile, DiskReader, LogDisk } from './disk.js';
+import { spaceOn } from './free-space.js';
+import { maxLedgerBytes } from './ledger.js';
+import { lockFolder } from './lock.js';
 
-/** The file system of this machine. */
+/** The local file system. */
 export const nodeDisk: LogDisk = {
   makeFolder: makeDurably,
-  read: (file) => ifThere(() => read(file)),
+  read: (file) => ifExists(() => read(file)),
   open: async (file) => diskFile(file, await open(file, 'r+')),
   create: async (file) => diskFile(file, await open(file, 'w')),
   rename,
   syncFolder,
   lock: (folder) => withDescriptor(folder, () => lockFolder(folder)),
-  list: async (folder) => (await ifThere(() => withDescriptor(folder, () => readdir(folder)))) ?? [],
+  list: async (folder) => (await ifExists(() => withDescriptor(folder, () => readdir(folder)))) ?? [],
   remove: (file) => rm(file, { force: true }),
   openToRead,
   free: async (folder) => (await spaceOn(folder)).free,
@@ -68,7 +66,7 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
   };
   // Only on Linux does O_DSYNC guarantee as much as a sync.
   if (process.platform !== 'linux') return opened;
-  // One call instead of two takes two thirds of the time, and of the processor's, for a small write.
+  // For a small write, one call instead of two takes two thirds of the elapsed and CPU time.
   const through = await open(file, constants.O_WRONLY | constants.O_DSYNC).catch(async (error: unknown) => {
     await handle.close();
     throw error;
@@ -91,45 +89,44 @@ async function diskFile(file: string, handle: FileHandle): Promise<DiskFile> {
 
 async function makeDurably(folder: string): Promise<void> {
   const path = resolve(folder);
-  const made: string[] = [];
+  const created: string[] = [];
   try {
-    makeFolders(path, made);
-    await syncNames(await realpath(path));
+    makeFolders(path, created);
+    await syncAncestors(await realpath(path));
   } catch (error) {
-    // The next attempt must make them anew: a second sync of their names would succeed without writing
-    // anything.
-    for (const one of made.toReversed()) await rmdir(one).catch(() => {});
+    // The next attempt must create them again, because a second sync would succeed without writing anything.
+    for (const directory of created.toReversed()) await rmdir(directory).catch(() => {});
     throw error;
   }
 }
 
 /**
- * Makes the names durable that lead to a folder, as far as they are on its file system. The folder may be
- * old: the process that made it may have crashed before this step.
+ * Syncs the ancestors of a directory on the same file system. This is needed for an existing directory too: the process
+ * that created it may have crashed before this step.
  */
-async function syncNames(path: string): Promise<void> {
+async function syncAncestors(path: string): Promise<void> {
   const { dev } = await stat(path);
-  for (let above = dirname(path), at = path; above !== at; at = above, above = dirname(at)) {
-    if ((await stat(above)).dev !== dev) return;
+  for (let parent = dirname(path), child = path; parent !== child; child = parent, parent = dirname(child)) {
+    if ((await stat(parent)).dev !== dev) return;
     try {
-      await syncFolder(above);
+      await syncFolder(parent);
     } catch (error) {
-      // The folder above belongs to another user, who made this one.
+      // The parent belongs to another user, who created this directory.
       if (!['EACCES', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     }
   }
 }
 
 /**
- * Opens a file so that reading it leaves no trace: what a node reads itself must not look as if somebody copied it. Not every
- * system knows the flag, and not every user may use it.
+ * Opens a file without updating its access time, so that the node's own reads do not look like a copy in progress. Not
+ * every system supports the flag, and not every user may use it.
  */
-function openQuietly(file: string): Promise<FileHandle> {
+function openWithoutAtime(file: string): Promise<FileHandle> {
   return open(file, constants.O_RDONLY | constants.O_NOATIME).catch(() => open(file, 'r'));
 }
 
-/** Undefined if there is no such file or folder. */
-async function ifThere<T>(work: () => Promise<T>): Promise<T | undefined> {
+/** Returns undefined if the file or directory does not exist. */
+async function ifExists<T>(work: () => Promise<T>): Promise<T | undefined> {
   try {
     return await work();
   } catch (error) {
@@ -140,14 +137,14 @@ async function ifThere<T>(work: () => Promise<T>): Promise<T | undefined> {
 
 async function read(file: string): Promise<Uint8Array> {
   const found = await stat(file);
-  // Opening a pipe could wait for ever.
+  // Opening a pipe could block forever.
   if (!found.isFile()) throw new RuntimeError('damaged-ledger', `${file} is not a file: is it a ledger?`);
   const { size } = found;
-  if (size > longestLedger) {
-    const message = `${file} has ${size} bytes, and ${longestLedger} are read at most: is it a ledger?`;
+  if (size > maxLedgerBytes) {
+    const message = `${file} has ${size} bytes, and ${maxLedgerBytes} are read at most: is it a ledger?`;
     throw new RuntimeError('damaged-ledger', message);
   }
-  const handle = await openQuietly(file);
+  const handle = await openWithoutAtime(file);
   try {
     return await handle.readFile();
   } finally {
@@ -156,7 +153,7 @@ async function read(file: string): Promise<Uint8Array> {
 }
 
 async function openToRead(file: string): Promise<DiskReader | undefined> {
-  const handle = await ifThere(() => openQuietly(file));
+  const handle = await ifExists(() => openWithoutAtime(file));
   if (handle === undefined) return undefined;
   const { size, nlink, atimeMs, mtimeMs } = await handle.stat();
   return {
@@ -184,81 +181,31 @@ async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-/** The room on a disk, in bytes. */
-export interface Space {
-  readonly free: number;
-  readonly total: number;
-}
-
-/** How a file system counts. Node 26 and later give `frsize`. */
-export interface Counts {
-  readonly bavail: number;
-  readonly blocks: number;
-  readonly bsize: number;
-  readonly frsize?: number;
-}
-
-/** The units of the file systems that were asked, by folder. They never change. */
-const units = new Map<string, Promise<number | undefined>>();
-
 /**
- * The room on the disk of a folder. Blocks are counted in units of `frsize`. In some containers `bsize` is 256 times as much: it is
- * only the best size of a write.
+ * Creates a directory and its missing parents. It avoids the option `recursive`, because Node would loop forever in a
+ * directory that accepts no new entries, such as /proc.
  *
- * @param unitOf asks the system for that unit, where Node does not give it
- */
-export async function spaceOn(
-  folder: string,
-  count: (folder: string) => Promise<Counts> = statfs,
-  unitOf: (folder: string) => Promise<number | undefined> = unitOnLinux,
-): Promise<Space> {
-  const { bavail, blocks, bsize, frsize } = await count(folder);
-  const unit = frsize ?? (await unitOf(resolve(folder))) ?? bsize;
-  return { free: bavail * unit, total: blocks * unit };
-}
-
-/** Elsewhere the two are the same for Node. So they count as the same where there is no program `stat`. */
-function unitOnLinux(folder: string): Promise<number | undefined> {
-  if (process.platform !== 'linux') return Promise.resolve(undefined);
-  const known =
-    units.get(folder) ??
-    promisify(execFile)('stat', ['-f', '-c', '%S', folder], { timeout: 5000 }).then(
-      ({ stdout }) => Number(stdout) || undefined,
-      () => {
-        // It may be a moment without memory for a process: the next one who asks tries again.
-        units.delete(folder);
-        return undefined;
-      },
-    );
-  units.set(folder, known);
-  return known;
-}
-
-/**
- * Makes a folder, and all missing folders above it. It does not use the option `recursive`: if a folder
- * accepts no names, as /proc, Node would try for ever.
- *
- * @throws the error of the system
+ * @throws the system error
  */
 export function makeFolder(folder: string): void {
   makeFolders(resolve(folder), []);
 }
 
 /**
- * @param made gets the folders that were missing
- * @param isLast whether the folder above exists, so that nothing else is left to try
+ * @param created receives the directories that were missing
+ * @param isLast whether the parent exists, so that a failure is final
  */
-function makeFolders(path: string, made: string[], isLast = false): void {
+function makeFolders(path: string, created: string[], isLast = false): void {
   try {
     mkdirSync(path);
-    made.push(path);
+    created.push(path);
   } catch (error) {
     if (isFolder(path)) return;
-    const above = dirname(path);
-    if (isLast || (error as NodeJS.ErrnoException).code !== 'ENOENT' || above === path) throw error;
-    // Nodes start together, so another one may be making the same folder.
-    if (!isFolder(above)) makeFolders(above, made);
-    makeFolders(path, made, true);
+    const parent = dirname(path);
+    if (isLast || (error as NodeJS.ErrnoException).code !== 'ENOENT' || parent === path) throw error;
+    // Nodes start together, so another one may be creating the same directory.
+    if (!isFolder(parent)) makeFolders(parent, created);
+    makeFolders(path, created, true);
   }
 }
 

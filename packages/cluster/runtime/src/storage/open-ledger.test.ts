@@ -1,6 +1,6 @@
 import { encodeEntry, encodeHead, readLedger } from '@synod/roles';
 import { describe, expect, test } from 'vitest';
-import type { LedgerEntry } from './ledger-records.js';
+import type { LedgerEntry } from './ledger.js';
 import { type MemoryDisk, memoryDisk } from './memory-disk.js';
 import { openLedger } from './open-ledger.js';
 
@@ -12,11 +12,11 @@ const open = (disk: MemoryDisk): ReturnType<typeof openLedger> =>
 
 const vote = (bal: number): LedgerEntry => ({ instance: 'law', record: { type: 'vote', bal, val: 'K' } });
 
-function holding(...parts: readonly Uint8Array[]): MemoryDisk {
+function diskWith(...parts: readonly Uint8Array[]): MemoryDisk {
   return memoryDisk({ files: [[file, Uint8Array.from(parts.flatMap((part) => [...part]))]] });
 }
 
-test('what was synced is there when it is opened again', async () => {
+test('synced entries survive reopening', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
   expect(ledger.entries).toEqual([]);
@@ -26,18 +26,18 @@ test('what was synced is there when it is opened again', async () => {
   ledger.append(vote(3));
   await ledger.sync();
   await ledger.close();
-  const again = await open(disk.crashed());
-  expect(again.entries).toEqual([vote(1), vote(2), vote(3)]);
-  expect(again.size).toBe(disk.bytes(file)?.length);
+  const reopened = await open(disk.crashed());
+  expect(reopened.entries).toEqual([vote(1), vote(2), vote(3)]);
+  expect(reopened.size).toBe(disk.bytes(file)?.length);
 });
 
-test('one that an older program has written is opened, whole', async () => {
+test('a ledger written by an older release opens intact', async () => {
   const written =
     'PwAAAFVQyoFrIEYgeyJsZWRnZXIiOjEsImNsdXN0ZXIiOiJzeW5vZCIsIm5vZGUiOiJhMSIsImNvbmZpZ3VyYXRpb24iOiJj' +
     'MSJ9CjUAAADnwogZAZtKV3siaW5zdGFuY2UiOiJsYXciLCJyZWNvcmQiOnsidHlwZSI6ImJhbGxvdCIsImJhbCI6M319CjYA' +
     'AACckD9AmINQnXsiaW5zdGFuY2UiOiJsYXciLCJyZWNvcmQiOnsidHlwZSI6InByb21pc2UiLCJiYWwiOjN9fQo9AAAA/nOC' +
     'pqA5wz57Imluc3RhbmNlIjoibGF3IiwicmVjb3JkIjp7InR5cGUiOiJ2b3RlIiwiYmFsIjozLCJ2YWwiOiJLIn19Cg==';
-  const disk = holding(Buffer.from(written, 'base64'));
+  const disk = diskWith(Buffer.from(written, 'base64'));
   const { entries } = await open(disk);
   expect(entries.map(({ instance, record }) => [instance, record.type, record.bal])).toEqual([
     ['law', 'ballot', 3],
@@ -50,14 +50,14 @@ test('one that an older program has written is opened, whole', async () => {
   });
 });
 
-test('what is appended and not synced is not, after a crash', async () => {
+test('unsynced entries are lost in a crash', async () => {
   const disk = memoryDisk();
   const ledger = await open(disk);
   ledger.append(vote(1));
   expect((await open(disk.crashed())).entries).toEqual([]);
 });
 
-test('one is begun durably: a crash at every moment leaves none or a whole one', async () => {
+test('creation is atomic: a crash at any point leaves no ledger or an intact one', async () => {
   for (let crash = 0; crash < 8; crash += 1) {
     let operations = 0;
     const disk = memoryDisk({
@@ -76,11 +76,11 @@ test('one is begun durably: a crash at every moment leaves none or a whole one',
   }
 });
 
-test('a torn tail is cut, and what is written then is there', async () => {
+test('a torn tail is truncated, and later entries survive', async () => {
   const last = encodeEntry(vote(2));
   for (let kept = 0; kept < last.length; kept += 1) {
     for (const zeros of [0, 1, 100]) {
-      const disk = holding(head, encodeEntry(vote(1)), last.subarray(0, kept), new Uint8Array(zeros));
+      const disk = diskWith(head, encodeEntry(vote(1)), last.subarray(0, kept), new Uint8Array(zeros));
       const ledger = await open(disk);
       const known = kept === last.length - 1 ? [vote(1), vote(2)] : [vote(1)];
       expect(ledger.entries).toEqual(known);
@@ -91,11 +91,11 @@ test('a torn tail is cut, and what is written then is there', async () => {
   }
 });
 
-test('a crash while a torn tail is cut loses nothing', async () => {
+test('a crash while a torn tail is truncated loses nothing', async () => {
   const last = encodeEntry(vote(2));
   for (const kept of [5, last.length - 5, last.length - 1]) {
     for (let crash = 3; crash < 8; crash += 1) {
-      const start = holding(head, encodeEntry(vote(1)), last.subarray(0, kept), new Uint8Array(9));
+      const start = diskWith(head, encodeEntry(vote(1)), last.subarray(0, kept), new Uint8Array(9));
       let operations = 0;
       const disk = memoryDisk({
         files: [[file, start.bytes(file) as Uint8Array]],
@@ -113,7 +113,7 @@ test('a crash while a torn tail is cut loses nothing', async () => {
   }
 });
 
-test('what was found is durable before anybody believes it', async () => {
+test('the recovered contents are made durable before they are used', async () => {
   const operations: string[] = [];
   const disk = memoryDisk({
     files: [[file, head]],
@@ -123,8 +123,8 @@ test('what was found is durable before anybody believes it', async () => {
   expect(operations).toEqual(['lock', 'read', 'create', 'write', 'sync', 'rename', 'sync-folder']);
 });
 
-describe('after a failed sync, which leaves on the disk only what was there before', () => {
-  /** The disk of a node that stopped because of a failure. The machine goes on. */
+describe('after a failed sync, which persists nothing', () => {
+  /** The disk of a node that stopped because of a failure, on a machine that keeps running. */
   async function failedDisk(type: 'sync' | 'sync-folder'): Promise<MemoryDisk> {
     let failing = false;
     const disk = memoryDisk({
@@ -145,17 +145,17 @@ describe('after a failed sync, which leaves on the disk only what was there befo
     return disk;
   }
 
-  test.each(['sync', 'sync-folder'] as const)('what is believed later is durable: %s', async (type) => {
+  test.each(['sync', 'sync-folder'] as const)('the entries recovered later are durable: %s', async (type) => {
     const disk = await failedDisk(type);
-    const believed = await open(disk);
-    expect(believed.entries.length).toBeGreaterThan(0);
-    expect((await open(disk.crashed())).entries).toEqual(believed.entries);
-    believed.append(vote(3));
-    await believed.sync();
-    expect((await open(disk.crashed())).entries).toEqual([...believed.entries, vote(3)]);
+    const recovered = await open(disk);
+    expect(recovered.entries.length).toBeGreaterThan(0);
+    expect((await open(disk.crashed())).entries).toEqual(recovered.entries);
+    recovered.append(vote(3));
+    await recovered.sync();
+    expect((await open(disk.crashed())).entries).toEqual([...recovered.entries, vote(3)]);
   });
 
-  test('a sync alone, which succeeds, would not make it so', async () => {
+  test('another sync alone succeeds, but does not make them durable', async () => {
     const disk = await failedDisk('sync');
     await (await disk.open(file)).sync();
     expect(readLedger(disk.bytes(file) as Uint8Array).entries).toHaveLength(2);
@@ -163,21 +163,25 @@ describe('after a failed sync, which leaves on the disk only what was there befo
   });
 });
 
-describe('refused', () => {
-  const unread = Uint8Array.from(encodeEntry(vote(1)));
-  unread[20] = 0;
+describe('opening fails', () => {
+  const corrupt = Uint8Array.from(encodeEntry(vote(1)));
+  corrupt[20] = 0;
   test.each([
-    ['other-cluster', holding(encodeHead('other', 'a1')), /is of the cluster other, not of synod/],
-    ['other-node', holding(encodeHead('synod', 'a2')), /is the ledger of a2, not of a1/],
+    ['other-cluster', diskWith(encodeHead('other', 'a1')), /is of the cluster other, not of synod/],
+    ['other-node', diskWith(encodeHead('synod', 'a2')), /is the ledger of a2, not of a1/],
     [
       'other-configuration',
-      holding(encodeHead('synod', 'a1', 'c0')),
+      diskWith(encodeHead('synod', 'a1', 'c0')),
       /under another configuration of the cluster synod \(c0, not c1\): start a1 with/,
     ],
-    ['damaged-ledger', holding(head, unread), new RegExp(`is damaged at byte ${head.length}: a record has`)],
-    ['damaged-ledger', holding(new Uint8Array()), /at byte 0: it ends before the name of its node/],
-    ['damaged-ledger', holding(head.subarray(0, 20)), /at byte 0: it ends before/],
-    ['damaged-ledger', holding(new Uint8Array(4096)), /at byte 0: it ends before/],
+    [
+      'damaged-ledger',
+      diskWith(head, corrupt),
+      new RegExp(`is damaged at byte ${head.length}: a record has`),
+    ],
+    ['damaged-ledger', diskWith(new Uint8Array()), /at byte 0: it ends before the name of its node/],
+    ['damaged-ledger', diskWith(head.subarray(0, 20)), /at byte 0: it ends before/],
+    ['damaged-ledger', diskWith(new Uint8Array(4096)), /at byte 0: it ends before/],
   ])('%s', async (code, disk, message) => {
     const before = disk.bytes(file);
     await expect(open(disk)).rejects.toMatchObject({ name: 'RuntimeError', code });
@@ -185,7 +189,7 @@ describe('refused', () => {
     expect(disk.bytes(file)).toEqual(before);
   });
 
-  test('while another has it; not when that is closed', async () => {
+  test('while another user holds the lock, but not after it is closed', async () => {
     const disk = memoryDisk();
     const ledger = await open(disk);
     await expect(open(disk)).rejects.toMatchObject({ code: 'locked' });
@@ -199,7 +203,7 @@ describe('refused', () => {
     ['ENOSPC', 'write', 'disk-full', 'data/ledger.new could not be written, for the disk is full (ENOSPC)'],
     ['EIO', 'read', 'disk-failed', 'data/ledger could not be read (EIO)'],
     ['EIO', 'sync', 'disk-failed', 'data/ledger.new could not be synced (EIO)'],
-  ])('%s when it is asked to %s: %s', async (code, type, expected, message) => {
+  ])('with %s in the operation %s: %s', async (code, type, expected, message) => {
     const fault = (operation: { readonly type: string }): undefined => {
       if (operation.type === type) throw Object.assign(new Error(code), { code });
     };
@@ -210,9 +214,9 @@ describe('refused', () => {
   });
 });
 
-test('the configuration is not looked at where one side does not say it', async () => {
+test('the configuration is not checked if either side omits it', async () => {
   for (const held of [undefined, 'c0']) {
-    const disk = holding(encodeHead('synod', 'a1', held));
+    const disk = diskWith(encodeHead('synod', 'a1', held));
     const ledger = await openLedger('data', { cluster: 'synod', node: 'a1', disk });
     expect(ledger.entries).toEqual([]);
     await ledger.close();

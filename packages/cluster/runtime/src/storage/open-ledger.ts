@@ -13,85 +13,91 @@ import {
   readLedger,
 } from '@synod/roles';
 import { refuseUnknown } from '../config/check-options.js';
-import { RuntimeError } from '../runtime-error.js';
-import { attempt, type Disk } from './disk-files.js';
-import {
-  type DiskLedger,
-  type DiskLedgerOptions,
-  diskLedger,
-  type FilePlace,
-  replaceFile,
-} from './disk-ledger.js';
-import type { LedgerOrigin } from './ledger-records.js';
+import { RuntimeError } from '../error.js';
+import { attempt, type Disk } from './disk.js';
+import { createDiskLedger, type DiskLedger, type DiskLedgerOptions } from './disk-ledger.js';
+import { type FilePlace, replaceFile } from './durable-write.js';
+import type { LedgerOrigin } from './ledger.js';
 import { nodeDisk } from './node-disk.js';
 
 export interface LedgerOptions {
-  /** The cluster's name. A ledger of another cluster is refused. */
+  /** The cluster's name. A ledger of another cluster is rejected. */
   readonly cluster: string;
-  /** The node's id. A ledger of another node is refused. */
+  /** The node's ID. A ledger of another node is rejected. */
   readonly node: string;
   /**
-   * The digest of the cluster's configuration, as `shortDigest` gives it. A ledger of another configuration
-   * is refused (default: not checked).
+   * The digest of the cluster configuration, from `shortDigest`. A ledger with another digest is rejected (default: not
+   * checked).
    */
   readonly configuration?: string;
-  /** The length in bytes from which on `compactIfLarge` does anything (default: 16 MiB). */
+  /** The size in bytes above which `compactIfLarge` compacts (default: 16 MiB). */
   readonly compactAt?: number;
-  /** The disk (default: the file system of this machine). */
+  /** The disk (default: the local file system). */
   readonly disk?: Disk;
 }
 
-const names = namesOf<LedgerOptions>()('cluster node configuration compactAt disk');
+const optionNames = namesOf<LedgerOptions>()('cluster node configuration compactAt disk');
 
-/** The name of the ledger in a node's folder. */
+/** The name of the ledger file in a node's data directory. */
 export const ledgerFile = 'ledger';
 
 /**
- * Opens a node's ledger, or begins one. It cuts off what a crash has torn, and writes everything else anew,
- * so that all of it is durable when this resolves.
+ * Opens or creates a node's ledger. It discards a torn tail and rewrites the rest, so that everything is durable when
+ * this resolves.
  *
- * @throws RuntimeError `damaged-ledger`, `other-version`, `other-cluster`, `other-node`,
- * `other-configuration`, `locked`, `read-only`, `disk-full`, `disk-failed`, `unknown-option`
+ * @throws RuntimeError `damaged-ledger`, `other-version`, `other-cluster`, `other-node`, `other-configuration`,
+ * `locked`, `read-only`, `disk-full`, `disk-failed`, `unknown-option`
  */
 export async function openLedger(folder: string, options: LedgerOptions): Promise<DiskLedger> {
   const { disk = nodeDisk } = options;
-  refuseUnknown(options, names, 'openLedger');
+  refuseUnknown(options, optionNames, 'openLedger');
   const file = join(folder, ledgerFile);
-  const place: FilePlace = { disk, folder, file, fresh: `${file}.new` };
+  const paths: FilePlace = { disk, folder, file, fresh: `${file}.new` };
   await attempt(folder, 'made', () => disk.makeFolder(folder));
   const release = await attempt(folder, 'locked', () => disk.lock(folder));
   try {
-    return diskLedger({ ...(await begin(place, options)), place, release, compactAt: options.compactAt });
+    return createDiskLedger({
+      ...(await recover(paths, options)),
+      paths,
+      release,
+      compactAt: options.compactAt,
+    });
   } catch (error) {
     await release().catch(() => {});
     throw error;
   }
 }
 
-async function begin(
-  place: FilePlace,
+async function recover(
+  paths: FilePlace,
   options: LedgerOptions,
 ): Promise<Pick<DiskLedgerOptions, 'opened' | 'size' | 'entries' | 'origin'>> {
-  const { disk, file } = place;
+  const { disk, file } = paths;
   const bytes = await attempt(file, 'read', () => disk.read(file));
   const found = bytes && readLedger(bytes);
-  if (found !== undefined) refuse(file, found, options);
-  const isKept = bytes !== undefined && found?.head?.identity !== undefined;
-  const pieces = isKept ? [mended(bytes, found)] : identified(found ?? { head: options });
-  const reading = isKept ? found : readLedger(Buffer.concat(pieces));
-  // The last process may have stopped because of a failed sync. Then these bytes can be read but are not on
-  // the disk, and no sync would put them there.
-  const opened = await replaceFile(place, pieces);
+  if (found !== undefined) validateLedger(file, found, options);
+  const isCurrentFormat = bytes !== undefined && found?.head?.identity !== undefined;
+  const chunks = isCurrentFormat
+    ? [withoutTornTail(bytes, found)]
+    : encodeWithIdentity(found ?? { head: options });
+  const reading = isCurrentFormat ? found : readLedger(Buffer.concat(chunks));
+  // The previous process may have stopped because of a failed sync. These bytes would then be readable but not on disk,
+  // and no later sync would write them.
+  const opened = await replaceFile(paths, chunks);
   const entries = reading.entries.map(({ instance = '', record }) => ({ instance, record }));
   return { opened, size: reading.end, entries, origin: originOf(reading) };
 }
 
-function mended(bytes: Uint8Array, reading: LedgerReading): Uint8Array {
+function withoutTornTail(bytes: Uint8Array, reading: LedgerReading): Uint8Array {
   return reading.rest === 'whole' ? bytes : mendLedger(bytes, reading);
 }
 
-/** Refuses a ledger on which this node must not run. */
-function refuse(file: string, reading: LedgerReading, { cluster, node, configuration }: LedgerOptions): void {
+/** Rejects a ledger that this node must not run on. */
+function validateLedger(
+  file: string,
+  reading: LedgerReading,
+  { cluster, node, configuration }: LedgerOptions,
+): void {
   const { head, rest, at } = reading;
   if (head !== undefined && head.ledger > ledgerVersion) {
     throw new RuntimeError(
@@ -100,7 +106,7 @@ function refuse(file: string, reading: LedgerReading, { cluster, node, configura
     );
   }
   if (rest === 'damaged' || head === undefined) {
-    // A ledger gets its name only when its head is durable, so no crash leaves one without a head.
+    // A ledger is renamed into place only when its header is durable, so no crash leaves one without a header.
     const reason = reading.reason ?? 'it ends before the name of its node';
     throw new RuntimeError(
       'damaged-ledger',
@@ -119,20 +125,20 @@ function refuse(file: string, reading: LedgerReading, { cluster, node, configura
       `${file} is the ledger of ${head.node}, not of ${node}: give each node a folder of its own.`,
     );
   }
-  const before = head.configuration;
-  if (before !== undefined && configuration !== undefined && before !== configuration) {
+  const stored = head.configuration;
+  if (stored !== undefined && configuration !== undefined && stored !== configuration) {
     throw new RuntimeError(
       'other-configuration',
-      `${file} was written under another configuration of the cluster ${cluster} (${before}, not ${configuration}): start ${node} with the nodes, their order and roles, the quorums and the learning that it had.`,
+      `${file} was written under another configuration of the cluster ${cluster} (${stored}, not ${configuration}): start ${node} with the nodes, their order and roles, the quorums and the learning that it had.`,
     );
   }
 }
 
 /**
- * The bytes of a new ledger, with an identity that no other has; or those of one of version 1 in today's format. Its node may
- * have promised anything, so it counts as having met the others.
+ * Encodes a new ledger with a unique identity, or upgrades one of version 1. The node of an upgraded ledger may have
+ * promised anything, so its handshake counts as complete.
  */
-function identified({
+function encodeWithIdentity({
   head,
   entries,
 }: {
@@ -141,32 +147,31 @@ function identified({
 }): readonly Uint8Array[] {
   if (head === undefined) throw new RangeError('a ledger without a head has no identity');
   const { cluster, node, configuration } = head;
-  const first = encodeHead(cluster, node, configuration, { identity: randomUUID(), base: 0 });
-  if (entries === undefined) return [first];
-  return [first, encodeAcquaintance({ type: 'met', assumed: true }), ...entries.map(encodeEntry)];
+  const header = encodeHead(cluster, node, configuration, { identity: randomUUID(), base: 0 });
+  if (entries === undefined) return [header];
+  return [header, encodeAcquaintance({ type: 'met', assumed: true }), ...entries.map(encodeEntry)];
 }
 
-/** The origin of a ledger. @throws RangeError if it is of version 1 */
+/** @throws RangeError if the ledger is of version 1 */
 function originOf(reading: LedgerReading): Omit<LedgerOrigin, 'remember'> {
   const { head, acquaintances = [] } = reading;
   if (head?.identity === undefined) throw new RangeError('a ledger of version 1 has no identity');
   return { identity: head.identity, acquaintances, position: ledgerPosition(reading) };
 }
 
-/** A node's ledger as it is on the disk, even if it is damaged or torn, and whichever node it belongs to. */
+/** A node's ledger as stored on disk, even if it is corrupt or torn, and whichever node owns it. */
 export interface LedgerIn {
   readonly file: string;
-  /** The length of the file in bytes. */
+  /** The file size in bytes. */
   readonly length: number;
   readonly reading: LedgerReading;
 }
 
 /**
- * Reads the ledger of a node without changing or locking it. If the node is running, the record that it is
- * writing may look torn.
+ * Inspects a node's ledger without modifying or locking it. If the node is running, the record being written may look
+ * torn.
  *
- * @throws RuntimeError `no-ledger`, `disk-failed`, `read-only`, `damaged-ledger` if the file is longer than 1
- * GiB
+ * @throws RuntimeError `no-ledger`, `disk-failed`, `read-only`, or `damaged-ledger` if the file exceeds 1 GiB
  */
 export async function readLedgerIn(folder: string): Promise<LedgerIn> {
   const file = join(folder, ledgerFile);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { WriteQueue } from './write-queue.js';
 
-test('what waits for the disk is bounded, what is under way included', async () => {
+test('the backlog is bounded, including the write in flight', async () => {
   const writes: number[] = [];
   let done = (): void => {};
   const disk = new Promise<void>((resolve) => {
@@ -10,8 +10,8 @@ test('what waits for the disk is bounded, what is under way included', async () 
   const queue = new WriteQueue({
     file: () => 'data/ledger',
     most: 1000,
-    write: (pieces) => {
-      writes.push(pieces.length);
+    write: (chunks) => {
+      writes.push(chunks.length);
       return disk;
     },
     close: async () => {},

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { type ConnectionLimiter, createConnectionLimiter } from './connection-limiter.js';
-import type { LogLine } from './transport.js';
+import type { LogLine } from './logging.js';
 
 /** With 64 descriptors, each overflow pool holds four sockets. */
 const tinyLimiter = (): ConnectionLimiter => createConnectionLimiter(() => 64);

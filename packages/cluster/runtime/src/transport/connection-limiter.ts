@@ -1,6 +1,7 @@
 import type { Server, Socket } from 'node:net';
+import { addressText } from './address.js';
 import { descriptorLimit } from './descriptor-limit.js';
-import { addressText, type Log, logSparingly } from './transport.js';
+import { type Log, logSparingly } from './logging.js';
 
 /**
  * Keeps inbound connections from using up the file descriptors of the process.
@@ -82,13 +83,14 @@ interface Slots {
 
 /** @param descriptors returns the file descriptor limit; called once, when it is first needed */
 export function createConnectionLimiter(descriptors: () => number): ConnectionLimiter {
-  let known: Shares | undefined;
-  const shares = (): Shares => (known ??= sharesOf(descriptors()));
+  let cached: Shares | undefined;
+  const shares = (): Shares => (cached ??= sharesOf(descriptors()));
   const overrides = new Set<{ readonly limit: number }>();
   const slots: Slots = {
     limit() {
-      const wanted = overrides.size === 0 ? [maxDefaultLimit] : Array.from(overrides, ({ limit }) => limit);
-      return Math.min(shares().slots, ...wanted);
+      const requested =
+        overrides.size === 0 ? [maxDefaultLimit] : Array.from(overrides, ({ limit }) => limit);
+      return Math.min(shares().slots, ...requested);
     },
     overflow: () => shares().overflow,
     rejected: new Map(),
@@ -121,7 +123,7 @@ interface Accepted {
 
 function guard(slots: Slots, server: Server, options: GuardOptions): GuardedPort {
   const { name, log, maxSlots = Number.POSITIVE_INFINITY, onRejected } = options;
-  const sparingly = logSparingly(log);
+  const logRateLimited = logSparingly(log);
   const byEndpoints = new Map<string, Accepted>();
   const holders = new Set<Accepted>();
   const overflow = new Set<Accepted>();
@@ -147,7 +149,7 @@ function guard(slots: Slots, server: Server, options: GuardOptions): GuardedPort
       port: entry.socket.remotePort ?? 0,
     });
     const fields = { remote, reason: 'too-many', port: name, detail };
-    sparingly('too-many', { level: 'warn', event: 'refused', fields });
+    logRateLimited('too-many', { level: 'warn', event: 'refused', fields });
     return detail;
   };
   // This also reads the descriptor limit while descriptors are still free.
@@ -171,7 +173,7 @@ function guard(slots: Slots, server: Server, options: GuardOptions): GuardedPort
   server.on('error', ({ message: detail }) => {
     // The caller of `listen` reports a failure to listen.
     if (!server.listening) return;
-    sparingly('accept', { level: 'error', event: 'cannot-accept', fields: { port: name, detail } });
+    logRateLimited('accept', { level: 'error', event: 'cannot-accept', fields: { port: name, detail } });
   });
   return {
     refusal(socket) {

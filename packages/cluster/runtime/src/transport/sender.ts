@@ -1,60 +1,60 @@
 import type { NodeId } from '@synod/roles';
+import type { Counters } from './statistics.js';
 import type { ByteChannel, Envelope, Transport } from './transport.js';
-import type { Counters } from './transport-statistics.js';
 import { encodeFrame, headerLength } from './wire/codec.js';
-import { readEnvelope } from './wire/read-frame.js';
-import { Malformed } from './wire/shape.js';
+import { readEnvelope } from './wire/validate-frame.js';
+import { Malformed } from './wire/validators.js';
 
-/** The connection to another node. */
-export interface Way {
+/** An outgoing channel to another node. */
+export interface PeerChannel {
   send(bytes: Buffer): void;
 }
 
 /**
- * Sends envelopes to other nodes, and by `toSelf` to the node itself. Envelopes that others would refuse are
+ * Sends envelopes to other nodes, and through `toSelf` to the node itself. Envelopes that a peer would reject are
  * dropped.
  */
-export function sender(
+export function createSender(
   id: NodeId,
-  ways: ReadonlyMap<NodeId, Way>,
-  longest: number,
+  channels: ReadonlyMap<NodeId, PeerChannel>,
+  maxFrameBytes: number,
   { dropped }: Counters,
   toSelf: (envelope: Envelope) => void,
 ): Transport['send'] {
-  return (to, given) => {
-    const envelope = checked(given);
+  return (to, unchecked) => {
+    const envelope = validateEnvelope(unchecked);
     if (envelope === undefined) {
       dropped.malformed += 1;
       return;
     }
     if (to === id) return toSelf(envelope);
-    const way = ways.get(to);
-    if (way === undefined) {
+    const channel = channels.get(to);
+    if (channel === undefined) {
       dropped['unknown-node'] += 1;
       return;
     }
     const bytes = encodeFrame({ type: 'envelope', ...envelope });
-    if (bytes.length - headerLength > longest) dropped['too-large'] += 1;
-    else way.send(bytes);
+    if (bytes.length - headerLength > maxFrameBytes) dropped['too-large'] += 1;
+    else channel.send(bytes);
   };
 }
 
-/** Sends bytes of other protocols. What others would refuse is dropped. */
-export function byteSender(
-  ways: ReadonlyMap<NodeId, Way>,
-  longest: number,
+/** Sends the bytes of other protocols. Frames that a peer would reject are dropped. */
+export function createByteSender(
+  channels: ReadonlyMap<NodeId, PeerChannel>,
+  maxFrameBytes: number,
   { dropped }: Counters,
 ): ByteChannel['send'] {
   return (to, bytes) => {
-    const way = ways.get(to);
-    if (way === undefined) dropped['unknown-node'] += 1;
-    else if (bytes.length >= longest) dropped['too-large'] += 1;
-    else way.send(encodeFrame({ type: 'bytes', bytes }));
+    const channel = channels.get(to);
+    if (channel === undefined) dropped['unknown-node'] += 1;
+    else if (bytes.length >= maxFrameBytes) dropped['too-large'] += 1;
+    else channel.send(encodeFrame({ type: 'bytes', bytes }));
   };
 }
 
-/** The envelope as it arrives; undefined if others would close the connection because of it. */
-function checked(envelope: Envelope): Envelope | undefined {
+/** The envelope as it would arrive, or undefined if it would make a peer close the connection. */
+function validateEnvelope(envelope: Envelope): Envelope | undefined {
   try {
     return readEnvelope(envelope);
   } catch (error) {

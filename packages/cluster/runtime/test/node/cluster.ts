@@ -10,43 +10,51 @@ import {
   shortDigest,
   startNode,
 } from '../../src/index.js';
-import { disk, tracesOn } from './doubles.js';
+import { fakeDisk, tracesOn } from './doubles.js';
 
 /** Three nodes in one process. Their ledgers outlive them. */
-export interface Nodes {
+export interface TestCluster {
   readonly network: MemoryNetwork;
   readonly disk: MemoryDisk;
   /** The traces of a node, by instance. */
   readonly traces: (id: NodeId) => ReadonlyMap<string, string>;
   readonly start: (...ids: readonly NodeId[]) => Promise<void>;
-  /** Stops all running nodes. @throws the reason if one of them has failed */
+  /**
+   * Stops all running nodes.
+   *
+   * @throws the error of any node that has failed
+   */
   readonly stop: () => Promise<void>;
 }
 
-export const quick: Cluster = clusterOf(['a1', 'a2', 'a3'], {
+export const fastCluster: Cluster = clusterOf(['a1', 'a2', 'a3'], {
   name: 'parliament',
   timing: { retry: 20, tries: 2, backoff: { least: 1, most: 20 } },
 });
 
 /** @param files the files on the disk: `a1/ledger`, … */
-export function nodes(files: Iterable<readonly [string, Uint8Array]> = []): Nodes {
-  const on = memoryDisk({ files });
-  const network = memoryNetwork(quick.acceptors, { cluster: quick.name });
-  const traces = new Map(quick.acceptors.map((id) => [id, disk()]));
+export function createTestCluster(files: Iterable<readonly [string, Uint8Array]> = []): TestCluster {
+  const sharedDisk = memoryDisk({ files });
+  const network = memoryNetwork(fastCluster.acceptors, { cluster: fastCluster.name });
+  const traces = new Map(fastCluster.acceptors.map((id) => [id, fakeDisk()]));
   let running: RunningNode[] = [];
-  const made: Nodes = {
+  const testCluster: TestCluster = {
     network,
-    disk: on,
+    disk: sharedDisk,
     traces: (id) => traces.get(id)?.traces ?? new Map(),
     async start(...ids) {
-      const options = { cluster: quick.name, configuration: shortDigest(quick), disk: on };
+      const options = {
+        cluster: fastCluster.name,
+        configuration: shortDigest(fastCluster),
+        disk: sharedDisk,
+      };
       const started = ids.map(async (id) =>
         startNode({
           id,
-          cluster: quick,
+          cluster: fastCluster,
           ledger: await openLedger(id, { ...options, node: id }),
           transport: network.transport(id),
-          traces: tracesOn(traces.get(id) ?? disk(), id),
+          traces: tracesOn(traces.get(id) ?? fakeDisk(), id),
         }),
       );
       running.push(...(await Promise.all(started)));
@@ -57,6 +65,6 @@ export function nodes(files: Iterable<readonly [string, Uint8Array]> = []): Node
       await Promise.all(stopping.map((node) => node.stop()));
     },
   };
-  onTestFinished(() => made.stop());
-  return made;
+  onTestFinished(() => testCluster.stop());
+  return testCluster;
 }

@@ -1,15 +1,15 @@
 import { type RecordedEvent, recorder, resumeTrace } from '@synod/recorder';
 import { type Cluster, clusterOf, type NodeId, traceHeader } from '@synod/roles';
-import type { TraceStore } from '../../src/node/instance-traces.js';
-import type { Timers } from '../../src/node/start-options.js';
-import type { Ledger, LedgerEntry } from '../../src/storage/ledger-records.js';
+import type { Timers } from '../../src/node/options.js';
+import type { TraceStore } from '../../src/node/traces.js';
+import type { Ledger, LedgerEntry } from '../../src/storage/ledger.js';
+import { newCounters } from '../../src/transport/statistics.js';
 import type { Envelope, Transport } from '../../src/transport/transport.js';
-import { newCounters } from '../../src/transport/transport-statistics.js';
 
 export const three: Cluster = clusterOf(['a1', 'a2', 'a3']);
 
 /** A disk that survives a crash of its node. */
-export interface Disk {
+export interface FakeDisk {
   durable: LedgerEntry[];
   /** If set, a sync waits for this promise. */
   gate: Promise<void> | undefined;
@@ -18,50 +18,50 @@ export interface Disk {
   readonly traces: Map<string, string>;
 }
 
-export function disk(): Disk {
+export function fakeDisk(): FakeDisk {
   return { durable: [], gate: undefined, failure: undefined, traces: new Map() };
 }
 
-/** A ledger on that disk. It reports everything that is done to it. */
-export function ledgerOn(on: Disk, say: (what: string) => void = () => {}): Ledger {
+/** A ledger on that disk, which reports every operation. */
+export function ledgerOn(storage: FakeDisk, record: (event: string) => void = () => {}): Ledger {
   let appended: LedgerEntry[] = [];
   return {
-    entries: [...on.durable],
+    entries: [...storage.durable],
     append(entry) {
-      say(`append ${entry.record.type}`);
+      record(`append ${entry.record.type}`);
       appended.push(entry);
     },
     async sync() {
       const batch = appended;
       appended = [];
-      await on.gate;
-      if (on.failure !== undefined) throw on.failure;
-      say(`sync ${batch.length}`);
-      on.durable.push(...batch);
+      await storage.gate;
+      if (storage.failure !== undefined) throw storage.failure;
+      record(`sync ${batch.length}`);
+      storage.durable.push(...batch);
     },
-    close: async () => say('ledger closed'),
+    close: async () => record('ledger closed'),
   };
 }
 
-/** Traces on that disk. It keeps the flushed lines. */
+/** Traces on that disk, which keep the flushed lines. */
 export function tracesOn(
-  on: Disk,
+  storage: FakeDisk,
   process: NodeId,
-  say: (what: string) => void = () => {},
+  record: (event: string) => void = () => {},
 ): TraceStore & { opened: number } {
   const store = {
     opened: 0,
-    instances: () => [...on.traces.keys()],
+    instances: () => [...storage.traces.keys()],
     open(instance: string, onEvent: (event: RecordedEvent) => void = () => {}) {
       store.opened += 1;
-      const before = on.traces.get(instance);
+      const before = storage.traces.get(instance);
       const resume = before === undefined ? undefined : resumeTrace(Buffer.from(before), { process });
       for (const event of resume?.events ?? []) onEvent(event);
       const sink = {
         write(lines: string) {
-          for (const [, action] of lines.matchAll(/"action":"(\w+)"/g)) say(`trace ${action}`);
-          if (lines.includes('"chosen"')) say('trace chosen');
-          on.traces.set(instance, (on.traces.get(instance) ?? '') + lines);
+          for (const [, action] of lines.matchAll(/"action":"(\w+)"/g)) record(`trace ${action}`);
+          if (lines.includes('"chosen"')) record('trace chosen');
+          storage.traces.set(instance, (storage.traces.get(instance) ?? '') + lines);
         },
         close: () => {},
       };
@@ -71,19 +71,19 @@ export function tracesOn(
   return store;
 }
 
-/** A transport that keeps what is sent, and delivers what a test gives it. */
-export interface Post extends Transport {
+/** A transport that records what is sent, and delivers what the test injects. */
+export interface FakeTransport extends Transport {
   readonly sent: { readonly to: NodeId; readonly envelope: Envelope }[];
   stopped: boolean;
 }
 
-export function post(say: (what: string) => void = () => {}): Post {
-  const sent: Post['sent'] = [];
-  const transport: Post = {
+export function fakeTransport(record: (event: string) => void = () => {}): FakeTransport {
+  const sent: FakeTransport['sent'] = [];
+  const transport: FakeTransport = {
     sent,
     stopped: false,
     send(to, envelope) {
-      say(`send ${envelope.message.type} to ${to}`);
+      record(`send ${envelope.message.type} to ${to}`);
       sent.push({ to, envelope });
     },
     onReceive: () => {},
@@ -98,30 +98,30 @@ export function post(say: (what: string) => void = () => {}): Post {
   return transport;
 }
 
-/** Timers that fire when the test says so. */
-export interface HandTimers extends Timers {
-  /** The timers that are set, in the order in which they are due. */
+/** Timers that the test fires manually. */
+export interface ManualTimers extends Timers {
+  /** The pending timers, in the order in which they are due. */
   readonly set: { readonly delay: number; readonly fire: () => void }[];
 }
 
-export function handTimers(): HandTimers {
-  const set: HandTimers['set'] = [];
+export function manualTimers(): ManualTimers {
+  const set: ManualTimers['set'] = [];
   return {
     set,
     after(delay, fire) {
       const timer = { delay, fire };
       set.push(timer);
-      set.sort((one, other) => one.delay - other.delay);
+      set.sort((a, b) => a.delay - b.delay);
       return () => {
-        const at = set.indexOf(timer);
-        if (at >= 0) set.splice(at, 1);
+        const index = set.indexOf(timer);
+        if (index >= 0) set.splice(index, 1);
       };
     },
   };
 }
 
-/** Resolves when all promises under way have settled. */
-export function rest(): Promise<void> {
+/** Resolves when all pending microtasks have run. */
+export function nextTurn(): Promise<void> {
   return new Promise((resolve) => {
     setImmediate(resolve);
   });

@@ -1,11 +1,11 @@
 import { encodeEntry, encodeHead, type Message, readLedger } from '@synod/roles';
 import { expect, it } from 'vitest';
 import { parseConfiguration, shortDigest } from '../../src/index.js';
-import { nodes, quick } from './cluster.js';
+import { createTestCluster, fastCluster } from './cluster.js';
 
 const last = 2 ** 53 - 1;
 
-it('no message with the last ballot, or the last event, keeps an instance or a node from going on', async () => {
+it('no message with the maximum ballot or clock blocks an instance or a node', async () => {
   const messages: readonly Message[] = [
     { type: '1a', bal: last },
     { type: '1b', acc: 'a2', bal: last, mbal: last - 1, mval: 'Z' },
@@ -17,21 +17,21 @@ it('no message with the last ballot, or the last event, keeps an instance or a n
     { type: 'ask' },
     { type: 'finish' },
   ];
-  const { network, start, stop } = nodes();
+  const { network, start, stop } = createTestCluster();
   await start('a1', 'a3');
-  const mistaken = network.transport('a2');
-  await mistaken.start();
-  for (const [at, message] of messages.entries()) {
+  const faulty = network.transport('a2');
+  await faulty.start();
+  for (const [i, message] of messages.entries()) {
     for (const to of ['a1', 'a3']) {
-      mistaken.send(to, { instance: `law-${at}`, message });
-      mistaken.send(to, { instance: `clock-${at}`, message, clock: { a1: last, a2: last, a3: last } });
+      faulty.send(to, { instance: `law-${i}`, message });
+      faulty.send(to, { instance: `clock-${i}`, message, clock: { a1: last, a2: last, a3: last } });
     }
   }
-  await mistaken.stop();
+  await faulty.stop();
   for (const _ of ['at once', 'after another start']) {
     await start('a2');
-    for (const at of messages.keys()) {
-      for (const name of [`law-${at}`, `clock-${at}`]) {
+    for (const i of messages.keys()) {
+      for (const name of [`law-${i}`, `clock-${i}`]) {
         await network.client('a1').query(name);
         expect(await network.client('a3').propose(name, 'K')).toEqual({ type: 'chosen', val: 'K' });
         expect(await network.client('a1').query(name)).toEqual({ type: 'chosen', val: 'K' });
@@ -43,24 +43,24 @@ it('no message with the last ballot, or the last event, keeps an instance or a n
 });
 
 /**
- * A ledger written by commit 661145b. It has the law that was voted for in ballot 0, and an instance in which
- * the last ballot was promised.
+ * A ledger from an early release. It has the instance `law` with a vote in ballot 0, and an instance in which the
+ * maximum ballot was promised.
  */
 const written =
   'UgAAAG5qocg4WAVBeyJsZWRnZXIiOjEsImNsdXN0ZXIiOiJwYXJsaWFtZW50Iiwibm9kZSI6ImExIiwiY29uZmlndXJhdGlvbiI6IjE2MWQzZWQzMTUxMzdlNjkifQo1AAAAlAKm81nuT+97Imluc3RhbmNlIjoibGF3IiwicmVjb3JkIjp7InR5cGUiOiJiYWxsb3QiLCJiYWwiOjB9fQo2AAAA71ARqsD2VSV7Imluc3RhbmNlIjoibGF3IiwicmVjb3JkIjp7InR5cGUiOiJwcm9taXNlIiwiYmFsIjowfX0KQgAAAILzq7z8F/AMeyJpbnN0YW5jZSI6ImxhdyIsInJlY29yZCI6eyJ0eXBlIjoidm90ZSIsImJhbCI6MCwidmFsIjoib2xpdmVzIn19CkcAAAB9IP8NBO06VHsiaW5zdGFuY2UiOiJzdHVjayIsInJlY29yZCI6eyJ0eXBlIjoicHJvbWlzZSIsImJhbCI6OTAwNzE5OTI1NDc0MDk5MX19Cg==';
 
-it('ledgers that have such a promise open, and their nodes serve all other instances', async () => {
+it('ledgers with such a promise still open, and their nodes serve all other instances', async () => {
   const ledger = Buffer.from(written, 'base64');
   const { head, entries } = readLedger(ledger);
-  const listed = quick.acceptors.map((id, at) => ({ id, address: `127.0.0.1:${7001 + at}` }));
+  const listed = fastCluster.acceptors.map((id, i) => ({ id, address: `127.0.0.1:${7001 + i}` }));
   const { cluster } = parseConfiguration(JSON.stringify({ cluster: 'parliament', nodes: listed }), 'file');
   expect(head?.configuration).toBe(shortDigest(cluster));
   const others = ['a2', 'a3'].map((id) => {
     const parts = [encodeHead('parliament', id, head?.configuration), ...entries.map(encodeEntry)];
     return [`${id}/ledger`, Buffer.concat(parts)] as const;
   });
-  const { network, start } = nodes([['a1/ledger', ledger], ...others]);
-  await start(...quick.acceptors);
+  const { network, start } = createTestCluster([['a1/ledger', ledger], ...others]);
+  await start(...fastCluster.acceptors);
   const client = network.client('a1');
   expect(await client.query('law')).toEqual({ type: 'chosen', val: 'olives' });
   await expect(client.propose('stuck', 'K')).rejects.toMatchObject({ code: 'exhausted' });

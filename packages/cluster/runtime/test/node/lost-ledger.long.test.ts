@@ -3,20 +3,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { clusterOf, encodeEntry, encodeHead, type NodeId } from '@synod/roles';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { NodeLogLine } from '../../src/node/node-log.js';
-import { type RunningNode, startNode } from '../../src/node/start-node.js';
+import type { NodeLogLine } from '../../src/node/logger.js';
+import { type RunningNode, startNode } from '../../src/node/start.js';
 import { memoryDisk } from '../../src/storage/memory-disk.js';
 import { openLedger } from '../../src/storage/open-ledger.js';
-import { memoryNetwork } from '../../src/transport/memory/memory-network.js';
-import { tcpTransport } from '../../src/transport/tcp/tcp-transport.js';
-import { nowhere } from '../transport/nodes.js';
+import { memoryNetwork } from '../../src/transport/memory-network.js';
+import { tcpTransport } from '../../src/transport/tcp/transport.js';
+import { unboundAddresses } from '../transport/nodes.js';
 
 const ids = ['a1', 'a2', 'a3'];
 const cluster = clusterOf(ids, {
   timing: { retry: 20, tries: 3, backoff: { least: 5, most: 50 } },
 });
 
-interface Place {
+interface Fixture {
   readonly folder: (id: NodeId) => string;
   readonly running: Map<NodeId, RunningNode>;
   readonly log: NodeLogLine[];
@@ -25,10 +25,10 @@ interface Place {
   readonly propose: (node: NodeId, value: string, instance?: string) => Promise<unknown>;
 }
 
-/** Nodes over TCP, each with a folder on the disk. */
-async function place(): Promise<Place> {
+/** Nodes over TCP, each with a real data directory. */
+async function setup(): Promise<Fixture> {
   const root = await mkdtemp(join(tmpdir(), 'synod-lost-ledger-'));
-  const addresses = nowhere(ids);
+  const addresses = unboundAddresses(ids);
   const running = new Map<NodeId, RunningNode>();
   const log: NodeLogLine[] = [];
   const folder = (id: NodeId): string => join(root, id);
@@ -69,11 +69,11 @@ async function place(): Promise<Place> {
 
 const old = { type: 'chosen', val: 'OLD' };
 
-describe('an acceptor whose folder was emptied', () => {
+describe('an acceptor whose data directory was emptied', () => {
   it.each([[['a2', 'a3']], [['a3', 'a2']], [['a2', 'a1']], [['a3', 'a1', 'a2']]])(
-    'never votes again: started as %j',
+    'never votes again, with the start order %j',
     async (order) => {
-      const { start, stop, propose, folder, running } = await place();
+      const { start, stop, propose, folder, running } = await setup();
       await start(...ids);
       expect(await propose('a1', 'FIRST', 'bill')).toMatchObject({ val: 'FIRST' });
       await stop('a3');
@@ -81,10 +81,10 @@ describe('an acceptor whose folder was emptied', () => {
       await stop('a1', 'a2');
       await rm(folder('a2'), { recursive: true });
       await start(...order);
-      // With the other two nodes, a2 would choose another value and say that there was none.
-      const whole = order.find((id) => id !== 'a2') as string;
-      const known = running.get(whole)?.ask({ type: 'query', instance: 'law' });
-      const answer = propose(whole, 'NEW');
+      // If a2 participated, it could report that nothing was chosen and help choose another value.
+      const intact = order.find((id) => id !== 'a2') as string;
+      const known = running.get(intact)?.ask({ type: 'query', instance: 'law' });
+      const answer = propose(intact, 'NEW');
       await expect(running.get('a2')?.stopped).rejects.toMatchObject({
         code: 'lost-ledger',
         message: expect.stringMatching(
@@ -97,8 +97,8 @@ describe('an acceptor whose folder was emptied', () => {
     },
   );
 
-  it('goes on when it has the folder again that it had', async () => {
-    const { start, stop, propose, folder, running } = await place();
+  it('participates again when its original directory is restored', async () => {
+    const { start, stop, propose, folder, running } = await setup();
     await start(...ids);
     expect(await propose('a1', 'OLD')).toEqual(old);
     await stop('a2');
@@ -113,15 +113,15 @@ describe('an acceptor whose folder was emptied', () => {
     expect(await propose('a2', 'NEW', 'bill')).toMatchObject({ val: 'NEW' });
   });
 
-  it('is known by its position, if an old copy was put there', async () => {
-    const { start, stop, propose, folder, running } = await place();
+  it('is detected by its position if a stale copy is restored', async () => {
+    const { start, stop, propose, folder, running } = await setup();
     await start(...ids);
     await propose('a2', 'A', 'bill');
     await stop('a2');
     await cp(folder('a2'), folder('copy'), { recursive: true });
     await start('a2');
     expect(await propose('a2', 'OLD')).toEqual(old);
-    // Nodes that knew the value only in memory have forgotten it.
+    // Restart all nodes, so that none has the value in memory.
     await stop(...ids);
     await rm(folder('a2'), { recursive: true });
     await cp(folder('copy'), folder('a2'), { recursive: true });
@@ -136,34 +136,34 @@ describe('an acceptor whose folder was emptied', () => {
 });
 
 describe('a new cluster', () => {
-  it('chooses nothing until all acceptors have met once, and says for whom it waits', async () => {
-    const { start, stop, propose, running, log } = await place();
+  it('chooses nothing until all acceptors have completed the handshake, and reports which one is missing', async () => {
+    const { start, stop, propose, running, log } = await setup();
     await start('a1', 'a2');
     const answer = propose('a1', 'OLD');
     await expect
       .poll(() => running.get('a1')?.ask({ type: 'status' }), { timeout: 60_000 })
       .toMatchObject({ status: { waitsFor: 'a3', waiting: 1 } });
-    const said = /^a1 waits for a3: a new cluster chooses nothing until all acceptors have met/;
+    const warning = /^a1 waits for a3: a new cluster chooses nothing until all acceptors have met/;
     await expect
-      .poll(() => log.some(({ message = '' }) => said.test(message)), { timeout: 60_000 })
+      .poll(() => log.some(({ message = '' }) => warning.test(message)), { timeout: 60_000 })
       .toBe(true);
     await start('a3');
     expect(await answer).toEqual(old);
-    // From now on a majority is enough, in whatever order the nodes start.
+    // From now on a majority is enough, in any start order.
     await stop(...ids);
     await start('a3', 'a1');
     expect(await propose('a3', 'B', 'bill')).toMatchObject({ val: 'B' });
   });
 });
 
-describe('ledgers from before identities', () => {
+describe('ledgers that predate identities', () => {
   const ledger = (id: NodeId): Uint8Array =>
     Buffer.concat([
       encodeHead('synod', id),
       encodeEntry({ instance: 'law', record: { type: 'vote', bal: 3, val: 'OLD' } }),
     ]);
 
-  it('take part at once; one that is not there any more does not', async () => {
+  it('participate immediately, but a node without one does not', async () => {
     const disk = memoryDisk({ files: ['a1', 'a2'].map((id) => [join(id, 'ledger'), ledger(id)]) });
     const network = memoryNetwork(ids);
     const start = async (id: NodeId): Promise<RunningNode> => {

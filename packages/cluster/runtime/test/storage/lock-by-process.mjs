@@ -1,5 +1,5 @@
-// The lock of an older program: a file whose name tells the process. It does not hold between containers.
-// This is plain JavaScript, because the test starts it as that program would be started.
+// The lock of an older release: a file whose name identifies the process. It does not work across containers. This is
+// plain JavaScript, because the test runs it in a child process without a build step.
 import { readdir, readFile, unlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 

@@ -14,11 +14,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readLedger } from '@synod/roles';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { LedgerEntry } from '../../src/storage/ledger-records.js';
+import type { LedgerEntry } from '../../src/storage/ledger.js';
 import { nodeDisk } from '../../src/storage/node-disk.js';
 import { openLedger } from '../../src/storage/open-ledger.js';
 
-const whose = { cluster: 'synod', node: 'a1' };
+const owner = { cluster: 'synod', node: 'a1' };
 const vote = (bal: number): LedgerEntry => ({ instance: 'law', record: { type: 'vote', bal, val: 'K' } });
 
 let folder: string;
@@ -29,8 +29,8 @@ afterEach(() => {
   rmSync(join(folder, '..', '..'), { recursive: true });
 });
 
-test('written, torn, cut, made smaller, and read again', async () => {
-  const ledger = await openLedger(folder, whose);
+test('a ledger survives a torn write and a compaction', async () => {
+  const ledger = await openLedger(folder, owner);
   for (let bal = 0; bal < 50; bal += 1) {
     ledger.append(vote(bal));
     if (bal % 7 === 0) await ledger.sync();
@@ -39,7 +39,7 @@ test('written, torn, cut, made smaller, and read again', async () => {
   expect(readdirSync(folder)).toEqual(['ledger']);
 
   truncateSync(join(folder, 'ledger'), ledger.size - 5);
-  const torn = await openLedger(folder, whose);
+  const torn = await openLedger(folder, owner);
   expect(torn.entries).toEqual(Array.from({ length: 49 }, (_, bal) => vote(bal)));
   await torn.compact();
   torn.append(vote(60));
@@ -51,28 +51,28 @@ test('written, torn, cut, made smaller, and read again', async () => {
   });
 });
 
-test('nodes that start at once in a folder that is not there', async () => {
-  const nodes = Array.from({ length: 9 }, (_, at) => `a${at}`);
+test('nodes can start concurrently in a directory that does not exist', async () => {
+  const nodes = Array.from({ length: 9 }, (_, i) => `a${i}`);
   const open = (node: string) => openLedger(join(folder, node), { cluster: 'synod', node });
   const ledgers = await Promise.all(nodes.map(open));
   for (const ledger of ledgers) await ledger.close();
   expect(readdirSync(folder)).toEqual(nodes);
 });
 
-test('a file where the folder should be', async () => {
+test('a file in place of the directory is an error', async () => {
   writeFileSync(join(folder, '..', '..', 'file'), '');
-  const opened = openLedger(join(folder, '..', '..', 'file', 'a1'), whose);
+  const opened = openLedger(join(folder, '..', '..', 'file', 'a1'), owner);
   await expect(opened).rejects.toMatchObject({ code: 'disk-failed' });
 });
 
-test.runIf(process.platform === 'linux')('a folder that refuses every name', async () => {
-  await expect(openLedger('/proc/synod/a1', whose)).rejects.toThrow(
+test.runIf(process.platform === 'linux')('a directory that accepts no new entries is an error', async () => {
+  await expect(openLedger('/proc/synod/a1', owner)).rejects.toThrow(
     '/proc/synod/a1 could not be made (ENOENT)',
   );
 });
 
 test.runIf(process.platform === 'linux')(
-  'a file that nodes read is shared only once somebody else reads it',
+  'a file counts as shared only once another program reads it',
   async ({ skip }) => {
     const file = `${folder.replace(/nodes.*/, '')}file`;
     const isShared = async (): Promise<boolean | undefined> => {
@@ -82,10 +82,10 @@ test.runIf(process.platform === 'linux')(
       return reader?.isShared;
     };
     writeFileSync(file, 'x');
-    // The clock of a file system is coarse.
+    // File timestamps are coarse.
     await new Promise((resolve) => void setTimeout(resolve, 20));
     expect([await isShared(), await isShared()]).toEqual([false, false]);
-    // A member reads its segments so when it starts.
+    // This is how a member reads its segments at startup.
     await nodeDisk.read(file);
     expect(await isShared()).toBe(false);
     readFileSync(file);
@@ -96,7 +96,7 @@ test.runIf(process.platform === 'linux')(
 );
 
 test.runIf(process.platform === 'linux')(
-  'names of folders are durable, also after a sync that failed',
+  'new directories are made durable, also after a failed sync',
   async () => {
     const synced: string[] = [];
     let failing = true;
@@ -108,14 +108,14 @@ test.runIf(process.platform === 'linux')(
       synced.push(readlinkSync(`/proc/self/fd/${this.fd}`));
     });
     try {
-      const above = realpathSync(join(folder, '..', '..'));
-      await expect(openLedger(folder, whose)).rejects.toThrow(`${folder} could not be made (EIO)`);
-      expect(readdirSync(above)).toEqual([]);
+      const parent = realpathSync(join(folder, '..', '..'));
+      await expect(openLedger(folder, owner)).rejects.toThrow(`${folder} could not be made (EIO)`);
+      expect(readdirSync(parent)).toEqual([]);
       failing = false;
       for (const _ of ['made', 'there']) {
         synced.length = 0;
-        await (await openLedger(folder, whose)).close();
-        expect(synced.slice(0, 3)).toEqual([join(above, 'nodes'), above, join(above, '..')]);
+        await (await openLedger(folder, owner)).close();
+        expect(synced.slice(0, 3)).toEqual([join(parent, 'nodes'), parent, join(parent, '..')]);
       }
     } finally {
       sync.mockRestore();

@@ -3,13 +3,13 @@ import { createServer, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { ClientResponse } from '../../src/client/client.js';
 import { connect, connectChannel } from '../../src/client/connect.js';
-import { RuntimeError } from '../../src/runtime-error.js';
-import type { Address } from '../../src/transport/transport.js';
+import { RuntimeError } from '../../src/error.js';
+import type { Address } from '../../src/transport/address.js';
 import { encodeFrame } from '../../src/transport/wire/codec.js';
-import { type NodeOptions, nowhere, raw, startNode, type TestNode } from './nodes.js';
+import { type NodeOptions, rawSocket, startNode, type TestNode, unboundAddresses } from './nodes.js';
 
-async function served(options: NodeOptions = {}): Promise<TestNode> {
-  const node = await startNode('n1', nowhere(), options);
+async function startServer(options: NodeOptions = {}): Promise<TestNode> {
+  const node = await startNode('n1', unboundAddresses(), options);
   node.transport.onRequest = (request) => {
     if (request.type === 'propose') return Promise.resolve({ type: 'chosen', val: request.value });
     if (request.type === 'query') return Promise.resolve({ type: 'unknown' });
@@ -19,79 +19,81 @@ async function served(options: NodeOptions = {}): Promise<TestNode> {
 }
 
 async function client(address: Address, options: Parameters<typeof connect>[1] = {}) {
-  const made = await connect(address, { connectTimeout: 60_000, requestTimeout: 60_000, ...options });
-  onTestFinished(() => made.close());
-  return made;
+  const connected = await connect(address, { connectTimeout: 60_000, requestTimeout: 60_000, ...options });
+  onTestFinished(() => connected.close());
+  return connected;
 }
 
 describe('a client', () => {
-  it('proposes, queries and asks for the status', async () => {
-    const { transport } = await served();
-    const made = await client(transport.address, { cluster: 'test' });
-    expect(made).toMatchObject({ node: 'n1', cluster: 'test' });
-    expect(await made.propose('law', '\uFEFFolive'.repeat(100))).toEqual({
+  it('proposes, queries and fetches the status', async () => {
+    const { transport } = await startServer();
+    const connected = await client(transport.address, { cluster: 'test' });
+    expect(connected).toMatchObject({ node: 'n1', cluster: 'test' });
+    expect(await connected.propose('law', '\uFEFFolive'.repeat(100))).toEqual({
       type: 'chosen',
       val: '\uFEFFolive'.repeat(100),
     });
-    expect(await made.query('law')).toEqual({ type: 'unknown' });
-    expect(await made.status()).toEqual({ node: 'n1', instances: 2, ready: true });
+    expect(await connected.query('law')).toEqual({ type: 'unknown' });
+    expect(await connected.status()).toEqual({ node: 'n1', instances: 2, ready: true });
     expect(transport.statistics.requests).toBe(3);
   });
 
-  it('gets each answer to its question, in whatever order they come', async () => {
-    const { transport } = await served();
+  it('matches responses to requests in any order', async () => {
+    const { transport } = await startServer();
     const answers: (() => void)[] = [];
     transport.onRequest = (request) =>
       new Promise((resolve) => {
         answers.push(() => resolve({ type: 'chosen', val: request.type === 'propose' ? request.value : '' }));
         if (answers.length === 100) for (const answer of answers.toReversed()) answer();
       });
-    const made = await client(transport.address);
-    const asked = Array.from({ length: 100 }, (_, index) => made.propose('law', `v${index}`));
+    const connected = await client(transport.address);
+    const asked = Array.from({ length: 100 }, (_, index) => connected.propose('law', `v${index}`));
     expect((await Promise.all(asked)).map(({ val }) => val)).toEqual(
       Array.from(asked, (_, index) => `v${index}`),
     );
   });
 
-  it('is told what the node rejects with, and no more of an error that is none of ours', async () => {
-    const node = await served();
-    const made = await client(node.transport.address);
+  it("receives the node's RuntimeErrors, but no details of other errors", async () => {
+    const node = await startServer();
+    const connected = await client(node.transport.address);
     const thrown: unknown[] = [
       new RuntimeError('disk-failed', 'The disk\nis full.'),
       new TypeError('secret'),
     ];
     node.transport.onRequest = () => Promise.reject(thrown.shift() as Error);
-    await expect(made.query('law')).rejects.toMatchObject({
+    await expect(connected.query('law')).rejects.toMatchObject({
       code: 'disk-failed',
       message: 'The disk is full.',
     });
-    await expect(made.query('law')).rejects.toMatchObject({
+    await expect(connected.query('law')).rejects.toMatchObject({
       code: 'internal-error',
       message: 'The node could not answer; its log says why.',
     });
     expect((await node.event('request-failed')).fields['detail']).toMatch('secret');
     node.transport.onRequest = () => Promise.resolve({ type: 'maybe' } as unknown as ClientResponse);
-    await expect(made.query('law')).rejects.toMatchObject({ code: 'internal-error' });
+    await expect(connected.query('law')).rejects.toMatchObject({ code: 'internal-error' });
     node.transport.onRequest = () => Promise.resolve({ type: 'status', status: {} });
-    await expect(made.query('law')).rejects.toMatchObject({ code: 'bad-answer' });
+    await expect(connected.query('law')).rejects.toMatchObject({ code: 'bad-answer' });
   });
 
-  it('is told that its question cannot be asked, and may go on', async () => {
-    const { transport } = await served();
-    const made = await client(transport.address);
-    await expect(made.query('')).rejects.toMatchObject({ code: 'bad-request' });
-    await expect(made.query('x'.repeat(201))).rejects.toMatchObject({ code: 'bad-request' });
-    await expect(made.propose('law', '\uDC00')).rejects.toMatchObject({ code: 'bad-request' });
-    await expect(made.propose('law', 'x'.repeat(2_000_000))).rejects.toMatchObject({ code: 'bad-request' });
-    await expect(made.propose('law', 'x'.repeat(600_000))).rejects.toMatchObject({
+  it('gets an error for an invalid request, and stays usable', async () => {
+    const { transport } = await startServer();
+    const connected = await client(transport.address);
+    await expect(connected.query('')).rejects.toMatchObject({ code: 'bad-request' });
+    await expect(connected.query('x'.repeat(201))).rejects.toMatchObject({ code: 'bad-request' });
+    await expect(connected.propose('law', '\uDC00')).rejects.toMatchObject({ code: 'bad-request' });
+    await expect(connected.propose('law', 'x'.repeat(2_000_000))).rejects.toMatchObject({
+      code: 'bad-request',
+    });
+    await expect(connected.propose('law', 'x'.repeat(600_000))).rejects.toMatchObject({
       code: 'bad-request',
       message: 'A value may have at most 524288 bytes.',
     });
-    expect(await made.propose('law', 'x'.repeat(500_000))).toMatchObject({ type: 'chosen' });
+    expect(await connected.propose('law', 'x'.repeat(500_000))).toMatchObject({ type: 'chosen' });
   });
 
-  it('waits no longer than it was told to, and takes no late answer for another', async () => {
-    const { transport } = await served();
+  it('times out, and does not mistake a late response for another one', async () => {
+    const { transport } = await startServer();
     let late: ((response: ClientResponse) => void) | undefined;
     transport.onRequest = (request) =>
       request.type === 'propose'
@@ -99,14 +101,14 @@ describe('a client', () => {
             late = resolve;
           })
         : Promise.resolve({ type: 'unknown' });
-    const made = await client(transport.address, { requestTimeout: 1000 });
-    await expect(made.propose('law', 'K')).rejects.toMatchObject({ code: 'time-out' });
+    const connected = await client(transport.address, { requestTimeout: 1000 });
+    await expect(connected.propose('law', 'K')).rejects.toMatchObject({ code: 'time-out' });
     late?.({ type: 'chosen', val: 'K' });
-    expect(await made.query('law')).toEqual({ type: 'unknown' });
+    expect(await connected.query('law')).toEqual({ type: 'unknown' });
   });
 
-  it('is told when the connection is lost, and the node is told that nobody waits', async () => {
-    const { transport } = await served();
+  it("fails when the connection is lost, and the node's handler is aborted", async () => {
+    const { transport } = await startServer();
     const gone: AbortSignal[] = [];
     let asked: () => void = () => undefined;
     transport.onRequest = (_request, signal) => {
@@ -114,12 +116,12 @@ describe('a client', () => {
       asked();
       return new Promise(() => undefined);
     };
-    const made = await client(transport.address);
+    const connected = await client(transport.address);
     const closed = await client(transport.address);
     const received = new Promise<void>((resolve) => {
       asked = () => gone.length === 2 && resolve();
     });
-    const waiting = [made.query('law'), closed.query('law')].map((answer) =>
+    const waiting = [connected.query('law'), closed.query('law')].map((answer) =>
       answer.catch((error: unknown) => error),
     );
     await received;
@@ -131,23 +133,25 @@ describe('a client', () => {
     await transport.stop();
     for (const error of await Promise.all(waiting)) expect(error).toMatchObject({ code: 'connection-lost' });
     expect(gone.every((signal) => signal.aborted)).toBe(true);
-    await expect(made.status()).rejects.toMatchObject({ code: 'connection-lost' });
+    await expect(connected.status()).rejects.toMatchObject({ code: 'connection-lost' });
   });
 
-  it('is busy with so many requests at once, and no more', async () => {
-    const { transport } = await served({ limits: { requests: 2 } });
+  it('is rejected as busy beyond the limit of concurrent requests', async () => {
+    const { transport } = await startServer({ limits: { requests: 2 } });
     transport.onRequest = () => new Promise(() => undefined);
-    const made = await client(transport.address);
-    const [first, second] = [made.query('a'), made.query('b')].map((answer) => answer.catch(() => 'lost'));
-    await expect(made.query('c')).rejects.toMatchObject({ code: 'busy' });
-    await made.close();
+    const connected = await client(transport.address);
+    const [first, second] = [connected.query('a'), connected.query('b')].map((answer) =>
+      answer.catch(() => 'lost'),
+    );
+    await expect(connected.query('c')).rejects.toMatchObject({ code: 'busy' });
+    await connected.close();
     expect(await Promise.all([first, second])).toEqual(['lost', 'lost']);
   });
 });
 
 describe('a client cannot connect', () => {
-  it('where nobody listens, to no address, to another cluster', async () => {
-    const { transport } = await served();
+  it('to a closed port, an invalid address or another cluster', async () => {
+    const { transport } = await startServer();
     const { address } = transport;
     await expect(client(address, { cluster: 'parliament' })).rejects.toMatchObject({
       code: 'other-cluster',
@@ -163,15 +167,15 @@ describe('a client cannot connect', () => {
   });
 
   it.each<[string, string, Uint8Array | undefined]>([
-    ['says nothing', 'time-out', undefined],
+    ['sends nothing', 'time-out', undefined],
     ['speaks HTTP', 'not-a-node', Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')],
     ['speaks another version', 'other-version', encodeFrame({ type: 'hello', version: 2 } as never)],
     [
-      'answers before it greets',
+      'responds before its hello',
       'not-a-node',
       encodeFrame({ type: 'response', id: 0, response: { type: 'unknown' } }),
     ],
-  ])('to who %s: %s', async (_, code, bytes) => {
+  ])('to a server that %s: %s', async (_, code, bytes) => {
     const server = createServer((socket) => {
       socket.on('error', () => undefined);
       if (bytes !== undefined) socket.write(bytes);
@@ -186,7 +190,7 @@ describe('a client cannot connect', () => {
     expect(error).toMatchObject({ code, message: expect.stringMatching(/^[^\n]+[.?]$/) });
   });
 
-  it('once the call is given up: the connection ends at once', async () => {
+  it('after the attempt is aborted, which closes the connection immediately', async () => {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     onTestFinished(() => void server.close());
@@ -200,25 +204,25 @@ describe('a client cannot connect', () => {
     const [socket] = (await once(server, 'connection')) as [Socket];
     const ended = once(socket.on('error', () => undefined).resume(), 'close');
     stop.abort();
-    const givenUp = { code: 'cannot-connect', message: `The call to 127.0.0.1:${port} was given up.` };
-    expect(await calling).toMatchObject(givenUp);
+    const aborted = { code: 'cannot-connect', message: `The call to 127.0.0.1:${port} was given up.` };
+    expect(await calling).toMatchObject(aborted);
     await ended;
-    expect(await call()).toMatchObject(givenUp);
+    expect(await call()).toMatchObject(aborted);
   });
 });
 
 describe('a node closes the connection of a client', () => {
-  it('that sends envelopes, or speaks before its hello', async () => {
-    const { transport } = await served();
-    const one = await raw(transport.address);
-    one.say({ type: 'hello', as: 'client', version: 1 });
-    await one.heard.until(({ type }) => type === 'hello');
-    one.say({ type: 'envelope', instance: 'law', message: { type: 'ask' } });
-    await one.closed;
-    const other = await raw(transport.address);
-    other.say({ type: 'request', id: 0, request: { type: 'status' } });
+  it('that sends envelopes, or sends a request before its hello', async () => {
+    const { transport } = await startServer();
+    const first = await rawSocket(transport.address);
+    first.send({ type: 'hello', as: 'client', version: 1 });
+    await first.received.until(({ type }) => type === 'hello');
+    first.send({ type: 'envelope', instance: 'law', message: { type: 'ask' } });
+    await first.closed;
+    const other = await rawSocket(transport.address);
+    other.send({ type: 'request', id: 0, request: { type: 'status' } });
     await other.closed;
     expect(transport.statistics.refused.unexpected).toBe(2);
-    expect(other.heard.all).toEqual([]);
+    expect(other.received.all).toEqual([]);
   });
 });

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { connect } from '../../src/client/connect.js';
-import { raw, startNode } from './nodes.js';
-import { refused, undisturbed } from './undisturbed.js';
+import { connectedPair, rejectionCounts } from './connected-pair.js';
+import { rawSocket, startNode } from './nodes.js';
 
 it('at its connection limit, a node refuses clients but accepts peers and administrators', async () => {
-  const { n1, check, addresses } = await undisturbed({ limits: { connections: 1 } });
+  const { n1, check, addresses } = await connectedPair({ limits: { connections: 1 } });
   const { address } = n1.transport;
   n1.transport.onRequest = async () => ({ type: 'status', status: { up: true } });
   const first = await connect(address);
@@ -13,11 +13,11 @@ it('at its connection limit, a node refuses clients but accepts peers and admini
     code: 'too-many',
     message: expect.stringContaining('n1 has too many connections (the limit is 1)'),
   });
-  expect(refused(n1)).toEqual({ 'too-many': 1 });
+  expect(rejectionCounts(n1)).toEqual({ 'too-many': 1 });
 
   // More than any overflow pool holds.
-  const oldest = await raw(address);
-  for (let n = 0; n < 260; n += 1) await raw(address);
+  const oldest = await rawSocket(address);
+  for (let n = 0; n < 260; n += 1) await rawSocket(address);
   await oldest.closed;
   const n3 = await startNode('n3', addresses);
   await n3.event('connected', { node: 'n1' });

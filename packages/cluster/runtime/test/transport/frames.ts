@@ -1,7 +1,7 @@
 import type { Message } from '@synod/roles';
 import fc from 'fast-check';
 import type { ClientRequest, ClientResponse } from '../../src/client/client.js';
-import type { Frame } from '../../src/transport/wire/wire-frame.js';
+import type { Frame } from '../../src/transport/wire/frame.js';
 
 const text = fc.oneof(
   fc.string({ unit: 'grapheme' }),
@@ -10,11 +10,11 @@ const text = fc.oneof(
 const name = fc.oneof(
   fc
     .string({ unit: 'grapheme-composite', minLength: 1, maxLength: 20 })
-    .filter((made) => !/\p{Cc}/u.test(made)),
+    .filter((value) => !/\p{Cc}/u.test(value)),
   fc.constantFrom('n1', 'x'.repeat(200), 'constructor', 'toString'),
 );
-/** A name that a field can have: msgpack refuses `__proto__`, and no node has it. */
-const field = name.filter((made) => made !== '__proto__');
+/** A valid map key. msgpack rejects `__proto__`, and no node has that name. */
+const field = name.filter((value) => value !== '__proto__');
 const line = fc.string({ unit: 'grapheme-ascii' });
 const bal = fc.maxSafeNat();
 const vote = fc.oneof(fc.constant({ mbal: -1, mval: undefined }), fc.record({ mbal: bal, mval: text }));
@@ -38,7 +38,7 @@ const request: fc.Arbitrary<ClientRequest> = fc.oneof(
   fc.constant({ type: 'status' as const }),
 );
 
-// Numbers without minus zero, which becomes zero on the wire.
+// Numbers other than negative zero, which becomes zero on the wire.
 const finite = fc.double({ noNaN: true, noDefaultInfinity: true }).map((double) => double + 0);
 const scalar = fc.oneof(line, fc.boolean(), fc.integer(), finite);
 const response: fc.Arbitrary<ClientResponse> = fc.oneof(
@@ -99,7 +99,7 @@ export const examples: readonly Frame[] = [
       { type: 'finish' },
       { type: 'nothing', bal: 1 },
     ] as const
-  ).map((each) => ({ type: 'envelope', instance: 'law', message: each, clock: { n1: 1 } }) as const),
+  ).map((item) => ({ type: 'envelope', instance: 'law', message: item, clock: { n1: 1 } }) as const),
   { type: 'greeting', identity: 'i', met: false, position: 3 },
   { type: 'request', id: 1, request: { type: 'propose', instance: 'law', value: 'K' } },
   { type: 'request', id: 1, request: { type: 'query', instance: 'law' } },

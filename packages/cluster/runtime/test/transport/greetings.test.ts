@@ -1,25 +1,34 @@
 import { createServer } from 'node:net';
 import type { Greeting, NodeId } from '@synod/roles';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Address } from '../../src/transport/transport.js';
+import type { Address } from '../../src/transport/address.js';
 import { decodeFrame, encodeFrame, headerLength } from '../../src/transport/wire/codec.js';
+import type { Decoded } from '../../src/transport/wire/frame.js';
 import { frameReader } from '../../src/transport/wire/frame-reader.js';
-import type { Decoded } from '../../src/transport/wire/wire-frame.js';
-import { type Heard, heard, helloOf, makeNode, nowhere, numbered, raw, type TestNode } from './nodes.js';
+import {
+  createInbox,
+  helloOf,
+  type Inbox,
+  makeNode,
+  numbered,
+  rawSocket,
+  type TestNode,
+  unboundAddresses,
+} from './nodes.js';
 
 interface Greeted {
   readonly from: NodeId;
   readonly greeting: Greeting | undefined;
 }
 
-/** A node whose greeting tells the progress of its ledger. */
+/** A node whose greeting reports its ledger position. */
 function greeting(id: NodeId, addresses: Record<NodeId, Address>) {
   const node = makeNode(id, addresses);
-  const greetings: Heard<Greeted> = heard();
-  const made = { ...node, greetings, position: 0 };
-  node.transport.greeting = () => ({ identity: `${id}/1`, met: true, position: made.position });
-  node.transport.onGreeting = (from, said) => greetings.push({ from, greeting: said });
-  return made;
+  const greetings: Inbox<Greeted> = createInbox();
+  const result = { ...node, greetings, position: 0 };
+  node.transport.greeting = () => ({ identity: `${id}/1`, met: true, position: result.position });
+  node.transport.onGreeting = (from, received) => greetings.push({ from, greeting: received });
+  return result;
 }
 
 async function listen(node: TestNode, id: NodeId, addresses: Record<NodeId, Address>): Promise<void> {
@@ -27,11 +36,11 @@ async function listen(node: TestNode, id: NodeId, addresses: Record<NodeId, Addr
   addresses[id] = node.transport.address;
 }
 
-it('a greeting comes first, and again before the next message when there is something new', async () => {
-  const addresses = nowhere();
+it('a greeting is sent first, and again before the next message when it has changed', async () => {
+  const addresses = unboundAddresses();
   const [n1, n2] = [greeting('n1', addresses), greeting('n2', addresses)];
   const order: string[] = [];
-  n1.transport.onGreeting = (_, said) => order.push(`position ${said?.position}`);
+  n1.transport.onGreeting = (_, received) => order.push(`position ${received?.position}`);
   n1.transport.onReceive = (from, envelope) => {
     order.push('message');
     n1.received.push({ from, envelope });
@@ -49,10 +58,10 @@ it('a greeting comes first, and again before the next message when there is some
   expect(order).toEqual(['position 0', 'message', 'message', 'position 5', 'message']);
 });
 
-it('a node of commit 661145b is called in its version, and understood', async () => {
-  const addresses = nowhere();
-  // The old node refuses a hello of version 2, and closes the connection at an unknown frame.
-  const calls: Heard<readonly Decoded[]> = heard();
+it('a node of protocol version 1 is dialled with that version, and understood', async () => {
+  const addresses = unboundAddresses();
+  // The old node rejects a hello of version 2, and closes the connection on an unknown frame.
+  const calls: Inbox<readonly Decoded[]> = createInbox();
   const server = createServer((socket) => {
     const reader = frameReader();
     const frames: Decoded[] = [];
@@ -78,15 +87,15 @@ it('a node of commit 661145b is called in its version, and understood', async ()
   const all = await calls.until((frames) => frames.some(({ type }) => type === 'envelope'));
   expect(all).toMatchObject([{ type: 'hello', version: 1 }, { type: 'envelope' }]);
 
-  // The old node's hello, as it was written.
+  // The old node's hello, and an envelope in its original encoding.
   const hello = helloOf('n2');
   const bytes = Buffer.from(
     '0000004e84a474797065a8656e76656c6f7065a8696e7374616e6365a36c6177a76d65737361676584a474797065a23262a3616363a26e32a362616c04a376616ca14ba5636c6f636b82a26e3103a26e3205',
     'hex',
   );
-  const old = await raw(n1.transport.address);
-  old.say(hello);
-  expect(await old.heard.until(() => true)).toEqual({ ...hello, node: 'n1' });
+  const old = await rawSocket(n1.transport.address);
+  old.send(hello);
+  expect(await old.received.until(() => true)).toEqual({ ...hello, node: 'n1' });
   old.write(bytes);
   const { envelope } = await n1.received.until(({ from }) => from === 'n2');
   expect(envelope).toEqual({

@@ -1,15 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { RuntimeError } from '../../src/runtime-error.js';
-import { memoryNetwork } from '../../src/transport/memory/memory-network.js';
+import { RuntimeError } from '../../src/error.js';
+import { memoryNetwork } from '../../src/transport/memory-network.js';
 import type { Envelope } from '../../src/transport/transport.js';
-import { heard, numbered } from './nodes.js';
+import { createInbox, numbered } from './nodes.js';
 
 const nodes = ['n1', 'n2', 'n3'];
 
 describe('nodes in one process', () => {
-  it('reach each other, and themselves, later, with copies', async () => {
+  it('deliver copies asynchronously to each other and to themselves', async () => {
     const network = memoryNetwork(nodes);
-    const receipts = heard<{ readonly by: string; readonly from: string; readonly envelope: Envelope }>();
+    const receipts = createInbox<{
+      readonly by: string;
+      readonly from: string;
+      readonly envelope: Envelope;
+    }>();
     for (const by of nodes) {
       const transport = network.transport(by);
       transport.onReceive = (from, envelope) => receipts.push({ by, from, envelope });
@@ -30,10 +34,10 @@ describe('nodes in one process', () => {
     expect(n1.statistics).toMatchObject({ sent: 3, received: 1 });
   });
 
-  it('lose and delay what the hook says, and are deaf before start and after stop', async () => {
+  it('lose and delay messages as configured, and receive nothing before start or after stop', async () => {
     const network = memoryNetwork(nodes, { delay: (_from, to) => (to === 'n2' ? undefined : 1) });
     const [n1, n2, n3] = nodes.map((id) => network.transport(id));
-    const receipts = heard<string>();
+    const receipts = createInbox<string>();
     for (const [id, transport] of [
       ['n2', n2],
       ['n3', n3],
@@ -50,18 +54,18 @@ describe('nodes in one process', () => {
     await receipts.until((receipt) => receipt === 'n3 2');
     n1?.send('n3', numbered(3));
     await n3?.stop();
-    const again = network.transport('n3');
-    again.onReceive = (_from, { message }) => receipts.push(`again ${'bal' in message && message.bal}`);
+    const restarted = network.transport('n3');
+    restarted.onReceive = (_from, { message }) => receipts.push(`again ${'bal' in message && message.bal}`);
     n1?.send('n9', numbered(4));
     n1?.send('n3', numbered(-4));
-    await again.start();
+    await restarted.start();
     n1?.send('n3', numbered(5));
     await receipts.until((receipt) => receipt === 'again 5');
     expect(receipts.all.filter((receipt) => receipt.startsWith('n'))).toEqual(['n3 2']);
     expect(n1?.statistics.dropped).toMatchObject({ 'unknown-node': 1, malformed: 1 });
   });
 
-  it('answer clients', async () => {
+  it('respond to clients', async () => {
     const network = memoryNetwork(nodes);
     const client = network.client('n1');
     await expect(client.query('law')).rejects.toMatchObject({ code: 'connection-lost' });

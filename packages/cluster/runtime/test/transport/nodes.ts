@@ -1,24 +1,27 @@
 import { connect, type Socket } from 'node:net';
 import { type Cluster, clusterOf, type NodeId } from '@synod/roles';
 import { onTestFinished } from 'vitest';
-import { clusterDigest } from '../../src/transport/tcp/tcp-context.js';
-import { type TcpTransport, tcpTransport } from '../../src/transport/tcp/tcp-transport.js';
-import type { Address, Envelope, Limits, LogLine } from '../../src/transport/transport.js';
+import { clusterDigest } from '../../src/config/digest.js';
+import type { Address } from '../../src/transport/address.js';
+import type { Limits } from '../../src/transport/limits.js';
+import type { LogLine } from '../../src/transport/logging.js';
+import { type TcpTransport, tcpTransport } from '../../src/transport/tcp/transport.js';
+import type { Envelope } from '../../src/transport/transport.js';
 import { decodeFrame, encodeFrame } from '../../src/transport/wire/codec.js';
+import type { Decoded, Frame, NodeHello } from '../../src/transport/wire/frame.js';
 import { frameReader } from '../../src/transport/wire/frame-reader.js';
-import type { Decoded, Frame, NodeHello } from '../../src/transport/wire/wire-frame.js';
 
 export const cluster: Cluster = clusterOf(['n1', 'n2', 'n3'], { name: 'test' });
 
-/** A list of items, and a way to wait for the next. */
-export interface Heard<T> {
+/** A growing list whose items can be awaited. */
+export interface Inbox<T> {
   readonly all: readonly T[];
   push(item: T): void;
-  /** Resolves with the first fitting item, from number `after` on. */
-  until(fits: (item: T) => boolean, after?: number): Promise<T>;
+  /** Resolves with the first matching item at or after index `after`. */
+  until(matches: (item: T) => boolean, after?: number): Promise<T>;
 }
 
-export function heard<T>(): Heard<T> {
+export function createInbox<T>(): Inbox<T> {
   const all: T[] = [];
   let waiting: (() => void)[] = [];
   return {
@@ -29,11 +32,11 @@ export function heard<T>(): Heard<T> {
       waiting = [];
       for (const wake of woken) wake();
     },
-    async until(fits, after = 0) {
-      for (let at = after; ; ) {
-        for (; at < all.length; at += 1) {
-          const item = all[at] as T;
-          if (fits(item)) return item;
+    async until(matches, after = 0) {
+      for (let i = after; ; ) {
+        for (; i < all.length; i += 1) {
+          const item = all[i] as T;
+          if (matches(item)) return item;
         }
         await new Promise<void>((resolve) => waiting.push(resolve));
       }
@@ -44,24 +47,23 @@ export function heard<T>(): Heard<T> {
 /** A node over TCP on loopback. Tests can wait for its log lines and messages. */
 export interface TestNode {
   readonly transport: TcpTransport;
-  readonly log: Heard<LogLine>;
-  readonly received: Heard<{ readonly from: NodeId; readonly envelope: Envelope }>;
-  /** Resolves when the node has logged such a line. */
+  readonly log: Inbox<LogLine>;
+  readonly received: Inbox<{ readonly from: NodeId; readonly envelope: Envelope }>;
+  /** Resolves when the node has logged a matching line. */
   event(event: string, fields?: LogLine['fields'], after?: number): Promise<LogLine>;
 }
 
 /**
- * Tests must not depend on time. So waits are short where a test needs them to end, and long where none
- * should run out.
+ * Tests must not depend on timing, so delays are short where a test waits for them, and long where none should expire.
  */
-const patient: Partial<Limits> = {
+const testLimits: Partial<Limits> = {
   patience: 60_000,
   heartbeat: 60_000,
   backoff: { least: 1, most: 5 },
 };
 
-/** Addresses of a cluster in which nobody listens yet. */
-export function nowhere(nodes: readonly NodeId[] = cluster.acceptors): Record<NodeId, Address> {
+/** Placeholder addresses for a cluster in which no node is listening yet. */
+export function unboundAddresses(nodes: readonly NodeId[] = cluster.acceptors): Record<NodeId, Address> {
   return Object.fromEntries(nodes.map((node) => [node, { host: '127.0.0.1', port: 0 }]));
 }
 
@@ -88,8 +90,8 @@ export function makeNode(
   addresses: Record<NodeId, Address>,
   options: NodeOptions = {},
 ): TestNode {
-  const log = heard<LogLine>();
-  const received: TestNode['received'] = heard();
+  const log = createInbox<LogLine>();
+  const received: TestNode['received'] = createInbox();
   const transport = tcpTransport({
     id,
     cluster,
@@ -97,7 +99,7 @@ export function makeNode(
     random: () => 0.5,
     log: (line) => log.push(line),
     ...options,
-    limits: { ...patient, ...options.limits },
+    limits: { ...testLimits, ...options.limits },
   });
   transport.onReceive = (from, envelope) => received.push({ from, envelope });
   onTestFinished(() => transport.stop());
@@ -119,16 +121,16 @@ export function makeNode(
 export interface RawSocket {
   readonly socket: Socket;
   write(bytes: Uint8Array): void;
-  say(frame: Frame): void;
-  readonly heard: Heard<Decoded>;
+  send(frame: Frame): void;
+  readonly received: Inbox<Decoded>;
   /** Resolves when the other side has closed the connection. */
   readonly closed: Promise<void>;
 }
 
-export async function raw(address: Address): Promise<RawSocket> {
+export async function rawSocket(address: Address): Promise<RawSocket> {
   const socket = connect(address);
   const reader = frameReader();
-  const frames = heard<Decoded>();
+  const frames = createInbox<Decoded>();
   const closed = new Promise<void>((resolve) => socket.once('close', () => resolve()));
   socket.on('error', () => undefined);
   socket.on('data', (chunk: Buffer) => {
@@ -143,8 +145,8 @@ export async function raw(address: Address): Promise<RawSocket> {
   return {
     socket,
     write: (bytes) => socket.write(bytes),
-    say: (frame) => socket.write(encodeFrame(frame)),
-    heard: frames,
+    send: (frame) => socket.write(encodeFrame(frame)),
+    received: frames,
     closed,
   };
 }
@@ -153,7 +155,7 @@ export function helloOf(node: NodeId, of: Cluster = cluster): NodeHello {
   return { type: 'hello', as: 'node', version: 1, cluster: of.name, configuration: clusterDigest(of), node };
 }
 
-/** A message with a number. */
+/** A message that is identified by its ballot number. */
 export function numbered(bal: number): Envelope {
   return { instance: 'law', message: { type: '1a', bal } };
 }

@@ -2,13 +2,13 @@ import { createHook } from 'node:async_hooks';
 import { setImmediate } from 'node:timers/promises';
 import type { Message } from '@synod/roles';
 import { describe, expect, it } from 'vitest';
-import { RuntimeError } from '../../src/runtime-error.js';
+import { RuntimeError } from '../../src/error.js';
 import { encodeFrame } from '../../src/transport/wire/codec.js';
-import { heard, makeNode, nowhere, numbered, raw, startNode } from './nodes.js';
+import { createInbox, makeNode, numbered, rawSocket, startNode, unboundAddresses } from './nodes.js';
 
 describe('nodes over TCP', () => {
-  it('hear each other, and themselves, later', async () => {
-    const addresses = nowhere();
+  it('deliver asynchronously to each other and to themselves', async () => {
+    const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses);
     const n2 = await startNode('n2', addresses);
     const n3 = await startNode('n3', addresses);
@@ -28,8 +28,8 @@ describe('nodes over TCP', () => {
     expect(n1.transport.statistics).toMatchObject({ sent: 3, received: 2 });
   });
 
-  it('keeps the order of what is sent over one connection, each once', async () => {
-    const addresses = nowhere();
+  it('deliver in order and exactly once over one connection', async () => {
+    const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses);
     const n2 = await startNode('n2', addresses);
     await n1.event('connected', { node: 'n2' });
@@ -42,8 +42,8 @@ describe('nodes over TCP', () => {
     expect(order).toEqual(Array.from({ length: 1000 }, (_, bal) => bal));
   });
 
-  it('finds a node again that was stopped and started, and delivers what waited', async () => {
-    const addresses = nowhere();
+  it('reconnect to a restarted node, and deliver the queued messages', async () => {
+    const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses);
     const first = await startNode('n2', addresses);
     await n1.event('connected', { node: 'n2' });
@@ -57,8 +57,8 @@ describe('nodes over TCP', () => {
     expect(first.received.all).toEqual([]);
   });
 
-  it('calls a node at once that has called it, however long it would wait', async () => {
-    const addresses = nowhere();
+  it('dial a node immediately when it has connected, regardless of the backoff', async () => {
+    const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses, { limits: { backoff: { least: 1e8, most: 1e8 } } });
     await n1.event('unreachable', { node: 'n2' });
     const n2 = await startNode('n2', addresses);
@@ -66,8 +66,8 @@ describe('nodes over TCP', () => {
     expect((await n2.received.until(() => true)).envelope).toEqual(numbered(7));
   });
 
-  it('drops the oldest where a queue is full, and counts', async () => {
-    const addresses = nowhere();
+  it('drop and count the oldest messages when a queue is full', async () => {
+    const addresses = unboundAddresses();
     const size = encodeFrame({ type: 'envelope', ...numbered(1) }).length;
     const n1 = await startNode('n1', addresses, { limits: { queue: 10 * size } });
     for (let bal = 0; bal < 100; bal += 1) n1.transport.send('n2', numbered(bal));
@@ -79,8 +79,8 @@ describe('nodes over TCP', () => {
     );
   });
 
-  it('drops what others would not take, and counts', async () => {
-    const addresses = nowhere();
+  it('drop and count messages that peers would reject', async () => {
+    const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses, { limits: { frame: 1000 } });
     n1.transport.send('n9', numbered(1));
     n1.transport.send('n2', numbered(-1));
@@ -96,28 +96,28 @@ describe('nodes over TCP', () => {
     });
   });
 
-  it('receives nothing after it was stopped, and leaves nothing open', async () => {
-    // Other files share this process, and some of them may have left a connection.
+  it('receive nothing after they are stopped, and leave nothing open', async () => {
+    // Other test files share this process, and may have left a connection open.
     const open = new Set<number>();
     const sockets = createHook({
       init: (id, type) => void (/^TCP(?:SERVER)?WRAP$/.test(type) && open.add(id)),
       destroy: (id) => void open.delete(id),
     }).enable();
-    const addresses = nowhere();
+    const addresses = unboundAddresses();
     const n1 = await startNode('n1', addresses);
     const n2 = await startNode('n2', addresses);
     await n1.event('connected', { node: 'n2' });
     await n2.event('connected', { node: 'n1' });
     expect(open.size).toBeGreaterThan(3);
-    const silent = await raw(n1.transport.address);
+    const silent = await rawSocket(n1.transport.address);
     n1.transport.send('n1', numbered(1));
     await n1.transport.stop();
     await silent.closed;
     expect(n1.received.all).toEqual([]);
-    const again = makeNode('n1', addresses);
-    await again.transport.start();
+    const restarted = makeNode('n1', addresses);
+    await restarted.transport.start();
     await n2.transport.stop();
-    await again.transport.stop();
+    await restarted.transport.stop();
     // A closed connection disappears one turn of the event loop later.
     for (let turn = 0; turn < 10; turn += 1) await setImmediate();
     sockets.disable();
@@ -127,7 +127,7 @@ describe('nodes over TCP', () => {
   it.each([
     [
       'address-in-use',
-      async () => (await startNode('n2', nowhere())).transport.address,
+      async () => (await startNode('n2', unboundAddresses())).transport.address,
       /^n1 cannot listen on 127\.0\.0\.1:\d+: another process does\. Stop that one, or give n1 another address\.$/,
     ],
     [
@@ -140,23 +140,23 @@ describe('nodes over TCP', () => {
       () => ({ host: 'nowhere.invalid', port: 0 }),
       /^n1 cannot listen on nowhere\.invalid:0: nobody knows the host "nowhere\.invalid"\. Correct its name\.$/,
     ],
-  ])('says in one sentence: %s', async (code, where, sentence) => {
+  ])('report a failure to listen: %s', async (code, where, message) => {
     const listen = await where();
-    const error = await startNode('n1', nowhere(), { listen }).catch((thrown: unknown) => thrown);
+    const error = await startNode('n1', unboundAddresses(), { listen }).catch((thrown: unknown) => thrown);
     expect(error).toBeInstanceOf(RuntimeError);
-    expect(error).toMatchObject({ code, message: expect.stringMatching(sentence) });
+    expect(error).toMatchObject({ code, message: expect.stringMatching(message) });
   });
 
-  it('is not made of addresses and names that cannot be', () => {
+  it('reject invalid addresses and names', () => {
     const make =
-      (addresses: ReturnType<typeof nowhere>, id = 'n1') =>
+      (addresses: ReturnType<typeof unboundAddresses>, id = 'n1') =>
       () =>
         makeNode(id, addresses);
     expect(make({})).toThrow('The node "n1" cannot be reached: it has no address.');
-    expect(make({ ...nowhere(), n2: { host: 'a', port: 70_000 } })).toThrow(
+    expect(make({ ...unboundAddresses(), n2: { host: 'a', port: 70_000 } })).toThrow(
       'its port 70000 is not a whole number',
     );
-    expect(make(nowhere(), 'n4')).toThrow('"n4" is not a node of the cluster "test".');
-    expect(heard<string>().all).toEqual([]);
+    expect(make(unboundAddresses(), 'n4')).toThrow('"n4" is not a node of the cluster "test".');
+    expect(createInbox<string>().all).toEqual([]);
   });
 });

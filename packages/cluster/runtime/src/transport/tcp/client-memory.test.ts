@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { defaultLimits } from '../transport.js';
-import { newCounters } from '../transport-statistics.js';
+import { defaultLimits } from '../limits.js';
+import { newCounters } from '../statistics.js';
 import { encodeFrame } from '../wire/codec.js';
 import { type ClientMemory, clientMemory } from './client-memory.js';
-import { type Closed, connection } from './connection.js';
+import { type Closed, createConnection } from './connection.js';
 
 const MiB = 1_048_576;
 const limits = { ...defaultLimits, frame: 64 * MiB, queue: 128 * MiB, patience: 60_000, heartbeat: 60_000 };
@@ -18,7 +18,7 @@ async function clientOf(memory: ClientMemory) {
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {});
   const [accepted] = (await once(server, 'connection')) as [Socket];
   server.close();
-  const link = connection(accepted, limits, newCounters());
+  const link = createConnection(accepted, limits, newCounters());
   link.trust();
   const closed = new Promise<Closed>((resolve) => {
     link.onClose = resolve;
@@ -70,7 +70,7 @@ it('too many unfinished bytes close the connection that stalled first, with the 
   expect(String(await once(clients[0].socket, 'data'))).toContain(
     'unfinished requests of all clients exceed',
   );
-  // Finished frames count no more.
+  // Finished frames no longer count.
   for (let n = 0; n < 3; n += 1)
     await clients[2].send(Buffer.concat([frame.subarray(-1), frame.subarray(0, -1)]));
   expect(clients.map(({ link }) => link.open)).toEqual([false, true, true]);

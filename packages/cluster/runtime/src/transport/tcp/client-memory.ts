@@ -45,7 +45,7 @@ interface Account extends Usage {
 interface Pool {
   readonly budget: number;
   readonly total: Usage;
-  /** The connections with an unfinished frame; the one whose frame has not grown for longest comes first. */
+  /** The connections with an unfinished frame, starting with the one that has been stalled longest. */
   readonly receiving: Set<Account>;
   /** The connections with unread responses. */
   readonly sending: Set<Account>;

@@ -1,16 +1,18 @@
 import type { Socket } from 'node:net';
-import { addressText, helloLimit, type Limits } from '../transport.js';
-import type { Counters, RefusalReason } from '../transport-statistics.js';
+import { addressText } from '../address.js';
+import { type Limits, maxHelloBytes } from '../limits.js';
+import type { Counters, RefusalReason } from '../statistics.js';
 import { decodeFrame, encodeFrame } from '../wire/codec.js';
+import type { Decoded, Frame } from '../wire/frame.js';
 import { type FrameReader, frameReader } from '../wire/frame-reader.js';
-import type { Decoded, Frame } from '../wire/wire-frame.js';
 import { frameWriter } from './frame-writer.js';
 import type { InputPacer } from './input-pacer.js';
+import { type KeepAlive, startKeepAlive } from './keep-alive.js';
 
-/** A frame that a connection hands on. It handles pings, pongs and malformed frames itself. */
-export type Heard = Exclude<Decoded, { readonly type: 'malformed' | 'ping' | 'pong' }>;
+/** A frame that a connection passes to its owner. It handles pings, pongs and malformed frames itself. */
+export type ReceivedFrame = Exclude<Decoded, { readonly type: 'malformed' | 'ping' | 'pong' }>;
 
-/** The end of a connection. `reason` is set if this side has ended it. */
+/** Why a connection closed. `reason` is set if this side rejected it. */
 export interface Closed {
   readonly reason?: RefusalReason;
   readonly detail: string;
@@ -20,51 +22,52 @@ export interface Closed {
 export interface Connection {
   readonly socket: Socket;
   readonly remote: string;
-  /** Called with each frame. Set it before any can come. */
-  onFrame: (frame: Heard) => void;
-  /** Called once, at the end. */
+  /** Called with each frame. Set it before any can arrive. */
+  onFrame: (frame: ReceivedFrame) => void;
+  /** Called once, when the connection closes. */
   onClose: (closed: Closed) => void;
-  /** Called when the bytes of an unfinished frame or of unsent frames may have changed; with zeros at the end. */
+  /** Called when the bytes of an unfinished frame or of unsent frames may have changed, and with zeros on close. */
   onBuffered: (unfinished: number, unsent: number) => void;
   /** Decides when a received chunk is handled (default: immediately). */
   pace: InputPacer;
   /**
-   * Writes a frame, together with all others that this callback writes. If too much waits, the connection is
+   * Writes a frame, coalesced with the others of the same callback. If the send queue overflows, the connection is
    * closed.
    */
   write(frame: Frame): void;
   /**
-   * Call it once the other side has said who it is. From then on frames may have their full length, and the
-   * other side must give signs of life.
+   * Call it once the other side has identified itself. Frames may then have the full size, and keep-alive pings start.
    */
   trust(): void;
-  /** Whether the other side gives a sign of life, within half of the time that it has for a hello. */
+  /** Whether the other side responds to a ping within half of the handshake timeout. */
   probe(): Promise<boolean>;
   /**
-   * Closes the connection. With a reason, it counts as refused. With `last`, these frames are written first,
-   * after all earlier ones; otherwise frames on their way may be lost.
+   * Closes the connection. With a `reason`, it counts as rejected. With `last`, these frames are written after all
+   * earlier ones before it closes; otherwise unsent frames may be lost.
    */
   close(reason?: RefusalReason, detail?: string, last?: readonly Frame[]): void;
   readonly open: boolean;
 }
 
-/** The first byte of a connection over TLS. No frame begins with it: it would be longer than any may be. */
-export const tlsBegins = 0x16;
+/** The first byte of a TLS handshake. No valid frame starts with it, because its length would exceed any limit. */
+export const tlsHandshakeByte = 0x16;
 
 const noTls = 'it talks TLS, and this node has no certificates';
-const talksNoTls: Frame = { type: 'refused', reason: 'tls', message: 'This node has no certificates.' };
+const noTlsRefusal: Frame = { type: 'refused', reason: 'tls', message: 'This node has no certificates.' };
 
-/** Makes a connection of a socket. It never throws because of what comes; only `onFrame` can throw. */
-export function connection(socket: Socket, limits: Limits, counters: Counters): Connection {
-  const clock = patience(limits.patience, () => made.close('slow', 'it did not complete what it began'));
-  let heart: Pulse | undefined;
+/** Wraps a socket in a connection. Bad input never causes an exception; only `onFrame` can throw. */
+export function createConnection(socket: Socket, limits: Limits, counters: Counters): Connection {
+  const deadline = createDeadline(limits.patience, () =>
+    link.close('slow', 'it did not complete what it began'),
+  );
+  let keepAlive: KeepAlive | undefined;
   let closed: Closed | undefined;
   const report = (): void => {
-    if (closed === undefined) made.onBuffered(input.heldBytes, output.unsent);
+    if (closed === undefined) link.onBuffered(input.heldBytes, output.unsent);
   };
   const output = frameWriter(socket, report);
 
-  const made: Connection = {
+  const link: Connection = {
     socket,
     remote: addressText({ host: socket.remoteAddress ?? '?', port: socket.remotePort ?? 0 }),
     onFrame: () => undefined,
@@ -78,24 +81,26 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
       if (closed !== undefined || !socket.writable) return;
       output.add(encodeFrame(frame));
       const { unsent } = output;
-      if (unsent > limits.queue) made.close('slow', 'it does not read what it is sent');
-      else made.onBuffered(input.heldBytes, unsent);
+      if (unsent > limits.queue) link.close('slow', 'it does not read what it is sent');
+      else link.onBuffered(input.heldBytes, unsent);
     },
     trust() {
-      clock.stop();
-      heart = pulse(limits.heartbeat, {
-        ask: () => made.write({ type: 'ping' }),
-        dead: () => made.close('slow', 'nothing was heard from it'),
+      deadline.stop();
+      keepAlive = startKeepAlive(limits.heartbeat, {
+        sendPing: () => link.write({ type: 'ping' }),
+        onDead: () => link.close('slow', 'nothing was heard from it'),
       });
     },
     probe: () =>
-      closed === undefined && heart !== undefined ? heart.probe(limits.patience / 2) : Promise.resolve(false),
+      closed === undefined && keepAlive !== undefined
+        ? keepAlive.probe(limits.patience / 2)
+        : Promise.resolve(false),
     close(reason, detail = 'closed', last) {
       if (closed !== undefined) return;
       closed = reason === undefined ? { detail } : { reason, detail };
       if (reason !== undefined) counters.refused[reason] += 1;
-      clock.stop();
-      heart?.stop();
+      deadline.stop();
+      keepAlive?.stop();
       input.stop();
       if (last === undefined) socket.destroy();
       else {
@@ -103,95 +108,99 @@ export function connection(socket: Socket, limits: Limits, counters: Counters): 
         endWith(socket, Buffer.concat(last.map(encodeFrame)), limits.patience);
       }
       output.clear();
-      made.onBuffered(0, 0);
-      made.onClose(closed);
+      link.onBuffered(0, 0);
+      link.onClose(closed);
     },
   };
 
   socket.setNoDelay(true);
   const input = readFrames(
     socket,
-    listenerFor(made, { limits, counters, clock, heart: () => heart, report }),
+    createFrameListener(link, { limits, counters, deadline, keepAlive: () => keepAlive, report }),
   );
-  clock.start();
-  return made;
+  deadline.start();
+  return link;
 }
 
 /** The private parts of a connection that its input needs. */
 interface Internals {
   readonly limits: Limits;
   readonly counters: Counters;
-  readonly clock: Patience;
+  readonly deadline: Deadline;
   /** Returns undefined until the connection is trusted. */
-  readonly heart: () => Pulse | undefined;
+  readonly keepAlive: () => KeepAlive | undefined;
   readonly report: () => void;
 }
 
-function listenerFor(link: Connection, { limits, counters, clock, heart, report }: Internals): FrameListener {
-  const limit = (): number => (heart() === undefined ? Math.min(helloLimit, limits.frame) : limits.frame);
+function createFrameListener(
+  link: Connection,
+  { limits, counters, deadline, keepAlive, report }: Internals,
+): FrameListener {
+  const limit = (): number =>
+    keepAlive() === undefined ? Math.min(maxHelloBytes, limits.frame) : limits.frame;
   return {
     limit,
     pace: (socket, chunkBytes, handle) => link.pace(socket, chunkBytes, handle),
     frame(bytes) {
-      hear(link, heart(), bytes);
-      if (heart() !== undefined) clock.stop();
+      handleFrame(link, keepAlive(), bytes);
+      if (keepAlive() !== undefined) deadline.stop();
     },
     tooLarge(first) {
-      if (first === tlsBegins && heart() === undefined) link.close('tls', noTls, [talksNoTls]);
+      if (first === tlsHandshakeByte && keepAlive() === undefined) link.close('tls', noTls, [noTlsRefusal]);
       else link.close('too-large', `it announced more than ${limit()} bytes`);
     },
-    came(bytes) {
+    onBytes(bytes) {
       counters.bytesReceived += bytes;
     },
     read(isPartial) {
-      if (isPartial) clock.start();
+      if (isPartial) deadline.start();
       report();
     },
     ended: (detail) => link.close(undefined, detail),
   };
 }
 
-/** @param heart set once the connection is trusted */
-function hear(link: Connection, heart: Pulse | undefined, bytes: Buffer): void {
+/** @param keepAlive set once the connection is trusted */
+function handleFrame(link: Connection, keepAlive: KeepAlive | undefined, bytes: Buffer): void {
   const frame = decodeFrame(bytes);
-  heart?.heard();
+  keepAlive?.onActivity();
   if (frame.type === 'malformed') link.close('malformed', frame.problem);
   else if (frame.type === 'ping' || frame.type === 'pong') {
-    if (heart === undefined) link.close('unexpected', `a ${frame.type} came before a hello`);
+    if (keepAlive === undefined) link.close('unexpected', `a ${frame.type} came before a hello`);
     else if (frame.type === 'ping') link.write({ type: 'pong' });
   } else link.onFrame(frame);
 }
 
 /**
- * Writes the last frames, and gives the other side time to close. If the socket were destroyed at once, the
- * other side might not read them.
+ * Writes the last frames, and gives the other side time to close. If the socket were destroyed immediately, the other
+ * side might not read them.
  */
-function endWith(socket: Socket, bytes: Buffer, time: number): void {
-  const timer = setTimeout(() => socket.destroy(), time);
+function endWith(socket: Socket, bytes: Buffer, timeoutMs: number): void {
+  const timer = setTimeout(() => socket.destroy(), timeoutMs);
   socket.on('close', () => clearTimeout(timer));
   socket.end(bytes);
 }
 
 /** The receiver of a socket's frames. */
 interface FrameListener {
-  /** Returns the longest length of a frame. */
+  /** Returns the maximum frame size. */
   limit(): number;
   readonly pace: InputPacer;
-  came(bytes: number): void;
+  onBytes(bytes: number): void;
   /** Called with each complete frame. */
   frame(bytes: Buffer): void;
-  /** Called with the first byte of what came, if the length of a frame is above the limit. Nothing more is read. */
+  /** Called with the first received byte if a frame exceeds the limit. Nothing more is read. */
   tooLarge(first: number | undefined): void;
   /** Called after each chunk, with whether it ended inside a frame. */
   read(isPartial: boolean): void;
-  /** Called, perhaps more than once, with the reason for which nothing more will come. */
+  /** Called, possibly more than once, with the reason why no more data will arrive. */
   ended(detail: string): void;
 }
 
 interface FrameInput {
   /** The memory that an unfinished frame occupies. */
   readonly heldBytes: number;
-  /** Drops that frame, and everything that comes later. */
+  /** Drops that frame and all later input. */
   stop(): void;
 }
 
@@ -201,10 +210,9 @@ function readFrames(socket: Socket, listener: FrameListener): FrameInput {
   const isStopped = (): boolean => reader === undefined;
   const limit = (): number => listener.limit();
   socket.on('data', (chunk: Buffer) => {
-    // Bytes after the end are read and thrown away. If they stayed unread, the other side could not read the
-    // last frames.
+    // Input after the stop is read and discarded. If it stayed unread, the other side could not read the last frames.
     if (reader === undefined) return;
-    listener.came(chunk.length);
+    listener.onBytes(chunk.length);
     const frames = reader.read(chunk, limit);
     listener.pace(socket, chunk.length, (max) => {
       let count = 0;
@@ -233,70 +241,18 @@ function readFrames(socket: Socket, listener: FrameListener): FrameInput {
   };
 }
 
-/** Tells whether the other side of a connection is alive. */
-interface Pulse {
-  /** Call it whenever something comes from the other side. */
-  heard(): void;
-  /**
-   * Asks for a sign of life. Resolves with whether one comes within so many milliseconds, and before `stop`.
-   */
-  probe(time: number): Promise<boolean>;
-  stop(): void;
-}
-
-/** The number of questions in a row that may go unanswered. A process that was held up reads them late. */
-const patientFor = 2;
-
-function pulse(
-  heartbeat: number,
-  { ask, dead }: { readonly ask: () => void; readonly dead: () => void },
-): Pulse {
-  let silent = 0;
-  let probes: ((alive: boolean) => void)[] = [];
-  const settle = (alive: boolean): void => {
-    const settled = probes;
-    probes = [];
-    for (const resolve of settled) resolve(alive);
-  };
-  const beat = setInterval(() => {
-    if (silent >= patientFor) return dead();
-    silent += 1;
-    ask();
-  }, heartbeat);
-  return {
-    heard() {
-      silent = 0;
-      settle(true);
-    },
-    probe(time) {
-      return new Promise((resolve) => {
-        const timer = setTimeout(() => resolve(false), time);
-        probes.push((alive) => {
-          clearTimeout(timer);
-          resolve(alive);
-        });
-        ask();
-      });
-    },
-    stop() {
-      clearInterval(beat);
-      settle(false);
-    },
-  };
-}
-
-/** A clock that runs out once. */
-interface Patience {
-  /** Starts the clock, unless it runs. */
+/** A one-shot timer. */
+interface Deadline {
+  /** Starts the timer, unless it is running. */
   start(): void;
   stop(): void;
 }
 
-function patience(time: number, onOut: () => void): Patience {
+function createDeadline(timeoutMs: number, onExpired: () => void): Deadline {
   let timer: ReturnType<typeof setTimeout> | undefined;
   return {
     start() {
-      timer ??= setTimeout(onOut, time);
+      timer ??= setTimeout(onExpired, timeoutMs);
     },
     stop() {
       clearTimeout(timer);

@@ -1,35 +1,36 @@
 import { connect, type Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectSecurely } from 'node:tls';
+import type { Address } from '../address.js';
+import type { Limits } from '../limits.js';
+import type { Counters } from '../statistics.js';
 import { tlsFailure } from '../tls/credentials.js';
-import type { Address, Limits } from '../transport.js';
-import type { Counters } from '../transport-statistics.js';
-import type { ClientHello, NodeHello } from '../wire/wire-frame.js';
-import { type Connection, connection, type Heard } from './connection.js';
+import type { ClientHello, NodeHello } from '../wire/frame.js';
+import { type Connection, createConnection, type ReceivedFrame } from './connection.js';
 
-/** The result of calling a node. */
-export type Dialled =
+/** The result of dialling a node. */
+export type DialResult =
   /** The node has sent its hello. Check it, then `trust` the connection. */
   | { readonly type: 'greeted'; readonly link: Connection; readonly hello: NodeHello }
-  /** The node refuses to talk, with a reason. */
+  /** The node rejected the connection. */
   | { readonly type: 'refused'; readonly reason: string; readonly message: string }
   /**
-   * No node has answered. `code` is that of the system's error, `time-out`, `not-a-node`, `tls`,
-   * `certificate` or `other-version`.
+   * No node responded. `code` is the system's error code, `time-out`, `not-a-node`, `tls`, `certificate` or
+   * `other-version`.
    */
   | { readonly type: 'failed'; readonly code: string; readonly detail: string };
 
-export interface Call {
+export interface DialAttempt {
   readonly socket: Socket;
-  /** Gives up, and closes the connection if there is one. */
+  /** Aborts the attempt, and closes the connection if there is one. */
   abort(): void;
 }
 
 /**
- * Calls a node and says hello.
+ * Connects to a node and sends a hello.
  *
- * @param tls options for calling over TLS; undefined for a call that is not encrypted
- * @param settled called once, unless the call is aborted; it must set `onFrame` and `onClose` of the
- * connection at once
+ * @param tls the TLS options, or undefined for an unencrypted connection
+ * @param onResult called once, unless the attempt is aborted. It must set the connection's `onFrame` and `onClose`
+ * synchronously
  */
 export function dial(
   { host, port }: Address,
@@ -37,17 +38,17 @@ export function dial(
   limits: Limits,
   counters: Counters,
   tls: ConnectionOptions | undefined,
-  settled: (dialled: Dialled) => void,
-): Call {
+  onResult: (result: DialResult) => void,
+): DialAttempt {
   let done = false;
   let link: Connection | undefined;
   const socket = tls === undefined ? connect({ host, port }) : connectSecurely({ ...tls, host, port });
-  const settle = (dialled: Dialled): void => {
+  const settle = (result: DialResult): void => {
     if (done) return;
     done = true;
     clearTimeout(timer);
-    if (dialled.type !== 'greeted') abandon();
-    settled(dialled);
+    if (result.type !== 'greeted') abandon();
+    onResult(result);
   };
   const abandon = (): void => {
     link?.close();
@@ -59,17 +60,17 @@ export function dial(
   socket.on('error', (error: NodeJS.ErrnoException) => {
     const { code = 'error', message } = error;
     const problem = tls && tlsFailure(error);
-    // If a host has several addresses, the joint error has only a code.
+    // If a host has several addresses, the aggregate error has only a code.
     if (problem === undefined) fail(code, message === '' ? code : message);
     else fail(problem.code, problem.detail);
   });
   socket.once(tls === undefined ? 'connect' : 'secureConnect', () => {
     clearTimeout(timer);
-    link = connection(socket, limits, counters);
-    const made = link;
-    made.onClose = ({ reason, detail }) => fail(reason === 'slow' ? 'time-out' : 'not-a-node', detail);
-    made.onFrame = (frame) => settle(answered(made, frame));
-    made.write(hello);
+    link = createConnection(socket, limits, counters);
+    const connected = link;
+    connected.onClose = ({ reason, detail }) => fail(reason === 'slow' ? 'time-out' : 'not-a-node', detail);
+    connected.onFrame = (frame) => settle(toDialResult(connected, frame));
+    connected.write(hello);
   });
   return {
     socket,
@@ -81,7 +82,7 @@ export function dial(
   };
 }
 
-function answered(link: Connection, frame: Heard): Dialled {
+function toDialResult(link: Connection, frame: ReceivedFrame): DialResult {
   if (frame.type === 'hello' && frame.as === 'node') return { type: 'greeted', link, hello: frame };
   if (frame.type === 'refused') return frame;
   if (frame.type === 'other-version') {

@@ -2,29 +2,30 @@ import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { NodeId } from '@synod/roles';
-import { answerClient, failed } from '../answer-client.js';
 import type { GuardedPort } from '../connection-limiter.js';
-import { callerProblem, memberProblem } from '../tls/credentials.js';
+import { failureResponse, handleRequest } from '../handle-request.js';
+import { callerProblem, checkMemberCertificate } from '../tls/credentials.js';
 import type { ClientFlow } from '../transport.js';
 import { encodeFrame, headerLength } from '../wire/codec.js';
-import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/wire-frame.js';
+import { type ClientHello, type Frame, type NodeHello, wireVersion } from '../wire/frame.js';
 import { type ClientMemory, clientMemory, defaultBudgetBytes, sweepIntervalMs } from './client-memory.js';
-import { type Connection, connection, type Heard } from './connection.js';
+import { type Connection, createConnection, type ReceivedFrame } from './connection.js';
+import type { TcpContext } from './context.js';
+import { type HelloProblem, validateHello, versionProblem } from './hello.js';
 import { type InputPacer, inputPacer } from './input-pacer.js';
-import { type HelloProblem, helloProblem, type TcpContext, versionProblem } from './tcp-context.js';
 
-/** The connections that others have made to this node. */
+/** The incoming connections of a node. */
 export interface Inbound {
   readonly accept: (socket: Socket) => void;
-  /** Counts and logs a connection that could not be encrypted. */
-  readonly notSecure: (detail: string) => void;
-  /** Closes those that nodes have made to this transport. */
+  /** Counts and logs a failed TLS handshake. */
+  readonly onTlsFailure: (detail: string) => void;
+  /** Closes the peer connections of one transport. */
   leave(context: TcpContext): void;
-  /** Closes all of them. */
+  /** Closes all connections. */
   stop(): void;
 }
 
-/** The connections that nodes have made to each transport. */
+/** The incoming peer connections of each transport. */
 type Peers = Map<TcpContext, Map<NodeId, Connection>>;
 
 /** The state that all connections to a port share. */
@@ -36,12 +37,16 @@ interface Shared {
 }
 
 /**
- * Accepts connections with a valid hello: one of each node, and clients up to the connection limit.
+ * Accepts connections with a valid hello: one per peer, and clients up to the connection limit.
  *
- * @param contexts those of the transports at this port, the latest last
+ * @param contexts the contexts of the transports on this port, oldest first
  * @param context the first of them
  */
-export function inbound(contexts: readonly TcpContext[], context: TcpContext, port: GuardedPort): Inbound {
+export function createInbound(
+  contexts: readonly TcpContext[],
+  context: TcpContext,
+  port: GuardedPort,
+): Inbound {
   const peers: Peers = new Map();
   const memory = clientMemory(Math.max(defaultBudgetBytes, context.limits.queue, 2 * context.limits.frame));
   const shared = { peers, port, memory, pace: inputPacer() };
@@ -61,40 +66,40 @@ export function inbound(contexts: readonly TcpContext[], context: TcpContext, po
       clearInterval(sweeping);
       for (const link of links) link.close(undefined, 'stopped', []);
     },
-    leave(left) {
-      for (const link of peers.get(left)?.values() ?? []) link.close(undefined, 'stopped', []);
-      peers.delete(left);
+    leave(leaving) {
+      for (const link of peers.get(leaving)?.values() ?? []) link.close(undefined, 'stopped', []);
+      peers.delete(leaving);
     },
-    notSecure(detail) {
+    onTlsFailure(detail) {
       context.counters.refused.tls += 1;
       const fields = { reason: 'tls', detail };
-      context.logSparingly('refused tls', { level: 'warn', event: 'refused', fields });
+      context.logRateLimited('refused tls', { level: 'warn', event: 'refused', fields });
     },
     accept(socket) {
-      const link = connection(socket, context.limits, context.counters);
+      const link = createConnection(socket, context.limits, context.counters);
       links.add(link);
       socket.once('close', () => links.delete(link));
       link.onClose = ({ reason, detail }) => {
         if (reason !== undefined) logRefused(context, link, reason, detail);
       };
       link.onFrame = (frame) => {
-        if (frame.type === 'hello' && frame.as === 'client') greet(forClients, shared, link, frame);
-        else greet(contextFor(frame, contexts) ?? latest(), shared, link, frame);
+        if (frame.type === 'hello' && frame.as === 'client') handleHello(forClients, shared, link, frame);
+        else handleHello(contextFor(frame, contexts) ?? latest(), shared, link, frame);
       };
-      const problem = securityProblem(context, socket);
-      if (problem !== undefined) refuse(context, link, problem);
+      const problem = checkSecurity(context, socket);
+      if (problem !== undefined) rejectConnection(context, link, problem);
     },
   };
 }
 
-/** The transport that a node calls: both ends have the same configuration. */
-function contextFor(frame: Heard, contexts: readonly TcpContext[]): TcpContext | undefined {
+/** The transport that a peer is connecting to: the one with the same configuration digest. */
+function contextFor(frame: ReceivedFrame, contexts: readonly TcpContext[]): TcpContext | undefined {
   if (frame.type !== 'hello' || frame.as !== 'node') return undefined;
   return contexts.find(({ hello }) => hello.configuration === frame.configuration);
 }
 
-/** The reason for which a connection is not as safe as those of this node must be. */
-function securityProblem({ id, credentials }: TcpContext, socket: Socket): HelloProblem | undefined {
+/** Checks that a connection is encrypted and authenticated, if this node requires it. */
+function checkSecurity({ id, credentials }: TcpContext, socket: Socket): HelloProblem | undefined {
   if (credentials === undefined) return undefined;
   if (!(socket instanceof TLSSocket))
     return { reason: 'tls', message: `${id} talks TLS only: call it with certificates.` };
@@ -109,14 +114,15 @@ function certificateProblem(id: NodeId, problem: string): HelloProblem {
   };
 }
 
-function greet(context: TcpContext, shared: Shared, link: Connection, frame: Heard): void {
-  if (frame.type === 'other-version') refuse(context, link, versionProblem(context.id, frame.version));
+function handleHello(context: TcpContext, shared: Shared, link: Connection, frame: ReceivedFrame): void {
+  if (frame.type === 'other-version')
+    rejectConnection(context, link, versionProblem(context.id, frame.version));
   else if (frame.type !== 'hello') link.close('unexpected', `a frame "${frame.type}" came before a hello`);
   else {
-    const problem = helloProblem(frame, context) ?? impostorProblem(context, link, frame);
-    if (problem !== undefined) refuse(context, link, problem);
+    const problem = validateHello(frame, context) ?? checkPeerIdentity(context, link, frame);
+    if (problem !== undefined) rejectConnection(context, link, problem);
     else if (frame.as === 'node')
-      void admit(context, peersOf(context, shared.peers), shared.port, link, frame);
+      void admitPeer(context, peersOf(context, shared.peers), shared.port, link, frame);
     else admitClient(context, shared, link, frame);
   }
 }
@@ -147,24 +153,24 @@ function peersOf(context: TcpContext, peers: Peers): Map<NodeId, Connection> {
   return found;
 }
 
-/** The reason for which the one who says hello as a member is not believed: its certificate must name that member. */
-function impostorProblem(
+/** Checks that the certificate of a peer names the member that its hello claims to be. */
+function checkPeerIdentity(
   { id, credentials }: TcpContext,
   { socket }: Connection,
   hello: NodeHello | ClientHello,
 ): HelloProblem | undefined {
   if (credentials === undefined || hello.as === 'client') return undefined;
   const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined;
-  const problem = memberProblem(certificate, hello.node);
+  const problem = checkMemberCertificate(certificate, hello.node);
   return problem === undefined ? undefined : certificateProblem(id, problem);
 }
 
 /**
- * Accepts a node. If there already is a connection with its id, that one must give a sign of life. If it
- * does, two processes have one id, and the newcomer is refused. If not, the node was started again or has
- * lost its old connection, and the newcomer replaces it.
+ * Admits a peer. If there is already a connection with its ID, that one is pinged. If it responds, two processes share
+ * an ID, and the new one is rejected. Otherwise the peer has restarted or lost its old connection, and the new one
+ * replaces it.
  */
-async function admit(
+async function admitPeer(
   context: TcpContext,
   peers: Map<NodeId, Connection>,
   port: GuardedPort,
@@ -173,13 +179,13 @@ async function admit(
 ): Promise<void> {
   link.onFrame = ({ type }) =>
     link.close('unexpected', `a frame "${type}" came before the answer to a hello`);
-  for (let rival = peers.get(node); rival !== undefined; rival = peers.get(node)) {
-    if (await rival.probe()) {
-      const message = `Another process is "${node}": it is connected to ${context.id} from ${rival.remote}, and alive.`;
-      refuse(context, link, { reason: 'duplicate-id', message });
+  for (let existing = peers.get(node); existing !== undefined; existing = peers.get(node)) {
+    if (await existing.probe()) {
+      const message = `Another process is "${node}": it is connected to ${context.id} from ${existing.remote}, and alive.`;
+      rejectConnection(context, link, { reason: 'duplicate-id', message });
       return;
     }
-    rival.close('slow', 'it gave no sign of life when another connection came with its id');
+    existing.close('slow', 'it gave no sign of life when another connection came with its id');
   }
   if (!link.open) return;
   peers.set(node, link);
@@ -188,38 +194,38 @@ async function admit(
     if (peers.get(node) === link) peers.delete(node);
     if (reason !== undefined) logRefused(context, link, reason, detail, node);
   };
-  link.onFrame = (frame) => hearNode(context, link, node, frame);
+  link.onFrame = (frame) => handlePeerFrame(context, link, node, frame);
   link.write({ ...context.hello, version });
   link.trust();
-  if (version === wireVersion) context.greeted(node, undefined);
-  context.admitted(node);
+  if (version === wireVersion) context.onGreeting(node, undefined);
+  context.onAdmitted(node);
 }
 
-function refuse(context: TcpContext, link: Connection, { reason, message }: HelloProblem): void {
+function rejectConnection(context: TcpContext, link: Connection, { reason, message }: HelloProblem): void {
   link.close(reason, message, [{ type: 'refused', reason, message }]);
 }
 
 function logRefused(
-  { logSparingly }: TcpContext,
+  { logRateLimited }: TcpContext,
   link: Connection,
   reason: string,
   detail: string,
   node?: NodeId,
 ): void {
   const from = node === undefined ? { remote: link.remote } : { remote: link.remote, node };
-  logSparingly(`refused ${reason} ${node ?? ''}`, {
+  logRateLimited(`refused ${reason} ${node ?? ''}`, {
     level: 'warn',
     event: 'refused',
     fields: { ...from, reason, detail },
   });
 }
 
-/** Handles the frames of an accepted node: greetings and envelopes. Nodes may only speak for themselves. */
-function hearNode(
-  { deliver, greeted, channel, counters }: TcpContext,
+/** Handles the frames of an admitted peer. A peer may not send messages on behalf of another acceptor. */
+function handlePeerFrame(
+  { deliver, onGreeting, channel, counters }: TcpContext,
   link: Connection,
   node: NodeId,
-  frame: Heard,
+  frame: ReceivedFrame,
 ): void {
   if (frame.type === 'bytes') {
     counters.received += 1;
@@ -229,7 +235,7 @@ function hearNode(
   }
   if (frame.type === 'greeting') {
     const { type: _, ...greeting } = frame;
-    greeted(node, greeting);
+    onGreeting(node, greeting);
     return;
   }
   if (frame.type !== 'envelope') return link.close('unexpected', `a node sent a frame "${frame.type}"`);
@@ -239,55 +245,55 @@ function hearNode(
   deliver(node, envelope);
 }
 
-/** Answers the requests of an accepted client, in the order in which the answers are ready. */
+/** Handles the requests of an admitted client. Responses are sent as they become ready, in any order. */
 function serveClient(context: TcpContext, link: Connection, flow: ClientFlow): void {
   const { limits, counters } = context;
   const gone = new AbortController();
   setMaxListeners(0, gone.signal);
-  let underWay = 0;
+  let inFlight = 0;
 
   const serve = async ({ id, request }: Frame & { readonly type: 'request' }): Promise<void> => {
-    underWay += 1;
-    const response = await answerClient(context, request, gone.signal);
-    underWay -= 1;
-    link.write(fitting({ type: 'response', id, response }, limits.frame));
+    inFlight += 1;
+    const response = await handleRequest(context, request, gone.signal);
+    inFlight -= 1;
+    link.write(limitResponseSize({ type: 'response', id, response }, limits.frame));
   };
-  const before = link.onClose;
+  const previousOnClose = link.onClose;
   link.onClose = (closed) => {
     gone.abort();
-    before(closed);
+    previousOnClose(closed);
   };
-  const answerBytes = (bytes: Uint8Array): void => link.write({ type: 'bytes', bytes });
-  const takeBytes = (bytes: Uint8Array): void => {
+  const respond = (bytes: Uint8Array): void => link.write({ type: 'bytes', bytes });
+  const handleBytes = (bytes: Uint8Array): void => {
     try {
-      if (!context.channel.onRequest(bytes, answerBytes, gone.signal, flow))
+      if (!context.channel.onRequest(bytes, respond, gone.signal, flow))
         link.close('unexpected', 'a client of a replicated log came to a node that keeps none');
     } catch (error) {
-      // Only this client is affected, and it learns that no answer will come.
+      // Only this client is affected. Closing the connection tells it that no response will come.
       const fields = { remote: link.remote, detail: String(error) };
-      context.logSparingly('request-failed', { level: 'error', event: 'request-failed', fields });
+      context.logRateLimited('request-failed', { level: 'error', event: 'request-failed', fields });
       link.close(undefined, 'a request failed');
     }
   };
   link.onFrame = (frame) => {
     if (frame.type === 'bytes') {
       counters.requests += 1;
-      takeBytes(frame.bytes);
+      handleBytes(frame.bytes);
       return;
     }
     if (frame.type !== 'request') return link.close('unexpected', `a client sent a frame "${frame.type}"`);
     counters.requests += 1;
-    if (underWay < limits.requests) void serve(frame);
+    if (inFlight < limits.requests) void serve(frame);
     else {
-      const response = failed('busy', `More than ${limits.requests} requests are under way.`);
+      const response = failureResponse('busy', `More than ${limits.requests} requests are under way.`);
       link.write({ type: 'response', id: frame.id, response });
     }
   };
 }
 
-/** An answer that is too long for the client would end the connection, so an error replaces it. */
-function fitting(frame: Frame & { readonly type: 'response' }, longest: number): Frame {
-  return encodeFrame(frame).length - headerLength <= longest
+/** A response that exceeds the frame limit would close the connection, so it is replaced with an error. */
+function limitResponseSize(frame: Frame & { readonly type: 'response' }, maxFrameBytes: number): Frame {
+  return encodeFrame(frame).length - headerLength <= maxFrameBytes
     ? frame
-    : { ...frame, response: failed('too-large', 'The answer is longer than a frame may be.') };
+    : { ...frame, response: failureResponse('too-large', 'The answer is longer than a frame may be.') };
 }

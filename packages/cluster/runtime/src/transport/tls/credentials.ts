@@ -13,56 +13,64 @@ import {
 } from 'node:tls';
 import { namesOf } from '@synod/options';
 import { refuseUnknown } from '../../config/check-options.js';
-import { readAtMost } from '../../config/read-json-file.js';
-import { RuntimeError } from '../../runtime-error.js';
-import type { Address, Log } from '../transport.js';
+import { readAtMost } from '../../config/json-file.js';
+import { RuntimeError } from '../../error.js';
+import type { Address } from '../address.js';
+import type { Log } from '../logging.js';
 
 /**
- * The files with which a member or a client proves who it is, as PEM. They are read again when they change: the next
- * connection uses the new ones, and those that are open go on.
+ * The PEM files with which a member or client authenticates. They are reloaded when they change: new connections use
+ * the new files, and open ones are unaffected.
  */
 export interface TlsFiles {
-  /** The certificates of the authorities that are trusted: the same on all machines. */
+  /** The trusted CA certificates, which are the same on all machines. */
   readonly ca: string;
-  /** The own certificate. Those of intermediate authorities follow it, if there are any. */
+  /** The certificate, followed by any intermediate certificates. */
   readonly cert: string;
-  /** The private key of the own certificate, without a password. */
+  /** The certificate's private key, without a password. */
   readonly key: string;
 }
 
 const fileNames = namesOf<TlsFiles>()('ca cert key');
 
-/** The same files, for a configuration that was read from `file`: their paths begin at its folder. */
+/** Resolves the paths relative to the directory of the configuration file. */
 export function pathsFrom(file: string, { ca, cert, key }: TlsFiles): TlsFiles {
   const from = (path: string): string => resolve(dirname(file), path);
   return { ca: from(ca), cert: from(cert), key: from(key) };
 }
 
-/** The files of one member or client, whose name takes the place of `{id}`. */
+/** The files of one member or client, with its name substituted for `{id}`. */
 export function filesFor(id: string, { ca, cert, key }: TlsFiles): TlsFiles {
   const filled = (path: string): string => path.replaceAll('{id}', id);
   return { ca: filled(ca), cert: filled(cert), key: filled(key) };
 }
 
-/** The contents of the files, checked. */
+/** The validated contents of the files. */
 export interface Credentials {
   readonly options: SecureContextOptions;
   readonly context: SecureContext;
 }
 
-/** Returns what the files have now. If it cannot be used, that is logged once, and the last that could be is returned. */
+/**
+ * Returns the current credentials. If the files have become invalid, that is logged once, and the last valid
+ * credentials are returned.
+ */
 export type CurrentCredentials = () => Credentials;
 
-const longestFile = 1_048_576;
+const maxFileBytes = 1_048_576;
 
-/** Whose certificate it is. */
+/** The owner of a certificate. */
 export interface Owner {
-  /** The id of the member; none for a client. */
+  /** The member's ID, or undefined for a client. */
   readonly member?: string;
   readonly log?: Log;
 }
 
-/** Reads the files, and again whenever they have changed. @throws RuntimeError `certificate` if they cannot be used */
+/**
+ * Loads the files, and reloads them whenever they change.
+ *
+ * @throws RuntimeError `certificate` if they are invalid
+ */
 export function credentials(
   files: TlsFiles,
   { member, log = () => undefined }: Owner = {},
@@ -73,27 +81,27 @@ export function credentials(
     const message = `The option "tls" lacks "${missing}": members and clients each need a CA, a certificate and its key.`;
     throw new RuntimeError('certificate', message);
   }
-  let seen = stampOf(files);
+  let loadedStamp = stampOf(files);
   let reported: string | undefined;
-  let read = readCredentials(files, member);
+  let loaded = readCredentials(files, member);
   return () => {
-    const now = stampOf(files);
-    if (now === seen) return read;
-    seen = now;
+    const stamp = stampOf(files);
+    if (stamp === loadedStamp) return loaded;
+    loadedStamp = stamp;
     try {
-      read = readCredentials(files, member);
+      loaded = readCredentials(files, member);
       log({ level: 'info', event: 'certificates-read', fields: { file: files.cert } });
     } catch (error) {
       const { message, cause } = error as Error;
       // The files may be fine, so the next connection tries again.
-      if (lacksDescriptors(cause)) seen = '';
-      if (reported !== now) {
+      if (lacksDescriptors(cause)) loadedStamp = '';
+      if (reported !== stamp) {
         const detail = `${message} The old certificates stay in use.`;
         log({ level: 'error', event: 'certificates-kept', fields: { detail } });
       }
-      reported = now;
+      reported = stamp;
     }
-    return read;
+    return loaded;
   };
 }
 
@@ -102,18 +110,22 @@ function lacksDescriptors(error: unknown): boolean {
   return code === 'EMFILE' || code === 'ENFILE';
 }
 
-/** To read and check the files takes some milliseconds, and a program may have many connections. */
-const ofClients = new WeakMap<TlsFiles, CurrentCredentials>();
+/** Loading and validating the files takes several milliseconds, and a client may open many connections. */
+const clientCache = new WeakMap<TlsFiles, CurrentCredentials>();
 
-/** The credentials of a client. They are read once for all its connections, and again when the files change. */
+/** The credentials of a client. They are loaded once for all its connections, and again when the files change. */
 export function clientCredentials(files: TlsFiles): CurrentCredentials {
-  const known = ofClients.get(files) ?? credentials(files);
-  ofClients.set(files, known);
-  return known;
+  const current = clientCache.get(files) ?? credentials(files);
+  clientCache.set(files, current);
+  return current;
 }
 
-/** Options for calling a node. @param member the one that must answer; for a client, whoever has the name of the host */
-export function callOptions(
+/**
+ * TLS options for connecting to a node.
+ *
+ * @param member the member that the server's certificate must name. A client omits it, and checks the host name instead
+ */
+export function tlsConnectOptions(
   current: CurrentCredentials,
   address: Address,
   member?: string,
@@ -121,13 +133,13 @@ export function callOptions(
   return {
     secureContext: current().context,
     rejectUnauthorized: true,
-    // A router may choose the machine by it.
+    // A proxy may route by SNI.
     ...(isIP(address.host) === 0 ? { servername: address.host } : {}),
-    checkServerIdentity: answererCheck(address, member),
+    checkServerIdentity: verifyServerCertificate(address, member),
   };
 }
 
-/** It differs once any of the files was written or replaced. */
+/** A stamp that changes when any of the files is written or replaced. */
 function stampOf({ ca, cert, key }: TlsFiles): string {
   const stamps = [ca, cert, key].map((file) => {
     try {
@@ -141,58 +153,61 @@ function stampOf({ ca, cert, key }: TlsFiles): string {
 }
 
 function readCredentials(files: TlsFiles, member: string | undefined): Credentials {
-  const authorities = certificatesIn(files.ca);
-  const [own, ...between] = certificatesIn(files.cert);
-  if (own === undefined) throw new RuntimeError('certificate', `${files.cert} has no certificate.`);
-  const key = keyIn(files.key);
-  const refuse = (problem: string): never => {
+  const authorities = readCertificates(files.ca);
+  const [leaf, ...intermediates] = readCertificates(files.cert);
+  if (leaf === undefined) throw new RuntimeError('certificate', `${files.cert} has no certificate.`);
+  const key = readKey(files.key);
+  const reject = (problem: string): never => {
     throw new RuntimeError('certificate', `The certificate ${files.cert} cannot be used: ${problem}.`);
   };
-  if (!own.checkPrivateKey(key)) refuse(`${files.key} is the key of another one`);
-  if (Date.parse(own.validTo) < Date.now()) refuse(`it ended on ${own.validTo}`);
-  if (Date.parse(own.validFrom) > Date.now()) refuse(`it begins on ${own.validFrom}`);
-  const problem = member === undefined ? undefined : memberProblem(own, member);
-  if (problem !== undefined) refuse(problem);
-  if (!isIssued(own, between, authorities)) refuse(`no authority in ${files.ca} has issued it`);
+  if (!leaf.checkPrivateKey(key)) reject(`${files.key} is the key of another one`);
+  if (Date.parse(leaf.validTo) < Date.now()) reject(`it ended on ${leaf.validTo}`);
+  if (Date.parse(leaf.validFrom) > Date.now()) reject(`it begins on ${leaf.validFrom}`);
+  const problem = member === undefined ? undefined : checkMemberCertificate(leaf, member);
+  if (problem !== undefined) reject(problem);
+  if (!chainsToAuthority(leaf, intermediates, authorities))
+    reject(`no authority in ${files.ca} has issued it`);
   const options: SecureContextOptions = {
     ca: authorities.map(String),
-    cert: [own, ...between].map(String).join(''),
+    cert: [leaf, ...intermediates].map(String).join(''),
     key: key.export({ type: 'pkcs8', format: 'pem' }),
     minVersion: 'TLSv1.3',
   };
   return { options, context: createSecureContext(options) };
 }
 
-/** Whether a chain leads to an authority. Others would refuse the certificate otherwise, and nobody would say why. */
-function isIssued(
+/** Whether the chain leads to a trusted CA. Peers would otherwise reject the certificate, with no local explanation. */
+function chainsToAuthority(
   certificate: X509Certificate,
-  between: readonly X509Certificate[],
+  intermediates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): boolean {
-  const isBy = (issuer: X509Certificate): boolean =>
+  const isIssuedBy = (issuer: X509Certificate): boolean =>
     certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
   return (
-    authorities.some(isBy) ||
-    between.some((next, at) => isBy(next) && isIssued(next, between.toSpliced(at, 1), authorities))
+    authorities.some(isIssuedBy) ||
+    intermediates.some(
+      (next, i) => isIssuedBy(next) && chainsToAuthority(next, intermediates.toSpliced(i, 1), authorities),
+    )
   );
 }
 
-function certificatesIn(file: string): readonly X509Certificate[] {
-  const blocks = textOf(file).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
+function readCertificates(file: string): readonly X509Certificate[] {
+  const blocks = readText(file).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g);
   if (blocks === null) throw new RuntimeError('certificate', `${file} has no certificate in the format PEM.`);
-  return blocks.map((block) => parsed(file, () => new X509Certificate(block)));
+  return blocks.map((block) => parsePem(file, () => new X509Certificate(block)));
 }
 
-function keyIn(file: string): KeyObject {
-  const text = textOf(file);
+function readKey(file: string): KeyObject {
+  const text = readText(file);
   if (/ENCRYPTED/.test(text)) {
     const message = `The key ${file} has a password: write it without one, in a file that only its user can read.`;
     throw new RuntimeError('certificate', message);
   }
-  return parsed(file, () => createPrivateKey(text));
+  return parsePem(file, () => createPrivateKey(text));
 }
 
-function parsed<T>(file: string, parse: () => T): T {
+function parsePem<T>(file: string, parse: () => T): T {
   try {
     return parse();
   } catch (cause) {
@@ -201,9 +216,9 @@ function parsed<T>(file: string, parse: () => T): T {
   }
 }
 
-function textOf(file: string): string {
+function readText(file: string): string {
   try {
-    return readAtMost(file, longestFile);
+    return readAtMost(file, maxFileBytes);
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
     const detail = code === 'ENOENT' ? 'there is no such file' : message;
@@ -212,86 +227,90 @@ function textOf(file: string): string {
 }
 
 /**
- * The extended key usage that tells members from clients. An authority gives it to members only, so a client's
- * certificate does not make a member, whatever name it has.
+ * The extended key usage (serverAuth) that distinguishes members from clients. The CA grants it only to members, so a
+ * client's certificate cannot impersonate a member, whatever its name.
  */
-const serverUse = '1.3.6.1.5.5.7.3.1';
+const serverAuthOid = '1.3.6.1.5.5.7.3.1';
 
 /**
- * The reason for which a certificate does not make its owner this member; undefined if it does. In all reasons of this
- * file, "it" is the certificate.
+ * Checks that a certificate identifies this member, and returns the problem if not. In all messages of this file, "it"
+ * is the certificate.
  */
-export function memberProblem(certificate: X509Certificate | undefined, member: string): string | undefined {
+export function checkMemberCertificate(
+  certificate: X509Certificate | undefined,
+  member: string,
+): string | undefined {
   if (certificate === undefined) return 'there is none';
-  const problem = useProblem(certificate);
+  const problem = checkKeyUsage(certificate);
   if (problem !== undefined) return problem;
   const name = certificate.checkHost(member, { subject: 'always', wildcards: false });
-  // Host names are compared without regard to case, and ids of members are not.
-  return name === member ? undefined : `it does not name "${member}", but ${names(certificate)}`;
+  // Host names are compared case-insensitively, but member IDs are case-sensitive.
+  return name === member ? undefined : `it does not name "${member}", but ${formatNames(certificate)}`;
 }
 
-/** Says why the certificate of a caller is not accepted. Undefined if it is. */
+/** Verifies the certificate of a connecting client or peer. Returns the problem, or undefined if it is accepted. */
 export function callerProblem(socket: TLSSocket): string | undefined {
-  // Node reports a session that is resumed as authorized, even if it began without a certificate.
+  // Node reports a resumed session as authorized, even if it started without a certificate.
   if (socket.getPeerX509Certificate() === undefined) return 'there is none';
-  return socket.authorized ? undefined : verifyProblem(String(socket.authorizationError));
+  return socket.authorized ? undefined : describeVerifyError(String(socket.authorizationError));
 }
 
-/**
- * Checks the certificate of the one who answers a call: it must name the member, or if none is expected the host that was
- * called.
- */
-function answererCheck(
+/** Verifies the server's certificate. It must name the expected member, or else the dialled host. */
+function verifyServerCertificate(
   { host }: Address,
   member: string | undefined,
 ): Exclude<ConnectionOptions['checkServerIdentity'], undefined> {
-  return (_name, given) => {
-    const certificate = new X509Certificate(given.raw);
+  return (_name, peerCertificate) => {
+    const certificate = new X509Certificate(peerCertificate.raw);
     const problem =
       member === undefined
-        ? (useProblem(certificate) ?? hostProblem(certificate, given, host))
-        : memberProblem(certificate, member);
-    return problem === undefined ? undefined : Object.assign(new Error(problem), { code: wrongName });
+        ? (checkKeyUsage(certificate) ?? checkHost(certificate, peerCertificate, host))
+        : checkMemberCertificate(certificate, member);
+    return problem === undefined ? undefined : Object.assign(new Error(problem), { code: wrongNameCode });
   };
 }
 
-/** The failure of a call over TLS; undefined if it has nothing to do with TLS. */
+/** Classifies a connection error, and returns undefined if it is unrelated to TLS. */
 export function tlsFailure({
   code = '',
   message,
 }: NodeJS.ErrnoException): { readonly code: 'tls' | 'certificate'; readonly detail: string } | undefined {
-  if (code === wrongName) return { code: 'certificate', detail: message };
+  if (code === wrongNameCode) return { code: 'certificate', detail: message };
   if (code === 'ERR_SSL_WRONG_VERSION_NUMBER' || code === 'EPROTO')
     return { code: 'tls', detail: 'it does not talk TLS' };
   if (code.startsWith('ERR_SSL_')) return { code: 'tls', detail: message };
   return /CERT|ISSUER|PURPOSE|SIGNATURE|CRL/.test(code)
-    ? { code: 'certificate', detail: verifyProblem(code) }
+    ? { code: 'certificate', detail: describeVerifyError(code) }
     : undefined;
 }
 
-const wrongName = 'ERR_TLS_CERT_ALTNAME_INVALID';
+const wrongNameCode = 'ERR_TLS_CERT_ALTNAME_INVALID';
 
-function hostProblem(certificate: X509Certificate, given: PeerCertificate, host: string): string | undefined {
-  return checkServerIdentity(host, given) === undefined
+function checkHost(
+  certificate: X509Certificate,
+  peerCertificate: PeerCertificate,
+  host: string,
+): string | undefined {
+  return checkServerIdentity(host, peerCertificate) === undefined
     ? undefined
-    : `it does not name the host "${host}", but ${names(certificate)}`;
+    : `it does not name the host "${host}", but ${formatNames(certificate)}`;
 }
 
-function useProblem({ keyUsage }: X509Certificate): string | undefined {
-  // Node's types say that there always is a list.
-  return (keyUsage as readonly string[] | undefined)?.includes(serverUse) === true
+function checkKeyUsage({ keyUsage }: X509Certificate): string | undefined {
+  // Node's types wrongly declare the list as always present.
+  return (keyUsage as readonly string[] | undefined)?.includes(serverAuthOid) === true
     ? undefined
     : "it is a client's: a member's has the extended key usage serverAuth";
 }
 
-function names({ subject, subjectAltName }: X509Certificate): string {
+function formatNames({ subject, subjectAltName }: X509Certificate): string {
   const all = [subject, subjectAltName].flatMap(
     (name: string | undefined) => name?.replaceAll('\n', ', ') ?? [],
   );
   return all.length === 0 ? 'nobody' : all.join(', ');
 }
 
-function verifyProblem(code: string): string {
+function describeVerifyError(code: string): string {
   switch (code) {
     case 'CERT_HAS_EXPIRED':
       return 'it has ended';

@@ -3,7 +3,7 @@ import { clusterOf } from '@synod/roles';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { anyFrame, examples } from '../../../test/transport/frames.js';
-import { checkOptions } from '../tcp/tcp-context.js';
+import { validateTcpOptions } from '../tcp/context.js';
 import { decodeFrame, encodeFrame, headerLength } from './codec.js';
 
 const msgpack = new Encoder({ ignoreUndefined: true });
@@ -30,17 +30,17 @@ function* withAnotherField(value: unknown): Iterable<unknown> {
 }
 
 describe('a frame', () => {
-  it('comes out as it went in', () => {
+  it('round-trips', () => {
     fc.assert(
-      fc.property(anyFrame, (given) => {
-        const bytes = encodeFrame(given);
+      fc.property(anyFrame, (input) => {
+        const bytes = encodeFrame(input);
         expect(bytes.readUInt32BE()).toBe(bytes.length - headerLength);
-        expect(decodeFrame(bytes.subarray(headerLength))).toEqual(given);
+        expect(decodeFrame(bytes.subarray(headerLength))).toEqual(input);
       }),
     );
   });
 
-  it.each(examples)('is not cut: $type', (example) => {
+  it.each(examples)('is rejected if it is truncated or has trailing bytes: $type', (example) => {
     const bytes = encodeFrame(example).subarray(headerLength);
     expect(decodeFrame(bytes)).toEqual(example);
     for (let length = 0; length < bytes.length; length += 1) {
@@ -49,22 +49,22 @@ describe('a frame', () => {
     expect(decodeFrame(Buffer.concat([bytes, Buffer.of(0)])).type).toBe('malformed');
   });
 
-  it.each(examples)('has all its fields, and no other: $type', (example) => {
+  it.each(examples)('is rejected with a missing or an extra field: $type', (example) => {
     for (const { field, value } of withoutAField(example)) {
       const optional = ['clock', 'n1', 'a', 'b', 'c'].includes(field);
       expect(decode(value).type === 'malformed', JSON.stringify(value)).toBe(!optional);
     }
     for (const value of withAnotherField(example)) {
-      // Vector clocks and statuses may have any names. In them, `true` is refused only as a value.
+      // Vector clocks and statuses may have any keys, so only an invalid value is rejected there.
       const free = example.type === 'response' && JSON.stringify(value).includes('"c":true,"another"');
       expect(decode(value).type === 'malformed', JSON.stringify(value)).toBe(!free);
     }
   });
 
-  it('has numbers in their ranges', () => {
+  it('is rejected with a number out of range', () => {
     const of = (each: object) => ({ type: 'envelope', instance: 'law', message: each });
     const b1 = { type: '1b', acc: 'n1', bal: 1 };
-    const wrong: readonly object[] = [
+    const invalid: readonly object[] = [
       ...[-1, 0.5, 2 ** 53, Number.NaN, Number.POSITIVE_INFINITY, '1', null, true, 2 ** 64].flatMap(
         (number) => [
           of({ type: '1a', bal: number }),
@@ -84,11 +84,11 @@ describe('a frame', () => {
       of({ ...b1, mbal: 0 }),
       of({ ...b1, mbal: -1, mval: 'K' }),
     ];
-    for (const value of wrong)
+    for (const value of invalid)
       expect(decode(value), JSON.stringify(value)).toMatchObject({ type: 'malformed' });
     expect(decode(of({ ...b1, mbal: -1 }))).toMatchObject({ message: { ...b1, mbal: -1, mval: undefined } });
     expect(decode(of({ type: '1a', bal: 2 ** 53 - 1 }))).toMatchObject({ message: { bal: 2 ** 53 - 1 } });
-    // A float that is minus zero.
+    // The float negative zero.
     const float = Buffer.from('82a474797065a23161a362616ccb8000000000000000', 'hex');
     const bytes = Buffer.concat([
       Buffer.from('83a474797065a8656e76656c6f7065a8696e7374616e6365a36c6177a76d657373616765', 'hex'),
@@ -101,9 +101,9 @@ describe('a frame', () => {
     });
   });
 
-  it('has names that can be shown and are not too long', () => {
-    const wrong = ['', 'x'.repeat(201), 'é'.repeat(101), 'two\nlines', '\u001B[2J', 7, null];
-    for (const instance of wrong) {
+  it('is rejected with an unprintable or overlong name', () => {
+    const invalid = ['', 'x'.repeat(201), 'é'.repeat(101), 'two\nlines', '\u001B[2J', 7, null];
+    for (const instance of invalid) {
       const value = { type: 'envelope', instance, message: { type: 'ask' } };
       expect(decode(value), JSON.stringify(value)).toMatchObject({ type: 'malformed' });
       expect(decode({ type: 'hello', as: 'client', version: 1, cluster: instance }).type).toBe('malformed');
@@ -116,16 +116,16 @@ describe('a frame', () => {
     );
   });
 
-  it('has texts that are Unicode', () => {
+  it('is rejected with invalid UTF-8', () => {
     const bytes = encodeFrame({ type: 'response', id: 0, response: { type: 'chosen', val: 'ABC' } });
-    for (const wrong of ['80', 'C0AF', 'EDA080', 'F4908080']) {
+    for (const invalid of ['80', 'C0AF', 'EDA080', 'F4908080']) {
       const replaced = Buffer.from(bytes.subarray(headerLength));
-      replaced.write(wrong.padStart(6, '41').slice(0, 6), replaced.indexOf('ABC'), 'hex');
-      expect(decodeFrame(replaced).type, wrong).toBe('malformed');
+      replaced.write(invalid.padStart(6, '41').slice(0, 6), replaced.indexOf('ABC'), 'hex');
+      expect(decodeFrame(replaced).type, invalid).toBe('malformed');
     }
   });
 
-  it('of another version is known for that, whatever else it says', () => {
+  it('of another version is recognized as such, whatever its other fields', () => {
     expect(decode({ type: 'hello', version: 2, whatever: { it: 'says' } })).toEqual({
       type: 'other-version',
       version: 2,
@@ -137,8 +137,8 @@ describe('a frame', () => {
   });
 });
 
-describe('bytes that are not a frame', () => {
-  it('never throw, whatever they are; and what is read of them can be sent', () => {
+describe('invalid bytes', () => {
+  it('never cause an exception, and whatever decodes can be encoded again', () => {
     const bytes = fc.oneof(
       fc.uint8Array({ maxLength: 200 }),
       fc.anything({ withBigInt: false }).map((value) => {
@@ -148,57 +148,56 @@ describe('bytes that are not a frame', () => {
           return new Uint8Array();
         }
       }),
-      fc.tuple(anyFrame, fc.nat(), fc.nat(255)).map(([given, at, byte]) => {
-        const damaged = encodeFrame(given).subarray(headerLength);
-        damaged[at % damaged.length] = byte;
-        return damaged;
+      fc.tuple(anyFrame, fc.nat(), fc.nat(255)).map(([input, i, byte]) => {
+        const corrupted = encodeFrame(input).subarray(headerLength);
+        corrupted[i % corrupted.length] = byte;
+        return corrupted;
       }),
     );
     fc.assert(
-      fc.property(bytes, (given) => {
-        const decoded = decodeFrame(given);
+      fc.property(bytes, (input) => {
+        const decoded = decodeFrame(input);
         if (decoded.type === 'malformed' || decoded.type === 'other-version') return;
         expect(decodeFrame(encodeFrame(decoded).subarray(headerLength))).toEqual(decoded);
       }),
     );
   });
 
-  // The reason tells when the frame was refused: at once, or after room was made.
+  // The message shows whether the frame was rejected before or after any allocation.
   it.each([
     ['an array of 4 billion', 'ddffffffff', /too many fields/],
     ['a map of 4 billion', 'dfffffffff', /too many fields/],
-    ['a text of 4 billion', 'dbffffffff', /Insufficient data/],
+    ['a string of 4 billion', 'dbffffffff', /Insufficient data/],
     ['bytes of 4 billion', 'c6ffffffff', /Insufficient data/],
     ['an extension', 'c70101ff', /ext length/],
     ['an array', '91c0', /array length/],
-    ['nothing', '', /msgpack/],
+    ['empty input', '', /msgpack/],
     ['nil', 'c0', /a map is missing/],
-    ['a byte that means nothing', '81a174c1', /Unrecognized type byte/],
-    ['a name for the prototype', '81a95f5f70726f746f5f5fc0', /__proto__/],
-    ['a map with numbers for names', '8101c0', /a field has no name/],
-  ])('are refused: %s', (_, hex, problem) => {
+    ['an unused type byte', '81a174c1', /Unrecognized type byte/],
+    ['the key __proto__', '81a95f5f70726f746f5f5fc0', /__proto__/],
+    ['a map with a numeric key', '8101c0', /a field has no name/],
+  ])('are rejected: %s', (_, hex, problem) => {
     const expected = { type: 'malformed', problem: expect.stringMatching(problem) };
     expect(decodeFrame(Buffer.from(hex, 'hex'))).toMatchObject(expected);
   });
 
   it.each([
     ['maps in maps', '81a0'],
-    ['maps that are names in maps', '81'],
-    ['maps of many in maps', 'de044c'],
+    ['maps as keys of maps', '81'],
+    ['large maps in maps', 'de044c'],
     ['arrays in arrays', '91'],
-  ])('are refused however deep they go: %s', (_, hex) => {
+  ])('are rejected at any nesting depth: %s', (_, hex) => {
     const deep = Buffer.from(hex.repeat(1_000_000 / (hex.length / 2)), 'hex');
     const decoding = vi.spyOn(Decoder.prototype, 'decode');
     expect(decodeFrame(deep)).toEqual({ type: 'malformed', problem: 'there are too many fields' });
-    // The frame is refused before anything is decoded.
+    // The frame is rejected before anything is decoded.
     expect(decoding).not.toHaveBeenCalled();
     decoding.mockRestore();
     expect(decodeFrame(encodeFrame({ type: 'ping' }).subarray(headerLength))).toEqual({ type: 'ping' });
   });
 
-  it('are refused with more names than a frame can have', () => {
-    const clock = (size: number) =>
-      Object.fromEntries(Array.from({ length: size }, (_, at) => [`n${at}`, at]));
+  it('are rejected with more keys than a frame may have', () => {
+    const clock = (size: number) => Object.fromEntries(Array.from({ length: size }, (_, i) => [`n${i}`, i]));
     const value = (size: number) => ({
       type: 'envelope',
       instance: 'law',
@@ -211,8 +210,10 @@ describe('bytes that are not a frame', () => {
   });
 });
 
-it('a node cannot be called __proto__: no frame could hold its clock', () => {
+it('a node cannot be named __proto__, because no frame could hold its clock', () => {
   const cluster = clusterOf(['a1', '__proto__']);
   const options = { id: 'a1', cluster, addresses: {} };
-  expect(() => checkOptions(options, new Set(cluster.acceptors))).toThrow('cannot stand in a vector clock');
+  expect(() => validateTcpOptions(options, new Set(cluster.acceptors))).toThrow(
+    'cannot stand in a vector clock',
+  );
 });

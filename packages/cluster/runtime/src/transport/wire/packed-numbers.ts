@@ -1,31 +1,31 @@
-/** The bytes of a whole number, the highest first. */
+/** The size of each big-endian integer, in bytes. */
 const width = 6;
 
-/** Writes some bytes, then whole numbers in six bytes each, and then the rest. */
-export function packed(head: readonly number[], numbers: readonly number[], rest?: Uint8Array): Buffer {
-  const bytes = Buffer.allocUnsafe(head.length + width * numbers.length + (rest?.length ?? 0));
-  let at = 0;
-  for (const byte of head) at = bytes.writeUInt8(byte, at);
-  for (const number of numbers) at = bytes.writeUIntBE(number, at, width);
-  if (rest !== undefined) bytes.set(rest, at);
+/** Encodes a prefix of single bytes, then integers of six bytes each, then a payload. */
+export function packed(prefix: readonly number[], numbers: readonly number[], rest?: Uint8Array): Buffer {
+  const bytes = Buffer.allocUnsafe(prefix.length + width * numbers.length + (rest?.length ?? 0));
+  let offset = 0;
+  for (const byte of prefix) offset = bytes.writeUInt8(byte, offset);
+  for (const number of numbers) offset = bytes.writeUIntBE(number, offset, width);
+  if (rest !== undefined) bytes.set(rest, offset);
   return bytes;
 }
 
 /**
- * Reads so many numbers behind a head of some bytes.
+ * Decodes `count` integers after a prefix of `prefixLength` bytes.
  *
- * @returns the rest, which is a part of the given bytes, and the numbers; undefined if there are too few bytes
+ * @returns the payload, which is a view of the input, and the integers; or undefined if the input is too short
  */
 export function unpacked(
-  given: Uint8Array,
-  head: number,
+  input: Uint8Array,
+  prefixLength: number,
   count: number,
 ): readonly [rest: Buffer, ...numbers: number[]] | undefined {
-  const end = head + width * count;
-  if (given.length < end) return undefined;
-  const bytes = Buffer.from(given.buffer, given.byteOffset, given.length);
-  const found: [Buffer, ...number[]] = [bytes.subarray(end)];
-  // This takes a third of the time of `Array.from`, and every message passes here.
-  for (let at = head; at < end; at += width) found.push(bytes.readUIntBE(at, width));
-  return found;
+  const end = prefixLength + width * count;
+  if (input.length < end) return undefined;
+  const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
+  const result: [Buffer, ...number[]] = [bytes.subarray(end)];
+  // This takes a third of the time of `Array.from`, and every message passes through here.
+  for (let offset = prefixLength; offset < end; offset += width) result.push(bytes.readUIntBE(offset, width));
+  return result;
 }

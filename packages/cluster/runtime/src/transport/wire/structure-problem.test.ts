@@ -1,7 +1,7 @@
 import { encode } from '@msgpack/msgpack';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { structureProblem } from './codec.js';
+import { structureProblem } from './msgpack-scan.js';
 
 it('accepts everything that the encoder writes', () => {
   const values = fc.anything({ withDate: true, withTypedArray: true, maxDepth: 5 });
@@ -18,6 +18,6 @@ it.each([
   ['a false map length', 'df01c9c380a161', 'truncated'],
   ['millions of empty maps', `dd002dc6c0${'80'.repeat(3_000_000)}`, 'more than 2000000'],
   ['deep nesting', `${'91'.repeat(1000)}00`, 'nested'],
-])('refuses %s', (_, hex, problem) => {
+])('rejects %s', (_, hex, problem) => {
   expect(structureProblem(Buffer.from(hex, 'hex'))).toContain(problem);
 });

@@ -1,0 +1,112 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { parseConfiguration, readConfiguration } from './configuration.js';
+
+const nodes = ['a1', 'a2', 'a3'].map((id, i) => ({ id, address: `127.0.0.1:${7001 + i}` }));
+
+function parse(change: object): ReturnType<typeof parseConfiguration> {
+  return parseConfiguration(JSON.stringify({ cluster: 'parliament', nodes, ...change }), 'synod.json');
+}
+
+describe('parseConfiguration', () => {
+  it('defaults to all roles, majority quorums and the default timing', () => {
+    const { cluster, addresses } = parse({});
+    expect(cluster).toMatchObject({
+      name: 'parliament',
+      acceptors: ['a1', 'a2', 'a3'],
+      proposers: ['a1', 'a2', 'a3'],
+      learners: ['a1', 'a2', 'a3'],
+      quorums: { type: 'majority' },
+      learning: { type: 'all' },
+      timing: { retry: 200 },
+    });
+    expect(addresses['a2']).toEqual({ host: '127.0.0.1', port: 7002 });
+  });
+
+  it('accepts roles, quorums, learning and timing', () => {
+    const { cluster } = parse({
+      nodes: [...nodes, { id: 'l1', address: '[::1]:7009', roles: ['learner'] }],
+      quorums: { type: 'weighted', weights: { a1: 2, a2: 1, a3: 1 } },
+      learning: { type: 'distinguished', learner: 'l1' },
+      timing: { retry: 50 },
+    });
+    expect(cluster.acceptors).toEqual(['a1', 'a2', 'a3']);
+    expect(cluster.learners).toEqual(['a1', 'a2', 'a3', 'l1']);
+    expect(cluster.timing).toMatchObject({ retry: 50, tries: 3 });
+  });
+
+  it('accepts listen addresses, which are not part of the cluster and need not be unique', () => {
+    const withListen = nodes.map((node) => ({ ...node, listen: '0.0.0.0:7000' }));
+    const { cluster, addresses, listen } = parse({ nodes: withListen });
+    expect({ cluster, addresses, listen: {} }).toEqual(parse({}));
+    expect(listen?.['a2']).toEqual({ host: '0.0.0.0', port: 7000 });
+    expect(() => parse({ nodes: [{ ...nodes[0], listen: ':7000' }] })).toThrow(
+      'a1 is to listen at ":7000", which is not HOST:PORT.',
+    );
+  });
+
+  it.each([
+    [
+      { quorums: { type: 'explicit', quorums: [['a1'], ['a2', 'a3']] } },
+      'the quorums {a1} and {a2, a3} do not intersect',
+    ],
+    [{ nodes: [...nodes, nodes[0]] }, 'there are two nodes a1'],
+    [
+      { nodes: [...nodes, { id: 'a4', address: '127.0.0.1:7001' }] },
+      'two nodes have the address 127.0.0.1:7001.',
+    ],
+    [{ nodes: [{ id: 'a1', address: '7001' }] }, 'the address of a1, "7001", is not HOST:PORT.'],
+    [{ nodes: [{ id: 'a1', address: 'x:70000' }] }, 'is not HOST:PORT'],
+    [{ nodes: [{ id: '../a', address: 'x:1' }] }, 'nodes[0].id: must be a letter'],
+    [{ nodes: [] }, 'nodes: '],
+    [{ nodez: [] }, 'nodez'],
+    [{ cluster: 7 }, 'cluster: it must be of the type string.'],
+    [{ cluster: undefined }, 'cluster: it is missing.'],
+    [
+      { learning: { type: 'distinguished', learner: 'a9' } },
+      'a9 is to be told of votes, and is not a learner.',
+    ],
+    [{ timing: { backoff: { least: 5, most: 1 } } }, 'timing.backoff: least must not be more than most.'],
+  ])('rejects %j with a one-line message that names the file', (change, problem) => {
+    expect(() => parse(change)).toThrow(`the configuration synod.json cannot be used: `);
+    expect(() => parse(change)).toThrow(problem);
+    expect(() => parse(change)).not.toThrow('\n');
+  });
+
+  it('rejects invalid JSON and a missing file', () => {
+    expect(() => parseConfiguration('{', 'synod.json')).toThrow('synod.json cannot be used: it is not JSON');
+    expect(() => readConfiguration('/nowhere/synod.json')).toThrow('/nowhere/synod.json cannot be read');
+  });
+});
+
+describe('readConfiguration', () => {
+  it('reads the encodings that Windows editors and shells write', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'synod-config-'));
+    const file = join(folder, 'cluster.json');
+    const text = JSON.stringify({ cluster: 'sénat', nodes }, undefined, 2).replaceAll('\n', '\r\n');
+    const little = Buffer.from(`\uFEFF${text}`, 'utf16le');
+    const written = [text, `\uFEFF${text}`, little, Buffer.from(little).swap16(), little.subarray(2)];
+    for (const bytes of written) {
+      writeFileSync(file, bytes);
+      expect(readConfiguration(file)).toEqual(parseConfiguration(text, file));
+    }
+    expect(parseConfiguration(`\uFEFF${text}`, file)).toEqual(parseConfiguration(text, file));
+    writeFileSync(file, text, 'latin1');
+    expect(() => readConfiguration(file)).toThrow(
+      `${file} cannot be read: it is not UTF-8: save it as UTF-8.`,
+    );
+    rmSync(folder, { recursive: true });
+  });
+
+  it.runIf(process.platform === 'linux')('stops reading an endless file', () => {
+    expect(() => readConfiguration('/dev/zero')).toThrow(
+      'the configuration /dev/zero cannot be read: it has more than 1048576 bytes.',
+    );
+  });
+});
+
+it('the error for invalid JSON contains no control characters', () => {
+  expect(() => parseConfiguration('{"a": \u001b[2J', 'synod.json')).toThrow(/it is not JSON: [^\p{Cc}]*$/u);
+});

@@ -1,0 +1,103 @@
+import { closeSync, openSync, readSync } from 'node:fs';
+import type * as z from 'zod';
+import { RuntimeError } from '../error.js';
+
+/** Far more than 64 nodes and 1000 quorums need. */
+const maxFileBytes = 1_048_576;
+
+/**
+ * Reads the text of a configuration file.
+ *
+ * @throws RuntimeError `configuration`
+ */
+export function readJsonText(file: string): string {
+  try {
+    return readAtMost(file, maxFileBytes);
+  } catch (cause) {
+    const { code, message } = cause as NodeJS.ErrnoException;
+    const reason = code === 'ENOENT' ? 'there is no such file' : message;
+    throw new RuntimeError('configuration', `the configuration ${file} cannot be read: ${reason}.`, {
+      cause,
+    });
+  }
+}
+
+/**
+ * Parses and validates the text of a configuration file.
+ *
+ * @param file the file name, for error messages
+ * @throws RuntimeError `configuration`, with the path of the first invalid field
+ */
+export function parseJson<T>(text: string, schema: z.ZodType<T>, file: string): T {
+  const { success, data, error } = schema.safeParse(parseJsonText(text, file), { error: typeErrorMessage });
+  if (success) return data;
+  // A misspelt field is also reported as missing, but its unknown name is the more useful error.
+  const unknown = error.issues.find(({ code }) => code === 'unrecognized_keys');
+  return refuse(file, formatIssue(unknown ?? error.issues[0]));
+}
+
+function parseJsonText(text: string, file: string): unknown {
+  try {
+    // The caller may have left a byte-order mark in the text.
+    return JSON.parse(text.replace(/^\uFEFF/, ''));
+  } catch (cause) {
+    // The message may quote control characters from the file.
+    return refuse(file, `it is not JSON: ${(cause as Error).message.replace(/\p{Cc}/gu, '�')}.`, cause);
+  }
+}
+
+/** Replaces zod's message for a field of the wrong type. Other issues keep their messages. */
+function typeErrorMessage({ code, input, ...issue }: z.core.$ZodRawIssue): string | undefined {
+  if (code !== 'invalid_type') return undefined;
+  return input === undefined ? 'it is missing' : `it must be of the type ${String(issue['expected'])}`;
+}
+
+function formatIssue(issue: z.core.$ZodIssue | undefined): string {
+  const path = (issue?.path ?? []).map((part) =>
+    typeof part === 'number' ? `[${part}]` : `.${String(part)}`,
+  );
+  const location = path.join('').replace(/^\./, '');
+  // An invalid key is reported with the reason as a nested issue.
+  const reason = issue?.code === 'invalid_key' ? issue.issues[0]?.message : undefined;
+  return `${location === '' ? '' : `${location}: `}${reason ?? issue?.message ?? 'it is none'}.`;
+}
+
+/** @throws RuntimeError `configuration` */
+export function refuse(file: string, problem: string, cause?: unknown): never {
+  const message = `the configuration ${file} cannot be used: ${problem}`;
+  throw new RuntimeError('configuration', message, { cause });
+}
+
+/**
+ * Reads a text file that starts with an ASCII character, as JSON and PEM do. It reads in chunks, because the file may
+ * be a pipe or an endless device.
+ *
+ * @throws Error if the file is unreadable or larger than `maxBytes`; the message omits the file name
+ */
+export function readAtMost(file: string, maxBytes: number): string {
+  const descriptor = openSync(file, 'r');
+  try {
+    const bytes = Buffer.alloc(maxBytes + 1);
+    let length = 0;
+    for (let read = -1; read !== 0 && length <= maxBytes; length += read) {
+      read = readSync(descriptor, bytes, length, bytes.length - length, null);
+    }
+    if (length > maxBytes) throw new Error(`it has more than ${maxBytes} bytes`);
+    return decodeText(bytes.subarray(0, length));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Decodes UTF-8, or UTF-16 as Windows programs write it. The first character must be ASCII. */
+function decodeText(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  const isLittleEndian = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
+  const isBigEndian = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
+  const encoding = isLittleEndian ? 'utf-16le' : isBigEndian ? 'utf-16be' : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error('it is not UTF-8: save it as UTF-8');
+  }
+}

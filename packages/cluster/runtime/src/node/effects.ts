@@ -1,0 +1,125 @@
+import {
+  type Action,
+  actionEvent,
+  type Cluster,
+  type Effect,
+  learnedEvent,
+  type NodeId,
+  type Released,
+} from '@synod/roles';
+import type { NodeContext } from './context.js';
+import type { Instance } from './instances.js';
+import type { NodeLog } from './logger.js';
+
+/**
+ * Runs effects whose records are durable. It first records all of them in the traces and flushes those to the operating
+ * system. Then it sends messages, sets timers and responds to clients.
+ */
+export function runEffects(context: NodeContext, released: readonly Released<Instance>[]): void {
+  if (recordInTraces(context, released)) context.reached('trace');
+  for (const { of, effect } of released) runEffect(context, of, effect);
+}
+
+/** A trace flush that takes longer is logged, because everything else waits for it. */
+const slowTraceMs = 100;
+
+function recordInTraces({ traces, log }: NodeContext, released: readonly Released<Instance>[]): boolean {
+  const written = new Set<string>();
+  for (const { of, effect } of released) {
+    if (effect.type !== 'action' && effect.type !== 'learned') continue;
+    traces?.of(of.name).record(effect.type === 'action' ? actionEvent(effect) : learnedEvent(effect.val));
+    written.add(of.name);
+  }
+  const start = performance.now();
+  for (const name of written) traces?.of(name).flush();
+  const milliseconds = Math.round(performance.now() - start);
+  if (milliseconds > slowTraceMs) log({ level: 'warn', event: 'slow-traces', fields: { milliseconds } });
+  return written.size > 0;
+}
+
+function runEffect(context: NodeContext, instance: Instance, effect: Released<Instance>['effect']): void {
+  const { id, cluster, metrics, log } = context;
+  switch (effect.type) {
+    case 'action':
+      metrics.action(effect.action);
+      return log(debugLine(instance, effect.action, describeAction(id, cluster, effect)));
+    case 'send':
+      return send(context, instance, effect);
+    case 'timer': {
+      const { timer, delay } = effect;
+      instance.timers.get(timer.of)?.();
+      instance.timers.set(
+        timer.of,
+        context.timers.after(delay, () =>
+          context.step(instance, { type: 'timeout', timer, chance: context.random() }),
+        ),
+      );
+      return;
+    }
+    case 'learned':
+      metrics.decided();
+      log(debugLine(instance, 'learned', describeLearned(id, effect.val)));
+      return finish(instance, effect.val);
+    case 'undecided':
+      log(debugLine(instance, 'undecided', `${id} knows that nothing was chosen below ballot ${effect.bal}`));
+      return instance.clients?.none();
+    case 'exhausted': {
+      const message = `${id} has no ballot left in the instance ${instance.name} that a quorum would accept: acceptors have promised the last one by mistake. Ask another node, or take another instance.`;
+      log({ level: 'error', event: 'exhausted', fields: { instance: instance.name }, message });
+      return instance.clients?.fail('exhausted', message);
+    }
+  }
+}
+
+function send(
+  { traces, transport, metrics, reached }: NodeContext,
+  { name: instance }: Instance,
+  { to, message }: Effect & { readonly type: 'send' },
+): void {
+  const clock = traces?.clock(instance);
+  transport.send(to, { instance, message, ...(clock === undefined ? {} : { clock }) });
+  metrics.message('sent', message.type);
+  // The acceptor's ballot is lower, so it rejected this one as implausibly high.
+  if (message.type === 'rejected' && message.maxBal < message.bal) metrics.ignored();
+  else if (message.type === 'rejected') metrics.rejection();
+  reached('send');
+}
+
+/** Completes an instance whose value is known: cancels its timers and responds to its clients. */
+function finish(instance: Instance, val: string): void {
+  instance.known = val;
+  for (const cancel of instance.timers.values()) cancel();
+  instance.timers.clear();
+  instance.clients?.chosen(val);
+  instance.clients = undefined;
+}
+
+function debugLine(instance: Instance, event: string, message: string): Parameters<NodeLog>[0] {
+  return { level: 'debug', event, fields: { instance: instance.name }, message };
+}
+
+/** Describes an action for the debug log. */
+function describeAction(id: NodeId, cluster: Cluster, { sent }: Action): string {
+  switch (sent.type) {
+    case '1a':
+      return `${id} begins ballot ${sent.bal}`;
+    case '1b': {
+      const promise = `${id} promises ballot ${sent.bal} to ${proposerOf(cluster, sent.bal)}`;
+      if (sent.mval === undefined) return promise;
+      return `${promise}, and reports its vote for ${JSON.stringify(sent.mval)} in ballot ${sent.mbal}`;
+    }
+    case '2a':
+      return `${id} asks for votes for ${JSON.stringify(sent.val)} in ballot ${sent.bal}`;
+    case '2b':
+      return `${id} votes for ${JSON.stringify(sent.val)} in ballot ${sent.bal}`;
+  }
+}
+
+function describeLearned(id: NodeId, val: string): string {
+  return `${id} knows that ${JSON.stringify(val)} is chosen`;
+}
+
+/** The proposer that owns a ballot. */
+function proposerOf({ proposers }: Cluster, bal: number): NodeId {
+  return proposers[bal % proposers.length] ?? '?';
+}

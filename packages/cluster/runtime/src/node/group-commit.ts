@@ -1,0 +1,75 @@
+import { type Effect, type EffectQueue, effectQueue } from '@synod/roles';
+import { RuntimeError } from '../error.js';
+import type { NodeContext } from './context.js';
+import { runEffects } from './effects.js';
+import type { Instance } from './instances.js';
+
+/** Runs the effects of steps once the records before them are durable. */
+export interface GroupCommit {
+  /**
+   * Adds the effects of a step. Effects that wait for no record run before this returns.
+   *
+   * @throws RuntimeError `too-large` if a record does not fit in the ledger. It is not appended, and the step's later
+   * effects do not run
+   */
+  push(of: Instance, effects: readonly Effect[]): void;
+  /** Resolves when no effect is pending, or after a failure. */
+  idle(): Promise<void>;
+}
+
+/**
+ * Syncs the ledger for all instances of a node together (group commit). Steps continue during a sync, and the next sync
+ * writes their records.
+ *
+ * @param fail called when the disk or an effect has failed. No effect runs afterwards
+ */
+export function createGroupCommit(context: NodeContext, fail: (error: unknown) => void): GroupCommit {
+  const { ledger, metrics, handshake, reached } = context;
+  const counts = { appended: 0, durable: 0 };
+  let failed = false;
+  let busy = false;
+  let done: Promise<void> = Promise.resolve();
+  const queue: EffectQueue<Instance> = effectQueue((of, entry) => {
+    ledger.append({ instance: of.name, record: entry });
+    counts.appended += 1;
+  });
+  const sync = async (): Promise<void> => {
+    const { appended } = counts;
+    const started = performance.now();
+    handshake.note();
+    await ledger.sync();
+    metrics.synced((performance.now() - started) / 1000, appended - counts.durable);
+    counts.durable = appended;
+    reached('ledger');
+  };
+  const run = async (): Promise<void> => {
+    busy = true;
+    try {
+      // Running effects may produce new ones.
+      while (queue.size > 0 || counts.appended > counts.durable) {
+        if (counts.appended > counts.durable) await sync();
+        runEffects(context, queue.release(counts.durable));
+      }
+    } catch (error) {
+      failed = true;
+      fail(error);
+    } finally {
+      busy = false;
+    }
+  };
+  return {
+    push(of, effects) {
+      if (failed) return;
+      try {
+        queue.push(of, effects);
+      } catch (error) {
+        // One oversized record is not a failure of the ledger.
+        if (error instanceof RuntimeError && error.code === 'too-large') throw error;
+        failed = true;
+        fail(error);
+      }
+      if (!busy) done = run();
+    },
+    idle: () => done,
+  };
+}

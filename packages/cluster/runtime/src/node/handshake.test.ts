@@ -1,0 +1,92 @@
+import { type AcquaintanceRecord, clusterOf, type Greeting, type Input } from '@synod/roles';
+import { expect, test } from 'vitest';
+import type { Ledger } from '../storage/ledger.js';
+import type { Transport } from '../transport/transport.js';
+import { type Acquaintances, acquaint } from './handshake.js';
+import type { Instance } from './instances.js';
+
+const acquaintances: readonly AcquaintanceRecord[] = [
+  { type: 'known', node: 'a1', identity: 'one' },
+  { type: 'known', node: 'a3', identity: 'three' },
+  { type: 'met' },
+];
+const prepare: Input = { type: 'message', from: 'a3', message: { type: '1a', bal: 2 }, chance: 0 };
+
+/** Restarts node a2 with a ledger of two entries. */
+function restart(): {
+  readonly handshake: Acquaintances;
+  readonly receive: (from: string, greeting: Partial<Greeting>) => void;
+  readonly fireTimers: () => void;
+  readonly failures: readonly unknown[];
+  readonly greeting: (to: string) => Greeting | undefined;
+  readonly remembered: readonly AcquaintanceRecord[];
+} {
+  const failures: unknown[] = [];
+  const remembered: AcquaintanceRecord[] = [];
+  const timers: (() => void)[] = [];
+  const transport: Pick<Transport, 'greet' | 'greeting' | 'onGreeting'> = { greet: () => {} };
+  const remember = (record: AcquaintanceRecord): void => void remembered.push(record);
+  const origin = { identity: 'two', acquaintances, position: 2, remember };
+  const handshake = acquaint({
+    id: 'a2',
+    cluster: clusterOf(['a1', 'a2', 'a3']),
+    ledger: { origin, sync: async () => {} } as unknown as Ledger,
+    transport: transport as Transport,
+    timers: {
+      after(_, fire) {
+        timers.push(fire);
+        return () => {};
+      },
+    },
+    log: () => {},
+    fail: (error) => failures.push(error),
+    step: () => {},
+  });
+  handshake.greet();
+  return {
+    handshake,
+    failures,
+    remembered,
+    greeting: (to) => transport.greeting?.(to),
+    receive: (from, greeting) =>
+      transport.onGreeting?.(from, { identity: '', met: true, position: 5, confirms: 'two', ...greeting }),
+    fireTimers: () => {
+      for (const fire of timers.splice(0)) fire();
+    },
+  };
+}
+
+test("a restarted acceptor first waits for all peers' greetings, because its ledger may be a stale copy", () => {
+  const { handshake, receive, failures } = restart();
+  receive('a3', { identity: 'three', heard: 2 });
+  expect(handshake.holds({} as Instance, prepare)).toBe(true);
+  receive('a1', { identity: 'one', heard: 4 });
+  expect(failures).toMatchObject([{ code: 'old-ledger' }]);
+});
+
+test('it participates once all peers have confirmed it, or after a timeout for those that are down', () => {
+  const confirmed = restart();
+  confirmed.receive('a3', { identity: 'three', heard: 2 });
+  confirmed.receive('a1', { identity: 'one', heard: 2 });
+  expect(confirmed.handshake.holds({} as Instance, prepare)).toBe(false);
+  const alone = restart();
+  expect(alone.handshake.holds({} as Instance, prepare)).toBe(true);
+  alone.fireTimers();
+  expect(alone.handshake.holds({} as Instance, prepare)).toBe(false);
+});
+
+test('it reports the latest ledger position of each peer, and persists it with the next sync', () => {
+  const { handshake, receive, greeting, remembered } = restart();
+  receive('a1', { identity: 'one', position: 5 });
+  for (const position of [6, 8, 7]) handshake.progress('a1', position);
+  expect(greeting('a1')).toMatchObject({ confirms: 'one', heard: 8 });
+  handshake.note();
+  handshake.note();
+  expect(remembered).toEqual([{ type: 'heard', node: 'a1', position: 8 }]);
+  handshake.progress('a1', 9);
+  handshake.note();
+  expect(remembered).toHaveLength(1);
+  handshake.progress('a1', 10);
+  handshake.note();
+  expect(remembered.at(-1)).toEqual({ type: 'heard', node: 'a1', position: 10 });
+});

@@ -1,0 +1,286 @@
+import {
+  type AcquaintanceEffect,
+  type AcquaintanceInput,
+  type AcquaintanceRecord,
+  type AcquaintanceState,
+  acquaintance,
+  asksToTakePart,
+  type Cluster,
+  type Input,
+  type NodeId,
+  type Outcast,
+} from '@synod/roles';
+import { RuntimeError } from '../error.js';
+import type { Ledger, LedgerOrigin } from '../storage/ledger.js';
+import { installDefaultGreeting, type Transport } from '../transport/transport.js';
+import type { Instance } from './instances.js';
+import type { NodeLog } from './logger.js';
+import type { Timers } from './options.js';
+import { createPeerPositions, recordsOf } from './peer-positions.js';
+
+/** A node's running identity handshake, which decides whether it may participate. */
+export interface Acquaintances {
+  /** Whether the node may promise, vote and start ballots. */
+  readonly takesPart: boolean;
+  /** `waitsFor` lists the nodes with which the handshake is incomplete, if any. */
+  readonly status: { readonly waitsFor?: string };
+  /**
+   * Whether an input must be withheld from the roles, because the node does not participate yet. A client's proposal is
+   * kept and delivered later.
+   */
+  holds(instance: Instance, input: Input): boolean;
+  /** The identity of a peer's ledger, if it is known. */
+  identityOf(node: NodeId): string | undefined;
+  /** Whether the node accepts messages from a peer. */
+  listensTo(from: NodeId): boolean;
+  /** Call it for each message that carries its sender's ledger position. */
+  progress(from: NodeId, position: number): void;
+  /** Starts the handshake. Call it once the transport has started. */
+  greet(): void;
+  /** Periodically records the peers' ledger positions. Call it before each sync of the ledger. */
+  note(): void;
+  /** Appends the latest positions to the ledger, and stops the handshake. */
+  leave(): void;
+}
+
+export interface AcquaintOptions {
+  readonly id: NodeId;
+  readonly cluster: Cluster;
+  readonly ledger: Pick<Ledger, 'origin' | 'sync'>;
+  readonly transport: Pick<Transport, 'greeting' | 'onGreeting' | 'greet'>;
+  readonly timers: Timers;
+  /**
+   * Whether every message carries its sender's ledger position. Otherwise greetings do, and a new one precedes nearly
+   * every message.
+   */
+  readonly hasProgress?: boolean;
+  /** Whether the ledger was just created. It then cannot be a stale copy, so the node need not wait for its peers. */
+  readonly isNew?: boolean;
+  readonly log: NodeLog;
+  readonly fail: (error: unknown) => void;
+  /** Delivers a withheld input to its instance. */
+  readonly step: (instance: Instance, input: Input) => void;
+}
+
+/**
+ * After this many attempts, the node logs which peers it is waiting for. The handshake usually completes immediately.
+ */
+const warnAfterAttempts = 5;
+
+/**
+ * How long a restarted node waits for its peers' greetings, in case its ledger is a stale copy. Every reachable peer
+ * replies immediately.
+ */
+const greetingTimeoutMs = 1000;
+
+/**
+ * For a node that participates immediately: its ledger has no identity, its transport cannot send greetings, or it has
+ * no durable state.
+ */
+const noHandshake: Acquaintances = {
+  takesPart: true,
+  status: {},
+  holds: () => false,
+  identityOf: () => undefined,
+  listensTo: () => true,
+  progress: () => {},
+  greet: () => {},
+  note: () => {},
+  leave: () => {},
+};
+
+/** Runs the identity handshake (`acquaintance` in `@synod/roles`) on a node's ledger and transport. */
+export function acquaint(options: AcquaintOptions): Acquaintances {
+  const { id, cluster, ledger, transport } = options;
+  const hasDurableState = cluster.acceptors.includes(id) || cluster.proposers.includes(id);
+  if (ledger.origin !== undefined && transport.greet !== undefined && hasDurableState)
+    return runHandshake(options, ledger.origin);
+  installDefaultGreeting(transport);
+  return noHandshake;
+}
+
+function runHandshake(
+  options: AcquaintOptions,
+  origin: LedgerOrigin,
+  initialPosition = origin.position,
+): Acquaintances {
+  const { id, cluster, ledger, transport, fail } = options;
+  const machine = acquaintance(id, cluster);
+  let state = machine.restored(origin.identity, origin.acquaintances);
+  const proposals = createPendingProposals(options.step);
+  let isStopped = false;
+  const positions = createPeerPositions(machine, origin);
+  const greetings = awaitGreetings(options, () => takesPart() && proposals.release());
+  const takesPart = (): boolean => greetings.isOver(state) && machine.takesPart(state);
+  const step = (input: AcquaintanceInput): void => {
+    if (isStopped) return;
+    const { state: after, effects } = machine.step(positions.applyTo(state), input);
+    state = after;
+    isStopped = effects.some(({ type }) => type === 'outcast');
+    for (const effect of effects) runEffect(options, effect);
+    if (takesPart()) proposals.release();
+    const records = recordsOf(effects);
+    if (records.length > 0) void write(records);
+  };
+  const write = async (records: readonly AcquaintanceRecord[]): Promise<void> => {
+    try {
+      for (const record of records) origin.remember(record);
+      await ledger.sync();
+    } catch (error) {
+      if (!isStopped) fail(error);
+      return;
+    }
+    for (const record of records) step({ type: 'written', record });
+  };
+  const waitsFor = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
+  transport.greeting = (to) =>
+    machine.greeting(
+      state,
+      to,
+      options.hasProgress ? initialPosition : origin.position,
+      positions.buffered.get(to),
+    );
+  transport.onGreeting = (from, greeting) =>
+    step({ type: 'greeting', from, greeting, position: origin.position });
+  return {
+    get takesPart() {
+      return takesPart();
+    },
+    get status() {
+      return waitsFor().length === 0 ? {} : { waitsFor: waitsFor().join(', ') };
+    },
+    holds(instance, input) {
+      if (takesPart() || !asksToTakePart(input)) return false;
+      proposals.hold(instance, input);
+      return true;
+    },
+    identityOf: (node) => state.known.get(node),
+    listensTo: (from) => from === id || machine.listensTo(state, from),
+    progress: (from, position) => positions.update(from, position),
+    greet() {
+      step({ type: 'start' });
+      greetings.start();
+      retryGreetings(options, waitsFor, () => step({ type: 'timeout' }));
+    },
+    note() {
+      // Positions are written with the next sync, so that a query alone causes no write.
+      if (positions.isDue(state)) state = positions.persist(state);
+    },
+    leave() {
+      greetings.stop();
+      if (isStopped) return;
+      isStopped = true;
+      try {
+        state = positions.persist(state);
+      } catch {
+        // Losing these positions is harmless: peers report them again, and the node reports a disk failure itself.
+      }
+    },
+  };
+}
+
+/**
+ * Waits for the greetings of all peers, which reveal a stale ledger.
+ *
+ * @param onTimeout called if the wait times out
+ */
+function awaitGreetings(
+  { id, cluster, timers, isNew = false }: AcquaintOptions,
+  onTimeout: () => void,
+): {
+  readonly start: () => void;
+  readonly stop: () => void;
+  readonly isOver: (state: AcquaintanceState) => boolean;
+} {
+  const peers = [...cluster.acceptors, ...cluster.proposers].filter((other) => other !== id);
+  let isOver = isNew;
+  let stop: (() => void) | undefined;
+  return {
+    start() {
+      stop = timers.after(greetingTimeoutMs, () => {
+        isOver = true;
+        onTimeout();
+      });
+    },
+    stop: () => stop?.(),
+    isOver({ present }) {
+      isOver ||= peers.every((other) => present.has(other));
+      return isOver;
+    },
+  };
+}
+
+/** Holds clients' proposals until the node participates. */
+function createPendingProposals(step: AcquaintOptions['step']): {
+  readonly hold: AcquaintOptions['step'];
+  readonly release: () => void;
+} {
+  const held = new Map<Instance, Input>();
+  return {
+    hold(instance, input) {
+      // Other nodes retransmit their messages, but a client does not.
+      if (input.type === 'propose') held.set(instance, input);
+    },
+    release() {
+      for (const [instance, input] of held) {
+        held.delete(instance);
+        // If no client is waiting, the node may have replaced the instance by now.
+        if (instance.clients !== undefined && instance.clients.size > 0) step(instance, input);
+      }
+    },
+  };
+}
+
+function runEffect(
+  { id, transport, log, fail, hasProgress = false }: AcquaintOptions,
+  effect: AcquaintanceEffect,
+): void {
+  if (effect.type === 'greet') transport.greet?.(effect.to);
+  if (effect.type === 'outcast') fail(stateLossError(id, effect.why, hasProgress));
+  if (effect.type !== 'met') return;
+  log({ level: 'info', event: 'met', fields: {}, message: `${id} has met all acceptors: it takes part` });
+}
+
+/**
+ * The error for a node whose ledger is lost or stale, with advice on how to recover.
+ *
+ * @param isLog whether the node runs a replicated log, whose membership can change
+ */
+function stateLossError(id: NodeId, loss: Outcast, isLog: boolean): RuntimeError {
+  const remedy = isLog
+    ? `start it with an empty folder, and then "synod member replace ${id}"`
+    : `the others go on without it; before one more is lost, carry the values into a new cluster, with "synod query" here and "synod propose" there`;
+  const advice = `Give ${id} back the folder that it had (is its disk mounted?). If that is gone, ${remedy}.`;
+  if (loss.type === 'old-ledger') {
+    return new RuntimeError(
+      'old-ledger',
+      `the ledger of ${id} is an old copy: it has had ${loss.position} entries, and ${loss.by} knows of ${loss.heard}, so ${id} could break what it promised. ${advice}`,
+    );
+  }
+  return new RuntimeError(
+    'lost-ledger',
+    `${id} has lost its ledger: ${loss.by} knows it with another one, so ${id} could break what it promised. ${advice}`,
+  );
+}
+
+/** Retransmits greetings while a peer is missing, because they may be lost. */
+function retryGreetings(
+  { id, cluster, timers, log }: AcquaintOptions,
+  waitsFor: () => readonly NodeId[],
+  resend: () => void,
+): void {
+  let attempts = 0;
+  const retry = (): void => {
+    if (waitsFor().length === 0) return;
+    attempts += 1;
+    if (attempts === warnAfterAttempts) for (const node of waitsFor()) log(waitingLogLine(id, node));
+    resend();
+    timers.after(cluster.timing.retry, retry);
+  };
+  timers.after(cluster.timing.retry, retry);
+}
+
+function waitingLogLine(id: NodeId, node: NodeId): Parameters<NodeLog>[0] {
+  const message = `${id} waits for ${node}: a new cluster chooses nothing until all acceptors have met once. Start ${node}`;
+  return { level: 'warn', event: 'waiting', fields: { node }, message };
+}

@@ -1,0 +1,136 @@
+import type { LogLine } from '../transport/logging.js';
+
+/**
+ * A line of a node's server log. It extends a transport's log line with the level `debug`, which is used for every
+ * step.
+ */
+export interface NodeLogLine extends Omit<LogLine, 'level'> {
+  readonly level: LogLine['level'] | 'debug';
+  /** A human-readable description of the event. */
+  readonly message?: string;
+}
+
+export type NodeLog = (line: NodeLogLine) => void;
+
+/** The part of a pino logger that is used here. */
+interface Logger {
+  child(bindings: object): Logger;
+  debug(fields: object, message: string): void;
+  info(fields: object, message: string): void;
+  warn(fields: object, message: string): void;
+  error(fields: object, message: string): void;
+}
+
+export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
+
+/**
+ * Writes a node's log as JSON lines to standard error, using pino. Lines are written synchronously, so that a crash
+ * loses none. They are dropped only while standard error is congested.
+ *
+ * @param level the lowest level to write
+ */
+export async function pinoLog(node: string, level: LogLevel): Promise<NodeLog> {
+  // Pino is slow to load.
+  if (level === 'silent') return () => {};
+  const { default: pino } = await import('pino');
+  const options = { level, base: { node }, timestamp: pino.stdTimeFunctions.isoTime };
+  const logger: Logger = pino.pino(options, { write: (line) => void process.stderr.write(line) });
+  return lossy(level, ({ level: lineLevel, event, fields, message }) => {
+    // Field names must be unique: `node` is the writer, so another node is logged as `peer`.
+    const { node: peer, ...others } = fields;
+    const context = peer === undefined || peer === node ? others : { peer, ...others };
+    logger[lineLevel]({ event, ...context }, message ?? event);
+  });
+}
+
+/** The maximum bytes buffered for a slow reader of standard error. */
+const maxPendingBytes = 1_048_576;
+
+/**
+ * Drops lines while standard error is congested, and ignores its errors, because a stalled log collector or a full log
+ * disk must not stop a node or fill its memory. The number of dropped lines is logged afterwards.
+ */
+function lossy(level: LogLevel, write: NodeLog): NodeLog {
+  const { stderr } = process;
+  stderr.off('error', ignore).on('error', ignore);
+  let dropped = 0;
+  return (line) => {
+    if (levels.indexOf(line.level) < levels.indexOf(level)) return;
+    if (stderr.writableLength > maxPendingBytes) {
+      dropped += 1;
+      return;
+    }
+    if (dropped > 0) {
+      const message = `dropped ${dropped} log lines because standard error was not being read`;
+      write({ level: 'error', event: 'log-dropped', fields: { lines: dropped }, message });
+      dropped = 0;
+    }
+    write(line);
+  };
+}
+
+function ignore(): void {}
+
+type Fields = NodeLogLine['fields'];
+
+/**
+ * Text formats for the events that carry no message. They are defined here and not at the call sites, because the `msg`
+ * of a JSON line is the event name, and programs parse it.
+ */
+const eventFormats: Readonly<Record<string, (id: string, fields: Fields) => string>> = {
+  listening: (id, { address }) => `${id} listens at ${address}`,
+  connected: (id, { node }) => `${id} has a connection to ${node}`,
+  disconnected: (id, { node, detail }) => `${id} has lost its connection to ${node}: ${detail}`,
+  unreachable: (id, { node, remote, detail }) => `${id} cannot reach ${node} at ${remote}: ${detail}`,
+  refused: (id, { node, remote = 'somebody', detail }) =>
+    `${id} refuses a connection of ${node === undefined ? remote : `${node} at ${remote}`}: ${detail}`,
+  'refused-by-other': (id, { node, detail }) => `${node} refuses a connection of ${id}: ${detail}`,
+  'cannot-accept': (id, { detail }) => `${id} cannot accept a connection: ${detail}`,
+  'request-failed': (id, { detail }) => `${id} could not answer a request: ${detail}`,
+  malformed: (id, { node, detail }) => `${id} cannot read a message of ${node}: ${detail}`,
+  'certificates-read': (id, { file }) => `${id} uses the new certificate in ${file}`,
+  'certificates-kept': (id, { detail }) => `${id} cannot use its new certificates: ${detail}`,
+  'instance-failed': (id, { instance, detail }) => `${id} has failed in the instance ${instance}: ${detail}`,
+  'trace-repaired': (id, { events }) =>
+    `${id} has added ${events} steps to its trace, which a crash had kept out`,
+  'slow-traces': (id, { milliseconds }) => `${id} took ${milliseconds} ms to write its trace`,
+  leader: (id, { leader, ballot }) =>
+    leader === 'nobody' ? `${id} knows no leader` : `${leader} leads, since ballot ${ballot}`,
+  'application-threw': (id, { index, detail }) =>
+    `the application of ${id} has failed at command ${index}: ${detail}`,
+  different: (_, { detail }) => `members have come to different states: ${detail}`,
+  'check-ended': (id, { detail }) => `${id} runs each command only once from now on: ${detail}`,
+};
+
+/** Formats an event. One without a format or a message is printed as its name and its fields. */
+function formatEvent(id: string, { event, fields, message }: Omit<NodeLogLine, 'level'>): string {
+  const { times = 1, ...others } = fields;
+  const formatted = Object.hasOwn(eventFormats, event) ? eventFormats[event]?.(id, others) : undefined;
+  const all = Object.entries(others).map(([name, value]) => `${name} ${value}`);
+  const text = formatted ?? message ?? [`${id}: ${event}`, ...all].join(', ');
+  return Number(times) > 1 ? `${text} (${times} times by now)` : text;
+}
+
+const levelPrefixes: Readonly<Record<NodeLogLine['level'], string>> = {
+  debug: '',
+  info: '',
+  warn: 'warning: ',
+  error: 'error: ',
+};
+
+/** Formats a log line as text: time, severity and message. */
+export function logText(id: string, line: NodeLogLine, time: Date = new Date()): string {
+  // The Swedish locale formats dates as 2026-04-05 10:23:05.
+  return `${time.toLocaleString('sv')}  ${levelPrefixes[line.level]}${formatEvent(id, line)}`;
+}
+
+const levels: readonly LogLevel[] = ['debug', 'info', 'warn', 'error', 'silent'];
+
+/**
+ * Writes a node's log as text to standard error.
+ *
+ * @param level the lowest level to write
+ */
+export function textLog(id: string, level: LogLevel): NodeLog {
+  return lossy(level, (line) => console.error(logText(id, line)));
+}

@@ -1,0 +1,107 @@
+import type { Statistics } from '../transport/statistics.js';
+
+/** Receives a node's counters and measurements. */
+export interface NodeMetrics {
+  /** An action of Paxos.tla was taken: `Phase1a`, `Phase1b`, `Phase2a` or `Phase2b`. */
+  action(action: string): void;
+  /** A ballot was rejected because of a higher one. */
+  rejection(): void;
+  /** The learner has learned the chosen value of an instance. */
+  decided(): void;
+  /** A sync of the ledger finished, with its duration and the number of records written. */
+  synced(seconds: number, records: number): void;
+  message(direction: 'sent' | 'received', type: string): void;
+  /** A message was ignored: its sender or instance is unknown, or its ballot or clock is implausibly high. */
+  ignored(): void;
+}
+
+/** Discards all measurements. */
+export const noMetrics: NodeMetrics = {
+  action: () => {},
+  rejection: () => {},
+  decided: () => {},
+  synced: () => {},
+  message: () => {},
+  ignored: () => {},
+};
+
+/** A node's metrics for Prometheus. */
+export interface Prometheus {
+  readonly metrics: NodeMetrics;
+  /** Registers the transport's counters, which are read at each scrape. */
+  watch(statistics: Statistics): void;
+  /** The metrics in Prometheus's text format. `contentType` is its media type. */
+  text(): Promise<string>;
+  readonly contentType: string;
+}
+
+/** Collects the metrics of a node with prom-client. docs/running-a-cluster.md lists them. */
+export async function prometheus(node: string): Promise<Prometheus> {
+  const { Counter, Gauge, Histogram, Registry } = await import('prom-client');
+  const registry = new Registry();
+  registry.setDefaultLabels({ node });
+  const registers = [registry];
+  const counter = (name: string, help: string, labelNames: string[] = []) =>
+    new Counter({ name: `synod_${name}`, help, labelNames, registers });
+  const actions = counter('actions_total', 'Steps of Paxos.tla that this node has taken.', ['action']);
+  const rejections = counter('rejections_total', 'Ballots refused, for there was a higher one.');
+  const decided = counter(
+    'instances_decided_total',
+    'Instances whose chosen value its learner came to know.',
+  );
+  const messages = counter('messages_total', 'Messages, by type.', ['direction', 'type']);
+  const ignored = counter(
+    'messages_ignored_total',
+    'Messages ignored: their sender or instance is unknown, or their ballot or clock is too high to believe.',
+  );
+  const seconds = [0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1];
+  const syncs = new Histogram({
+    name: 'synod_sync_seconds',
+    help: 'How long a sync of the ledger took.',
+    buckets: seconds,
+    registers,
+  });
+  const batches = new Histogram({
+    name: 'synod_sync_records',
+    help: 'How many records a sync of the ledger wrote.',
+    buckets: [1, 2, 4, 8, 16, 32, 64, 128, 256],
+    registers,
+  });
+  const transport = (name: string, help: string, labelNames: string[] = []) =>
+    new Gauge({ name: `synod_${name}`, help, labelNames, registers });
+  const refused = transport('refused_connections', 'Connections refused or closed, since it started.', [
+    'reason',
+  ]);
+  const dropped = transport('dropped_messages', 'Messages that could not be sent, since it started.', [
+    'reason',
+  ]);
+  const reconnects = transport('reconnects', 'Connections to nodes made again, since it started.');
+  let watched: Statistics | undefined;
+  const read = (): void => {
+    if (watched === undefined) return;
+    for (const [reason, count] of Object.entries(watched.refused)) refused.set({ reason }, count);
+    for (const [reason, count] of Object.entries(watched.dropped)) dropped.set({ reason }, count);
+    reconnects.set(watched.reconnects);
+  };
+  return {
+    metrics: {
+      action: (action) => actions.inc({ action }),
+      rejection: () => rejections.inc(),
+      decided: () => decided.inc(),
+      synced(took, records) {
+        syncs.observe(took);
+        batches.observe(records);
+      },
+      message: (direction, type) => messages.inc({ direction, type }),
+      ignored: () => ignored.inc(),
+    },
+    watch(statistics) {
+      watched = statistics;
+    },
+    text() {
+      read();
+      return registry.metrics();
+    },
+    contentType: registry.contentType,
+  };
+}

@@ -1,0 +1,122 @@
+import { namesOf } from '@synod/options';
+import { type Cluster, defaultTiming, type NodeId } from '@synod/roles';
+import { refuseUnknown } from '../config/check-options.js';
+import { RuntimeError } from '../error.js';
+import type { Ledger } from '../storage/ledger.js';
+import type { Transport } from '../transport/transport.js';
+import type { NodeLog } from './logger.js';
+import type { NodeMetrics } from './metrics.js';
+import type { TraceStore } from './traces.js';
+
+export interface NodeOptions {
+  readonly id: NodeId;
+  /** The cluster configuration, identical on every node. It must have passed `clusterProblems`. */
+  readonly cluster: Cluster;
+  /** The ledger: the node's write-ahead log. The node closes it when it stops. */
+  readonly ledger: Ledger;
+  readonly transport: Transport;
+  /** Where traces are stored (default: no traces). */
+  readonly traces?: TraceStore;
+  readonly timers?: Timers;
+  /** Returns a random number in [0, 1). */
+  readonly random?: () => number;
+  readonly log?: NodeLog;
+  readonly metrics?: NodeMetrics;
+  readonly limits?: Partial<NodeLimits>;
+  /** Called at each crash point. Tests crash the node there. */
+  readonly reached?: (moment: Moment) => void;
+}
+
+const optionNames = namesOf<NodeOptions>()(
+  'id cluster ledger transport traces timers random log metrics limits reached',
+);
+
+const clusterFieldNames = namesOf<Cluster>()(
+  'name acceptors proposers learners quorums learning timing lastBallot',
+);
+
+/** @throws RuntimeError `unknown-option` */
+export function checkNodeOptions(options: NodeOptions): void {
+  refuseUnknown(options, optionNames, 'startNode');
+  refuseUnknown(options.limits, defaultNodeLimits, 'The option "limits"');
+  // `clusterOf` passes unknown fields through.
+  refuseUnknown(options.cluster, clusterFieldNames, 'The cluster');
+  refuseUnknown(options.cluster.timing, defaultTiming, 'The timing of the cluster');
+}
+
+/** A node's source of timers. */
+export interface Timers {
+  /**
+   * Calls a function once, after `delay` milliseconds.
+   *
+   * @returns a function that cancels the timer
+   */
+  after(delay: number, fire: () => void): () => void;
+}
+
+export const systemTimers: Timers = {
+  after(delay, fire) {
+    const timer = setTimeout(fire, delay);
+    return () => clearTimeout(timer);
+  },
+};
+
+/**
+ * The crash points at which tests verify the order of a node's effects. `ledger`: records are synced but not yet
+ * traced. `trace`: their actions are traced, but no message has been sent. `send`: a message has been sent.
+ */
+export type Moment = 'ledger' | 'trace' | 'send';
+
+export interface NodeLimits {
+  /** The maximum length of an instance name, in characters. */
+  readonly instanceName: number;
+  /** The maximum size of a value, in UTF-8 bytes. */
+  readonly value: number;
+  /** The maximum number of waiting clients. */
+  readonly clients: number;
+  /** The maximum number of open trace files. To open another, the node closes the least recently used one. */
+  readonly openTraces: number;
+}
+
+export const defaultNodeLimits: NodeLimits = {
+  instanceName: 64,
+  value: 65_536,
+  clients: 10_000,
+  openTraces: 200,
+};
+
+/** Whether a name is valid for an instance. It is used in file names. */
+export function isInstanceName(name: string, { instanceName }: NodeLimits): boolean {
+  return name.length <= instanceName && /^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(name);
+}
+
+/** @throws RuntimeError `bad-request` */
+export function checkInstanceName(name: string, limits: NodeLimits): void {
+  if (isInstanceName(name, limits)) return;
+  throw new RuntimeError(
+    'bad-request',
+    `${JSON.stringify(name.slice(0, limits.instanceName))} cannot be the name of an instance: it may have ${limits.instanceName} letters, digits, dots, dashes and underscores, the first a letter or a digit.`,
+  );
+}
+
+/** @throws RuntimeError `bad-request` */
+export function checkValue(value: string, limits: NodeLimits): void {
+  const length = new TextEncoder().encode(value).length;
+  if (length > limits.value) {
+    throw new RuntimeError(
+      'bad-request',
+      `the value has ${length} bytes, and may have ${limits.value}: store it elsewhere, and propose its name.`,
+    );
+  }
+  // A lone surrogate cannot be encoded in a message.
+  if (/\p{Cs}/u.test(value)) {
+    throw new RuntimeError('bad-request', 'the value is not Unicode: propose a text that UTF-8 can carry.');
+  }
+  // In traces the model value None stands for "no value".
+  if (value === '' || value === 'None') {
+    throw new RuntimeError(
+      'bad-request',
+      `${JSON.stringify(value)} cannot be proposed: it stands for no value.`,
+    );
+  }
+}

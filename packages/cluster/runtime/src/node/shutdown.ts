@@ -1,0 +1,58 @@
+import { promised } from '../deferred.js';
+
+/** Shuts a node down, exactly once. */
+export interface Ending {
+  /** Whether the shutdown has started. The node then accepts no new work. */
+  readonly begun: boolean;
+  /** Shuts down after a failure. Pending effects do not run. */
+  readonly fail: (error: unknown) => void;
+  /** Shuts down gracefully: accepts no new work, and finishes the work in progress. Settles like `ended`. */
+  readonly stop: () => Promise<void>;
+  /** Resolves when everything is closed. Rejects with the error if the node failed. */
+  readonly ended: Promise<void>;
+}
+
+export interface EndingOptions {
+  /** Resolves when no effect is waiting for the ledger. */
+  readonly idle: () => Promise<void>;
+  /** Closes all resources. After a failure, some of them may no longer work. */
+  readonly close: (failed: boolean) => Promise<void>;
+}
+
+export function ending({ idle, close }: EndingOptions): Ending {
+  let begun = false;
+  const { promise: ended, resolve: settle } = promised<void>();
+  // Not every caller awaits the shutdown, and an unhandled rejection would terminate the process.
+  ended.catch(() => {});
+  return {
+    get begun() {
+      return begun;
+    },
+    fail(error) {
+      begun = true;
+      settle(failed(close, error));
+    },
+    stop() {
+      if (!begun) {
+        begun = true;
+        settle(closeGracefully(idle, close));
+      }
+      return ended;
+    },
+    ended,
+  };
+}
+
+async function closeGracefully(idle: EndingOptions['idle'], close: EndingOptions['close']): Promise<void> {
+  await idle();
+  await close(false);
+}
+
+async function failed(close: EndingOptions['close'], error: unknown): Promise<never> {
+  try {
+    await close(true);
+  } catch {
+    // Report the original failure instead.
+  }
+  throw error;
+}

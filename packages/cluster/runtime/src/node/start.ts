@@ -1,0 +1,178 @@
+import { isVectorClock, type VectorClock } from '@synod/recorder';
+import { type Input, isFar, node } from '@synod/roles';
+import type { ClientRequest, ClientResponse } from '../client/client.js';
+import { RuntimeError } from '../error.js';
+import type { Transport } from '../transport/transport.js';
+import { createRequestHandler, type RequestHandler } from './client-requests.js';
+import type { NodeContext } from './context.js';
+import { createGroupCommit } from './group-commit.js';
+import { acquaint } from './handshake.js';
+import { createStepper, type Instance, restoreInstances } from './instances.js';
+import { noMetrics } from './metrics.js';
+import {
+  checkNodeOptions,
+  defaultNodeLimits,
+  isInstanceName,
+  type NodeOptions,
+  systemTimers,
+} from './options.js';
+import { ending } from './shutdown.js';
+import { openTraces, repairTraces } from './traces.js';
+
+export interface RunningNode {
+  /**
+   * Handles a request from a client in the same process.
+   *
+   * @param gone aborted when the client stops waiting
+   * @throws RuntimeError `bad-request`, `no-proposer`, `no-learner`, `too-many-clients`, `stopping`
+   */
+  readonly ask: (request: ClientRequest, gone?: AbortSignal) => Promise<ClientResponse>;
+  /** Shuts down gracefully: finishes the work in progress, makes it durable, and closes everything. */
+  readonly stop: () => Promise<void>;
+  /**
+   * Resolves when the node has stopped. Rejects with the error if it failed; it has sent nothing since that failure.
+   */
+  readonly stopped: Promise<void>;
+}
+
+/**
+ * Starts a node, which runs any number of independent Paxos instances on one ledger. For each input, a role takes a
+ * step, its records are appended, the ledger is synced for all instances together, the action is traced, and then
+ * messages and responses are sent.
+ *
+ * @throws RuntimeError if the node cannot listen on its address, `lost-data` if a trace has actions that the ledger
+ * lacks, or `unknown-option`
+ */
+export async function startNode(options: NodeOptions): Promise<RunningNode> {
+  checkNodeOptions(options);
+  const { id, cluster, ledger, transport } = options;
+  const { timers = systemTimers, random = Math.random, log = () => {} } = options;
+  const { metrics = noMetrics, reached = () => {} } = options;
+  const limits = { ...defaultNodeLimits, ...options.limits };
+  const traces = options.traces && openTraces(options.traces, limits.openTraces);
+  const role = node(id, cluster);
+  const shutdown = ending({
+    idle: () => groupCommit.idle(),
+    close: (isFailure) => close(context, isFailure),
+  });
+  const step = (instance: Instance, input: Input): void => {
+    if (!shutdown.begun && !handshake.holds(instance, input)) stepRoles(instance, input);
+  };
+  const stepRoles = createStepper(role, { id, log }, (instance, effects) =>
+    groupCommit.push(instance, effects),
+  );
+  const handshake = acquaint({ id, cluster, ledger, transport, timers, log, fail: shutdown.fail, step });
+  const instances = restoreInstances(role, ledger.entries);
+  const components = {
+    timers,
+    random,
+    log,
+    metrics,
+    reached,
+    limits,
+    traces,
+    instances,
+    handshake,
+    step,
+  };
+  const context: NodeContext = { ...options, ...components };
+  const groupCommit = createGroupCommit(context, shutdown.fail);
+  let ready = false;
+  const clients = createRequestHandler(context);
+  const ask: RunningNode['ask'] = async (request, gone = new AbortController().signal) => {
+    if (shutdown.begun || !ready)
+      throw new RuntimeError(
+        'stopping',
+        `${id} ${ready ? 'is stopping' : 'is not ready'}: ask another node.`,
+      );
+    if (request.type !== 'status') return clients.handle(request, gone);
+    const { waiting } = clients;
+    const status = {
+      node: id,
+      cluster: cluster.name,
+      waiting,
+      instances: instances.size,
+      ...handshake.status,
+    };
+    return { type: 'status', status };
+  };
+  const receive = createReceiver(context, clients);
+  transport.onRequest = ask;
+  transport.onFailure = shutdown.fail;
+  transport.onReceive = (from, envelope) => {
+    try {
+      if (ready && !shutdown.begun) receive(from, envelope);
+    } catch (error) {
+      shutdown.fail(error);
+    }
+  };
+  try {
+    // Bind the address first: if another process has the same ID, this one must not touch the traces.
+    await transport.start();
+    if (options.traces !== undefined && traces !== undefined) {
+      const events = repairTraces(id, ledger.entries, traces, options.traces.instances());
+      if (events > 0) log({ level: 'info', event: 'trace-repaired', fields: { events } });
+    }
+    ready = true;
+    handshake.greet();
+  } catch (error) {
+    shutdown.fail(error);
+    await shutdown.ended;
+  }
+  return { ask, stop: shutdown.stop, stopped: shutdown.ended };
+}
+
+/** These messages follow an event of their sender, so they lack a clock only if the sender writes no trace. */
+const sentAfterEvent: ReadonlySet<string> = new Set(['1a', '1b', '2a', '2b', 'chosen']);
+
+/** Handles the messages of other nodes. */
+function createReceiver(context: NodeContext, clients: RequestHandler): Transport['onReceive'] {
+  const { cluster, instances, handshake, limits, metrics, traces, random, step } = context;
+  const members = new Set([...cluster.acceptors, ...cluster.proposers, ...cluster.learners]);
+  /**
+   * Whether a vector clock is plausible. A node that adopted a huge count would number its own events after it, so one
+   * message could exhaust the sequence numbers.
+   */
+  const isPlausible = (instance: string, clock: VectorClock): boolean => {
+    const own = traces?.clock(instance) ?? {};
+    return Object.entries(clock).every(([name, count]) => members.has(name) && !isFar(count, own[name] ?? 0));
+  };
+  return (from, { instance: name, message, clock }) => {
+    if (!members.has(from) || !handshake.listensTo(from)) return metrics.ignored();
+    if (clients.handleProbeMessage(from, name, message)) return;
+    if (!isInstanceName(name, limits)) return metrics.ignored();
+    // No recorded event depends on a query, so a query starts no trace.
+    if (isVectorClock(clock) && message.type !== 'ask' && Object.keys(clock).length > 0) {
+      if (!isPlausible(name, clock)) return metrics.ignored();
+      // Merge the clock before the step, because the step's events happen after the sender's.
+      traces?.of(name).receive(clock);
+    } else if (sentAfterEvent.has(message.type)) traces?.of(name).markGap?.();
+    metrics.message('received', message.type);
+    const instance = instances.getOrCreate(name);
+    step(instance, { type: 'message', from, message, chance: random() });
+    instances.evictIfUnused(instance);
+  };
+}
+
+/** Closes a node's resources. After a failure, waiting clients are failed only once the node is unreachable. */
+async function close(
+  { id, instances, transport, traces, ledger, handshake }: NodeContext,
+  isFailure: boolean,
+): Promise<void> {
+  const failClients = (): void => {
+    for (const instance of instances.all()) {
+      for (const cancel of instance.timers.values()) cancel();
+      instance.timers.clear();
+      instance.clients?.fail('stopping', `${id} is stopping: ask another node.`);
+    }
+  };
+  if (!isFailure) failClients();
+  try {
+    await transport.stop();
+    if (isFailure) failClients();
+    else traces?.close();
+  } finally {
+    handshake.leave();
+    await ledger.close();
+  }
+}

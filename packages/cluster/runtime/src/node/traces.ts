@@ -1,0 +1,192 @@
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  openRecorder,
+  type RecordedEvent,
+  type RecordedHeader,
+  type Recorder,
+  type VectorClock,
+} from '@synod/recorder';
+import {
+  actionEvent,
+  type Cluster,
+  type LedgerRecord,
+  missingActions,
+  type NodeId,
+  nothingTraced,
+  type Traced,
+  traceHeader,
+} from '@synod/roles';
+import { RuntimeError } from '../error.js';
+import type { LedgerEntry } from '../storage/ledger.js';
+import { makeFolder } from '../storage/node-disk.js';
+import { byInstance } from './instances.js';
+
+/** The traces of a node, one per instance. */
+export interface TraceStore {
+  /** The names of the instances that have a trace. */
+  instances(): readonly string[];
+  /**
+   * Opens the trace of an instance for appending.
+   *
+   * @param onEvent called with each event that is already in the trace
+   * @throws RecorderError if the trace cannot be opened or is corrupt
+   */
+  open(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
+}
+
+/**
+ * Stores traces as `DIR/INSTANCE/NODE.ndjson`. The traces of an instance share a directory, because they are validated
+ * together.
+ *
+ * @throws RuntimeError `trace-folder` if the directory cannot be created or read
+ */
+export function fileTraces(folder: string, id: NodeId, cluster: Cluster): TraceStore {
+  const header: RecordedHeader = { ...traceHeader(cluster) };
+  const file = (instance: string): string => join(folder, instance, `${id}.ndjson`);
+  withTraceErrors(folder, () => makeFolder(folder));
+  return {
+    instances: () =>
+      withTraceErrors(folder, () =>
+        readdirSync(folder).filter((name) => statSync(file(name), { throwIfNoEntry: false })?.isFile()),
+      ),
+    open(instance, onEvent) {
+      withTraceErrors(folder, () => makeFolder(join(folder, instance)));
+      const options = { process: id, header, ...(onEvent === undefined ? {} : { onEvent }) };
+      return openRecorder(file(instance), options).recorder;
+    },
+  };
+}
+
+function withTraceErrors<T>(folder: string, work: () => T): T {
+  try {
+    return work();
+  } catch (cause) {
+    const message = `traces cannot be written to ${folder} (${(cause as Error).message}): give another folder.`;
+    throw new RuntimeError('trace-folder', message, { cause });
+  }
+}
+
+/** An LRU cache of open recorders. */
+export interface OpenTraces {
+  /**
+   * The recorder of an instance, which is reopened if it was evicted.
+   *
+   * @param onEvent called with each event that is already in the trace, if it has to be opened
+   */
+  of(instance: string, onEvent?: (event: RecordedEvent) => void): Recorder;
+  /** This node's vector clock in an instance, or undefined if the instance has no trace yet. Never creates a trace. */
+  clock(instance: string): VectorClock | undefined;
+  close(): void;
+}
+
+/** @param maxOpen the maximum number of open recorders */
+export function openTraces(store: TraceStore, maxOpen: number): OpenTraces {
+  // A Map preserves insertion order, so the first recorder is the least recently used.
+  const open = new Map<string, Recorder>();
+  const existing = new Set<string>();
+  const traces: OpenTraces = {
+    of(instance, onEvent) {
+      existing.add(instance);
+      const recorder = open.get(instance) ?? store.open(instance, onEvent);
+      open.delete(instance);
+      open.set(instance, recorder);
+      const [oldest] = open.keys();
+      if (open.size > maxOpen && oldest !== undefined) {
+        open.get(oldest)?.close();
+        open.delete(oldest);
+      }
+      return recorder;
+    },
+    clock: (instance) => (existing.has(instance) ? traces.of(instance).stamp() : undefined),
+    close() {
+      for (const recorder of open.values()) recorder.close();
+      open.clear();
+    },
+  };
+  return traces;
+}
+
+/**
+ * Appends the actions that are in a node's ledger but not in its traces, because of a crash in between. This must
+ * happen before the node sends anything.
+ *
+ * @param traced the instances that have a trace
+ * @returns the number of events added
+ * @throws RuntimeError `lost-data` if a trace has actions that the ledger lacks
+ */
+export function repairTraces(
+  id: NodeId,
+  entries: readonly LedgerEntry[],
+  traces: OpenTraces,
+  traced: readonly string[],
+): number {
+  const ledger = byInstance(entries);
+  const names = new Set([...ledger.keys(), ...traced]);
+  return [...names].reduce((sum, name) => sum + repair(id, name, ledger.get(name) ?? [], traces), 0);
+}
+
+function repair(id: NodeId, instance: string, records: readonly LedgerRecord[], traces: OpenTraces): number {
+  let trace = nothingTraced;
+  const recorder = traces.of(instance, (event) => {
+    trace = addToSummary(id, trace, event);
+  });
+  checkNoDataLoss(id, instance, records, trace);
+  // A crash rarely loses both the promise and the vote of a ballot: the node ran untraced, and the proposal is missing.
+  if (records.some(({ type, bal }) => type === 'vote' && bal > trace.maxBal)) recorder.markGap?.();
+  const missing = missingActions(id, records, trace);
+  for (const action of missing) recorder.record(actionEvent(action));
+  recorder.flush();
+  return missing.length;
+}
+
+/**
+ * Refuses to start a node whose trace has actions that its ledger lacks: it has lost promises that others rely on.
+ *
+ * @throws RuntimeError `lost-data`
+ */
+function checkNoDataLoss(
+  id: NodeId,
+  instance: string,
+  records: readonly LedgerRecord[],
+  trace: Traced,
+): void {
+  const lost = describeLoss(records, trace);
+  if (lost === undefined) return;
+  throw new RuntimeError(
+    'lost-data',
+    `the trace of ${id} has ${lost} in the instance ${instance}, and its ledger has not: data was lost, and ${id} could break what it promised. Give it back its data folder, or keep it out of the cluster.`,
+  );
+}
+
+function describeLoss(records: readonly LedgerRecord[], trace: Traced): string | undefined {
+  const highest = (...types: readonly LedgerRecord['type'][]): number =>
+    records.reduce((max, { type, bal }) => (types.includes(type) ? Math.max(max, bal) : max), -1);
+  if (trace.maxVBal > highest('vote')) return `a vote in ballot ${trace.maxVBal}`;
+  if (trace.maxBal > highest('promise', 'vote')) return `a promise for ballot ${trace.maxBal}`;
+  if (trace.ballot > highest('ballot')) return `ballot ${trace.ballot}`;
+  return undefined;
+}
+
+/** Adds an event to the summary of a trace. Only actions of Paxos.tla count. */
+function addToSummary(id: NodeId, before: Traced, { action, params, state }: RecordedEvent): Traced {
+  if (action === 'Phase1a') return { ...before, ballot: Math.max(before.ballot, numberField(params, 'b')) };
+  if (action !== 'Phase1b' && action !== 'Phase2b') return before;
+  return {
+    ...before,
+    maxBal: Math.max(before.maxBal, numberField(field(state, 'maxBal'), id)),
+    // The event of a promise also reports the last vote.
+    maxVBal: Math.max(before.maxVBal, numberField(field(state, 'maxVBal'), id)),
+  };
+}
+
+function numberField(object: unknown, name: string): number {
+  const value = field(object, name);
+  return typeof value === 'number' ? value : -1;
+}
+
+function field(object: unknown, name: string): unknown {
+  return typeof object === 'object' && object !== null
+    ? (object as Readonly<Record<string, unknown>>)[name]
+    : undefined;
+}

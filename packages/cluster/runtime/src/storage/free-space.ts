@@ -1,0 +1,54 @@
+import { execFile } from 'node:child_process';
+import { statfs } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { promisify } from 'node:util';
+
+/** Disk space, in bytes. */
+export interface Space {
+  readonly free: number;
+  readonly total: number;
+}
+
+/** The relevant fields of `statfs`. Node 26 and later provide `frsize`. */
+export interface Counts {
+  readonly bavail: number;
+  readonly blocks: number;
+  readonly bsize: number;
+  readonly frsize?: number;
+}
+
+/** Caches the fragment size by directory. It never changes. */
+const fragmentSizes = new Map<string, Promise<number | undefined>>();
+
+/**
+ * The space on a directory's file system. Blocks are counted in units of `frsize`. `bsize` is only the optimal write
+ * size, and is 256 times as large in some containers.
+ *
+ * @param fragmentSizeOf queries `frsize` where Node does not provide it
+ */
+export async function spaceOn(
+  folder: string,
+  statFileSystem: (folder: string) => Promise<Counts> = statfs,
+  fragmentSizeOf: (folder: string) => Promise<number | undefined> = fragmentSizeOnLinux,
+): Promise<Space> {
+  const { bavail, blocks, bsize, frsize } = await statFileSystem(folder);
+  const unit = frsize ?? (await fragmentSizeOf(resolve(folder))) ?? bsize;
+  return { free: bavail * unit, total: blocks * unit };
+}
+
+/** On other systems, Node reports `frsize` as `bsize`. The two are also assumed equal if there is no `stat` program. */
+function fragmentSizeOnLinux(folder: string): Promise<number | undefined> {
+  if (process.platform !== 'linux') return Promise.resolve(undefined);
+  const size =
+    fragmentSizes.get(folder) ??
+    promisify(execFile)('stat', ['-f', '-c', '%S', folder], { timeout: 5000 }).then(
+      ({ stdout }) => Number(stdout) || undefined,
+      () => {
+        // The failure may be transient, such as no memory for a process, so the next call retries.
+        fragmentSizes.delete(folder);
+        return undefined;
+      },
+    );
+  fragmentSizes.set(folder, size);
+  return size;
+}

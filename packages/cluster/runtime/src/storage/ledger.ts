@@ -1,0 +1,57 @@
+import type { AcquaintanceRecord, LedgerRecord } from '@synod/roles';
+
+/** A record and the name of its instance. */
+export interface LedgerEntry {
+  readonly instance: string;
+  readonly record: LedgerRecord;
+}
+
+/** The identity of a ledger, and its handshake records. */
+export interface LedgerOrigin {
+  readonly identity: string;
+  /** The records that the ledger had when it was opened. */
+  readonly acquaintances: readonly AcquaintanceRecord[];
+  /** The number of entries ever made durable. Compaction does not lower it. */
+  readonly position: number;
+  /** Queues a record for the next sync. */
+  remember(record: AcquaintanceRecord): void;
+}
+
+/** A node's write-ahead log. */
+export interface Ledger {
+  /** The entries that the ledger had when it was opened, in order. */
+  readonly entries: readonly LedgerEntry[];
+  /** Without it, the caller must ensure that the node has never lost its ledger. */
+  readonly origin?: LedgerOrigin;
+  /**
+   * Queues an entry for the next sync.
+   *
+   * @throws RuntimeError if the entry or the write backlog is too large
+   */
+  append(entry: LedgerEntry): void;
+  /**
+   * Writes all queued entries, and waits until they would survive a crash of the machine. Calls made during a sync
+   * share the next one.
+   *
+   * @throws RuntimeError if the disk is full or fails. Every later sync then throws too
+   */
+  sync(): Promise<void>;
+  /**
+   * Discards obsolete entries if the file has grown large. Call it when the actions of all synced entries are in the
+   * trace; later entries are kept.
+   */
+  compactIfLarge?(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** The maximum size of a ledger. No larger file is read or written. */
+export const maxLedgerBytes: number = 1024 ** 3;
+
+/** The maximum write backlog. If the disk falls further behind, the node stops before it runs out of memory. */
+export const maxBacklogBytes: number = 256 * 1024 ** 2;
+
+/** The size of each write to the operating system, unless a single entry is larger. */
+export const writeChunkBytes: number = 1024 ** 2;
+
+/** The default size in bytes above which a ledger is compacted. */
+export const compactAt: number = 16 * 1024 ** 2;

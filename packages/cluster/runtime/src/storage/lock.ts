@@ -1,0 +1,235 @@
+import { randomInt } from 'node:crypto';
+import {
+  type FileHandle,
+  lstat,
+  open,
+  readdir,
+  readFile,
+  readlink,
+  rename,
+  unlink,
+  writeFile,
+} from 'node:fs/promises';
+import { connect, createServer } from 'node:net';
+import { join, resolve } from 'node:path';
+import { RuntimeError } from '../error.js';
+
+/** The suffix of a socket's name until its process is listening on it. */
+const pendingSuffix = '.new';
+
+/**
+ * Locks a directory against other processes and against other callers in this one.
+ *
+ * A lock is a Unix socket in the directory, on which its process listens. If the socket refuses a connection, its
+ * process has exited, so a killed process need not clean up. Process IDs would not work, because a container cannot see
+ * those of another. Each process first listens and then looks for other locks, so of two that race, at most one
+ * succeeds.
+ *
+ * @param listenAt lets tests simulate a file system without sockets
+ * @returns a function that releases the lock
+ * @throws RuntimeError `locked`
+ */
+export async function lockFolder(
+  folder: string,
+  listenAt: typeof listen = listen,
+): Promise<() => Promise<void>> {
+  const { pid, started, namespace } = await thisProcess();
+  // Older releases do not use sockets. They check the process that the name identifies.
+  const lockName = `lock.${pid}.${started}.${randomInt(2 ** 47)}`;
+  const socketDir = await openSocketDirectory(resolve(folder), lockName + pendingSuffix);
+  const lock = { folder, socketDir, lockName };
+  const stopListening = await createLockSocket(lock, listenAt);
+  // On a file system without sockets, a plain file records the PID namespace of the process in its name.
+  if (stopListening === undefined) await writeFile(join(folder, lockName), namespace, { flag: 'wx' });
+  const release = async (): Promise<void> => {
+    await stopListening?.();
+    await remove(join(folder, lockName));
+    await socketDir.close();
+  };
+  try {
+    for (const name of await readdir(folder)) if (name !== lockName) await checkLock(folder, socketDir, name);
+  } catch (error) {
+    await release();
+    throw error;
+  }
+  return release;
+}
+
+interface OwnLock {
+  readonly folder: string;
+  readonly socketDir: SocketDirectory;
+  readonly lockName: string;
+}
+
+/**
+ * Creates the socket. It gets its final name only once it is listening, because others remove a socket that refuses
+ * connections.
+ *
+ * @returns a function that closes the socket, or undefined if the file system does not support sockets
+ */
+async function createLockSocket(
+  { folder, socketDir, lockName }: OwnLock,
+  listenAt: typeof listen,
+): Promise<(() => Promise<void>) | undefined> {
+  const stopListening = await listenAt(socketDir.path(lockName + pendingSuffix)).catch(() => undefined);
+  if (stopListening === undefined) return undefined;
+  try {
+    await rename(join(folder, lockName + pendingSuffix), join(folder, lockName));
+    return stopListening;
+  } catch (error) {
+    await stopListening();
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    const message = `${folder} is opened by another process at the same moment: two nodes must not share a ledger.`;
+    throw new RuntimeError('locked', message);
+  }
+}
+
+/** Checks a directory entry: removes a stale lock, and throws if the lock's process is running. */
+async function checkLock(folder: string, socketDir: SocketDirectory, name: string): Promise<void> {
+  const [, pid, started, isNew] = /^lock\.([1-9]\d*)\.([\w-]+)\.\d+(\.new)?$/.exec(name) ?? [];
+  const found = await lstat(join(folder, name)).catch(() => undefined);
+  if (pid === undefined || started === undefined || found === undefined) return;
+  const process = { pid: Number(pid), started, namespace: '' };
+  if (found.isSocket()) {
+    if (await isListening(socketDir.path(name))) {
+      // The other process has not finished locking, and will find this lock.
+      if (isNew !== undefined) return;
+      throw await lockedError(folder, process, 'Stop that one');
+    }
+  } else {
+    const namespace = await readFile(join(folder, name), 'utf8').catch(() => '');
+    const advice = `Stop that one, or, if it has ended or is not a node, remove ${name} there`;
+    if (await isRunning({ ...process, namespace })) throw await lockedError(folder, process, advice);
+  }
+  await remove(join(folder, name));
+}
+
+async function lockedError(folder: string, process: RunningProcess, advice: string): Promise<RuntimeError> {
+  const { pid } = process;
+  const holder = (await isRunning(process))
+    ? `process ${pid}`
+    : `a process of another container (${pid} there)`;
+  return new RuntimeError(
+    'locked',
+    `${folder} is in use by ${holder}: two nodes must not share a ledger. ${advice}, or take another folder.`,
+  );
+}
+
+/** A process on this machine. Process IDs are reused, so `started` distinguishes processes where it is available. */
+export interface RunningProcess {
+  readonly pid: number;
+  /** The process's start time in ticks since boot, and the boot ID. `unknown` if there is no `/proc`. */
+  readonly started: string;
+  /** The PID namespace, which differs between containers. Empty if it is unknown. */
+  readonly namespace: string;
+}
+
+const unknown = 'unknown';
+
+export async function thisProcess(): Promise<RunningProcess> {
+  const { pid } = process;
+  const namespace = await readlink('/proc/self/ns/pid').catch(() => '');
+  return { pid, started: (await readProcessStat(pid))?.started ?? unknown, namespace };
+}
+
+/** Whether a process is running. If that cannot be determined, it counts as running. */
+async function isRunning({ pid, started, namespace }: RunningProcess): Promise<boolean> {
+  const self = await thisProcess();
+  if (namespace !== '' && namespace !== self.namespace) return bootOf(started) === bootOf(self.started);
+  try {
+    process.kill(pid, 0);
+  } catch (error) {
+    // EPERM means that the process exists, but belongs to another user.
+    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
+  }
+  const stat = await readProcessStat(pid);
+  if (stat === undefined || started === unknown) return true;
+  return stat.started === started && !stat.isZombie;
+}
+
+/** The boot ID within `started`. */
+function bootOf(started: string): string {
+  return started.slice(started.lastIndexOf('-') + 1);
+}
+
+interface ProcessStat {
+  readonly started: string;
+  /** Whether the process is a zombie. */
+  readonly isZombie: boolean;
+}
+
+async function readProcessStat(pid: number): Promise<ProcessStat | undefined> {
+  try {
+    const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8');
+    const stat = await readFile(`/proc/${pid}/stat`, 'utf8');
+    // The second field is a name in parentheses, which may contain anything. The third is the state, and the 22nd is
+    // the start time.
+    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    const [state = '', ticks = ''] = [fields[0], fields[19]];
+    return { started: `${ticks}-${boot.slice(0, 8)}`, isZombie: state === 'Z' || state === 'X' };
+  } catch {
+    return undefined;
+  }
+}
+
+/** The longest socket path that every system allows. Node truncates a longer one, and creates the socket elsewhere. */
+const maxSocketPathBytes = 100;
+
+/** An alias of a directory that is short enough for socket paths. */
+export interface SocketDirectory {
+  path(name: string): string;
+  close(): Promise<void>;
+}
+
+/** @param longestName the longest socket name that will be used */
+async function openSocketDirectory(folder: string, longestName: string): Promise<SocketDirectory> {
+  if (Buffer.byteLength(join(folder, longestName)) <= maxSocketPathBytes) {
+    return { path: (name) => join(folder, name), close: async () => {} };
+  }
+  const handle: FileHandle = await open(folder, 'r');
+  return { path: (name) => `/proc/self/fd/${handle.fd}/${name}`, close: () => handle.close() };
+}
+
+/**
+ * Listens on a Unix socket for the lifetime of this process. Once the process exits, for whatever reason, the socket
+ * refuses connections.
+ *
+ * @returns a function that stops listening
+ * @throws the system error if the socket cannot be created
+ */
+export function listen(path: string): Promise<() => Promise<void>> {
+  const server = createServer((connection) => connection.destroy());
+  return new Promise((done, reject) => {
+    server.once('error', reject);
+    // Nodes in containers may run as other users, and all of them must be able to connect.
+    server.listen({ path, exclusive: true, readableAll: true, writableAll: true }, () => {
+      server.off('error', reject).on('error', () => {});
+      server.unref();
+      done(() => new Promise((closed) => void server.close(() => closed())));
+    });
+  });
+}
+
+/** Whether a process in any container listens on a socket. If that cannot be determined, it counts as listening. */
+function isListening(path: string): Promise<boolean> {
+  return new Promise((done) => {
+    const connection = connect(path);
+    connection.once('connect', () => {
+      connection.destroy();
+      done(true);
+    });
+    connection.once('error', ({ code }: NodeJS.ErrnoException) => {
+      done(code !== 'ECONNREFUSED' && code !== 'ENOENT');
+    });
+  });
+}
+
+// Not rm(): after Node 20's rm(), a test process reloaded packages through their symbolic links.
+async function remove(file: string): Promise<void> {
+  try {
+    await unlink(file);
+  } catch (error) {
+    // Another process has removed the file.
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+  }
+}

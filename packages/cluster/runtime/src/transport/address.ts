@@ -1,0 +1,30 @@
+/** The address that a node listens on. */
+export interface Address {
+  readonly host: string;
+  /** A port, or 0 to listen on any free one. */
+  readonly port: number;
+}
+
+/** Formats an address: `127.0.0.1:7001`, `[::1]:7001`. */
+export function addressText({ host, port }: Address): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+/** Validates an address. Returns the problem, or undefined if it can be dialled. */
+export function validateAddress(address: Address | undefined): string | undefined {
+  if (address === undefined) return 'it has no address';
+  const { host, port } = address;
+  if (host === '') return 'its address has no host';
+  return Number.isInteger(port) && port >= 0 && port <= 65535
+    ? undefined
+    : `its port ${port} is not a whole number from 0 to 65535`;
+}
+
+/** Parses `127.0.0.1:7001`, `name.example:7001` or `[::1]:7001`. Returns undefined for anything else. */
+export function parseAddress(text: string): Address | undefined {
+  const [, bracketed, plain, digits = ''] =
+    /^(?:\[([0-9A-Fa-f:.%]+)\]|([^\s:[\]]+)):(\d{1,5})$/.exec(text) ?? [];
+  const host = bracketed ?? plain;
+  const port = Number(digits);
+  return host === undefined || port < 1 || port > 65_535 ? undefined : { host, port };
+}

@@ -1,0 +1,46 @@
+import type { NodeId } from '@synod/roles';
+import type { AnswerBytes, ByteChannel } from './transport.js';
+
+/** The handlers that the connections call. Nothing is delivered while the node is not running. */
+export interface ChannelInput {
+  /** Returns whether the node handles such messages. */
+  readonly onReceive: (from: NodeId, bytes: Uint8Array) => boolean;
+  /** Returns whether the node handles such requests. */
+  readonly onRequest: (...request: Parameters<AnswerBytes>) => boolean;
+}
+
+/** Both ends of a byte channel: the application's, and the connections'. */
+export interface ChannelEnds {
+  readonly channel: ByteChannel;
+  readonly input: ChannelInput;
+}
+
+/**
+ * Creates a byte channel with no handlers set.
+ *
+ * @param isRunning whether the node currently sends and receives
+ */
+export function createByteChannel(send: ByteChannel['send'], isRunning: () => boolean): ChannelEnds {
+  const channel: ByteChannel = {
+    send(to, bytes) {
+      if (isRunning()) send(to, bytes);
+    },
+    onReceive: noHandler,
+    onRequest: undefined,
+  };
+  return {
+    channel,
+    input: {
+      onReceive(from, bytes) {
+        if (isRunning()) channel.onReceive(from, bytes);
+        return channel.onReceive !== noHandler;
+      },
+      onRequest(...request) {
+        if (isRunning()) channel.onRequest?.(...request);
+        return channel.onRequest !== undefined;
+      },
+    },
+  };
+}
+
+function noHandler(): void {}

@@ -1,0 +1,43 @@
+import type { ClientRequest, ClientResponse } from '../client/client.js';
+import { RuntimeError } from '../error.js';
+import type { Limits } from './limits.js';
+import type { Log } from './logging.js';
+import type { AnswerRequest } from './transport.js';
+import { readResponse } from './wire/validate-frame.js';
+
+/** The node's request handler and its limits. */
+export interface RequestContext {
+  readonly limits: Limits;
+  readonly log: Log;
+  readonly answer: AnswerRequest;
+}
+
+/** Handles a client's request. Never rejects. */
+export async function handleRequest(
+  { limits, log, answer }: RequestContext,
+  request: ClientRequest,
+  gone: AbortSignal,
+): Promise<ClientResponse> {
+  // A frame between nodes must fit the value and the fields around it.
+  const maxValueBytes = Math.floor(limits.frame / 2);
+  if (request.type === 'propose' && Buffer.byteLength(request.value) > maxValueBytes) {
+    return failureResponse('bad-request', `A value may have at most ${maxValueBytes} bytes.`);
+  }
+  try {
+    return readResponse(await answer(request, gone));
+  } catch (error) {
+    if (error instanceof RuntimeError) return failureResponse(error.code, error.message);
+    const fields = { request: request.type, detail: String(error) };
+    log({ level: 'error', event: 'request-failed', fields });
+    return failureResponse('internal-error', 'The node could not answer; its log says why.');
+  }
+}
+
+/** A failure response, with its message sanitized to one line. */
+export function failureResponse(code: string, message: string): ClientResponse {
+  return { type: 'failed', code, message: message.replaceAll(/[\p{Cc}\p{Cs}]+/gu, ' ') };
+}
+
+/** The handler used until the node sets its own. */
+export const notReady: AnswerRequest = () =>
+  Promise.reject(new RuntimeError('not-ready', 'The node does not answer clients yet.'));

@@ -1,0 +1,233 @@
+import { namesOf } from '@synod/options';
+import { type Greeting, type NodeId, saysTheSame } from '@synod/roles';
+import { type Client, type ClientResponse, createClient } from '../client/client.js';
+import { refuseUnknown } from '../config/check-options.js';
+import { RuntimeError } from '../error.js';
+import { type ChannelEnds, createByteChannel } from './byte-channel.js';
+import { handleRequest, notReady, type RequestContext } from './handle-request.js';
+import { defaultLimits, type Limits } from './limits.js';
+import type { Log } from './logging.js';
+import { createByteSender, createSender, type PeerChannel } from './sender.js';
+import { newCounters } from './statistics.js';
+import {
+  type ByteChannel,
+  type Envelope,
+  installDefaultGreeting,
+  type NextMembers,
+  type Transport,
+} from './transport.js';
+import { decodeFrame, encodeFrame, headerLength } from './wire/codec.js';
+
+/** An in-process network of nodes. */
+export interface MemoryNetwork {
+  /** Creates a node's transport. A second one with the same ID replaces the first, as after a restart. */
+  transport(id: NodeId): Transport & { readonly channel: ByteChannel };
+  /** Creates a client of a node. Its requests have no timeout. */
+  client(id: NodeId): Client;
+}
+
+export interface MemoryNetworkOptions {
+  /**
+   * The delay of a frame in milliseconds. With 0 (the default), it arrives in a later turn of the event loop. With
+   * undefined, it is lost.
+   */
+  readonly delay?: (from: NodeId, to: NodeId) => number | undefined;
+  /** The cluster name reported to clients (default `synod`). */
+  readonly cluster?: string;
+  readonly log?: Log;
+  readonly limits?: Partial<Limits>;
+}
+
+const optionNames = namesOf<MemoryNetworkOptions>()('delay cluster log limits');
+
+/**
+ * An in-process network, for tests and for applications that run several nodes. Each message is encoded and decoded as
+ * over TCP, so nodes never share an object, and a message that TCP would not carry does not arrive.
+ *
+ * @param nodes the IDs of all nodes
+ */
+export function memoryNetwork(nodes: readonly NodeId[], options: MemoryNetworkOptions = {}): MemoryNetwork {
+  const { delay = () => 0, cluster = 'synod', log = () => undefined } = options;
+  refuseUnknown(options, optionNames, 'memoryNetwork');
+  refuseUnknown(options.limits, defaultLimits, 'The option "limits"');
+  const limits = { ...defaultLimits, ...options.limits };
+  const present = new Map<NodeId, MemoryNode>();
+  const laterConfigurations = new Map<string, Map<NodeId, MemoryNode>>();
+  const join = (
+    id: NodeId,
+    all: readonly NodeId[],
+    members: Map<NodeId, MemoryNode>,
+  ): MemoryNode['transport'] => {
+    const next = ({ cluster: { acceptors }, logConfiguration }: NextMembers): MemoryNode['transport'] => {
+      const nextMembers = laterConfigurations.get(logConfiguration) ?? new Map<NodeId, MemoryNode>();
+      laterConfigurations.set(logConfiguration, nextMembers);
+      return join(id, acceptors, nextMembers);
+    };
+    const node = memoryNode(id, all, { present: members, delay, limits, log, next });
+    members.set(id, node);
+    return node.transport;
+  };
+  return {
+    transport: (id) => join(id, nodes, present),
+    client: (id) => memoryClient(id, cluster, () => present.get(id), { limits, log }),
+  };
+}
+
+/**
+ * A client in the same process as its node.
+ *
+ * @param find returns the node's current incarnation, or undefined if there is none
+ */
+function memoryClient(
+  node: NodeId,
+  cluster: string,
+  find: () => MemoryNode | undefined,
+  limits: Omit<RequestContext, 'answer'>,
+): Client {
+  const closing = new AbortController();
+  return createClient({
+    node,
+    cluster,
+    send: (request) => {
+      const found = find();
+      if (closing.signal.aborted || !found?.running) return Promise.reject(connectionLostError(node));
+      const { onRequest: answer } = found.transport;
+      const gone = AbortSignal.any([closing.signal, found.stopped]);
+      const ended = new Promise<ClientResponse>((_, reject) => {
+        gone.addEventListener('abort', () => reject(connectionLostError(node)), { once: true });
+      });
+      return Promise.race([handleRequest({ ...limits, answer }, request, gone), ended]);
+    },
+    close() {
+      closing.abort();
+      return Promise.resolve();
+    },
+  });
+}
+
+function connectionLostError(node: NodeId): RuntimeError {
+  return new RuntimeError('connection-lost', `${node} does not run, or the client was closed.`);
+}
+
+interface MemoryNode {
+  readonly transport: Transport & { readonly channel: ByteChannel };
+  /** True between `start` and `stop`. */
+  readonly running: boolean;
+  /** Aborted at `stop`. */
+  readonly stopped: AbortSignal;
+  deliver(from: NodeId, envelope: Envelope): void;
+  readonly arrived: ChannelEnds['input'];
+  onGreeting(from: NodeId, greeting: Greeting): void;
+}
+
+/** The network as one node sees it. */
+interface MemoryContext {
+  readonly present: ReadonlyMap<NodeId, MemoryNode>;
+  readonly delay: (from: NodeId, to: NodeId) => number | undefined;
+  readonly limits: Limits;
+  readonly log: Log;
+  /** Creates the node's transport in the next configuration of a log. */
+  readonly next: (members: NextMembers) => MemoryNode['transport'];
+}
+
+function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext): MemoryNode {
+  const { present, delay, limits } = context;
+  const counters = newCounters();
+  const stopping = new AbortController();
+  let started = false;
+
+  const schedule = (to: NodeId, deliver: () => void): void => deliverAfter(delay(id, to), deliver);
+  const greet = createGreeter(
+    (to) => transport.greeting?.(to),
+    (to, greeting) => schedule(to, () => present.get(to)?.onGreeting(id, greeting)),
+  );
+  const channelTo = (to: NodeId): PeerChannel => ({
+    send(bytes) {
+      greet(to, false);
+      counters.sent += 1;
+      counters.bytesSent += bytes.length;
+      schedule(to, () => {
+        const frame = decodeFrame(bytes.subarray(headerLength));
+        if (frame.type === 'bytes') present.get(to)?.arrived.onReceive(id, frame.bytes);
+        if (frame.type !== 'envelope') return;
+        const { type: _, ...envelope } = frame;
+        present.get(to)?.deliver(id, envelope);
+      });
+    },
+  });
+  const channels = new Map(nodes.filter((to) => to !== id).map((to) => [to, channelTo(to)]));
+  const send = createSender(id, channels, limits.frame, counters, (envelope) => {
+    counters.sent += 1;
+    schedule(id, () => node.deliver(id, envelope));
+  });
+  const { channel, input } = createByteChannel(
+    createByteSender(channels, limits.frame, counters),
+    () => node.running,
+  );
+  const transport: MemoryNode['transport'] = {
+    onReceive: () => undefined,
+    onRequest: notReady,
+    onFailure: () => undefined,
+    statistics: counters,
+    channel,
+    send(to, envelope) {
+      if (node.running) send(to, envelope);
+    },
+    greet(to) {
+      if (node.running && to !== id) greet(to, true);
+    },
+    start() {
+      started = true;
+      return Promise.resolve();
+    },
+    stop: async () => stopping.abort(),
+    next: context.next,
+  };
+  installDefaultGreeting(transport);
+  const node: MemoryNode = {
+    transport,
+    arrived: input,
+    stopped: stopping.signal,
+    get running() {
+      return started && !stopping.signal.aborted;
+    },
+    deliver(from, envelope) {
+      if (!node.running) return;
+      counters.received += 1;
+      transport.onReceive(from, envelope);
+    },
+    onGreeting(from, greeting) {
+      if (node.running) transport.onGreeting?.(from, greeting);
+    },
+  };
+  return node;
+}
+
+/** Runs a delivery after a delay, or never if the delay is undefined. */
+function deliverAfter(delayMs: number | undefined, deliver: () => void): void {
+  if (delayMs === undefined) return;
+  if (delayMs === 0) setImmediate(deliver);
+  else setTimeout(deliver, delayMs);
+}
+
+/**
+ * Sends a node's greetings.
+ *
+ * @returns a function that sends a greeting if it has changed, or unconditionally with `resend`, because the last one
+ * may have been lost
+ */
+function createGreeter(
+  greetingFor: (to: NodeId) => Greeting | undefined,
+  send: (to: NodeId, greeting: Greeting) => void,
+): (to: NodeId, resend: boolean) => void {
+  const lastSent = new Map<NodeId, Greeting>();
+  return (to, resend) => {
+    const greeting = greetingFor(to);
+    if (greeting === undefined || (!resend && saysTheSame(greeting, lastSent.get(to)))) return;
+    lastSent.set(to, greeting);
+    const frame = decodeFrame(encodeFrame({ type: 'greeting', ...greeting }).subarray(headerLength));
+    if (frame.type !== 'greeting') return;
+    const { type: _, ...decoded } = frame;
+    send(to, decoded);
+  };
+}

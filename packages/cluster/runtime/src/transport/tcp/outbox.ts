@@ -1,0 +1,76 @@
+import type { Socket } from 'node:net';
+import { defaultLimits } from '../limits.js';
+
+/** The frames queued for one node. They survive the loss of a connection. */
+interface Outbox {
+  /**
+   * Queues a frame.
+   *
+   * @returns the number of frames dropped, oldest first, because the queue was full
+   */
+  push(bytes: Buffer): number;
+  /** Sends frames over this socket from now on, or over none. Frames written to an earlier one may be lost. */
+  attach(socket: Socket | undefined): void;
+  /** Writes the queued frames now. */
+  flush(): void;
+  /** Writes the queued frames, and the one from `first`, once the current callback has finished. */
+  wake(): void;
+}
+
+/**
+ * Coalesces the frames of one callback into one write, and writes nothing while the socket is congested.
+ *
+ * @param limit the maximum bytes in the queue
+ * @param onWrite called with the number of frames written
+ * @param first returns a frame that must precede the others, if any
+ */
+export function createOutbox(
+  limit: number,
+  onWrite: (frames: number) => void,
+  first: () => Buffer | undefined = () => undefined,
+): Outbox {
+  let queued: Buffer[] = [];
+  let size = 0;
+  let socket: Socket | undefined;
+  let scheduled = false;
+
+  const flush = (): void => {
+    scheduled = false;
+    if (!socket?.writable || socket.writableNeedDrain) return;
+    const prefix = first();
+    if (prefix === undefined && queued.length === 0) return;
+    socket.write(Buffer.concat(prefix === undefined ? queued : [prefix, ...queued]));
+    if (queued.length > 0) onWrite(queued.length);
+    queued = [];
+    size = 0;
+  };
+  const wake = (): void => {
+    if (socket === undefined || scheduled) return;
+    scheduled = true;
+    process.nextTick(flush);
+  };
+  return {
+    push(bytes) {
+      queued.push(bytes);
+      size += bytes.length;
+      let dropped = 0;
+      // A smaller limit applies while disconnected: after a long absence, the node has to catch up anyway.
+      const maxBytes = socket === undefined ? Math.min(limit, defaultLimits.queue) : limit;
+      while (size > maxBytes && queued.length > dropped) {
+        size -= queued[dropped]?.length ?? 0;
+        dropped += 1;
+      }
+      if (dropped > 0) queued = queued.slice(dropped);
+      wake();
+      return dropped;
+    },
+    attach(to) {
+      socket?.off('drain', flush);
+      socket = to;
+      socket?.on('drain', flush);
+      flush();
+    },
+    flush,
+    wake,
+  };
+}

@@ -1,0 +1,246 @@
+import { once } from 'node:events';
+import { createServer, type Server, type Socket } from 'node:net';
+import type { Greeting, NodeId } from '@synod/roles';
+import { RuntimeError } from '../../error.js';
+import { type Address, addressText } from '../address.js';
+import { createByteChannel } from '../byte-channel.js';
+import { connectionLimiter } from '../connection-limiter.js';
+import { notReady } from '../handle-request.js';
+import { createByteSender, createSender } from '../sender.js';
+import { type Counters, newCounters, type RefusalReason, type Statistics } from '../statistics.js';
+import { tlsServer } from '../tls/server.js';
+import {
+  type ByteChannel,
+  type Envelope,
+  installDefaultGreeting,
+  type NextMembers,
+  type Transport,
+} from '../transport.js';
+import { createContext, nodesOf, type TcpContext, type TcpOptions, validateTcpOptions } from './context.js';
+import { createInbound, type Inbound } from './inbound.js';
+import { createPeer, type Peer } from './peer.js';
+
+export interface TcpTransport extends Transport {
+  /** Counts every refusal reason, including those that are optional for other transports. */
+  readonly statistics: Statistics & { readonly refused: Readonly<Record<RefusalReason, number>> };
+  readonly channel: ByteChannel;
+  /** The address that the node listens on. After `start`, it has the actual port. */
+  readonly address: Address;
+  next(members: NextMembers): TcpTransport;
+}
+
+/**
+ * Connects nodes over TCP, as docs/wire.md describes: each node listens, and dials every other node.
+ *
+ * @throws RuntimeError `bad-address`, `bad-name` or `stranger`, before anything is opened
+ */
+export function tcpTransport(options: TcpOptions): TcpTransport {
+  return createTransport(createPort(validateTcpOptions(options, nodesOf(options.cluster))), options);
+}
+
+function createTransport(port: Port, options: TcpOptions): TcpTransport {
+  const { id, addresses } = options;
+  let stopped = false;
+  const deliver = (from: NodeId, envelope: Envelope): void => {
+    if (stopped) return;
+    counters.received += 1;
+    transport.onReceive(from, envelope);
+  };
+  const greeted = (from: NodeId, greeting: Greeting | undefined): void => {
+    if (!stopped) transport.onGreeting?.(from, greeting);
+  };
+  const { channel, input } = createByteChannel(
+    (to, bytes) => sendBytes(to, bytes),
+    () => !stopped,
+  );
+  const context = createContext(options, port.sockets, port.counters, {
+    onAdmitted: (node) => peers.get(node)?.dialNow(),
+    deliver,
+    greeting: (to) => transport.greeting?.(to),
+    onGreeting: greeted,
+    answer: (request, gone) => transport.onRequest(request, gone),
+    channel: input,
+    fail: (error) => {
+      if (!stopped) transport.onFailure(error);
+    },
+  });
+  const { counters, limits, nodes } = context;
+  const peers = new Map<NodeId, Peer>();
+  for (const node of nodes) {
+    const address = (): Address => addresses[node] as Address;
+    if (node !== id) peers.set(node, createPeer(context, node, address));
+  }
+  const sendBytes = createByteSender(peers, limits.frame, counters);
+  const toSelf = (envelope: Envelope): void => {
+    counters.sent += 1;
+    setImmediate(deliver, id, envelope);
+  };
+
+  const transport: TcpTransport = {
+    onReceive: () => undefined,
+    onRequest: notReady,
+    onFailure: () => undefined,
+    statistics: counters,
+    get address() {
+      return port.address;
+    },
+    send: createSender(id, peers, limits.frame, counters, toSelf),
+    channel,
+    greet: (to) => peers.get(to)?.greet(),
+    async start() {
+      await port.open(context);
+      if (!stopped) for (const peer of peers.values()) peer.start();
+    },
+    async stop() {
+      stopped = true;
+      for (const peer of peers.values()) peer.stop();
+      await port.leave(context);
+    },
+    next(members) {
+      const next = { ...options, ...members };
+      validateTcpOptions(next, nodesOf(next.cluster));
+      return createTransport(port, next);
+    },
+  };
+  // An application may wrap this transport in a custom one that does not support greetings.
+  installDefaultGreeting(transport);
+  return transport;
+}
+
+/** A node's listening port. During a membership change, the transports of several configurations share it. */
+interface Port {
+  readonly sockets: Set<Socket>;
+  readonly counters: Counters;
+  /** The address that the node listens on. Once it is listening, it has the actual port. */
+  readonly address: Address;
+  /** Accepts connections for a transport. The first one starts the listener. */
+  open(context: TcpContext): Promise<void>;
+  /** Stops accepting connections for a transport. The last one closes the listener. */
+  leave(context: TcpContext): Promise<void>;
+}
+
+function createPort(requested: Address): Port {
+  const sockets = new Set<Socket>();
+  const contexts: TcpContext[] = [];
+  let address = requested;
+  let opened: Promise<{ readonly server: Server; readonly inbound: Inbound }> | undefined;
+  const startListening = async (
+    context: TcpContext,
+  ): Promise<{ readonly server: Server; readonly inbound: Inbound }> => {
+    const { server, inbound } = createPortServer(contexts, context);
+    address = await listen(server, context.id, requested);
+    const fields = { node: context.id, address: addressText(address) };
+    context.log({ level: 'info', event: 'listening', fields });
+    return { server, inbound };
+  };
+  return {
+    sockets,
+    counters: newCounters(),
+    get address() {
+      return address;
+    },
+    async open(context) {
+      contexts.push(context);
+      opened ??= startListening(context);
+      const { server } = await opened;
+      if (contexts.length === 0) server.close();
+    },
+    async leave(context) {
+      const index = contexts.indexOf(context);
+      if (index >= 0) contexts.splice(index, 1);
+      const { server, inbound } = (await opened?.catch(() => undefined)) ?? {};
+      inbound?.leave(context);
+      if (contexts.length > 0) return;
+      inbound?.stop();
+      await stopSockets(server, sockets, context.limits.patience);
+    },
+  };
+}
+
+/** Creates the server of a port, and the handler of its connections. */
+function createPortServer(
+  contexts: readonly TcpContext[],
+  context: TcpContext,
+): { readonly server: Server; readonly inbound: Inbound } {
+  const { credentials, counters, limits, log, track } = context;
+  const server = createServer();
+  const port = connectionLimiter.guard(server, {
+    name: 'native',
+    log,
+    maxSlots: limits.connections,
+    onRejected() {
+      counters.refused['too-many'] += 1;
+    },
+  });
+  const inbound = createInbound(contexts, context, port);
+  const { accept, onTlsFailure } = inbound;
+  const handleSocket =
+    credentials === undefined ? accept : tlsServer(credentials, limits, { accept, failed: onTlsFailure });
+  server.on('connection', (socket) => {
+    track(socket);
+    handleSocket(socket);
+  });
+  return { server, inbound };
+}
+
+/**
+ * Resolves when the server is listening.
+ *
+ * @throws RuntimeError if it cannot listen
+ */
+async function listen(server: Server, id: string, address: Address): Promise<Address> {
+  try {
+    await once(server.listen(address.port, address.host), 'listening');
+  } catch (error) {
+    throw listenError(id, address, error as NodeJS.ErrnoException);
+  }
+  const bound = server.address();
+  return typeof bound === 'object' && bound !== null ? { host: address.host, port: bound.port } : address;
+}
+
+function listenError(id: string, address: Address, error: NodeJS.ErrnoException): RuntimeError {
+  const start = `${id} cannot listen on ${addressText(address)}:`;
+  const toError = (code: string, advice: string): RuntimeError =>
+    new RuntimeError(code, `${start} ${advice}`, { cause: error });
+  switch (error.code ?? '') {
+    case 'EADDRINUSE':
+      return toError('address-in-use', `another process does. Stop that one, or give ${id} another address.`);
+    case 'EADDRNOTAVAIL':
+      return toError(
+        'address-not-available',
+        `this machine has no such address. Give ${id} one that it has.`,
+      );
+    case 'EACCES':
+      return toError('address-not-allowed', 'this user may not. Give it a port from 1024 on.');
+    case 'ENOTFOUND':
+    case 'EAI_AGAIN':
+      return toError('unknown-host', `nobody knows the host "${address.host}". Correct its name.`);
+    default:
+      return toError('cannot-listen', `${error.message}.`);
+  }
+}
+
+/** Resolves when the server and all its sockets are closed. Sockets that do not close in time are destroyed. */
+async function stopSockets(
+  server: Server | undefined,
+  sockets: ReadonlySet<Socket>,
+  timeoutMs: number,
+): Promise<void> {
+  const timer = setTimeout(
+    () => {
+      for (const socket of sockets) socket.destroy();
+    },
+    Math.min(timeoutMs, 500),
+  );
+  const closed = new Promise<void>((resolve) => {
+    // A server that never listened calls back with an error, which is irrelevant here.
+    if (server === undefined) resolve();
+    else server.close(() => resolve());
+  });
+  const ended = Array.from(
+    sockets,
+    (socket) => new Promise<void>((resolve) => socket.once('close', () => resolve())),
+  );
+  await Promise.all([closed, ...ended]);
+  clearTimeout(timer);
+}

@@ -1,0 +1,57 @@
+import type { Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
+import type { Limits } from '../limits.js';
+import { tlsHandshakeByte } from '../tcp/connection.js';
+import type { CurrentCredentials } from './credentials.js';
+
+export interface TlsCalls {
+  /**
+   * Receives a connection. It is either a `TLSSocket`, whose certificate must still be checked, or a plain socket if
+   * the other side does not use TLS, so that it can be sent an error.
+   */
+  readonly accept: (socket: Socket) => void;
+  /** Called with the reason when a TLS handshake fails. */
+  readonly failed: (detail: string) => void;
+  /** The ALPN protocols that a client may choose from. */
+  readonly protocols?: readonly string[];
+}
+
+/** Returns a handler that runs the TLS handshake on each socket, with the current certificates. */
+export function tlsServer(
+  current: CurrentCredentials,
+  { patience }: Pick<Limits, 'patience'>,
+  { accept, failed, protocols }: TlsCalls,
+): (socket: Socket) => void {
+  let used = current();
+  const server = createTlsServer({
+    ...used.options,
+    ...(protocols && { ALPNProtocols: [...protocols] }),
+    requestCert: true,
+    // A client with an invalid certificate is sent the reason: see `callerProblem`.
+    rejectUnauthorized: false,
+    handshakeTimeout: patience,
+  });
+  server.on('secureConnection', accept);
+  server.on('tlsClientError', ({ message }, socket) => {
+    // Node leaves the socket open when a handshake times out.
+    socket.destroy();
+    failed(message);
+  });
+  return (socket) => {
+    const latest = current();
+    if (latest !== used) server.setSecureContext(latest.options);
+    used = latest;
+    const timer = setTimeout(() => socket.destroy(), patience);
+    const cancelTimer = (): void => clearTimeout(timer);
+    socket.once('close', cancelTimer);
+    socket.on('error', () => undefined);
+    socket.once('readable', () => {
+      cancelTimer();
+      const first: Buffer | null = socket.read();
+      if (first === null) return;
+      socket.unshift(first);
+      if (first[0] === tlsHandshakeByte) server.emit('connection', socket);
+      else accept(socket);
+    });
+  };
+}

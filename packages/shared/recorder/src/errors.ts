@@ -1,0 +1,27 @@
+import { unknownName } from '@synod/options';
+
+/** A recorder's error. The message says what happened, where, and what to do. */
+export class RecorderError extends Error {
+  override readonly name = 'RecorderError';
+  /**
+   * A machine-readable code: `write-failed`, `damaged`, `other-process`, `other-header`, `event`, `clock`, `process`,
+   * `read-failed`, `unknown-option`.
+   */
+  readonly code: string;
+
+  constructor(code: string, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+/** @throws RecorderError `unknown-option` for an unknown option */
+export function rejectUnknownOptions(options: object | undefined, known: object, owner: string): void {
+  const problem = unknownName(options, known, owner);
+  if (problem !== undefined) throw new RecorderError('unknown-option', problem);
+}
+
+/** Formats the location that starts an error message. */
+export function formatLocation(file: string | undefined, line: number): string {
+  return file === undefined ? `line ${line}` : `${file}:${line}`;
+}

@@ -1,0 +1,50 @@
+import { RecorderError } from './errors.js';
+
+/** For each process, the number of its latest event that the clock's owner knows of. */
+export type VectorClock = Readonly<Record<string, number>>;
+
+/** Whether a process name is valid. `__proto__` is not safe as an object key. */
+function isProcessName(name: string): boolean {
+  return name !== '' && name !== '__proto__';
+}
+
+/**
+ * Whether a value is a vector clock: an object that maps process names to non-negative integers. Check every clock from
+ * an untrusted source.
+ */
+export function isVectorClock(value: unknown): value is VectorClock {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
+  return Object.entries(value).every(
+    ([name, entry]) => isProcessName(name) && Number.isSafeInteger(entry) && (entry as number) >= 0,
+  );
+}
+
+/** The mutable vector clock of a process. It only increases. */
+export interface ProcessClock {
+  /** Counts an event of this process. */
+  tick(): void;
+  /** Merges the clock of another process. */
+  merge(clock: VectorClock): void;
+  now(): VectorClock;
+}
+
+export function createProcessClock(process: string, start: VectorClock = {}): ProcessClock {
+  if (!isProcessName(process)) {
+    throw new RecorderError('process', `a process of a trace cannot be called ${JSON.stringify(process)}.`);
+  }
+  const latest = new Map(Object.entries(start));
+  return {
+    tick: () => void latest.set(process, (latest.get(process) ?? 0) + 1),
+    merge(clock) {
+      if (!isVectorClock(clock)) {
+        const message = 'a message came with a clock that is none: check what comes with isVectorClock.';
+        throw new RecorderError('clock', message);
+      }
+      for (const name of Object.keys(clock)) {
+        const count = clock[name] as number;
+        if (count > (latest.get(name) ?? 0)) latest.set(name, count);
+      }
+    },
+    now: () => Object.fromEntries(latest),
+  };
+}
