@@ -99,12 +99,9 @@ export function acquaint(options: AcquaintOptions): Acquaintances {
   return noHandshake;
 }
 
-function runHandshake(
-  options: AcquaintOptions,
-  origin: LedgerOrigin,
-  initialPosition = origin.position,
-): Acquaintances {
-  const { id, cluster, ledger, transport, fail } = options;
+function runHandshake(options: AcquaintOptions, origin: LedgerOrigin): Acquaintances {
+  const { id, cluster, ledger, transport, fail, hasProgress } = options;
+  const initial = origin.position;
   const machine = acquaintance(id, cluster);
   let state = machine.restored(origin.identity, origin.acquaintances);
   const proposals = createPendingProposals(options.step);
@@ -114,8 +111,8 @@ function runHandshake(
   const takesPart = (): boolean => greetings.isOver(state) && machine.takesPart(state);
   const step = (input: AcquaintanceInput): void => {
     if (isStopped) return;
-    const { state: after, effects } = machine.step(positions.applyTo(state), input);
-    state = after;
+    const { state: next, effects } = machine.step(positions.applyTo(state), input);
+    state = next;
     isStopped = effects.some(({ type }) => type === 'outcast');
     for (const effect of effects) runEffect(options, effect);
     if (takesPart()) proposals.release();
@@ -127,19 +124,13 @@ function runHandshake(
       for (const record of records) origin.remember(record);
       await ledger.sync();
     } catch (error) {
-      if (!isStopped) fail(error);
-      return;
+      return isStopped ? undefined : fail(error);
     }
     for (const record of records) step({ type: 'written', record });
   };
   const waitsFor = (): readonly NodeId[] => (isStopped ? [] : machine.waitsFor(state));
   transport.greeting = (to) =>
-    machine.greeting(
-      state,
-      to,
-      options.hasProgress ? initialPosition : origin.position,
-      positions.buffered.get(to),
-    );
+    machine.greeting(state, to, hasProgress ? initial : origin.position, positions.buffered.get(to));
   transport.onGreeting = (from, greeting) =>
     step({ type: 'greeting', from, greeting, position: origin.position });
   return {

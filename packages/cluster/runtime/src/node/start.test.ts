@@ -185,7 +185,7 @@ describe('a restarted node', () => {
     const { events } = await start(storage);
     expect(events).toEqual(['trace Phase1b']);
     // The action is written only once.
-    await expect(start(storage)).resolves.toMatchObject({ said: [] });
+    await expect(start(storage)).resolves.toMatchObject({ events: [] });
   });
 
   it('rejects a ledger that lacks actions of the trace', async () => {

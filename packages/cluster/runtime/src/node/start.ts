@@ -63,19 +63,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   );
   const handshake = acquaint({ id, cluster, ledger, transport, timers, log, fail: shutdown.fail, step });
   const instances = restoreInstances(role, ledger.entries);
-  const components = {
-    timers,
-    random,
-    log,
-    metrics,
-    reached,
-    limits,
-    traces,
-    instances,
-    handshake,
-    step,
-  };
-  const context: NodeContext = { ...options, ...components };
+  const resolved = { ...options, timers, random, log, metrics, reached, limits };
+  const context: NodeContext = { ...resolved, traces, instances, handshake, step };
   const groupCommit = createGroupCommit(context, shutdown.fail);
   let ready = false;
   const clients = createRequestHandler(context);

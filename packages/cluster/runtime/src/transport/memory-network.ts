@@ -116,7 +116,7 @@ interface MemoryNode {
   /** Aborted at `stop`. */
   readonly stopped: AbortSignal;
   deliver(from: NodeId, envelope: Envelope): void;
-  readonly arrived: ChannelEnds['input'];
+  readonly input: ChannelEnds['input'];
   onGreeting(from: NodeId, greeting: Greeting): void;
 }
 
@@ -148,7 +148,7 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
       counters.bytesSent += bytes.length;
       schedule(to, () => {
         const frame = decodeFrame(bytes.subarray(headerLength));
-        if (frame.type === 'bytes') present.get(to)?.arrived.onReceive(id, frame.bytes);
+        if (frame.type === 'bytes') present.get(to)?.input.onReceive(id, frame.bytes);
         if (frame.type !== 'envelope') return;
         const { type: _, ...envelope } = frame;
         present.get(to)?.deliver(id, envelope);
@@ -160,10 +160,8 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
     counters.sent += 1;
     schedule(id, () => node.deliver(id, envelope));
   });
-  const { channel, input } = createByteChannel(
-    createByteSender(channels, limits.frame, counters),
-    () => node.running,
-  );
+  const sendBytes = createByteSender(channels, limits.frame, counters);
+  const { channel, input } = createByteChannel(sendBytes, () => node.running);
   const transport: MemoryNode['transport'] = {
     onReceive: () => undefined,
     onRequest: notReady,
@@ -186,7 +184,7 @@ function memoryNode(id: NodeId, nodes: readonly NodeId[], context: MemoryContext
   installDefaultGreeting(transport);
   const node: MemoryNode = {
     transport,
-    arrived: input,
+    input,
     stopped: stopping.signal,
     get running() {
       return started && !stopping.signal.aborted;
