@@ -121,7 +121,7 @@ describe('a learner that a client queries', () => {
   });
 });
 
-describe('a learner that is told that nothing was chosen', () => {
+describe('a learner that is notified that nothing was chosen', () => {
   it('reports undecided and stops querying', () => {
     const { state, effects } = runInputs(l, query, nothing(4));
     expect(formatEffects(effects)).toEqual(['undecided 4']);

@@ -22,12 +22,12 @@ async function pair(loses: (message: Transfer, count: number) => boolean): Promi
   readonly a2: Transfers;
   readonly from: LogStore;
   /** The installed snapshots, and whether each is intact. */
-  readonly installed: { readonly place: SnapshotPlace; readonly isWhole: boolean }[];
+  readonly installed: { readonly meta: SnapshotPlace; readonly isIntact: boolean }[];
   readonly maxChunkBytes: () => number;
 }> {
   const from = await store(7, state);
   const to = memoryLogDisk().open();
-  const installed: { readonly place: SnapshotPlace; readonly isWhole: boolean }[] = [];
+  const installed: { readonly meta: SnapshotPlace; readonly isIntact: boolean }[] = [];
   let count = 0;
   let maxChunkBytes = 0;
   const wire = (sender: string, receiver: () => Transfers) => (_: string, message: PeerMessage) => {
@@ -56,10 +56,10 @@ async function pair(loses: (message: Transfer, count: number) => boolean): Promi
     store: to,
     send: wire('a2', () => a1),
     executed: () => 3,
-    async install(place, writer) {
+    async install(meta, writer) {
       await writer.commit();
       const stored = await to.readSnapshot();
-      installed.push({ place, isWhole: state.equals((await stored?.read(0, 1e9)) ?? Buffer.alloc(0)) });
+      installed.push({ meta, isIntact: state.equals((await stored?.read(0, 1e9)) ?? Buffer.alloc(0)) });
     },
   });
   return { a1, a2, from, installed, maxChunkBytes: () => maxChunkBytes };
@@ -74,7 +74,7 @@ test('a snapshot arrives intact, in small chunks, despite message loss', async (
     await turn();
     a2.tick();
   }
-  expect(installed).toEqual([{ place: { slot: 7, index: 14 }, isWhole: true }]);
+  expect(installed).toEqual([{ meta: { slot: 7, index: 14 }, isIntact: true }]);
   expect(maxChunkBytes()).toBeLessThan(state.length);
 });
 
@@ -87,7 +87,7 @@ test('a transfer completes even if a newer snapshot replaces its source', async 
   a1.offer('a2');
   while (installed.length === 0) await turn();
   await newer;
-  expect(installed).toEqual([{ place: { slot: 7, index: 14 }, isWhole: true }]);
+  expect(installed).toEqual([{ meta: { slot: 7, index: 14 }, isIntact: true }]);
 });
 
 test('a snapshot that is not ahead of the receiver is not requested', async () => {
@@ -113,8 +113,8 @@ test('files that are opened during shutdown are closed, and nothing is sent', as
         open.add('file to send');
         return stored && { ...stored, close: async () => void open.delete('file to send') };
       },
-      async writeSnapshot(place) {
-        const writer = await target.writeSnapshot(place);
+      async writeSnapshot(meta) {
+        const writer = await target.writeSnapshot(meta);
         open.add('file to write');
         return { ...writer, discard: async () => void open.delete('file to write') };
       },
