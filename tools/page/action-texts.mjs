@@ -1,16 +1,17 @@
-// The actions of Paxos and Voting in words, TLA+ and TypeScript, a condition a row, and the functions of the running program that take
-// them. The links are those that specrefs checks: a trailing comment quotes the line of the specification.
+// Builds the data of the code view: each action of Paxos and Voting in English, TLA+ and TypeScript, one conjunct per
+// row, plus the production functions that implement it. Rows are matched by the trailing comments that quote the
+// specification, which specrefs checks.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareText } from '@synod/specrefs';
 
-/** Actions in the order in which people meet them, by their modules. */
+/** The actions of each module, in display order. */
 const actions = {
   Paxos: ['Phase1a', 'Phase1b', 'Phase2a', 'Phase2b'],
   Voting: ['IncreaseMaxBal', 'VoteFor'],
 };
 
-/** @param workspace the folder that has `specs` and `packages` */
+/** @param workspace the directory that contains `specs` and `packages` */
 export async function actionTexts(workspace) {
   const folders = { Consensus: 'consensus', Voting: 'voting', Paxos: 'paxos' };
   const packages = Object.entries(folders).map(([name, folder]) => [
@@ -19,11 +20,11 @@ export async function actionTexts(workspace) {
   ]);
   const { references } = await compareText(join(workspace, 'specs'), Object.fromEntries(packages));
   const words = JSON.parse(readFileSync(join(import.meta.dirname, 'condition-words.json'), 'utf8'));
-  const functions = programFunctions(workspace);
+  const functions = productionFunctions(workspace);
   return Object.entries(actions).flatMap(([module, names]) =>
     names.map((name) => {
       const { specFile, specLine, file, line } = references.find(
-        (one) => one.module === module && one.name === name,
+        (reference) => reference.module === module && reference.name === name,
       );
       const spec = definitionLines(readFileSync(specFile, 'utf8'), specLine);
       const code = functionLines(readFileSync(file, 'utf8'), line);
@@ -33,72 +34,74 @@ export async function actionTexts(workspace) {
         name,
         says: words[`${module}!${name}`],
         typeScript: file.slice(workspace.length + 1),
-        rows: withProgram(rowsOf(spec, code, words), program),
+        rows: addProductionLines(alignRows(spec, code, words), program),
         program: program.map(({ file: own, lines }) => ({ file: own, lines })),
       };
     }),
   );
 }
 
-/** Each line of the specification with the code that quotes it. Code that quotes nothing belongs to what stands before it. */
-function rowsOf(spec, code, words) {
+/** Pairs each line of the specification with the code that quotes it. Code without a quote joins the previous row. */
+function alignRows(spec, code, words) {
   const rows = [{ words: '', tla: [spec[0]], typeScript: [] }];
   let next = 1;
   for (const { line, text } of code) {
-    const { own, quoted } = split(text);
+    const { own, quoted } = splitComment(text);
     if (quoted !== '') {
-      const at = spec.findIndex(({ text: one }, index) => index >= next && same(one, quoted));
+      const at = spec.findIndex(({ text: one }, index) => index >= next && isSameText(one, quoted));
       const tla = at < 0 ? [{ text: `   ${quoted}` }] : [spec[at]];
       if (at >= 0) next = at + 1;
-      rows.push({ words: words[bare(quoted)] ?? '', tla, typeScript: [] });
+      rows.push({ words: words[stripBullets(quoted)] ?? '', tla, typeScript: [] });
     }
     rows.at(-1).typeScript.push({ line, text: own });
   }
   return rows;
 }
 
-/** The lines of the running program that quote a line of the specification stand in its row. */
-function withProgram(rows, program) {
+/** Adds to each row the lines of production code that quote its conjunct. */
+function addProductionLines(rows, program) {
   const quoting = program.flatMap(({ file, lines }) =>
     lines.flatMap(({ line, text }) => {
-      const { own, quoted } = split(text);
+      const { own, quoted } = splitComment(text);
       return quoted === '' ? [] : [{ file, quoted, line, text: own.trim() }];
     }),
   );
-  const lost = quoting.find(({ quoted }) => !rows.some((row) => isQuoted(row, quoted)));
-  if (lost !== undefined)
-    throw new Error(`${lost.file}:${lost.line} quotes "${lost.quoted}", and no line of the action says so`);
+  const unmatched = quoting.find(({ quoted }) => !rows.some((row) => isQuoted(row, quoted)));
+  if (unmatched !== undefined)
+    throw new Error(
+      `${unmatched.file}:${unmatched.line} quotes "${unmatched.quoted}", and no line of the action says so`,
+    );
   return rows.map((row) => ({
     ...row,
     program: quoting.filter(({ quoted }) => isQuoted(row, quoted)).map(({ line, text }) => ({ line, text })),
   }));
 }
 
-const isQuoted = ({ tla: [first] }, quoted) => same(bare(first.text), bare(quoted));
+const isQuoted = ({ tla: [first] }, quoted) => isSameText(stripBullets(first.text), stripBullets(quoted));
 
-/** A line of code, and what its trailing comment quotes. */
-function split(text) {
+/** Splits a line into its code and the text of its trailing comment. */
+function splitComment(text) {
   const [, own = text, quoted = ''] = /^(.*?\S)\s*\/\/ (.*)$/.exec(text) ?? [];
   return { own, quoted };
 }
 
-/** Without the bullets before it. */
-const bare = (text) => text.replace(/^(?:\s|IN\b|\/\\|\\\/(?!\w))+/, '').trim();
-const plain = (text) =>
+/** Strips leading conjunction and disjunction bullets. */
+const stripBullets = (text) => text.replace(/^(?:\s|IN\b|\/\\|\\\/(?!\w))+/, '').trim();
+const normalize = (text) =>
   text
     .replace(/\\\*.*|\(\*.*?\*\)/g, '')
     .replace(/\s+/g, ' ')
     .trim();
-const same = (one, other) => plain(one) === plain(other);
+const isSameText = (one, other) => normalize(one) === normalize(other);
 
-/** A definition: up to the blank line after it. */
+/** The lines of a TLA+ definition, up to the next blank line. */
 function definitionLines(text, first) {
   const lines = text.split('\n').slice(first - 1);
   const end = lines.findIndex((line) => line.trim() === '');
   return lines.slice(0, end).map((line, index) => ({ line: first + index, text: line }));
 }
 
-/** A function: up to the brace that closes it. */
+/** The lines of a function, up to its closing brace. */
 function functionLines(text, first) {
   const lines = text.split('\n').slice(first - 1);
   const begin = lines.findIndex((line) => /^(?:export )?(?:async )?function/.test(line));
@@ -106,8 +109,8 @@ function functionLines(text, first) {
   return lines.slice(begin, end + 1).map((line, index) => ({ line: first + begin + index, text: line }));
 }
 
-/** The functions of the roles that say which action they take. */
-function programFunctions(workspace) {
+/** The functions of `@synod/roles` that have a `@spec` tag. */
+function productionFunctions(workspace) {
   const folder = join(workspace, 'packages/cluster/roles/src');
   const files = readdirSync(folder, { recursive: true }).filter((file) => /(?<!\.test)\.ts$/.test(file));
   return files.toSorted().flatMap((file) => {

@@ -1,15 +1,16 @@
-// Writes dist/page.html: one file with its program, its worker, its style and the specifications. It asks for nothing from elsewhere.
+// Writes dist/page.html: a self-contained file with the script, worker, styles and specifications. It makes no network
+// requests.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { actionTexts } from './action-texts.mjs';
-import { judgeLog } from './dist/log-session.js';
+import { judgeLog } from './dist/worker/validate-trace.js';
 
 const here = import.meta.dirname;
 const workspace = resolve(here, '../..');
 
-/** The specifications and cfg files of a folder, by their names. */
-const textsIn = (folder) =>
+/** Reads the .tla and .cfg files of a directory, keyed by file name. */
+const readSpecs = (folder) =>
   Object.fromEntries(
     readdirSync(join(workspace, folder))
       .filter((file) => /\.(?:tla|cfg)$/.test(file))
@@ -18,7 +19,7 @@ const textsIn = (folder) =>
 
 const { outputFiles } = await build({
   absWorkingDir: here,
-  entryPoints: { page: 'src/page-main.tsx', worker: 'src/worker-main.ts', style: 'src/page.css' },
+  entryPoints: { page: 'src/main.tsx', worker: 'src/worker/main.ts', style: 'src/style.css' },
   outdir: 'dist',
   write: false,
   bundle: true,
@@ -29,17 +30,17 @@ const { outputFiles } = await build({
   jsx: 'automatic',
   jsxImportSource: 'preact',
   logLevel: 'warning',
-  // Only threads of Node ask for it.
+  // Only the code for Node's worker threads uses `import.meta`.
   logOverride: { 'empty-import-meta': 'silent' },
 });
 
-const textOf = (name) => outputFiles.find(({ path }) => path.endsWith(name)).text;
-/** Text within a script element: nothing in it can end the element. */
-const inScript = (name) => textOf(name).replace(/<(?=\/script|!--)/gi, '\\x3c');
+const outputText = (name) => outputFiles.find(({ path }) => path.endsWith(name)).text;
+/** Escapes an output file so that it cannot close the script element that contains it. */
+const inlineScript = (name) => outputText(name).replace(/<(?=\/script|!--)/gi, '\\x3c');
 const policy = [
   "default-src 'none'",
   "style-src 'unsafe-inline'",
-  // Specifications are compiled to JavaScript, in a worker that is made of a text.
+  // Specifications are compiled to JavaScript, in a worker that is created from a blob.
   "script-src 'unsafe-inline' 'unsafe-eval' blob:",
   'worker-src blob:',
 ].join('; ');
@@ -53,25 +54,25 @@ writeFileSync(
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <title>Synod</title>
-<style>${textOf('style.css')}</style>
+<style>${outputText('style.css')}</style>
 </head>
 <body>
 <script type="application/json" id="files">${JSON.stringify(await bundledFiles()).replaceAll('<', '\\u003c')}</script>
-<script type="text/plain" id="worker">${inScript('worker.js')}</script>
-<script>${inScript('page.js')}</script>
+<script type="text/plain" id="worker">${inlineScript('worker.js')}</script>
+<script>${inlineScript('page.js')}</script>
 </body>
 </html>
 `,
 );
 
-/** The data that `src/bundled-files.ts` describes. */
+/** Builds the `BundledFiles` of `src/bundled-files.ts`. */
 async function bundledFiles() {
-  // The study asks its questions one by one; here all of them that a state can answer are asked at once.
-  const study = Object.entries(textsIn('specs/study')).map(([name, text]) => [
+  // The study checks its properties one at a time. The page checks all the state invariants together.
+  const study = Object.entries(readSpecs('specs/study')).map(([name, text]) => [
     name,
     text.replace(/^INVARIANTS? .*/m, 'INVARIANTS Agreement Validity'),
   ]);
-  const specs = { ...Object.fromEntries(study), ...textsIn('specs') };
+  const specs = { ...Object.fromEntries(study), ...readSpecs('specs') };
   const name = 'paxos-forgotten-promise.ndjson';
   const text = readFileSync(join(workspace, 'traces/executions', name), 'utf8');
   const source = { root: 'MCPaxosTiny', files: specs, cfg: specs['MCPaxosTiny.cfg'] };
@@ -79,13 +80,13 @@ async function bundledFiles() {
     specs,
     actions: await actionTexts(workspace),
     log: { name, text },
-    // The first picture need not wait for the worker.
+    // Validated at build time, so that the first screen does not wait for the worker.
     judged: await judgeLog([{ name, bytes: Buffer.from(text) }], source),
     offered: offered(),
   };
 }
 
-/** The models that people can choose from. */
+/** The models in the specification menu. */
 function offered() {
   const { algorithms } = JSON.parse(readFileSync(join(workspace, 'specs/study/study.json'), 'utf8'));
   const models = [

@@ -1,24 +1,24 @@
-import type { ActionTexts } from './code-view.js';
-import type { GivenFile, JudgedLog, ModelSource } from './page-types.js';
+import type { GivenFile, JudgedLog, ModelSource } from './types.js';
+import type { ActionTexts } from './views/code.js';
 
-/** Models that people can choose from. */
-export interface OfferedGroup {
+/** A group of models in the specification menu. */
+export interface ModelGroup {
   readonly group: string;
   readonly models: readonly { readonly root: string; readonly title: string; readonly about?: string }[];
 }
 
-/** Files that the page brings along. */
+/** The data that `build.mjs` embeds in the page as JSON. */
 export interface BundledFiles {
-  /** The specifications and their cfg files, by their names. */
+  /** The .tla and .cfg files, keyed by file name. */
   readonly specs: { readonly [file: string]: string };
-  readonly offered: readonly OfferedGroup[];
+  readonly offered: readonly ModelGroup[];
   readonly actions: readonly ActionTexts[];
-  /** The log that is shown first. */
+  /** The example trace. */
   readonly log: GivenFile;
   readonly judged: JudgedLog;
 }
 
-/** The models that come with the page. */
+/** Provides access to the embedded models and the example trace. */
 export class Bundled {
   readonly #files: BundledFiles;
 
@@ -26,13 +26,13 @@ export class Bundled {
     this.#files = files;
   }
 
-  get offered(): readonly OfferedGroup[] {
+  get modelGroups(): readonly ModelGroup[] {
     return this.#files.offered;
   }
 
-  /** The title of a model, and a sentence on it; of somebody's own, its name. */
-  titled(root: string): OfferedGroup['models'][number] {
-    const known = this.offered.flatMap(({ models }) => models).find((one) => one.root === root);
+  /** The title and description of a model. The title of a user's model is its name. */
+  modelInfo(root: string): ModelGroup['models'][number] {
+    const known = this.modelGroups.flatMap(({ models }) => models).find((model) => model.root === root);
     return known ?? { root, title: root };
   }
 
@@ -45,75 +45,89 @@ export class Bundled {
     return this.#files.actions;
   }
 
-  /** The first log that people see. */
-  get log(): GivenFile {
+  /** The example trace. */
+  get exampleTrace(): GivenFile {
     return this.#files.log;
   }
 
-  get judged(): JudgedLog {
+  get exampleResult(): JudgedLog {
     return this.#files.judged;
   }
 
-  /** The specification for some files: one of them, or the one that the first line of a log names. */
-  sourceOf(files: readonly GivenFile[]): ModelSource {
+  /**
+   * Picks the specification for a set of opened files: a module among them, or else the one that the trace's header
+   * names.
+   */
+  sourceForFiles(files: readonly GivenFile[]): ModelSource {
     const { specs } = this.#files;
-    const own = Object.fromEntries(files.map(({ name, text }) => [name, text]));
+    const opened = Object.fromEntries(files.map(({ name, text }) => [name, text]));
     const cfg = files.find(({ name }) => name.endsWith('.cfg'));
     const module = files.find(
       ({ name }) => name.endsWith('.tla') && (cfg === undefined || name === cfg.name.replace(/cfg$/, 'tla')),
     );
     if (module !== undefined)
-      return { root: module.name.replace(/\.tla$/, ''), files: { ...specs, ...own }, cfg: cfg?.text ?? '' };
-    const log = files.find(({ name }) => !/\.(?:tla|cfg)$/.test(name))?.text ?? '';
-    const { spec = 'Paxos', model, constants } = headerOf(log);
+      return {
+        root: module.name.replace(/\.tla$/, ''),
+        files: { ...specs, ...opened },
+        cfg: cfg?.text ?? '',
+      };
+    const trace = files.find(({ name }) => !/\.(?:tla|cfg)$/.test(name))?.text ?? '';
+    const { spec = 'Paxos', model, constants } = parseHeader(trace);
     if (model !== undefined && `${model}.cfg` in specs) return this.source(model);
-    const standing = [`MC${spec}`, 'MCPaxosTiny'].find((name) => `${name}.cfg` in specs) ?? '';
-    if (constants === undefined) return this.source(standing);
+    const baseModel = [`MC${spec}`, 'MCPaxosTiny'].find((name) => `${name}.cfg` in specs) ?? '';
+    if (constants === undefined) return this.source(baseModel);
     const root = 'Logged';
-    const text = `---- MODULE ${root} ----\nEXTENDS ${standing}\n====`;
+    const text = `---- MODULE ${root} ----\nEXTENDS ${baseModel}\n====`;
     return {
       root,
       files: { ...specs, [`${root}.tla`]: text },
-      cfg: cfgFor(specs[`${standing}.cfg`] ?? '', constants, log),
+      cfg: cfgForTrace(specs[`${baseModel}.cfg`] ?? '', constants, trace),
     };
   }
 }
 
-interface Header {
+interface TraceHeader {
   readonly spec?: string;
   readonly model?: string;
   readonly constants?: { readonly [name: string]: unknown };
 }
 
-/** The first line of a log, as far as it names a specification. */
-function headerOf(log: string): Header {
+/** Parses the first line of a trace. Returns an empty header if the line is not JSON. */
+function parseHeader(trace: string): TraceHeader {
   try {
     return JSON.parse(
-      log
+      trace
         .replace(/^\ufeff/, '')
         .trimStart()
         .split('\n', 1)[0] ?? '',
-    ) as Header;
+    ) as TraceHeader;
   } catch {
     return {};
   }
 }
 
-/** The cfg file of a model, with the constants that a log names, and as many ballots as it has. */
-function cfgFor(standing: string, constants: NonNullable<Header['constants']>, log: string): string {
-  const ballots = [...log.matchAll(/"(?:b|bal)"\s*:\s*(\d{1,4})\b/g)].map(([, ballot]) => Number(ballot));
-  const highest = ballots.reduce((one, other) => Math.max(one, other), 1);
-  const given = { Ballot: Array.from({ length: highest + 1 }, (_, ballot) => ballot), ...constants };
-  return Object.entries(given).reduce(
+/** Rewrites a cfg file to use the trace's constants and enough ballots for the trace. */
+function cfgForTrace(
+  baseCfg: string,
+  constants: NonNullable<TraceHeader['constants']>,
+  trace: string,
+): string {
+  const ballots = [...trace.matchAll(/"(?:b|bal)"\s*:\s*(\d{1,4})\b/g)].map(([, ballot]) => Number(ballot));
+  const highest = ballots.reduce((a, b) => Math.max(a, b), 1);
+  const overrides = { Ballot: Array.from({ length: highest + 1 }, (_, ballot) => ballot), ...constants };
+  return Object.entries(overrides).reduce(
     (cfg, [name, value]) =>
-      cfg.replace(new RegExp(`^(\\s*${name} =) .*`, 'm'), (_, start: string) => `${start} ${textOf(value)}`),
-    standing,
+      cfg.replace(
+        new RegExp(`^(\\s*${name} =) .*`, 'm'),
+        (_, start: string) => `${start} ${formatConstant(value)}`,
+      ),
+    baseCfg,
   );
 }
 
-/** A constant of a log: names are model values, and lists sets. */
-function textOf(value: unknown): string {
-  if (Array.isArray(value)) return `{${value.map(textOf).join(', ')}}`;
-  if (typeof value === 'object' && value !== null && '#set' in value) return textOf(value['#set']);
+/** Formats a constant from a trace header as TLA+: strings become model values, and arrays become sets. */
+function formatConstant(value: unknown): string {
+  if (Array.isArray(value)) return `{${value.map(formatConstant).join(', ')}}`;
+  if (typeof value === 'object' && value !== null && '#set' in value) return formatConstant(value['#set']);
   return String(value);
 }

@@ -4,23 +4,23 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 
-/** How long a page may take on a busy machine. Milliseconds. */
-const timeout = 120_000;
+/** Generous, because the machine may be busy. */
+const timeoutMs = 120_000;
 
-/** The page as it is built. */
+/** The built page. */
 export const file = join(import.meta.dirname, '../dist/page.html');
 
-function found(names: readonly string[]): string | undefined {
+function findExecutable(names: readonly string[]): string | undefined {
   return (process.env['PATH'] ?? '')
     .split(delimiter)
     .flatMap((folder) => names.map((name) => join(folder, name)))
     .find((path) => spawnSync(path, ['--version']).status === 0);
 }
 
-/** The browsers that are at hand: without a window, and as strict with files as they are for people. */
+/** The browsers to test in, with their paths if they are installed. */
 export const browsers = [
-  { name: 'chrome', path: found(['chromium', 'chromium-browser', 'google-chrome']) },
-  { name: 'firefox', path: found(['firefox-esr', 'firefox']) },
+  { name: 'chrome', path: findExecutable(['chromium', 'chromium-browser', 'google-chrome']) },
+  { name: 'firefox', path: findExecutable(['firefox-esr', 'firefox']) },
 ] as const;
 
 export function launch({ name, path = '' }: (typeof browsers)[number]): Promise<Browser> {
@@ -28,31 +28,31 @@ export function launch({ name, path = '' }: (typeof browsers)[number]): Promise<
     browser: name,
     executablePath: path,
     headless: true,
-    timeout,
+    timeout: timeoutMs,
     args: name === 'chrome' ? ['--no-sandbox', '--disable-background-networking'] : [],
-    // The driver would let files read each other, and then everything passes.
+    // The driver disables this policy by default, which would let the tests pass when the page fails for users.
     extraPrefsFirefox: { 'security.fileuri.strict_origin_policy': true, 'app.normandy.enabled': false },
   });
 }
 
-/** A page from disk at an address, and all that went wrong in it. */
+/** Opens the page from disk at a URL fragment, and collects its errors. */
 export async function open(
   browser: Browser,
   hash: string,
-  of: string = file,
+  path: string = file,
 ): Promise<{ readonly page: Page; readonly errors: readonly string[] }> {
   const page = await browser.newPage();
-  page.setDefaultTimeout(timeout);
+  page.setDefaultTimeout(timeoutMs);
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(message.text());
   });
-  await page.goto(`${pathToFileURL(of).href}${hash}`);
+  await page.goto(`${pathToFileURL(path).href}${hash}`);
   return { page, errors };
 }
 
-/** Drops files on the page, as people do. */
+/** Simulates dropping files on the page. */
 export async function drop(page: Page, files: { readonly [name: string]: string }): Promise<void> {
   await page.evaluate((texts) => {
     const dataTransfer = new DataTransfer();
@@ -61,23 +61,23 @@ export async function drop(page: Page, files: { readonly [name: string]: string 
   }, files);
 }
 
-/** Waits until the page has a text. */
+/** Waits until the page shows the text. */
 export async function expectText(page: Page, text: string): Promise<void> {
-  const isThere = (wanted: string): boolean => document.body.innerText.includes(wanted);
-  await page.waitForFunction(isThere, { polling: 50 }, text).catch(async () => {
+  const isShown = (expected: string): boolean => document.body.innerText.includes(expected);
+  await page.waitForFunction(isShown, { polling: 50 }, text).catch(async () => {
     throw new Error(
       `the page never said "${text}", but:\n${await page.evaluate(() => document.body.innerText)}`,
     );
   });
 }
 
-/** Presses what has this text, or this label, as soon as it is there and can be pressed. */
+/** Waits for an enabled button or link with this text or ARIA label, and clicks it. */
 export async function press(page: Page, text: string): Promise<void> {
-  const clicked = (wanted: string): boolean => {
+  const clicked = (expected: string): boolean => {
     const all = [...document.querySelectorAll<HTMLElement>('main button:enabled, nav a, nav button')];
     const one =
-      all.find((each) => [each.getAttribute('aria-label'), each.innerText].includes(wanted)) ??
-      all.find((each) => each.innerText.includes(wanted));
+      all.find((each) => [each.getAttribute('aria-label'), each.innerText].includes(expected)) ??
+      all.find((each) => each.innerText.includes(expected));
     one?.click();
     return one !== undefined;
   };

@@ -1,6 +1,9 @@
 import { build } from 'esbuild';
 
-/** Somebody's own program. It explores a text that needs a module of the library, and judges a right, a wrong and a bad log. */
+/**
+ * A user's program. It model-checks a specification that needs a library module, and validates a conforming, a
+ * diverging and a malformed trace.
+ */
 const program = String.raw`
 import { compileModel, exploreEngine, loadModules } from '@synod/compiler';
 import { modulesModel, readExecution, reportTrace } from '@synod/conformance/browser';
@@ -25,7 +28,7 @@ globalThis.answer = (async () => {
 })();
 `;
 
-/** The `answer` that the program leaves. */
+/** The value that the program stores in `answer`. */
 export const expected: readonly unknown[] = [
   2 ** 16,
   'conforms',
@@ -33,9 +36,10 @@ export const expected: readonly unknown[] = [
   'action must be a name, in quotes; it is 5.',
 ];
 
-/** Bundles the program, and all that these entry points export, with nothing but the options that say "for a browser". */
-export async function bundled(whole: readonly string[] = []): Promise<string> {
-  const contents = program + whole.map((entry, at) => `export * as all${at} from '${entry}';`).join('\n');
+/** Bundles the program and all exports of the entry points, with no option other than the browser platform. */
+export async function bundleProgram(entryPoints: readonly string[] = []): Promise<string> {
+  const contents =
+    program + entryPoints.map((entry, at) => `export * as all${at} from '${entry}';`).join('\n');
   const { outputFiles } = await build({
     stdin: { contents, resolveDir: import.meta.dirname },
     bundle: true,

@@ -6,34 +6,34 @@ import { readSchedule, replay } from '@synod/simulator';
 import type { Browser } from 'puppeteer-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { browsers, drop, expectText, file, launch, open, press } from './browsers.js';
-import { bundled, expected } from './bundled-packages.js';
-import { doors, longPromise } from './long-logs.js';
+import { bundleProgram, expected } from './bundled-packages.js';
+import { doors, longForgottenPromise } from './long-traces.js';
 
 const root = join(import.meta.dirname, '../../..');
 
-it('is tried in two browsers where both can be had, as in CI', () => {
+it('has both browsers available in CI', () => {
   const missing = browsers.filter(({ path }) => path === undefined).map(({ name }) => name);
   if (missing.length > 0) console.warn(`the page is not tried in ${missing.join(' and ')}: install it`);
   expect(process.env['CI'] === 'true' ? missing : []).toEqual([]);
 });
 
-it('is one file of less than 2 MB', () => {
+it('is a single file smaller than 2 MB', () => {
   expect(readFileSync(file).length).toBeLessThan(2_000_000);
 });
 
-describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $name', (which) => {
+describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $name', (installed) => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launch(which);
+    browser = await launch(installed);
   });
-  // No worker of an earlier test goes on working. The first page keeps the browser open.
+  // Close each test's pages, to stop their workers. The initial blank page keeps the browser open.
   afterEach(async () => {
     for (const page of (await browser.pages()).filter((one) => one.url().startsWith('file:')))
       await page.close();
   });
   afterAll(async () => browser.close());
 
-  it('says first what the log with the forgotten promise shows, and where', async () => {
+  it('explains the forgotten-promise trace and its location', async () => {
     const { page, errors } = await open(browser, '#logs');
     await expectText(page, 'a2 voted in ballot 0 after it had promised ballot 1.');
     await expectText(page, 'Paxos.tla:117');
@@ -41,7 +41,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect(errors).toEqual([]);
   });
 
-  it('takes Paxos step by step, and an address restores the place', async () => {
+  it('steps through Paxos, and restores the position from the URL', async () => {
     const { page, errors } = await open(browser, '#specification');
     await expectText(page, 'ballot 0 begins');
     await press(page, 'ballot 0 begins');
@@ -55,17 +55,17 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect([...errors, ...again.errors]).toEqual([]);
   });
 
-  it('finds how a simpler algorithm fails', async () => {
+  it('finds a counterexample for a simpler algorithm', async () => {
     const { page } = await open(browser, '#specification/FixedRule');
     await expectText(page, 'What may come next');
     await press(page, 'Find how it fails');
     await expectText(page, 'Agreement is false now.');
-    // The graph says in letters, too, which value is left.
+    // The graph also labels the remaining value with text.
     await press(page, 'Start again');
     await page.waitForSelector('.reach text');
   });
 
-  it('says what is wrong with a specification of somebody, at its line', async () => {
+  it('reports an error in a user specification with its line', async () => {
     const { page } = await open(browser, '#specification');
     await drop(page, {
       'Own.tla': "---- MODULE Own ----\nVARIABLE x\nInit == x = 0\nNext == y' = 1\n====",
@@ -74,7 +74,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Own.tla:4');
   });
 
-  it('follows what is typed, in one file after the other', async () => {
+  it('applies edits to one file after another', async () => {
     const { page } = await open(browser, '');
     await drop(page, {
       'Own.tla': "---- MODULE Own ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====",
@@ -97,7 +97,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Other beginnings');
   });
 
-  it('opens another model though the last one never answers', async () => {
+  it('opens another model while the previous one hangs', async () => {
     const { page } = await open(browser, '');
     await drop(page, {
       'Slow.tla':
@@ -109,7 +109,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'ballot 0 begins');
   });
 
-  it('answers though a model is too large to be explored', async () => {
+  it('stays responsive when a model is too large to explore', async () => {
     const { page } = await open(browser, '#specification');
     const module =
       "---- MODULE Large ----\nEXTENDS Naturals\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == (x' = x + 1 /\\ y' = y) \\/ (y' = y + 1 /\\ x' = x)\n====";
@@ -120,7 +120,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, '1 of 1');
   });
 
-  it('plays a cluster, and saves it as a schedule that is replayed', async () => {
+  it('runs a cluster and saves a replayable schedule', async () => {
     const { page, errors } = await open(browser, '#cluster');
     await expectText(page, 'Propose A');
     await press(page, 'Propose A');
@@ -130,7 +130,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     for (const node of ['a1', 'a2']) await press(page, `deliver "voted A in 0" from ${node} to p0`);
     await expectText(page, 'A is chosen.');
     const saved = await page.evaluate(async () => {
-      const kept = new Promise<string>((resolve) => {
+      const captured = new Promise<string>((resolve) => {
         const make = URL.createObjectURL.bind(URL);
         URL.createObjectURL = (blob) => {
           void (blob as Blob).text().then(resolve);
@@ -138,7 +138,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
         };
       });
       [...document.querySelectorAll('button')].find((one) => one.innerText === 'Save this play')?.click();
-      return kept;
+      return captured;
     });
     expect(replay(readSchedule(saved)).learned.map(({ val }) => val)).toContain('A');
     const other = await open(browser, '');
@@ -147,7 +147,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect(errors).toEqual([]);
   });
 
-  it('keeps a log with a store on it', async () => {
+  it('runs a replicated log with a store', async () => {
     const { page } = await open(browser, '#cluster');
     await expectText(page, 'A log with a store');
     await press(page, 'A log with a store');
@@ -165,7 +165,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'm3: Phase2b(');
   });
 
-  it('tells a story, which can be left', async () => {
+  it('plays a story and lets the user leave it', async () => {
     const { page } = await open(browser, '#stories/duel');
     await expectText(page, 'Two proposers duel for ever.');
     await page.keyboard.press('ArrowRight');
@@ -175,7 +175,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'Save this play');
   });
 
-  it('shows each line of an action beside its code', async () => {
+  it('shows each line of an action next to its code', async () => {
     const { page } = await open(browser, '#code/Phase2b/117');
     await expectText(page, 'in a ballot that is not below the acceptor');
     await expectText(page, 'if (!(m.bal >= at(s.maxBal, a))) continue;');
@@ -184,7 +184,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
 
   it('can be used with the keyboard alone', async () => {
     const { page } = await open(browser, '#specification');
-    // The graph comes last, and with it the last stop of the tab key.
+    // The graph renders last, and adds the last tab stop.
     await expectText(page, 'up to three steps on');
     expect(await page.$$eval('.reach a', (all) => all.filter((one) => one.tabIndex === 0).length)).toBe(1);
     const focused = (): Promise<string> =>
@@ -201,7 +201,7 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await expectText(page, 'lose the message');
   });
 
-  it('leaves the text of a log text', async () => {
+  it('escapes HTML in a trace', async () => {
     const { page, errors } = await open(browser, '');
     const hostile = '<img src=x onerror="document.title=1">';
     const [header, ...events] = readFileSync(
@@ -222,17 +222,17 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect(errors).toEqual([]);
   });
 
-  it('folds the steps far from the fault, and opens them by mouse and by keyboard', async () => {
+  it('folds the steps far from the divergence, and unfolds them by mouse and by keyboard', async () => {
     const { page, errors } = await open(browser, '');
-    await drop(page, { 'long.ndjson': longPromise() });
+    await drop(page, { 'long.ndjson': longForgottenPromise() });
     await expectText(page, 'show 1,803 steps');
-    const seen = (): Promise<string> => page.$eval('.run', (run) => (run as HTMLElement).innerText);
-    expect(await seen()).toMatch(
+    const visibleText = (): Promise<string> => page.$eval('.run', (run) => (run as HTMLElement).innerText);
+    expect(await visibleText()).toMatch(
       /ballot 0 proposes v1.*show 1,802 steps.*a2 promises ballot 1.*show 1,195 steps/s,
     );
     await page.click('.fold button');
     await expectText(page, 'fold 1,803 steps');
-    expect(await seen()).toMatch(/^4\s+Phase1a\(0\)/m);
+    expect(await visibleText()).toMatch(/^4\s+Phase1a\(0\)/m);
     await page.keyboard.press('Enter');
     await expectText(page, 'show 1,803 steps');
     for (const key of ['ArrowDown', 'ArrowDown', 'Space'] as const) await page.keyboard.press(key);
@@ -240,12 +240,12 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     for (const key of ['ArrowDown', 'Enter', 'ArrowUp', 'Enter', 'ArrowRight'] as const)
       await page.keyboard.press(key);
     await expectText(page, 'line 1807 of');
-    // The current step is seen in a closed fold.
-    expect(await seen()).toMatch(/show 1,802 steps\s+1807\s+Phase1a\(0\)\s+3608/);
+    // The current step is visible in a closed fold.
+    expect(await visibleText()).toMatch(/show 1,802 steps\s+1807\s+Phase1a\(0\)\s+3608/);
     expect(errors).toEqual([]);
   });
 
-  it('shows 100,000 events, and draws those that are seen', async () => {
+  it('shows a trace of 100,000 events, rendering only the visible rows', async () => {
     const { page } = await open(browser, '');
     await drop(page, doors(100_000));
     await expectText(page, 'Line 99992 takes a step that is not allowed');
@@ -260,13 +260,13 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     expect(await page.evaluate(() => document.querySelectorAll('.run li').length)).toBeLessThan(100);
   });
 
-  it("runs the packages in a program of somebody's own", async () => {
+  it("runs the packages in a user's own bundle", async () => {
     const { page } = await open(browser, '');
-    await page.addScriptTag({ content: await bundled() });
+    await page.addScriptTag({ content: await bundleProgram() });
     expect(await page.evaluate('answer')).toEqual(expected);
   });
 
-  it('asks nobody for anything, in its worker neither', async () => {
+  it('blocks all network requests, including those of workers', async () => {
     let requests = 0;
     const server = createServer((_, response) => {
       requests += 1;
@@ -275,19 +275,21 @@ describe.each(browsers.filter(({ path }) => path !== undefined))('the page in $n
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
     const { page } = await open(browser, '#logs');
-    const tried = await page.evaluate(async (url) => {
+    const outcomes = await page.evaluate(async (url) => {
       const work = `fetch(${JSON.stringify(url)}).then(() => postMessage('sent'), () => postMessage('refused'))`;
       const worker = new Worker(URL.createObjectURL(new Blob([work])));
-      const own = new Promise((resolve) => worker.addEventListener('message', ({ data }) => resolve(data)));
+      const fromWorker = new Promise((resolve) =>
+        worker.addEventListener('message', ({ data }) => resolve(data)),
+      );
       return [
         await fetch(url).then(
           () => 'sent',
           () => 'refused',
         ),
-        await own,
+        await fromWorker,
       ];
     }, address);
     server.close();
-    expect([tried, requests]).toEqual([['refused', 'refused'], 0]);
+    expect([outcomes, requests]).toEqual([['refused', 'refused'], 0]);
   });
 });

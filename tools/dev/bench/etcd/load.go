@@ -18,8 +18,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// load puts keys or reads them for a while, as src/sides/log-load.ts and service-load.ts do on Synod, with the same options
-// and output: "begin" and "end" around the time that counts, and the figures as JSON.
+// load puts or reads keys for a fixed time. It has the same options and output as src/programs/log-load.ts and
+// service-load.ts: "begin" and "end" around the measured interval, and then the statistics as JSON.
 func load(args []string) {
 	flags := flag.NewFlagSet("load", flag.ExitOnError)
 	endpoints := flags.String("endpoints", "", "addresses, separated by commas")
@@ -74,7 +74,7 @@ func load(args []string) {
 	report(took, *seconds, failed.Load())
 }
 
-// do puts a key, or reads it: linearizably, as is etcd's default.
+// do puts or reads a key. Reads are linearizable, which is etcd's default.
 func do(client *clientv3.Client, operation, key, value string) error {
 	if operation == "get" {
 		_, err := client.Get(context.Background(), key)
@@ -84,7 +84,7 @@ func do(client *clientv3.Client, operation, key, value string) error {
 	return err
 }
 
-// acknowledgements puts a key on each address every so often, and tells when it was begun and when it was answered.
+// acknowledgements puts a key on each endpoint at a fixed interval, and prints when each write started and was acknowledged.
 func acknowledgements(addresses []string, certificates, value string, seconds float64, interval float64) {
 	var all sync.WaitGroup
 	var lock sync.Mutex

@@ -1,4 +1,4 @@
-// Runs etcd's own server, or puts load on such servers: one program, so that it is built once.
+// Runs either etcd's server or a load generator for it. They are one program so that only one build is needed.
 package main
 
 import (

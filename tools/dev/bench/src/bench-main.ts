@@ -6,14 +6,23 @@ import { fileURLToPath } from 'node:url';
 import { describe, InputError } from '@synod/tla';
 import { findTlc } from '@synod/tlc';
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander';
-import { corpusCommand } from './corpus/corpus-command.js';
-import { logCommand } from './log/log-command.js';
-import { inScratch, tell } from './log/print-report.js';
-import { resultMarkdown, resultTable } from './output/bench-tables.js';
-import { type Machine, machineText, thisMachine, writeInto } from './output/performance-page.js';
-import { rowsOf } from './rows/all-rows.js';
-import { alternate, type Group, groups, type RowResult, resultOf, type SideResult } from './rows/row.js';
-import { servicesCommand } from './services/services-command.js';
+import { corpusCommand } from './corpus/command.js';
+import { logCommand } from './log/command.js';
+import { withTempDir } from './measure/temp-dir.js';
+import { type Machine, machineText, thisMachine } from './output/machine.js';
+import { replaceTable } from './output/performance-page.js';
+import { logProgress } from './output/progress.js';
+import { resultMarkdown, resultTable } from './output/tables.js';
+import { createRows } from './rows/definitions.js';
+import {
+  alternate,
+  type Group,
+  groups,
+  type RowResult,
+  summarizeRow,
+  type VariantResult,
+} from './rows/row.js';
+import { servicesCommand } from './services/command.js';
 
 interface Options {
   readonly only: readonly Group[];
@@ -25,12 +34,12 @@ interface Options {
 
 const root = resolve(fileURLToPath(new URL('../../../..', import.meta.url)));
 
-function count(text: string): number {
+function parseRunCount(text: string): number {
   if (!/^[1-9]\d{0,2}$/.test(text)) throw new InvalidArgumentError('it is a number from 1 to 999.');
   return Number(text);
 }
 
-function groupsIn(text: string): readonly Group[] {
+function parseGroups(text: string): readonly Group[] {
   const names = text.split(',');
   const unknown = names.find((name) => !(groups as readonly string[]).includes(name));
   if (unknown !== undefined) throw new InvalidArgumentError(`there are ${groups.join(', ')}.`);
@@ -41,9 +50,9 @@ const program = new Command('bench')
   .enablePositionalOptions()
   .description('Measures Synod as whole processes, beside TLC in the same run.')
   .addOption(
-    new Option('--only <groups>', `of ${groups.join(', ')}`).argParser(groupsIn).default(groups, 'all'),
+    new Option('--only <groups>', `of ${groups.join(', ')}`).argParser(parseGroups).default(groups, 'all'),
   )
-  .addOption(new Option('--runs <n>', 'how often each side is run').argParser(count).default(3))
+  .addOption(new Option('--runs <n>', 'how often each side is run').argParser(parseRunCount).default(3))
   .option('--no-large', 'without 4 ballots, of which TLC alone takes minutes')
   .option('--json <file>', 'also as JSON')
   .option('--write', 'put the table into docs/performance.md', false)
@@ -65,15 +74,16 @@ try {
   }
 }
 
-/** Exit code 1 if something that is wanted is not met. */
+/** Returns the exit code: 1 if a target is missed. */
 async function bench({ only, runs, large, json, write }: Options): Promise<number> {
-  const tlc = await findTlc({ log: tell });
-  const results = await inScratch(tmpdir(), async (scratch, signal) => {
+  const tlc = await findTlc({ log: logProgress });
+  const results = await withTempDir(tmpdir(), async (scratch, signal) => {
     const measured: RowResult[] = [];
-    for (const row of await rowsOf(only, { root, scratch, tlc }, large)) {
-      const say = (side: string, run: number): void => tell(`${row.work}: ${side}, run ${run}`);
-      const { runs: own, againstRuns } = await alternate(row, runs, say, signal);
-      measured.push(resultOf(row, own, againstRuns));
+    for (const row of await createRows(only, { root, scratch, tlc }, large)) {
+      const onRun = (variant: string, run: number): void =>
+        logProgress(`${row.work}: ${variant}, run ${run}`);
+      const { runs: subjectRuns, baselineRuns } = await alternate(row, runs, onRun, signal);
+      measured.push(summarizeRow(row, subjectRuns, baselineRuns));
     }
     return measured;
   });
@@ -82,27 +92,27 @@ async function bench({ only, runs, large, json, write }: Options): Promise<numbe
   if (json !== undefined) await writeFile(json, resultJson(machine, results));
   if (write) {
     const page = `${machineText(machine)}\n\n${resultMarkdown(results)}`;
-    await writeInto(join(root, 'docs', 'performance.md'), page);
+    await replaceTable(join(root, 'docs', 'performance.md'), page);
   }
   return results.some(({ met }) => met === false) ? 1 : 0;
 }
 
-/** Writes the measurements for programs: seconds, bytes, and the limits. */
+/** Formats the results as JSON: times in seconds, memory in bytes, and the targets. */
 function resultJson(machine: Machine, results: readonly RowResult[]): string {
-  const rows = results.map(({ row, side, against, ratio, met }) => ({
+  const rows = results.map(({ row, subject, baseline, ratio, met }) => ({
     id: row.id,
     group: row.group,
     work: row.work,
     amount: row.amount,
-    measured: sideJson(side),
-    against: against && sideJson(against),
+    measured: variantJson(subject),
+    against: baseline && variantJson(baseline),
     ratio,
-    wanted: row.wanted,
+    wanted: row.goal,
     met,
   }));
   return `${JSON.stringify({ format: 'synod-bench', version: 1, machine, rows }, undefined, 2)}\n`;
 }
 
-function sideJson({ name, seconds, peakBytes }: SideResult): object {
+function variantJson({ name, seconds, peakBytes }: VariantResult): object {
   return { name, seconds, peakBytes };
 }

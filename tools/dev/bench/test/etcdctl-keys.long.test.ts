@@ -1,20 +1,19 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type EtcdMembers, etcdMembers, hasGo, leaderAmong, patience, unlessGo } from './etcd-members.js';
-import { type Etcdctl, etcdctlAt, expectPrinted } from './etcdctl-process.js';
+import { findLeader, goSuffix, hasGo, startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';
+import { type Etcdctl, etcdctlAt, expectPrinted } from './etcdctl.js';
 
-// All that is expected here is what etcdctl prints with etcd 3.6.17. Later tests count on the revisions of the first.
-describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
-  let members: EtcdMembers;
-  /** At two members that do not lead. */
+// The expected outputs are those of etcdctl against etcd 3.6.17. Later tests depend on the revisions of earlier ones.
+describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
+  let members: TestCluster;
+  /** Clients of the two followers. */
   let ctl: Etcdctl;
   let other: Etcdctl;
   beforeAll(async () => {
-    members = await etcdMembers(3);
-    const leader = await leaderAmong(members.places);
-    [ctl, other] = members.places.filter((place) => place !== leader).map((place) => etcdctlAt([place])) as [
-      Etcdctl,
-      Etcdctl,
-    ];
+    members = await startEtcdCluster(3);
+    const leader = await findLeader(members.initial);
+    [ctl, other] = members.initial
+      .filter((member) => member !== leader)
+      .map((member) => etcdctlAt([member])) as [Etcdctl, Etcdctl];
   }, 900_000);
   afterAll(() => members?.stop());
 
@@ -68,12 +67,12 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
   });
 
   it('watches', async () => {
-    const before = ctl.begin('watch fig --rev=2 --prev-kv');
+    const before = ctl.start('watch fig --rev=2 --prev-kv');
     const old = 'PUT\nfig\n1\nPUT\nfig\n1\nfig\n4\nDELETE\nfig\n4\nfig';
     await before.expectOutput(old);
-    const range = ctl.begin('watch fig1 fig3 --rev=9');
-    const several = ctl.begin('watch -i', 'watch --rev=14 fig\nwatch --rev=14 --prefix pe\n');
-    const running = ctl.begin('watch fig --rev=14 -- printenv ETCD_WATCH_REVISION');
+    const range = ctl.start('watch fig1 fig3 --rev=9');
+    const several = ctl.start('watch -i', 'watch --rev=14 fig\nwatch --rev=14 --prefix pe\n');
+    const running = ctl.start('watch fig --rev=14 -- printenv ETCD_WATCH_REVISION');
     expect(await other('put fig 6')).toBe('OK');
     await before.expectOutput(`${old}\n\nPUT\nfig\n6`);
     await running.expectOutput('PUT\nfig\n6\n14');
@@ -81,11 +80,11 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
     await other('put pear 7');
     await several.expectOutput('PUT\nfig\n6\nPUT\npear\n7');
     await range.expectOutput('DELETE\nfig2');
-    // A request for progress has no answer while a watch is behind.
+    // A progress request gets no response while a watch is catching up.
     await vi.waitFor(() => {
       several.child.stdin?.write('progress\n');
       return several.expectOutput(/\nprogress notify: 15$/, 500);
-    }, patience);
+    }, waitOptions);
   });
 
   it('compacts', () =>
@@ -117,7 +116,7 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
       ['lease list', `found 1 leases\n${id}`],
       [`lease keep-alive --once ${id}`, `lease ${id} keepalived with TTL(3600)`],
     );
-    await other.begin(`lease keep-alive ${id}`).expectOutput(`lease ${id} keepalived with TTL(3600)`);
+    await other.start(`lease keep-alive ${id}`).expectOutput(`lease ${id} keepalived with TTL(3600)`);
     await expectPrinted(
       ctl,
       [`lease revoke ${id}`, `lease ${id} revoked`],
@@ -130,34 +129,34 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
 
   it('lets a lease expire', async () => {
     const id = await grant(2);
-    await vi.waitFor(async () => expect(await other('lease list')).toBe('found 0 leases'), patience);
+    await vi.waitFor(async () => expect(await other('lease list')).toBe('found 0 leases'), waitOptions);
     expect(await other(`lease timetolive ${id}`)).toBe(`lease ${id} already expired`);
   });
 
-  const untilInLine = (name: string): Promise<void> =>
+  const awaitWaiter = (name: string): Promise<void> =>
     vi.waitFor(
       async () => expect(await ctl(`get ${name}/ --prefix --count-only -w fields`)).toMatch(/ 2$/),
-      patience,
+      waitOptions,
     );
 
-  it('locks', async () => {
-    const first = ctl.begin('lock door --ttl=3600');
+  it('grants a lock to one client at a time', async () => {
+    const first = ctl.start('lock door --ttl=3600');
     await first.expectOutput(/^door\/[0-9a-f]+$/);
-    const second = other.begin('lock door --ttl=3600 echo inside');
-    await untilInLine('door');
+    const second = other.start('lock door --ttl=3600 echo inside');
+    await awaitWaiter('door');
     await second.expectOutput('');
     first.child.kill('SIGINT');
     expect(await second.ended).toBe('inside');
     expect(await ctl('get door/ --prefix')).toBe('');
   });
 
-  it('elects', async () => {
-    const first = ctl.begin('elect vote ada');
+  it('elects one leader at a time', async () => {
+    const first = ctl.start('elect vote ada');
     const ada = await first.expectOutput(/^vote\/[0-9a-f]+\nada$/);
-    const listening = other.begin('elect --listen vote');
+    const listening = other.start('elect --listen vote');
     await listening.expectOutput(ada);
-    const second = other.begin('elect vote bob');
-    await untilInLine('vote');
+    const second = other.start('elect vote bob');
+    await awaitWaiter('vote');
     await second.expectOutput('');
     first.child.kill('SIGINT');
     expect(await first.ended).toBe(ada);

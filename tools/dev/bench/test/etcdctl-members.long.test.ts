@@ -1,29 +1,29 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { synod } from '../../../trace/test/synod.js';
-import { goProgram } from '../src/log/go-program.js';
+import { buildGoProgram } from '../src/cluster/go-program.js';
 import {
-  type EtcdMembers,
-  etcdMembers,
+  findLeader,
+  goSuffix,
   hasGo,
-  leaderAmong,
-  type Place,
-  patience,
-  unlessGo,
-} from './etcd-members.js';
-import { type Etcdctl, etcdctlAt, expectPrinted } from './etcdctl-process.js';
+  type MemberInfo,
+  startEtcdCluster,
+  type TestCluster,
+  waitOptions,
+} from './cluster.js';
+import { type Etcdctl, etcdctlAt, expectPrinted } from './etcdctl.js';
 
-async function started(...args: Parameters<typeof etcdMembers>): Promise<EtcdMembers> {
-  const members = await etcdMembers(...args);
+async function startCluster(...args: Parameters<typeof startEtcdCluster>): Promise<TestCluster> {
+  const members = await startEtcdCluster(...args);
   onTestFinished(() => members.stop());
   return members;
 }
 
-/** The lines that a command prints, each as its cells. */
+/** Runs a command and splits its output into rows of cells. */
 const tableOf = async (ctl: Etcdctl, line: string): Promise<readonly string[][]> =>
   (await ctl(line)).split('\n').map((row) => row.split(', '));
 
-const rowOf = ({ id, address, etcd }: Place): readonly unknown[] => [
+const rowOf = ({ id, address, etcd }: MemberInfo): readonly unknown[] => [
   expect.stringMatching(/^[0-9a-f]+$/),
   'started',
   id,
@@ -32,25 +32,32 @@ const rowOf = ({ id, address, etcd }: Place): readonly unknown[] => [
   'false',
 ];
 
-/** Waits until just these members are listed, with all their addresses. @returns a function that tells the number of each */
-async function listed(ctl: Etcdctl, places: readonly Place[]): Promise<(place: Place) => string> {
+/**
+ * Waits until exactly these members are listed with all their addresses.
+ *
+ * @returns a function that gives a member's etcd id
+ */
+async function awaitMemberList(
+  ctl: Etcdctl,
+  places: readonly MemberInfo[],
+): Promise<(member: MemberInfo) => string> {
   return vi.waitFor(async () => {
     const rows = (await tableOf(ctl, 'member list')).toSorted((one, other) =>
       String(one[2]).localeCompare(String(other[2])),
     );
     expect(rows).toEqual(places.map(rowOf));
-    return (place: Place) => rows[places.indexOf(place)]?.[0] ?? '';
-  }, patience);
+    return (member: MemberInfo) => rows[places.indexOf(member)]?.[0] ?? '';
+  }, waitOptions);
 }
 
-describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
-  beforeAll(() => void goProgram('etcdctl'), 900_000);
+describe.skipIf(!hasGo)(`etcdctl${goSuffix}`, () => {
+  beforeAll(() => void buildGoProgram('etcdctl'), 900_000);
 
-  it('looks after members', async () => {
-    const { places } = await started(3);
-    const ctl = etcdctlAt(places);
-    const one = etcdctlAt(places.slice(0, 1));
-    const numberOf = await listed(one, places);
+  it('supports the maintenance commands', async () => {
+    const { initial } = await startCluster(3);
+    const ctl = etcdctlAt(initial);
+    const one = etcdctlAt(initial.slice(0, 1));
+    const etcdId = await awaitMemberList(one, initial);
     await expectPrinted(
       ctl,
       ['put fig 1', 'OK'],
@@ -62,41 +69,41 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
     await expectPrinted(one, ['endpoint health --cluster', /^(?:http:\S+ is healthy: .*\n?){3}$/]);
     const hashes = async (): Promise<readonly unknown[]> =>
       (await tableOf(ctl, 'endpoint hashkv')).map(([, hash]) => hash);
-    // A member may be behind for a moment.
+    // A member may lag briefly.
     const agreed = (): Promise<unknown> =>
       vi.waitFor(async () => {
         const all = await hashes();
-        expect(all).toEqual(places.map(() => all[0]));
+        expect(all).toEqual(initial.map(() => all[0]));
         return all[0];
-      }, patience);
+      }, waitOptions);
     const before = await agreed();
     await ctl('put fig 2');
-    await vi.waitFor(async () => expect(await agreed()).not.toBe(before), patience);
+    await vi.waitFor(async () => expect(await agreed()).not.toBe(before), waitOptions);
     expect((await tableOf(ctl, 'endpoint hashkv --rev=2')).map(([, hash]) => hash)).toEqual([
       before,
       before,
       before,
     ]);
 
-    const leader = await leaderAmong(places);
-    const next = places.find((place) => place !== leader) as Place;
+    const leader = await findLeader(initial);
+    const next = initial.find((member) => member !== leader) as MemberInfo;
     await expectPrinted(ctl, [
-      `move-leader ${numberOf(next)}`,
-      `Leadership transferred from ${numberOf(leader)} to ${numberOf(next)}`,
+      `move-leader ${etcdId(next)}`,
+      `Leadership transferred from ${etcdId(leader)} to ${etcdId(next)}`,
     ]);
     await vi.waitFor(async () => {
       const status = (await tableOf(ctl, 'endpoint status')).map((cells) => [cells[0], cells[1], cells[8]]);
-      expect(status).toEqual(places.map((place) => [place.etcd, numberOf(place), String(place === next)]));
-    }, patience);
+      expect(status).toEqual(initial.map((member) => [member.etcd, etcdId(member), String(member === next)]));
+    }, waitOptions);
   });
 
   it('adds, promotes, moves and removes members', async () => {
-    const members = await started(1);
-    const [first, second, third, elsewhere] = [...members.places, ...members.spares] as [
-      Place,
-      Place,
-      Place,
-      Place,
+    const members = await startCluster(1);
+    const [first, second, third, elsewhere] = [...members.initial, ...members.spares] as [
+      MemberInfo,
+      MemberInfo,
+      MemberInfo,
+      MemberInfo,
     ];
     const ctl = etcdctlAt([first]);
     const done = (what: string): RegExp =>
@@ -112,7 +119,7 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
       ['member list', new RegExp(`, unstarted, , http://${second.address}, , false`)],
     );
     await members.start(second);
-    await listed(ctl, [first, second]);
+    await awaitMemberList(ctl, [first, second]);
 
     const added = await ctl(`member add ${third.id} --learner --peer-urls=http://${third.address}`);
     expect(added).toMatch(done('added as learner to'));
@@ -122,33 +129,33 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
       /^Error: etcdserver: can only promote a learner member which is in sync/,
     ]);
     await members.start(third);
-    await vi.waitFor(async () => expect(await ctl(promote)).toMatch(done('promoted in')), patience);
-    const numberOf = await listed(ctl, [first, second, third]);
+    await vi.waitFor(async () => expect(await ctl(promote)).toMatch(done('promoted in')), waitOptions);
+    const etcdId = await awaitMemberList(ctl, [first, second, third]);
 
     const moved = { ...third, address: elsewhere.address };
     await expectPrinted(
       ctl,
       [promote, 'Error: etcdserver: can only promote a learner member\n[1]'],
-      [`member update ${numberOf(third)} --peer-urls=http://${moved.address}`, done('updated in')],
+      [`member update ${etcdId(third)} --peer-urls=http://${moved.address}`, done('updated in')],
     );
     await members.kill(third);
     await members.start(moved);
     const there = etcdctlAt([moved]);
-    await vi.waitFor(async () => expect(await there('put fig 2')).toBe('OK'), patience);
+    await vi.waitFor(async () => expect(await there('put fig 2')).toBe('OK'), waitOptions);
     await expectPrinted(
       there,
       ['member remove 1234', 'Error: etcdserver: member not found\n[1]'],
-      [`member remove ${numberOf(first)}`, done('removed from')],
+      [`member remove ${etcdId(first)}`, done('removed from')],
     );
-    await listed(there, [second, moved]);
+    await awaitMemberList(there, [second, moved]);
     await expectPrinted(etcdctlAt([second]), ['put fig 3 --prev-kv', 'OK\nfig\n2']);
   });
 
-  it('saves a snapshot, with which `synod restore` begins a new cluster', async () => {
-    const members = await started(1);
-    const [place] = members.places as [Place];
-    const [ctl, file] = [etcdctlAt([place]), join(members.folder, 'shop.backup')];
-    // It comes in several pieces.
+  it('saves a snapshot that `synod restore` turns into a new cluster', async () => {
+    const members = await startCluster(1);
+    const [member] = members.initial as [MemberInfo];
+    const [ctl, file] = [etcdctlAt([member]), join(members.folder, 'shop.backup')];
+    // Large enough to be sent in several chunks.
     const large = 'x'.repeat(300_000);
     await expectPrinted(
       ctl,
@@ -156,13 +163,13 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
       [`snapshot save ${file}`, /^Snapshot saved at .*(?:\nServer version .*)?$/],
       ['put pear 1', 'OK'],
     );
-    await members.kill(place);
-    const config = members.configure(place, { data: 'restored' });
-    expect(await synod(['restore', file, '--config', config, '--id', place.id])).toMatchObject({
+    await members.kill(member);
+    const config = members.configure(member, { data: 'restored' });
+    expect(await synod(['restore', file, '--config', config, '--id', member.id])).toMatchObject({
       status: 0,
       stderr: '',
     });
-    await members.start(place, { data: 'restored' });
+    await members.start(member, { data: 'restored' });
     await expectPrinted(
       ctl,
       ['get fig --from-key', `fig\n${large}`],
@@ -170,23 +177,23 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
     );
   });
 
-  it('needs a certificate where members have some, and knows no users and roles', async () => {
-    const { places, folder } = await started(1, { isSecure: true });
+  it('requires a client certificate with TLS, and rejects user and role commands', async () => {
+    const { initial, folder } = await startCluster(1, { isSecure: true });
     const authority = `--cacert=${join(folder, 'ca.pem')}`;
     const ctl = etcdctlAt(
-      places,
+      initial,
       authority,
       `--cert=${join(folder, 'cert.pem')}`,
       `--key=${join(folder, 'key.pem')}`,
     );
     await expectPrinted(ctl, ['put fig 1', 'OK'], ['member list', /, https:\/\/[\d.:]+, false$/]);
-    // It tries again until its time is over.
+    // etcdctl retries until its timeout.
     for (const options of [[authority], []])
-      await expectPrinted(etcdctlAt(places, ...options, '--dial-timeout=2s', '--command-timeout=2s'), [
+      await expectPrinted(etcdctlAt(initial, ...options, '--dial-timeout=2s', '--command-timeout=2s'), [
         'put fig 2',
         /^Error: .*\n\[\d\]$/,
       ]);
-    const refused = [
+    const unsupported = [
       'user add ada:secret',
       'user list',
       'role add cook',
@@ -197,7 +204,7 @@ describe.skipIf(!hasGo)(`etcdctl${unlessGo}`, () => {
     await expectPrinted(
       ctl,
       ['get fig', 'fig\n1'],
-      ...refused.map((line) => [line, /^Error: .*certificates.*\n\[1\]$/] as const),
+      ...unsupported.map((line) => [line, /^Error: .*certificates.*\n\[1\]$/] as const),
     );
   });
 });

@@ -13,19 +13,19 @@ import {
   store,
 } from '@synod/linearizable';
 import { afterAll, assert, beforeAll, describe, expect, it, vi } from 'vitest';
-import { goProgram } from '../src/log/go-program.js';
+import { buildGoProgram } from '../src/cluster/go-program.js';
 import {
-  type EtcdMembers,
-  etcdMembers,
+  findLeader,
+  goSuffix,
   hasGo,
-  leaderAmong,
-  type Place,
-  patience,
-  unlessGo,
-} from './etcd-members.js';
+  type MemberInfo,
+  startEtcdCluster,
+  type TestCluster,
+  waitOptions,
+} from './cluster.js';
 
-/** A line of ../etcd/recipes. */
-type Told = HistoryEvent & { readonly history: string };
+/** An event printed by ../etcd/recipes. */
+type RecordedEvent = HistoryEvent & { readonly history: string };
 
 interface Kv {
   readonly key: string;
@@ -33,14 +33,14 @@ interface Kv {
   readonly modRevision: number;
 }
 
-/** Three accounts. A move answers with what the two of them had. */
+/** Three accounts. A transfer returns the previous balances of the two that it changes. */
 const bank: Model<readonly number[]> = {
   name: 'bank',
   init: [0, 0, 0],
   step(accounts, _, args, answer) {
     const [from, to, amount] = args as [number, number, number];
     if (answer !== undefined && !isDeepStrictEqual(answer, [accounts[from], accounts[to]])) return undefined;
-    return accounts.map((had, at) => had + (at === to ? amount : 0) - (at === from ? amount : 0));
+    return accounts.map((balance, at) => balance + (at === to ? amount : 0) - (at === from ? amount : 0));
   },
 };
 
@@ -54,38 +54,41 @@ const models = {
   expiry: lock(),
 } as Record<string, Model>;
 
-/** So many more calls must succeed before a member is killed, and again before it starts. A lease takes seconds to expire. */
-const stage = { keys: 30, leasing: 30, ordering: 30, stm: 10, mutex: 10, election: 10, leader: 10 };
+/**
+ * The number of further calls that must succeed before a member is killed, and again before it restarts. `expiry` is
+ * excluded, because a lease takes seconds to expire.
+ */
+const callsPerStage = { keys: 30, leasing: 30, ordering: 30, stm: 10, mutex: 10, election: 10, leader: 10 };
 
-const told: Told[] = [];
-const answers = (name: string): readonly Told[] =>
-  told.filter(({ history, type }) => history === name && type === 'ok');
+const recorded: RecordedEvent[] = [];
+const responses = (name: string): readonly RecordedEvent[] =>
+  recorded.filter(({ history, type }) => history === name && type === 'ok');
 
-/** The time is not fixed, but the work: a slow machine takes longer. */
-async function work(wanted: Readonly<Record<string, number>>): Promise<void> {
-  const goals = Object.entries(wanted).map(([name, more]) => [name, answers(name).length + more] as const);
+/** Waits for a fixed number of successful calls rather than a fixed time, so that a slow machine only takes longer. */
+async function awaitCalls(counts: Readonly<Record<string, number>>): Promise<void> {
+  const goals = Object.entries(counts).map(([name, more]) => [name, responses(name).length + more] as const);
   const lacking = (): readonly string[] =>
-    goals.filter(([name, goal]) => answers(name).length < goal).map(([name]) => name);
-  await vi.waitFor(() => expect(lacking(), 'histories that do not go on').toEqual([]), patience);
+    goals.filter(([name, goal]) => responses(name).length < goal).map(([name]) => name);
+  await vi.waitFor(() => expect(lacking(), 'histories that do not go on').toEqual([]), waitOptions);
 }
 
-async function disturb(members: EtcdMembers): Promise<void> {
-  const { places } = members;
-  for (const whom of ['leader', 'follower', 'leader', 'all', 'leader']) {
-    await work(stage);
-    const leader = await leaderAmong(places);
+async function runNemesis(members: TestCluster): Promise<void> {
+  const { initial } = members;
+  for (const victim of ['leader', 'follower', 'leader', 'all', 'leader']) {
+    await awaitCalls(callsPerStage);
+    const leader = await findLeader(initial);
     const killed =
-      whom === 'all'
-        ? places
-        : [whom === 'leader' ? leader : (places.find((one) => one !== leader) as Place)];
-    await Promise.all(killed.map((place) => members.kill(place)));
-    if (whom !== 'all') await work(stage);
-    await Promise.all(killed.map((place) => members.start(place)));
+      victim === 'all'
+        ? initial
+        : [victim === 'leader' ? leader : (initial.find((one) => one !== leader) as MemberInfo)];
+    await Promise.all(killed.map((member) => members.kill(member)));
+    if (victim !== 'all') await awaitCalls(callsPerStage);
+    await Promise.all(killed.map((member) => members.start(member)));
   }
-  await work({ ...stage, expiry: 2 });
+  await awaitCalls({ ...callsPerStage, expiry: 2 });
 }
 
-const verdictOn = (name: string, events: readonly Told[]): string => {
+const checkHistory = (name: string, events: readonly RecordedEvent[]): string => {
   const verdict = judge(
     events.filter(({ history }) => history === name),
     models[name] as Model,
@@ -94,43 +97,45 @@ const verdictOn = (name: string, events: readonly Told[]): string => {
   return verdict.type === 'not-linearizable' ? drawText(verdict) : verdict.type;
 };
 
-/** The changes that a mirror was told, in their order. */
+/** The changes that a mirror received, in order. */
 const changesOf = (name: string): readonly Kv[] =>
-  answers('mirror').flatMap(({ process, f, value }) =>
+  responses('mirror').flatMap(({ process, f, value }) =>
     process === name && f === 'change' ? (value as Kv[]) : [],
   );
 
-describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${unlessGo}`, () => {
-  const ends: (() => unknown)[] = [];
-  afterAll(() => Promise.all(ends.map((end) => end())));
+describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${goSuffix}`, () => {
+  const cleanups: (() => unknown)[] = [];
+  afterAll(() => Promise.all(cleanups.map((end) => end())));
   beforeAll(async () => {
-    const program = goProgram('recipes');
-    const members = await etcdMembers(3);
+    const program = buildGoProgram('recipes');
+    const members = await startEtcdCluster(3);
     const clients = spawn(
       program,
-      members.places.map(({ etcd }) => etcd),
+      members.initial.map(({ etcd }) => etcd),
       { stdio: ['pipe', 'pipe', 'inherit'] },
     );
-    ends.push(
+    cleanups.push(
       () => clients.kill('SIGKILL'),
       () => members.stop(),
     );
-    createInterface({ input: clients.stdout }).on('line', (line) => told.push(JSON.parse(line) as Told));
+    createInterface({ input: clients.stdout }).on('line', (line) =>
+      recorded.push(JSON.parse(line) as RecordedEvent),
+    );
     const ended = once(clients, 'close');
     await Promise.race([
-      disturb(members),
+      runNemesis(members),
       ended.then(() => Promise.reject(new Error('the clients have failed: see above'))),
     ]);
     clients.stdin.end();
     await vi.waitFor(
       () => assert.equal(clients.exitCode, 0, 'the mirrors have not come to the last key'),
-      patience,
+      waitOptions,
     );
     await ended;
   }, 900_000);
 
   it.each(Object.keys(models))('%s is linearizable', (name) => {
-    expect(verdictOn(name, told)).toBe('linearizable');
+    expect(checkHistory(name, recorded)).toBe('linearizable');
   });
 
   it.each([
@@ -139,20 +144,22 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${unlessGo}
     ['stm', 'move'],
     ['leader', 'read'],
     ['expiry', 'acquire'],
-  ])('%s would not be with an old answer to "%s"', (name, operation) => {
-    const own = answers(name).filter(({ f }) => f === operation);
-    const changed = told.map((event) => (event === own.at(-1) ? { ...event, value: own[0]?.value } : event));
-    expect(verdictOn(name, changed)).not.toMatch(/^(?:linearizable|unknown)$/);
+  ])('%s is not linearizable with a stale response to "%s"', (name, operation) => {
+    const own = responses(name).filter(({ f }) => f === operation);
+    const changed = recorded.map((event) =>
+      event === own.at(-1) ? { ...event, value: own[0]?.value } : event,
+    );
+    expect(checkHistory(name, changed)).not.toMatch(/^(?:linearizable|unknown)$/);
   });
 
-  it('each mirror has each change once, in the order of the revisions', () => {
+  it('each mirror receives each change once, in revision order', () => {
     const changes = changesOf('mirror');
     for (const at of [0, 1, 2]) expect(changesOf(`mirror ${at}`)).toEqual(changes);
     const revisions = changes.map(({ modRevision }) => modRevision);
     expect(revisions).toEqual([...new Set(revisions)].toSorted((one, other) => one - other));
     const mirrored = new Map(changes.map(({ modRevision, key, value }) => [modRevision, [key, value]]));
     const calls = new Map<unknown, unknown>();
-    for (const { process, type, value } of told.filter(
+    for (const { process, type, value } of recorded.filter(
       ({ history, f }) => history === 'keys' && f === 'put',
     )) {
       if (type === 'invoke') calls.set(process, value);
@@ -161,10 +168,10 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${unlessGo}
     }
   });
 
-  it('no mirror hears of progress before the changes up to it', () => {
+  it('no mirror receives a progress notification before the changes that it covers', () => {
     const reached = new Map<unknown, number>();
     const late: Kv[] = [];
-    for (const { process, f, value } of answers('mirror')) {
+    for (const { process, f, value } of responses('mirror')) {
       const before = reached.get(process) ?? 0;
       if (f === 'progress') reached.set(process, Math.max(before, value as number));
       else late.push(...(value as Kv[]).filter(({ modRevision }) => modRevision <= before));
@@ -173,10 +180,10 @@ describe.skipIf(!hasGo)(`etcd's Go packages, while members are killed${unlessGo}
     expect(reached.size).toBe(4);
   });
 
-  it('a read of one member has the keys as they were at its revision', () => {
+  it('a read from a single member matches the keys at its revision', () => {
     const changes = changesOf('mirror');
-    const reads = answers('ordering').map(({ value }) => value as { revision: number; kvs: readonly Kv[] });
-    // The mirrors have ended before the last reads.
+    const reads = responses('ordering').map(({ value }) => value as { revision: number; kvs: readonly Kv[] });
+    // The mirrors stop before the last reads.
     for (const { revision, kvs } of reads.filter(
       (read) => read.revision <= (changes.at(-1)?.modRevision ?? 0),
     )) {

@@ -1,20 +1,20 @@
 import { once } from 'node:events';
 import { Etcd3, EtcdLeaseInvalidError, EtcdLockFailedError, type IKeyValue } from 'etcd3';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { type EtcdMembers, etcdMembers, leaderAmong, patience } from './etcd-members.js';
+import { findLeader, startEtcdCluster, type TestCluster, waitOptions } from './cluster.js';
 
-/** No lease of so many seconds ends during a test. */
+/** A TTL in seconds that outlasts any test. */
 const hour = 3600;
 
-let members: EtcdMembers;
-/** Clients of different members: one of them does not talk to the leader. */
+let members: TestCluster;
+/** Clients of different members, so at least one is connected to a follower. */
 let ada: Etcd3;
 let bob: Etcd3;
 
 beforeAll(async () => {
-  members = await etcdMembers(3);
-  await leaderAmong(members.places);
-  [ada, bob] = members.places.slice(0, 2).map(({ etcd }) => new Etcd3({ hosts: etcd })) as [Etcd3, Etcd3];
+  members = await startEtcdCluster(3);
+  await findLeader(members.initial);
+  [ada, bob] = members.initial.slice(0, 2).map(({ etcd }) => new Etcd3({ hosts: etcd })) as [Etcd3, Etcd3];
 });
 
 afterAll(async () => {
@@ -36,21 +36,21 @@ it('puts, reads and deletes keys', async () => {
   expect(await ada.getAll().prefix('keys/').count()).toBe(0);
 });
 
-it('watches old and new changes', async () => {
+it('watches past and future changes', async () => {
   const { header } = await ada.put('watched/a').value('1');
-  const heard: string[] = [];
-  const hear = (type: string) => (kv: IKeyValue, before?: IKeyValue) =>
-    heard.push(`${type} ${String(kv.key)}: ${String(before?.value ?? '')} > ${String(kv.value)}`);
+  const events: string[] = [];
+  const record = (type: string) => (kv: IKeyValue, before?: IKeyValue) =>
+    events.push(`${type} ${String(kv.key)}: ${String(before?.value ?? '')} > ${String(kv.value)}`);
   const watcher = bob.watch().prefix('watched/').withPreviousKV().startRevision(header.revision).watcher();
-  await once(watcher.on('put', hear('put')).on('delete', hear('delete')), 'connected');
+  await once(watcher.on('put', record('put')).on('delete', record('delete')), 'connected');
   await ada.put('watched/a').value('2');
   await ada.delete().key('watched/a');
-  await vi.waitFor(() => expect(heard).toHaveLength(3), patience);
-  expect(heard).toEqual(['put watched/a:  > 1', 'put watched/a: 1 > 2', 'delete watched/a: 2 > ']);
+  await vi.waitFor(() => expect(events).toHaveLength(3), waitOptions);
+  expect(events).toEqual(['put watched/a:  > 1', 'put watched/a: 1 > 2', 'delete watched/a: 2 > ']);
   await watcher.cancel();
 });
 
-it('keeps a lease alive, and ends its keys with it', async () => {
+it('keeps a lease alive, and deletes its keys when it is revoked', async () => {
   const lease = ada.lease(hour, { autoKeepAlive: false });
   await lease.put('leased').value('1');
   expect(await lease.keepaliveOnce()).toMatchObject({ ID: await lease.grant(), TTL: String(hour) });
@@ -66,7 +66,7 @@ it('keeps a lease alive, and ends its keys with it', async () => {
   ).rejects.toThrow(EtcdLeaseInvalidError);
 });
 
-it('gives a lock to one at a time', async () => {
+it('grants a lock to one client at a time', async () => {
   const held = await ada.lock('door').ttl(hour).acquire();
   await expect(bob.lock('door').ttl(hour).acquire()).rejects.toThrow(EtcdLockFailedError);
   await held.release();
@@ -78,24 +78,24 @@ it('gives a lock to one at a time', async () => {
   ).toBe('inside');
 });
 
-it('elects the next one when the leader resigns', async () => {
+it('elects the next candidate when the leader resigns', async () => {
   const first = ada.election('vote', hour).campaign('ada');
   await first.wait();
   const election = bob.election('vote', hour);
   const second = election.campaign('bob');
   const elected = second.wait();
   const observer = await election.observe();
-  await vi.waitFor(() => expect(observer.leader()).toBe('ada'), patience);
+  await vi.waitFor(() => expect(observer.leader()).toBe('ada'), waitOptions);
   await first.proclaim('ada again');
-  await vi.waitFor(() => expect(observer.leader()).toBe('ada again'), patience);
+  await vi.waitFor(() => expect(observer.leader()).toBe('ada again'), waitOptions);
   await first.resign();
   await elected;
-  await vi.waitFor(() => expect(observer.leader()).toBe('bob'), patience);
+  await vi.waitFor(() => expect(observer.leader()).toBe('bob'), waitOptions);
   await observer.cancel();
   await second.resign();
 });
 
-it('loses no change in transactions that meet', async () => {
+it('loses no update in conflicting transactions', async () => {
   const count = (client: Etcd3) =>
     client
       .stm({ retries: 100 })
@@ -104,7 +104,7 @@ it('loses no change in transactions that meet', async () => {
   expect(await ada.get('count').number()).toBe(10);
 });
 
-it('keeps a namespace apart', async () => {
+it('isolates a namespace', async () => {
   const shop = ada.namespace('shop/');
   await shop.put('pears').value('3');
   await bob.put('shop0').value('beside it');

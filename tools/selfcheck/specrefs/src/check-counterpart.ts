@@ -1,11 +1,13 @@
 import { type Definition, type Expression, parseModule, type Span } from '@synod/compiler';
 import { InputError } from '@synod/tla';
-import { firstDifference, tokensOfLine } from './difference.js';
+import { firstDifference } from './difference.js';
 import type { SpecDefinition } from './spec-definitions.js';
-import type { Counterpart, Trailing, Transcription } from './typescript-source.js';
+import { tokensOfLine } from './tokens.js';
+import type { Counterpart, Transcription } from './transcription.js';
+import type { TrailingComment } from './typescript-source.js';
 
-/** The fields of a problem that describe the definition. */
-export function about({
+/** The fields of a `Problem` that identify its definition. */
+export function definitionFields({
   module,
   name,
   file,
@@ -14,7 +16,7 @@ export function about({
   return { module, name, specFile: file, specLine: line };
 }
 
-/** Holds a function to the definition that it transcribes: its parameters, and what its comments say. */
+/** Checks a function's parameters and trailing comments against the definition that it transcribes. */
 export async function checkFunction(
   definition: SpecDefinition,
   counterpart: Counterpart,
@@ -23,23 +25,23 @@ export async function checkFunction(
 }
 
 /**
- * The formals come last, under their own names; constants and state may come before. Where `s` is a formal, the state has its
- * whole name.
+ * The definition's parameters must come last, under the same names. The constants `k` and the state `s` may precede
+ * them. The state is called `state` if the definition has a parameter `s`.
  */
 function checkParameters(definition: SpecDefinition, counterpart: Counterpart): readonly Problem[] {
   const { formals } = definition;
   const { parameters } = counterpart;
   const before = parameters.slice(0, Math.max(0, parameters.length - formals.length));
-  const isAsDefined = parameters.slice(before.length).join() === formals.join();
-  if (isAsDefined && /^(?:[k_] ?)?(?:s|state)?$/.test(before.join(' '))) return [];
-  const wanted = formals.length === 0 ? 'has no formals' : `has the formals ${formals.join(', ')}`;
-  const given = parameters.join(', ');
-  const message = `${counterpart.name} has the parameters (${given}) where ${definition.file}:${definition.line} ${wanted}: they come last, after k and s`;
+  const formalsMatch = parameters.slice(before.length).join() === formals.join();
+  if (formalsMatch && /^(?:[k_] ?)?(?:s|state)?$/.test(before.join(' '))) return [];
+  const expected = formals.length === 0 ? 'has no formals' : `has the formals ${formals.join(', ')}`;
+  const actual = parameters.join(', ');
+  const message = `${counterpart.name} has the parameters (${actual}) where ${definition.file}:${definition.line} ${expected}: they come last, after k and s`;
   const { file, line } = counterpart;
-  return [{ type: 'parameters', file, line, message, ...about(definition) }];
+  return [{ type: 'parameters', file, line, message, ...definitionFields(definition) }];
 }
 
-/** The trailing comments, one after the other, are the definition's text. */
+/** Checks that the trailing comments, concatenated, equal the text of the definition. */
 export async function checkText(
   definition: SpecDefinition,
   counterpart: Counterpart,
@@ -49,18 +51,18 @@ export async function checkText(
   const difference = firstDifference(definition.text, tokens);
   if (difference !== undefined) {
     const { spec, code } = difference;
-    const place = `${definition.file}:${spec.line}`;
+    const location = `${definition.file}:${spec.line}`;
     const message =
       spec.text === ''
-        ? `has ${quoted(code.text)} where ${place} has ended`
-        : `has ${quoted(code.text)} where ${place} has ${quoted(spec.text)}`;
+        ? `has ${quoted(code.text)} where ${location} has ended`
+        : `has ${quoted(code.text)} where ${location} has ${quoted(spec.text)}`;
     return [
       {
         type: 'text',
         file,
         line: code.line === 0 ? counterpart.line : code.line,
         message,
-        ...about(definition),
+        ...definitionFields(definition),
         specLine: spec.line,
         specText: spec.text,
         codeText: code.text,
@@ -68,76 +70,76 @@ export async function checkText(
     ];
   }
   if (definition.body === undefined) return [];
-  const other = await otherNesting(definition.body, trailing);
-  if (other === undefined) return [];
-  const { codeLine, specLine, what } = other;
-  const message = `the comments of ${definition.name} have the words of ${definition.file}:${specLine} but ${what}: indent them as the module does`;
-  return [{ type: 'nesting', file, line: codeLine, message, ...about(definition), specLine }];
+  const mismatch = await findNestingMismatch(definition.body, trailing);
+  if (mismatch === undefined) return [];
+  const { codeLine, specLine, reason } = mismatch;
+  const message = `the comments of ${definition.name} have the words of ${definition.file}:${specLine} but ${reason}: indent them as the module does`;
+  return [{ type: 'nesting', file, line: codeLine, message, ...definitionFields(definition), specLine }];
 }
 
 function quoted(text: string): string {
   return text === '' ? 'nothing' : `"${text}"`;
 }
 
-/** Finds problems with the declaration of a counterpart, such as its kind. */
+/** Checks that a counterpart is the right kind of declaration and is exported. */
 export function checkDeclaration(
   definition: SpecDefinition,
   counterpart: Counterpart,
   transcription: Transcription,
 ): readonly Problem[] {
   const { kind, name, file, line } = counterpart;
-  const place = { file, line, ...about(definition) };
+  const location = { file, line, ...definitionFields(definition) };
   const problems: Problem[] = [];
   const declared = definition.kind === 'constant' || definition.kind === 'variable';
   if (declared !== (kind === 'field')) {
-    const wanted = declared ? 'a field of a type' : 'a function';
-    const message = `${definition.module}!${definition.name} is a ${definition.kind} at ${definition.file}:${definition.line}, and its counterpart must be ${wanted}`;
-    problems.push({ type: 'kind', message, ...place });
+    const expected = declared ? 'a field of a type' : 'a function';
+    const message = `${definition.module}!${definition.name} is a ${definition.kind} at ${definition.file}:${definition.line}, and its counterpart must be ${expected}`;
+    problems.push({ type: 'kind', message, ...location });
   }
   if (kind !== 'field' && !transcription.exported.has(name)) {
-    const message = `${name} transcribes ${definition.module}!${definition.name}, and ${transcription.inner}/index.ts does not export it`;
-    problems.push({ type: 'not exported', message, ...place });
+    const message = `${name} transcribes ${definition.module}!${definition.name}, and ${transcription.sourceDir}/index.ts does not export it`;
+    problems.push({ type: 'not exported', message, ...location });
   }
   return problems;
 }
 
-/** Comments with a module's words, which say something else by how they are indented. */
-interface OtherNesting {
+/** Comments that have the same tokens as the definition, but a different meaning because of their indentation. */
+interface NestingMismatch {
   readonly codeLine: number;
   readonly specLine: number;
   /** The problem, as the end of a sentence about the comments. */
-  readonly what: string;
+  readonly reason: string;
 }
 
 const header = ['---- MODULE Comments ----', 'Commented =='];
 
 /**
- * Reads comments as TLA+, where the indentation of bullets is what brackets are elsewhere, and compares their
- * meaning with an expression's. To be asked only of comments that have the expression's words.
+ * Parses the comments as TLA+, where the indentation of junction lists determines their nesting, and compares the
+ * syntax tree with the definition's. The comments must already match token for token.
  *
- * @returns undefined if they mean the same
+ * @returns undefined if the trees are equal
  */
-async function otherNesting(
+async function findNestingMismatch(
   body: Expression,
-  comments: readonly Trailing[],
-): Promise<OtherNesting | undefined> {
+  comments: readonly TrailingComment[],
+): Promise<NestingMismatch | undefined> {
   const text = [...header, ...comments.map((comment) => comment.text), '===='].join('\n');
   const lineOf = (line: number): number =>
     comments[Math.min(Math.max(line - header.length, 1), comments.length) - 1]?.line ?? 0;
   try {
     const { units } = await parseModule(text, 'comments');
-    const read = units.find(
+    const parsed = units.find(
       (unit): unit is Definition & (typeof units)[number] => unit.type === 'definition',
     );
-    if (read === undefined) throw new Error('a module with a definition has one');
-    const unlike = firstUnlike(body, read.body, { spec: body.span, code: read.body.span });
-    return unlike === undefined
+    if (parsed === undefined) throw new Error('a module with a definition has one');
+    const difference = firstTreeDifference(body, parsed.body, { spec: body.span, code: parsed.body.span });
+    return difference === undefined
       ? undefined
-      : { codeLine: lineOf(unlike.code.line), specLine: unlike.spec.line, what: 'nest otherwise' };
+      : { codeLine: lineOf(difference.code.line), specLine: difference.spec.line, reason: 'nest otherwise' };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const what = `cannot be read as TLA+ (${error.message})`;
-    return { codeLine: lineOf(error.place.line ?? 0), specLine: body.span.line, what };
+    const reason = `cannot be read as TLA+ (${error.message})`;
+    return { codeLine: lineOf(error.place.line ?? 0), specLine: body.span.line, reason };
   }
 }
 
@@ -146,15 +148,15 @@ interface Spans {
   readonly code: Span;
 }
 
-/** The spans of the innermost parts around the first difference of two trees. */
-function firstUnlike(spec: unknown, code: unknown, around: Spans): Spans | undefined {
-  if (!isTree(spec) || !isTree(code)) return spec === code ? undefined : around;
+/** Finds the spans of the innermost nodes that contain the first difference between two syntax trees. */
+function firstTreeDifference(spec: unknown, code: unknown, enclosing: Spans): Spans | undefined {
+  if (!isTree(spec) || !isTree(code)) return spec === code ? undefined : enclosing;
   const here = {
-    spec: (spec['span'] as Span | undefined) ?? around.spec,
-    code: (code['span'] as Span | undefined) ?? around.code,
+    spec: (spec['span'] as Span | undefined) ?? enclosing.spec,
+    code: (code['span'] as Span | undefined) ?? enclosing.code,
   };
   for (const field of new Set([...Object.keys(spec), ...Object.keys(code)])) {
-    const found = field === 'span' ? undefined : firstUnlike(spec[field], code[field], here);
+    const found = field === 'span' ? undefined : firstTreeDifference(spec[field], code[field], here);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -164,7 +166,7 @@ function isTree(value: unknown): value is { readonly [field: string]: unknown } 
   return typeof value === 'object' && value !== null;
 }
 
-/** Something that does not agree. `file` and `line` are where to look first. */
+/** A mismatch between a specification and its transcription. `file` and `line` are where to look first. */
 export interface Problem {
   readonly type:
     | 'missing'
@@ -179,11 +181,11 @@ export interface Problem {
     | 'exception';
   readonly file: string;
   readonly line: number;
-  /** One sentence, without the place. */
+  /** One sentence, without the location. */
   readonly message: string;
   readonly module?: string;
   readonly name?: string;
-  /** Of `text`: the conjunct of the specification, and what the code has in its place. */
+  /** For a `text` problem, the conjunct in the specification. `codeText` is what the comments have instead. */
   readonly specText?: string;
   readonly codeText?: string;
   readonly specFile?: string;

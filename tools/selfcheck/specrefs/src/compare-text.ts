@@ -1,22 +1,28 @@
-import { about, checkDeclaration, checkFunction, checkText, type Problem } from './check-counterpart.js';
+import {
+  checkDeclaration,
+  checkFunction,
+  checkText,
+  definitionFields,
+  type Problem,
+} from './check-counterpart.js';
 import { firstDifference } from './difference.js';
 import { exceptions as allExceptions, type Exception, exceptionsFile } from './exceptions.js';
 import { readDefinitions, type SpecDefinition } from './spec-definitions.js';
-import { type Counterpart, readTranscription, type Transcription } from './typescript-source.js';
+import { type Counterpart, readTranscription, type Transcription } from './transcription.js';
 
-/** A definition, and what transcribes it. */
+/** Links a TLA+ definition to the TypeScript declaration that transcribes it, its counterpart. */
 export interface Reference {
   readonly module: string;
   readonly name: string;
   readonly specFile: string;
   readonly specLine: number;
-  /** The counterpart's name: the definition's, but for an exception. */
+  /** The counterpart's name. It equals the definition's name unless an exception applies. */
   readonly counterpart: string;
   readonly file: string;
   readonly line: number;
 }
 
-/** A definition, with its counterparts or the reason why it has none (or some of another name). */
+/** A definition with its counterparts, and the reason for its exception if it has one. */
 export interface Entry {
   readonly module: string;
   readonly name: string;
@@ -25,25 +31,25 @@ export interface Entry {
   readonly specLine: number;
   readonly counterparts: readonly Reference[];
   readonly reason?: string;
-  /** The module whose counterpart of the same name stands for this one too. */
+  /** The module whose counterpart of the same name also serves for this definition. */
   readonly takenFrom?: string;
 }
 
-/** The result of a comparison. Specification and code agree if there are no problems. */
+/** The result of a comparison. The specifications and the code agree if `problems` is empty. */
 export interface Comparison {
-  /** Every definition, module by module, in the order of its text. */
+  /** Every definition, by module, in source order. */
   readonly entries: readonly Entry[];
   readonly references: readonly Reference[];
   readonly problems: readonly Problem[];
 }
 
 /**
- * Holds the text of specifications and the code that transcribes it against each other.
+ * Checks that each definition of the TLA+ modules has a TypeScript counterpart whose comments quote it exactly.
  *
- * @param specsFolder where the modules lie
- * @param packageFolders for each module, the folder of the package that transcribes it; files in the result begin
- *   with these folders as they are given
- * @throws InputError if a file cannot be read, or is not TLA+ or no TypeScript
+ * @param specsFolder the directory that contains the modules
+ * @param packageFolders maps each module to the directory of the package that transcribes it; paths in the result start
+ * with these directories as given
+ * @throws InputError if a file cannot be read or has a syntax error
  */
 export async function compareText(
   specsFolder: string,
@@ -58,7 +64,9 @@ export async function compareText(
       definitions.set(`${module}!${definition.name}`, definition);
     }
   }
-  const claims = transcriptions.map((transcription) => claimsOf(transcription, definitions, packageFolders));
+  const claims = transcriptions.map((transcription) =>
+    collectClaims(transcription, definitions, packageFolders),
+  );
   const claimed = (key: string) => claims.flatMap(({ counterparts }) => counterparts.get(key) ?? []);
   const excepted = (key: string) => exceptions.find((exception) => exception.definitions.includes(key));
 
@@ -72,10 +80,10 @@ export async function compareText(
     problems.push(
       ...(await checkDefinition({ definition, counterparts, exception, transcription, in: inModule })),
     );
-    entries.push(entryOf(definition, counterparts, exception));
+    entries.push(toEntry(definition, counterparts, exception));
   }
   problems.push(...claims.flatMap((claim) => claim.problems));
-  problems.push(...unknownExceptions(exceptions, definitions));
+  problems.push(...checkExceptions(exceptions, definitions));
   return { entries, references: entries.flatMap(({ counterparts }) => counterparts), problems };
 }
 
@@ -84,8 +92,8 @@ interface Claims {
   readonly problems: readonly Problem[];
 }
 
-/** The counterparts of a package by `Module!Name`, and the references that point nowhere. */
-function claimsOf(
+/** Collects a package's counterparts by `Module!Name`, and reports invalid `@spec` tags. */
+function collectClaims(
   { module, folder, sources }: Transcription,
   definitions: ReadonlyMap<string, SpecDefinition>,
   packageFolders: { readonly [module: string]: string },
@@ -94,17 +102,17 @@ function claimsOf(
   const problems: Problem[] = [];
   for (const { file, tags } of sources) {
     for (const { reference, line, declaration } of tags) {
-      const [, to, name] = /^(\w+)!(\w+)$/.exec(reference) ?? [];
-      const wrong = (why: string): void => {
-        problems.push({ type: 'reference', file, line, message: `"@spec ${reference}" ${why}` });
+      const [, targetModule, name] = /^(\w+)!(\w+)$/.exec(reference) ?? [];
+      const report = (reason: string): void => {
+        problems.push({ type: 'reference', file, line, message: `"@spec ${reference}" ${reason}` });
       };
-      if (to === undefined) wrong('is not of the form Module!Name');
-      else if (!Object.hasOwn(packageFolders, to))
-        wrong(`names the module ${to}, which no package transcribes`);
-      else if (!definitions.has(reference)) wrong(`points nowhere: ${to} has no ${name}`);
-      else if (to !== module) wrong(`stands in ${folder}, which transcribes ${module}`);
+      if (targetModule === undefined) report('is not of the form Module!Name');
+      else if (!Object.hasOwn(packageFolders, targetModule))
+        report(`names the module ${targetModule}, which no package transcribes`);
+      else if (!definitions.has(reference)) report(`points nowhere: ${targetModule} has no ${name}`);
+      else if (targetModule !== module) report(`stands in ${folder}, which transcribes ${module}`);
       else if (declaration === undefined) {
-        wrong('is not in a doc comment directly above an exported function or type, or a field of one');
+        report('is not in a doc comment directly above an exported function or type, or a field of one');
       } else {
         counterparts.set(reference, [...(counterparts.get(reference) ?? []), { ...declaration, file }]);
       }
@@ -113,7 +121,7 @@ function claimsOf(
   return { counterparts, problems };
 }
 
-function entryOf(
+function toEntry(
   { module, name, kind, file: specFile, line: specLine }: SpecDefinition,
   counterparts: readonly Counterpart[],
   exception: Exception | undefined,
@@ -133,7 +141,7 @@ function entryOf(
   };
 }
 
-/** The exceptions that are known for these modules. */
+/** The built-in exceptions that apply to these modules. */
 function exceptionsFor(packageFolders: { readonly [module: string]: string }): readonly Exception[] {
   const isCompared = (key: string): boolean => Object.hasOwn(packageFolders, key.split('!', 1)[0] ?? '');
   return allExceptions.map((exception) => ({
@@ -142,130 +150,136 @@ function exceptionsFor(packageFolders: { readonly [module: string]: string }): r
   }));
 }
 
-/** Exceptions for what is not there, or is excepted already. */
-function unknownExceptions(
+/** Reports exceptions that are duplicates or name an unknown definition. */
+function checkExceptions(
   exceptions: readonly Exception[],
   definitions: ReadonlyMap<string, SpecDefinition>,
 ): readonly Problem[] {
   const all = exceptions.flatMap((exception) => exception.definitions);
-  const wrong = all.flatMap((key, index) => {
+  const messages = all.flatMap((key, index) => {
     if (!definitions.has(key)) return [`there is an exception for ${key}, which no module defines`];
     return all.indexOf(key) < index ? [`there are two exceptions for ${key}`] : [];
   });
-  return wrong.map((message) => ({ type: 'exception', file: exceptionsFile, line: 1, message }));
+  return messages.map((message) => ({ type: 'exception', file: exceptionsFile, line: 1, message }));
 }
 
-/** All that is needed to judge one definition. */
-interface Case {
+/** The inputs for checking one definition. */
+interface DefinitionCheck {
   readonly definition: SpecDefinition;
   /** The declarations that claim to transcribe the definition. */
   readonly counterparts: readonly Counterpart[];
   readonly exception: Exception | undefined;
   readonly transcription: Transcription;
-  /** The definition of this name in another module. */
+  /** Looks up the definition of the same name in another module. */
   readonly in: (module: string) => SpecDefinition | undefined;
 }
 
-/** Finds the problems in the transcription of one definition. */
-async function checkDefinition(judged: Case): Promise<readonly Problem[]> {
-  switch (judged.exception?.type) {
+async function checkDefinition(check: DefinitionCheck): Promise<readonly Problem[]> {
+  switch (check.exception?.type) {
     case undefined:
-      return checkOne(judged);
+      return checkOne(check);
     case 'names':
-      return checkNames(judged, judged.exception.names);
+      return checkNames(check, check.exception.names);
     case 'none':
     case 'taken over':
-      return checkNone(judged);
+      return checkNone(check);
   }
 }
 
-/** A problem with the definition itself, told where it stands. */
-function problem(type: Problem['type'], { definition }: Case, message: string): Problem {
+/** Creates a problem located at the definition itself. */
+function problem(type: Problem['type'], { definition }: DefinitionCheck, message: string): Problem {
   const { file, line } = definition;
-  return { type, file, line, message, ...about(definition) };
+  return { type, file, line, message, ...definitionFields(definition) };
 }
 
-async function checkOne(judged: Case): Promise<readonly Problem[]> {
-  const { definition, counterparts, transcription } = judged;
+async function checkOne(check: DefinitionCheck): Promise<readonly Problem[]> {
+  const { definition, counterparts, transcription } = check;
   const [counterpart, second] = counterparts;
-  if (counterpart === undefined) return [problem('missing', judged, missing(judged))];
-  if (second !== undefined) return [claimedTwice(judged, counterpart, second)];
-  if (counterpart.name !== definition.name) return [otherName(judged, counterpart)];
+  if (counterpart === undefined) return [problem('missing', check, missingMessage(check))];
+  if (second !== undefined) return [claimedTwice(check, counterpart, second)];
+  if (counterpart.name !== definition.name) return [wrongName(check, counterpart)];
   const problems = checkDeclaration(definition, counterpart, transcription);
   if (counterpart.kind !== 'function') return problems;
   return [...problems, ...(await checkFunction(definition, counterpart))];
 }
 
-function missing({ definition, transcription }: Case): string {
+function missingMessage({ definition, transcription }: DefinitionCheck): string {
   const { module, name, kind } = definition;
   const declared = kind === 'constant' || kind === 'variable';
   for (const { file, declarations } of transcription.sources) {
-    const wanted = declared ? 'field' : 'function';
+    const expected = declared ? 'field' : 'function';
     const found = declarations.find(
-      (declaration) => declaration.name === name && declaration.kind === wanted,
+      (declaration) => declaration.name === name && declaration.kind === expected,
     );
     if (found !== undefined) {
       return `${name} has no counterpart: does ${file}:${found.line} lack its "@spec ${module}!${name}"?`;
     }
   }
-  const wanted = declared ? 'a field' : 'an exported function';
-  return `${name} has no counterpart in ${transcription.folder}: it needs ${wanted} of its name with "@spec ${module}!${name}", or a reason in ${exceptionsFile}`;
+  const expected = declared ? 'a field' : 'an exported function';
+  return `${name} has no counterpart in ${transcription.folder}: it needs ${expected} of its name with "@spec ${module}!${name}", or a reason in ${exceptionsFile}`;
 }
 
-function claimedTwice({ definition }: Case, first: Counterpart, { file, line, name }: Counterpart): Problem {
+function claimedTwice(
+  { definition }: DefinitionCheck,
+  first: Counterpart,
+  { file, line, name }: Counterpart,
+): Problem {
   const message = `${name} claims ${definition.module}!${definition.name}, which ${first.name} at ${first.file}:${first.line} claims too`;
-  return { type: 'claimed twice', file, line, message, ...about(definition) };
+  return { type: 'claimed twice', file, line, message, ...definitionFields(definition) };
 }
 
-function otherName({ definition }: Case, { file, line, name }: Counterpart): Problem {
+function wrongName({ definition }: DefinitionCheck, { file, line, name }: Counterpart): Problem {
   const message = `${name} transcribes ${definition.module}!${definition.name}: give it that name`;
-  return { type: 'name', file, line, message, ...about(definition) };
+  return { type: 'name', file, line, message, ...definitionFields(definition) };
 }
 
-/** A definition with counterparts of other names, or more than one. */
-async function checkNames(judged: Case, names: readonly string[]): Promise<readonly Problem[]> {
-  const { definition, counterparts, transcription } = judged;
+/** Checks a definition whose exception lists the names of its counterparts. */
+async function checkNames(check: DefinitionCheck, names: readonly string[]): Promise<readonly Problem[]> {
+  const { definition, counterparts, transcription } = check;
   const [only, second] = counterparts;
   if (only?.name === definition.name && second === undefined && only.kind === 'function') {
-    return [problem('exception', judged, `${definition.name} has one counterpart, of its name: ${unneeded}`)];
+    return [problem('exception', check, `${definition.name} has one counterpart, of its name: ${unneeded}`)];
   }
   const absent = names.filter((name) => counterparts.every((counterpart) => counterpart.name !== name));
   const problems = absent.map((name) =>
-    problem('missing', judged, `${definition.name} has no counterpart ${name} in ${transcription.folder}`),
+    problem('missing', check, `${definition.name} has no counterpart ${name} in ${transcription.folder}`),
   );
   for (const counterpart of counterparts) {
-    if (!names.includes(counterpart.name)) problems.push(otherName(judged, counterpart));
-    problems.push(...exportedOnly(judged, counterpart));
+    if (!names.includes(counterpart.name)) problems.push(wrongName(check, counterpart));
+    problems.push(...checkExported(check, counterpart));
   }
-  const worded = counterparts.filter(({ trailing }) => trailing.length > 0);
-  if (worded.length === 0 && counterparts.length > 0) {
-    problems.push(problem('text', judged, `no counterpart of ${definition.name} has its text in comments`));
+  const quoting = counterparts.filter(({ trailing }) => trailing.length > 0);
+  if (quoting.length === 0 && counterparts.length > 0) {
+    problems.push(problem('text', check, `no counterpart of ${definition.name} has its text in comments`));
   }
-  for (const counterpart of worded) problems.push(...(await checkText(definition, counterpart)));
+  for (const counterpart of quoting) problems.push(...(await checkText(definition, counterpart)));
   return problems;
 }
 
-/** The exception covers the kind of the declaration, so that is not a problem. */
-function exportedOnly({ definition, transcription }: Case, counterpart: Counterpart): readonly Problem[] {
+/** Checks only that the counterpart is exported, because the exception allows any kind of declaration. */
+function checkExported(
+  { definition, transcription }: DefinitionCheck,
+  counterpart: Counterpart,
+): readonly Problem[] {
   return checkDeclaration(definition, counterpart, transcription).filter(({ type }) => type !== 'kind');
 }
 
 const unneeded = `its exception in ${exceptionsFile} is not needed any more`;
 
-/** A definition without a counterpart of its own. */
-function checkNone(judged: Case): readonly Problem[] {
-  const { definition, counterparts, exception } = judged;
+/** Checks a definition whose exception says that it has no counterpart of its own. */
+function checkNone(check: DefinitionCheck): readonly Problem[] {
+  const { definition, counterparts, exception } = check;
   const [counterpart] = counterparts;
   if (counterpart !== undefined) {
     const { name, file, line } = counterpart;
-    return [problem('exception', judged, `${name} at ${file}:${line} transcribes it: ${unneeded}`)];
+    return [problem('exception', check, `${name} at ${file}:${line} transcribes it: ${unneeded}`)];
   }
   if (exception?.type !== 'taken over') return [];
-  const other = judged.in(exception.from);
+  const other = check.in(exception.from);
   const { module, name, kind, formals, text } = definition;
   if (other === undefined || other.kind !== kind) {
     const message = `${module}!${name} is said to be ${exception.from}!${name}, and there is no such ${kind}`;
-    return [problem('exception', judged, message)];
+    return [problem('exception', check, message)];
   }
   const difference = firstDifference(text, other.text);
   if (difference === undefined && formals.join() === other.formals.join()) return [];
@@ -274,5 +288,5 @@ function checkNone(judged: Case): readonly Problem[] {
     difference?.code.text ?? other.formals.join(),
   ];
   const message = `${module}!${name} is said to be ${exception.from}!${name} word for word, and has "${own}" where ${other.file}:${difference?.code.line ?? other.line} has "${others}"`;
-  return [problem('exception', judged, message)];
+  return [problem('exception', check, message)];
 }

@@ -1,17 +1,18 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { firstDifference, type Token, textOf, tokensOfLine } from './difference.js';
+import { firstDifference } from './difference.js';
+import { joinTokens, type Token, tokensOfLine } from './tokens.js';
 
 const tokens = (...lines: readonly string[]): readonly Token[] =>
   lines.flatMap((line, index) => tokensOfLine(line, index + 1));
 
-/** Both texts are told by what differs: `spec | code`. */
-function told(spec: string, code: string): string | undefined {
+/** Formats the first difference as `spec | code`. */
+function differenceText(spec: string, code: string): string | undefined {
   const difference = firstDifference(tokens(spec), tokens(code));
   return difference && `${difference.spec.text} | ${difference.code.text}`;
 }
 
-describe('tokens', () => {
+describe('tokensOfLine', () => {
   it.each([
     ['m.bal>=maxBal[a]', 'm . bal >= maxBal [ a ]'],
     ["maxBal' = [f EXCEPT ![a] = b]", "maxBal ' = [ f EXCEPT ! [ a ] = b ]"],
@@ -19,7 +20,7 @@ describe('tokens', () => {
     ['[type |-> "1a \\" //"]', '[ type |-> "1a \\" //" ]'],
     ['\\/ -1..(b-1) # {}=>c /\\ d', '\\/ - 1 .. ( b - 1 ) # { } => c /\\ d'],
     ['S \\ {a}', 'S \\ { a }'],
-  ])('of %s', (text, words) => {
+  ])('tokenizes %s', (text, words) => {
     expect(
       tokens(text)
         .map((token) => token.text)
@@ -27,7 +28,7 @@ describe('tokens', () => {
     ).toBe(words);
   });
 
-  it('stand where they stand', () => {
+  it('records lines and columns', () => {
     expect(tokens('a', '  b c').map(({ line, column }) => [line, column])).toEqual([
       [1, 1],
       [2, 3],
@@ -36,7 +37,7 @@ describe('tokens', () => {
   });
 });
 
-describe('the first difference', () => {
+describe('firstDifference', () => {
   it.each([
     ['the conjunct that holds it', '/\\ a /\\ b > c /\\ d', '/\\ a /\\ b >= c /\\ d', 'b > c | b >= c'],
     ['a conjunct that is missing', '/\\ a /\\ b /\\ c', '/\\ a /\\ c', 'b | c'],
@@ -49,11 +50,11 @@ describe('the first difference', () => {
     ['words run together', 'a b', 'ab', 'a b | ab'],
     ['another string', '"1a"', '"1 a"', '"1a" | "1 a"'],
     ['nothing at all', 'a', '', 'a | '],
-  ])('is told by %s', (_, spec, code, says) => {
-    expect(told(spec, code)).toBe(says);
+  ])('reports %s', (_, spec, code, expected) => {
+    expect(differenceText(spec, code)).toBe(expected);
   });
 
-  it('has the line in each text', () => {
+  it('reports the line in each text', () => {
     const difference = firstDifference(tokens('/\\ a', '/\\ b', '/\\ c'), tokens('/\\ a /\\', 'd'));
     expect(difference).toMatchObject({ spec: { line: 2 }, code: { line: 2 } });
   });
@@ -61,7 +62,7 @@ describe('the first difference', () => {
   const word = fc.constantFrom('/\\', '\\/', 'a', 'b', '>=', '>', '(', ')', '"1a"', '\\in', "'", '..');
   const words = fc.array(word, { minLength: 1, maxLength: 30 });
 
-  it('is none between the same words, however they are laid out', () => {
+  it('ignores whitespace and line breaks', () => {
     fc.assert(
       fc.property(words, fc.array(fc.constantFrom(' ', '   ', '\n', '\n  ')), (text, blanks) => {
         const laidOut = text.map((each, index) => `${blanks[index] ?? ' '}${each}`).join('');
@@ -70,7 +71,7 @@ describe('the first difference', () => {
     );
   });
 
-  it('is found wherever one word is another, and told by what holds it', () => {
+  it('finds any replaced token, and reports its conjunct', () => {
     fc.assert(
       fc.property(words, fc.nat(), (text, chosen) => {
         const other = (text as readonly string[]).with(chosen % text.length, 'other');
@@ -80,7 +81,7 @@ describe('the first difference', () => {
     );
   });
 
-  it('is found wherever one word is left out', () => {
+  it('finds any deleted token', () => {
     fc.assert(
       fc.property(words, fc.nat(), (text, chosen) => {
         const fewer = text.toSpliced(chosen % text.length, 1);
@@ -89,8 +90,8 @@ describe('the first difference', () => {
     );
   });
 
-  it('is between texts that are put together again from their tokens', () => {
+  it('reconstructs a conjunct from its tokens', () => {
     const text = "/\\ maxBal' = [maxBal EXCEPT ![a] = m.bal]";
-    expect(textOf(tokens(text))).toBe(text);
+    expect(joinTokens(tokens(text))).toBe(text);
   });
 });

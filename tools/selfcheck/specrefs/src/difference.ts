@@ -1,25 +1,29 @@
-/** A conjunct (or disjunct) of a text, and the line where it differs from another one. */
-export interface Piece {
+import { joinTokens, type Token } from './tokens.js';
+
+/** The conjunct or disjunct that contains a difference, and the line of that difference. */
+export interface Excerpt {
   /** Empty if the text has ended. */
   readonly text: string;
   readonly line: number;
 }
 
-/** Where two texts first say something else. */
+/** The first difference between a specification and the comments that quote it. */
 export interface Difference {
-  readonly spec: Piece;
-  readonly code: Piece;
+  readonly spec: Excerpt;
+  readonly code: Excerpt;
 }
 
-/** The first difference of two texts, told by the conjuncts in which it lies; undefined if they are the same. */
+/**
+ * Returns the conjuncts that contain the first difference between two token sequences, or undefined if they are equal.
+ */
 export function firstDifference(spec: readonly Token[], code: readonly Token[]): Difference | undefined {
   const length = Math.max(spec.length, code.length);
   for (let index = 0; index < length; index++) {
     if (spec[index]?.text === code[index]?.text) continue;
-    // Where a text has ended, or two bullets differ, what is told begins with the bullet of what follows.
+    // If a text has ended or two bullets differ, include the bullet in the excerpt.
     const atBullet = [spec, code].every((text) => index >= text.length || isBullet(text[index]));
     const from = atBullet ? index : startOfConjunct(spec, index);
-    return { spec: piece(spec, from, index), code: piece(code, from, index) };
+    return { spec: excerpt(spec, from, index), code: excerpt(code, from, index) };
   }
   return undefined;
 }
@@ -28,42 +32,17 @@ function isBullet(token: Token | undefined): boolean {
   return token?.text === '/\\' || token?.text === '\\/';
 }
 
-/** The index after the last bullet before this one; up to `index` both texts are the same. */
+/** The index after the last bullet before `index`. Both texts are equal up to `index`. */
 function startOfConjunct(tokens: readonly Token[], index: number): number {
   return tokens.slice(0, index).findLastIndex(isBullet) + 1;
 }
 
-/** From here to the next bullet, which is not taken for the end if nothing lies before it. */
-function piece(tokens: readonly Token[], from: number, differs: number): Piece {
-  let end = Math.max(differs, from + 1);
+/** The tokens from `from` up to the next bullet, but at least one. */
+function excerpt(tokens: readonly Token[], from: number, differenceIndex: number): Excerpt {
+  let end = Math.max(differenceIndex, from + 1);
   while (end < tokens.length && !isBullet(tokens[end])) end++;
-  return { text: textOf(tokens.slice(from, end)), line: (tokens[differs] ?? tokens.at(-1))?.line ?? 0 };
-}
-
-/** A word or symbol of TLA+, and where it stands. Lines and columns count from 1. */
-export interface Token {
-  readonly text: string;
-  readonly line: number;
-  readonly column: number;
-  /** Whether blanks or a new line stand before it. */
-  readonly spaced: boolean;
-}
-
-/** Strings, `\in` and its like, `/\` and `\/`, words, symbols of several characters, and any other character. */
-const pattern =
-  /"(?:[^"\\]|\\.)*"|\\[A-Za-z]+|\/\\|\\\/|\w+|\|->|<=>|-\+>|->|<-|=>|==|=<|<=|>=|\/=|<<|>>|\.\.\.?|::=?|:>|<:|@@|~>|\S/g;
-
-/** The tokens of one line. Blanks tell tokens apart and are otherwise of no account. */
-export function tokensOfLine(text: string, line: number): Token[] {
-  return Array.from(text.matchAll(pattern), (match) => ({
-    text: match[0],
-    line,
-    column: match.index + 1,
-    spaced: match.index === 0 || /\s/.test(text.charAt(match.index - 1)),
-  }));
-}
-
-/** Tokens as one line of text. */
-export function textOf(tokens: readonly Token[]): string {
-  return tokens.map(({ text, spaced }, index) => (spaced && index > 0 ? ` ${text}` : text)).join('');
+  return {
+    text: joinTokens(tokens.slice(from, end)),
+    line: (tokens[differenceIndex] ?? tokens.at(-1))?.line ?? 0,
+  };
 }

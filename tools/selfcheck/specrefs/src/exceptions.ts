@@ -1,20 +1,20 @@
-/** Why a definition is not transcribed as all others are: by one function of its name, word for word. */
+/** Exempts definitions from the rule that each has one function of the same name that quotes it exactly. */
 export type Exception = {
-  /** As `Module!Name`. */
+  /** Each has the form `Module!Name`. */
   readonly definitions: readonly string[];
   readonly reason: string;
 } & (
   | { readonly type: 'none' }
-  /** They are those of another module under the same names, word for word, and so are their counterparts. */
+  /** The definitions are identical to those of the same names in module `from`, and share their counterparts. */
   | { readonly type: 'taken over'; readonly from: string }
-  /** Their counterparts have these names. At least one has the definition's words. */
+  /** The counterparts have these names. At least one of them quotes the definition. */
   | { readonly type: 'names'; readonly names: readonly string[] }
 );
 
-/** Where this list is. */
+/** The path of this file, for messages. */
 export const exceptionsFile = 'tools/selfcheck/specrefs/src/exceptions.ts';
 
-/** All exceptions there are. One that is not needed any more is reported. */
+/** The exceptions for this repository. One that is no longer needed is reported as a problem. */
 export const exceptions: readonly Exception[] = [
   {
     type: 'none',

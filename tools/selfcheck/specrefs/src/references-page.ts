@@ -2,13 +2,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Comparison, Entry, Reference } from './compare-text.js';
 
-/** `69 definitions: 54 transcribed, 15 exceptions` */
+/** Summarizes a comparison, for example `69 definitions: 54 transcribed, 15 exceptions`. */
 export function summary({ entries }: Comparison): string {
   const { definitions, transcribed, exceptions } = counts(entries);
   return `${definitions} definitions: ${transcribed} transcribed, ${exceptions} exceptions`;
 }
 
-/** How many definitions there are, how many have a counterpart of their own, and how many have none. */
+/** Counts all definitions, those that have their own counterpart, and those that do not. */
 export function counts(entries: readonly Entry[]): {
   readonly definitions: number;
   readonly transcribed: number;
@@ -19,14 +19,14 @@ export function counts(entries: readonly Entry[]): {
 }
 
 /**
- * A Markdown page with a table for each module: where each definition stands, and what transcribes it.
+ * Generates a Markdown page with a table per module that links each definition to its counterparts.
  *
- * @param comparison made with folders as they are seen from the current folder
- * @param root the folder of the repository
- * @param page the folder of the page, which links are seen from
+ * @param comparison its paths must be absolute or relative to the working directory
+ * @param root the repository root, which link texts are relative to
+ * @param page the directory of the page, which link targets are relative to
  */
 export function markdownPage(comparison: Comparison, root: string, page: string): string {
-  const place = { root, page };
+  const bases = { root, page };
   const modules = [...new Set(comparison.entries.map(({ module }) => module))];
   const lines = [
     '# Specifications and code',
@@ -39,27 +39,27 @@ export function markdownPage(comparison: Comparison, root: string, page: string)
   ];
   for (const module of modules) {
     const entries = comparison.entries.filter((candidate) => candidate.module === module);
-    const deployed = deployedFor(entries);
-    const heads = [
+    const implementations = implementationsFor(entries);
+    const headings = [
       'definition',
       'stands in',
       'transcribed by',
-      ...(deployed.length > 0 ? ['in a cluster'] : []),
+      ...(implementations.length > 0 ? ['in a cluster'] : []),
     ];
-    lines.push('', `## ${module}`, '', `| ${heads.join(' | ')} |`, `|${'---|'.repeat(heads.length)}`);
+    lines.push('', `## ${module}`, '', `| ${headings.join(' | ')} |`, `|${'---|'.repeat(headings.length)}`);
     for (const entry of entries) {
       const { specFile, specLine, reason } = entry;
       const code = [
         transcribedBy(entry, comparison)
-          .map((found) => codeLink(found, place))
+          .map((found) => codeLink(found, bases))
           .join(', '),
         reason ?? '',
       ];
       const cells = [
         definitionCell(entry),
-        link({ file: specFile, line: specLine }, place),
+        link({ file: specFile, line: specLine }, bases),
         code.filter((part) => part !== '').join(': '),
-        ...(deployed.length > 0 ? [deployedCell(entry, deployed, place)] : []),
+        ...(implementations.length > 0 ? [implementationCell(entry, implementations, bases)] : []),
       ];
       lines.push(`| ${cells.join(' | ')} |`);
     }
@@ -67,25 +67,34 @@ export function markdownPage(comparison: Comparison, root: string, page: string)
   return `${lines.join('\n')}\n`;
 }
 
-/** The packages that run a module in a cluster. */
-const runBy: { readonly [module: string]: string } = { Paxos: 'roles', ReplicatedLog: 'replica' };
+/** The production package that implements each module. */
+const productionPackages: { readonly [module: string]: string } = {
+  Paxos: 'roles',
+  ReplicatedLog: 'replica',
+};
 
 /** The `cluster` group is a sibling of the package that transcribes the module. */
-function deployedFor(entries: readonly Entry[]): readonly DeployedStep[] {
+function implementationsFor(entries: readonly Entry[]): readonly Implementation[] {
   const [first] = entries.flatMap(({ counterparts }) => counterparts);
-  const running = runBy[entries[0]?.module ?? ''];
-  if (first === undefined || running === undefined) return [];
+  const packageName = productionPackages[entries[0]?.module ?? ''];
+  if (first === undefined || packageName === undefined) return [];
   const actions = new Set(entries.map(({ name }) => name));
   const packages = dirname(
     first.file.split(sep).slice(0, first.file.split(sep).lastIndexOf('src')).join(sep),
   );
-  return deployedSteps(join(packages, 'cluster', running, 'src')).filter(({ action }) => actions.has(action));
+  return findImplementations(join(packages, 'cluster', packageName, 'src')).filter(({ action }) =>
+    actions.has(action),
+  );
 }
 
-function deployedCell({ name }: Entry, deployed: readonly DeployedStep[], place: Place): string {
-  return deployed
+function implementationCell(
+  { name }: Entry,
+  implementations: readonly Implementation[],
+  bases: LinkBases,
+): string {
+  return implementations
     .filter(({ action }) => action === name)
-    .map(({ name: step, file }) => `\`${step}\` [${path(place.root, file)}](${path(place.page, file)})`)
+    .map(({ name: step, file }) => `\`${step}\` [${path(bases.root, file)}](${path(bases.page, file)})`)
     .join(', ');
 }
 
@@ -93,27 +102,27 @@ function definitionCell({ name, kind }: Entry): string {
   return kind === 'definition' ? `\`${name}\`` : `\`${name}\`, ${kind}`;
 }
 
-/** Its own counterparts, or those of the module that it was taken over from. */
+/** The entry's own counterparts, or those of the module that it shares them with. */
 function transcribedBy(entry: Entry, { entries }: Comparison): readonly Reference[] {
   if (entry.takenFrom === undefined) return entry.counterparts;
   const isOther = ({ module, name }: Entry): boolean => module === entry.takenFrom && name === entry.name;
   return entries.find(isOther)?.counterparts ?? [];
 }
 
-function codeLink(reference: Reference, place: Place): string {
-  const named = reference.counterpart === reference.name ? '' : `\`${reference.counterpart}\` `;
-  return named + link(reference, place);
+function codeLink(reference: Reference, bases: LinkBases): string {
+  const prefix = reference.counterpart === reference.name ? '' : `\`${reference.counterpart}\` `;
+  return prefix + link(reference, bases);
 }
 
-/** The places for which links are made: the folder at which their text begins, and the folder of the page. */
-interface Place {
+/** Link texts are relative to `root`, and link targets to `page`. */
+interface LinkBases {
   readonly root: string;
   readonly page: string;
 }
 
 function link(
   { file, line }: { readonly file: string; readonly line: number },
-  { root, page }: Place,
+  { root, page }: LinkBases,
 ): string {
   return `[${path(root, file)}:${line}](${path(page, file)}#L${line})`;
 }
@@ -122,29 +131,29 @@ function path(from: string, to: string): string {
   return relative(from, to).split(sep).join('/');
 }
 
-/** A function of the protocol as it is deployed, and the action of the specification that it takes. */
-interface DeployedStep {
+/** A production function, and the action of the specification that it implements. */
+interface Implementation {
   readonly action: string;
   readonly name: string;
   readonly file: string;
 }
 
 /**
- * The functions in a folder that take actions. Each says which one it takes, in an effect that becomes a line of the node's
- * trace: `{ type: 'action', action: 'Phase1b', … }`.
+ * Finds the functions in a directory that implement actions. Each names its action in the effect that becomes a trace
+ * event: `{ type: 'action', action: 'Phase1b', … }`.
  *
- * @returns none if there is no such folder, as where only compiled code is installed
+ * @returns an empty list if the directory does not exist, as in an installation without sources
  */
-function deployedSteps(folder: string): readonly DeployedStep[] {
+function findImplementations(folder: string): readonly Implementation[] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
     .toSorted()
-    .flatMap((name) => stepsIn(join(folder, name)));
+    .flatMap((name) => implementationsIn(join(folder, name)));
 }
 
-function stepsIn(file: string): readonly DeployedStep[] {
-  const steps: DeployedStep[] = [];
+function implementationsIn(file: string): readonly Implementation[] {
+  const steps: Implementation[] = [];
   let name = '';
   for (const text of readFileSync(file, 'utf8').split('\n')) {
     name = /^(?:export )?function (\w+)/.exec(text)?.[1] ?? name;

@@ -1,7 +1,7 @@
 import { parseModule } from '@synod/compiler';
 import { describe, expect, it } from 'vitest';
-import { textOf } from './difference.js';
-import { definitionsOf } from './spec-definitions.js';
+import { moduleDefinitions } from './spec-definitions.js';
+import { joinTokens } from './tokens.js';
 
 const text = `---- MODULE M ----
 EXTENDS Naturals
@@ -20,16 +20,16 @@ THEOREM Easy == TRUE
 THEOREM FALSE
 ====`;
 
-describe('the definitions of a module', async () => {
-  const definitions = definitionsOf(await parseModule(text, 'M.tla'));
+describe('moduleDefinitions', async () => {
+  const definitions = moduleDefinitions(await parseModule(text, 'M.tla'));
 
-  it('are all that it names, with their formals and their text', () => {
+  it('lists every named unit with its parameters and text', () => {
     expect(
       definitions.map(({ kind, name, formals, line, text: tokens }) => [
         kind,
         `${name}(${formals.join()})`,
         line,
-        textOf(tokens),
+        joinTokens(tokens),
       ]),
     ).toEqual([
       ['constant', 'N()', 3, ''],
@@ -45,7 +45,7 @@ describe('the definitions of a module', async () => {
     ]);
   });
 
-  it('know their module and file', () => {
+  it('records the module and the file', () => {
     expect(new Set(definitions.map(({ module, file }) => `${module} ${file}`))).toEqual(new Set(['M M.tla']));
   });
 });

@@ -2,39 +2,37 @@ import { join } from 'node:path';
 import { type Expression, linesOf, type Module, parseModule, type Span } from '@synod/compiler';
 import { InputError } from '@synod/tla';
 import { readModuleText } from '@synod/tla/node';
-import { type Token, tokensOfLine } from './difference.js';
+import { type Token, tokensOfLine } from './tokens.js';
 
-/** Something that a module gives a name to. */
+/** A named unit of a TLA+ module. */
 export interface SpecDefinition {
   readonly module: string;
   readonly name: string;
   readonly kind: 'definition' | 'instance' | 'assumption' | 'theorem' | 'constant' | 'variable';
   readonly formals: readonly string[];
   readonly file: string;
-  /** Where it begins. */
   readonly line: number;
-  /** The text after its `==`, without comments; empty for a mere declaration. */
+  /** The tokens after `==`, without comments. Empty for a constant or a variable. */
   readonly text: readonly Token[];
   readonly body: Expression | undefined;
 }
 
 /**
- * All that a module names, in its order: definitions, named instances, assumptions and theorems, constants and
- * variables.
+ * Reads a module's named units in source order: definitions, instances, assumptions, theorems, constants and variables.
  *
- * @param folder where `<module>.tla` lies; the definitions' files are this joined with its name
- * @throws InputError if it cannot be read, or is not TLA+
+ * @param folder the directory that contains `<module>.tla`
+ * @throws InputError if the file cannot be read or has a syntax error
  */
 export async function readDefinitions(folder: string, module: string): Promise<readonly SpecDefinition[]> {
   const file = join(folder, `${module}.tla`);
   const text = await readModuleText(file);
   if (text === undefined) throw new InputError('no-module', 'there is no such module', { file });
-  return definitionsOf(await parseModule(text, file));
+  return moduleDefinitions(await parseModule(text, file));
 }
 
-/** The same, of a module that has been read. */
-export function definitionsOf(module: Module): readonly SpecDefinition[] {
-  const described = (
+/** Lists the named units of a parsed module. */
+export function moduleDefinitions(module: Module): readonly SpecDefinition[] {
+  const toDefinition = (
     kind: SpecDefinition['kind'],
     name: string,
     { file, line }: Span,
@@ -56,20 +54,20 @@ export function definitionsOf(module: Module): readonly SpecDefinition[] {
       case 'constants':
       case 'variables': {
         const kind = unit.type === 'constants' ? 'constant' : 'variable';
-        return unit.names.map(({ name, span }) => described(kind, name, span));
+        return unit.names.map(({ name, span }) => toDefinition(kind, name, span));
       }
       case 'definition':
       case 'instance': {
         if (unit.name === undefined) return [];
         const formals = unit.parameters.map(({ name }) => name);
         const body = unit.type === 'definition' ? unit.body : undefined;
-        return [described(unit.type, unit.name, unit.span, { formals, text: text(), body })];
+        return [toDefinition(unit.type, unit.name, unit.span, { formals, text: text(), body })];
       }
       case 'assume':
       case 'theorem': {
         if (unit.name === undefined) return [];
         const kind = unit.type === 'assume' ? 'assumption' : 'theorem';
-        return [described(kind, unit.name, unit.span, { text: text(), body: unit.body })];
+        return [toDefinition(kind, unit.name, unit.span, { text: text(), body: unit.body })];
       }
     }
   });

@@ -25,13 +25,13 @@ export { h, i as j } from './h.js';
 export type { K } from './k.js';
 `;
 
-describe('a source', () => {
-  const { declarations, tags, passedOn } = readSource(text, 'f.ts');
+describe('readSource', () => {
+  const { declarations, tags, reexports } = readSource(text, 'f.ts');
   const trailing = (name: string): readonly string[] =>
     declarations.find((declaration) => declaration.name === name)?.trailing.map((comment) => comment.text) ??
     [];
 
-  it('has the functions, types and fields that it exports', () => {
+  it('lists the exported functions, types and fields', () => {
     expect(declarations.map(({ kind, name, line }) => [kind, name, line])).toEqual([
       ['function', 'f', 3],
       ['function', 'g', 14],
@@ -41,12 +41,12 @@ describe('a source', () => {
     expect(declarations[0]?.parameters).toEqual(['k', '…', 'b']);
   });
 
-  it('has trailing comments, and neither strings nor other comments', () => {
+  it('collects trailing comments, but not strings or other comments', () => {
     expect(trailing('f')).toEqual([' opens', ' trails', ' closes']);
     expect(trailing('g')).toEqual([" g's own"]);
   });
 
-  it('has references, each with what it documents', () => {
+  it('links each @spec tag to the declaration that it documents', () => {
     expect(tags.map(({ reference, line, declaration }) => [reference, line, declaration?.name])).toEqual([
       ['M!f', 2, 'f'],
       ['M!g', 12, 'g'],
@@ -55,11 +55,11 @@ describe('a source', () => {
     ]);
   });
 
-  it('passes names on', () => {
-    expect(passedOn).toEqual(['h', 'j', 'K']);
+  it('lists re-exported names', () => {
+    expect(reexports).toEqual(['h', 'j', 'K']);
   });
 
-  it('that is not TypeScript is refused, with the line', () => {
+  it('rejects a syntax error with its line', () => {
     expect(() => readSource('const a = 1;\nexport function (', 'bad.ts')).toThrow(
       expect.objectContaining({ code: 'typescript-syntax', place: { file: 'bad.ts', line: 2 } }),
     );

@@ -1,27 +1,24 @@
-import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { InputError } from '@synod/tla';
 import { type Comment, Parser } from 'acorn';
 
-/** A `//` comment after code on the same line: what stands behind its slashes. */
-export interface Trailing {
+/** A `//` comment that follows code on the same line. `text` excludes the slashes. */
+export interface TrailingComment {
   readonly line: number;
   readonly text: string;
 }
 
-/** Something that a file exports, or a field of a type that it exports. */
+/** An exported function or type, or a field of an exported type. */
 export interface Declaration {
   readonly kind: 'function' | 'type' | 'field';
   readonly name: string;
-  /** The names of a function's parameters; a pattern is `…`. */
+  /** A function's parameter names. A destructuring pattern appears as `…`. */
   readonly parameters: readonly string[];
   readonly line: number;
-  readonly trailing: readonly Trailing[];
+  readonly trailing: readonly TrailingComment[];
 }
 
-/** A `@spec` in a comment, and the declaration that it stands directly above. */
+/** A `@spec` tag, and the declaration directly below its comment. */
 export interface Tag {
   /** The text after the tag, such as `Paxos!Phase1b`. */
   readonly reference: string;
@@ -34,91 +31,95 @@ export interface Source {
   readonly file: string;
   readonly declarations: readonly Declaration[];
   readonly tags: readonly Tag[];
-  /** The names in its `export { … }`. */
-  readonly passedOn: readonly string[];
+  /** The names in its `export { … }` statements. */
+  readonly reexports: readonly string[];
 }
 
 /**
- * Reads what a file exports, with the comments that refer to a specification.
+ * Extracts a file's exported declarations, their trailing comments and its `@spec` tags.
  *
- * @throws InputError if it is not TypeScript
+ * @throws InputError on a syntax error
  */
 export function readSource(text: string, file: string): Source {
   const parsed = parseTypeScript(text, file);
   const exported = parsed.statements.filter(({ type }) => type === 'ExportNamedDeclaration');
-  const placed = exported.flatMap((statement) => declarationsIn(statement, parsed));
+  const located = exported.flatMap((statement) => declarationsIn(statement, parsed));
   return {
     file,
-    declarations: placed.map(({ declaration }) => declaration),
-    tags: parsed.comments.flatMap((comment) => tagsIn(comment, placed, parsed)),
-    passedOn: exported
+    declarations: located.map(({ declaration }) => declaration),
+    tags: parsed.comments.flatMap((comment) => tagsIn(comment, located, parsed)),
+    reexports: exported
       .flatMap((statement) => nodesIn(statement, 'specifiers'))
       .flatMap((specifier) => nameOf(nodeIn(specifier, 'exported')) ?? []),
   };
 }
 
-interface Placed {
+interface LocatedDeclaration {
   readonly start: number;
   readonly declaration: Declaration;
 }
 
-function declarationsIn(statement: Node, parsed: Parsed): readonly Placed[] {
+function declarationsIn(statement: Node, parsed: ParsedFile): readonly LocatedDeclaration[] {
   const declared = nodeIn(statement, 'declaration');
   if (declared === undefined) return [];
   const { start } = statement;
   switch (declared.type) {
     case 'FunctionDeclaration':
-      return placedFunction(start, declared, declared, parsed);
+      return locateFunction(start, declared, declared, parsed);
     case 'VariableDeclaration':
       return nodesIn(declared, 'declarations').flatMap((variable) => {
-        const value = marked(nodeIn(variable, 'init'));
+        const value = unwrapOperator(nodeIn(variable, 'init'));
         const isFunction = value?.type === 'ArrowFunctionExpression' || value?.type === 'FunctionExpression';
-        return isFunction ? placedFunction(start, variable, value, parsed) : [];
+        return isFunction ? locateFunction(start, variable, value, parsed) : [];
       });
     case 'TSTypeAliasDeclaration':
     case 'TSInterfaceDeclaration':
-      return [...placedAt(start, 'type', declared, parsed), ...fieldsIn(declared, parsed)];
+      return [...locate(start, 'type', declared, parsed), ...fieldsIn(declared, parsed)];
     default:
       return [];
   }
 }
 
 /**
- * The function in `operator(…)`, which marks a function that depends only on its arguments. Anything else is
- * returned as it is.
+ * Unwraps `operator(fn)`, which marks a function as depending only on its arguments. Returns any other node unchanged.
  */
-function marked(value: Node | undefined): Node | undefined {
+function unwrapOperator(value: Node | undefined): Node | undefined {
   const isMarked = value?.type === 'CallExpression' && nameOf(nodeIn(value, 'callee')) === 'operator';
   return isMarked ? nodesIn(value, 'arguments')[0] : value;
 }
 
-function placedFunction(start: number, named: Node, code: Node, parsed: Parsed): readonly Placed[] {
+function locateFunction(
+  start: number,
+  named: Node,
+  code: Node,
+  parsed: ParsedFile,
+): readonly LocatedDeclaration[] {
   const parameters = nodesIn(code, 'params').map(
     (parameter) => nameOf(parameter) ?? nameOf(nodeIn(parameter, 'left')) ?? '…',
   );
-  return placedAt(start, 'function', named, parsed, parameters);
+  return locate(start, 'function', named, parsed, parameters);
 }
 
-function fieldsIn(node: Node, parsed: Parsed): readonly Placed[] {
-  const own = node.type === 'TSPropertySignature' ? placedAt(node.start, 'field', node, parsed) : [];
+function fieldsIn(node: Node, parsed: ParsedFile): readonly LocatedDeclaration[] {
+  const own = node.type === 'TSPropertySignature' ? locate(node.start, 'field', node, parsed) : [];
   return [...own, ...childrenOf(node).flatMap((child) => fieldsIn(child, parsed))];
 }
 
-function placedAt(
+function locate(
   start: number,
   kind: Declaration['kind'],
   node: Node,
-  parsed: Parsed,
+  parsed: ParsedFile,
   parameters: readonly string[] = [],
-): readonly Placed[] {
+): readonly LocatedDeclaration[] {
   const name = nameOf(nodeIn(node, 'id') ?? nodeIn(node, 'key'));
   if (name === undefined) return [];
   const trailing = trailingIn(start, node.end, parsed);
   return [{ start, declaration: { kind, name, parameters, line: parsed.lineOf(start), trailing } }];
 }
 
-/** The trailing comments of the lines from one offset to another. */
-function trailingIn(start: number, end: number, parsed: Parsed): readonly Trailing[] {
+/** The trailing comments on the lines between two offsets. */
+function trailingIn(start: number, end: number, parsed: ParsedFile): readonly TrailingComment[] {
   const { text, comments } = parsed;
   const endOfLine = text.indexOf('\n', end);
   return comments
@@ -128,10 +129,14 @@ function trailingIn(start: number, end: number, parsed: Parsed): readonly Traili
     .map((comment) => ({ line: parsed.lineOf(comment.start), text: comment.value }));
 }
 
-function tagsIn(comment: Comment, placed: readonly Placed[], parsed: Parsed): readonly Tag[] {
+function tagsIn(
+  comment: Comment,
+  located: readonly LocatedDeclaration[],
+  parsed: ParsedFile,
+): readonly Tag[] {
   const isDocumentation = comment.type === 'Block' && comment.value.startsWith('*');
   const next = isDocumentation ? comment.end + parsed.text.slice(comment.end).search(/\S|$/) : undefined;
-  const declaration = placed.find(({ start }) => start === next)?.declaration;
+  const declaration = located.find(({ start }) => start === next)?.declaration;
   return Array.from(comment.value.matchAll(/@spec\b[ \t]*([^\s*]*)/g), (match) => ({
     reference: match[1] ?? '',
     line: parsed.lineOf(comment.start + 2 + match.index),
@@ -139,7 +144,7 @@ function tagsIn(comment: Comment, placed: readonly Placed[], parsed: Parsed): re
   }));
 }
 
-/** A node of the tree of a TypeScript file. What there is beside these fields depends on its type. */
+/** A syntax tree node. Its other fields depend on its type. */
 interface Node {
   readonly type: string;
   readonly start: number;
@@ -147,31 +152,26 @@ interface Node {
   readonly [field: string]: unknown;
 }
 
-/** A TypeScript file, parsed. */
-interface Parsed {
+interface ParsedFile {
   readonly text: string;
   readonly statements: readonly Node[];
-  /** In the order of the text. */
+  /** In source order. */
   readonly comments: readonly Comment[];
-  /** The line of an offset, counted from 1. */
+  /** Converts an offset to a 1-based line number. */
   lineOf(offset: number): number;
 }
 
 const typescript = Parser.extend(tsPlugin());
 
-/**
- * Parses a TypeScript file.
- *
- * @throws InputError `typescript-syntax` if it is none
- */
-function parseTypeScript(text: string, file: string): Parsed {
+/** @throws InputError `typescript-syntax` on a syntax error */
+function parseTypeScript(text: string, file: string): ParsedFile {
   const comments = new Map<number, Comment>();
   const lineOf = (offset: number): number => text.slice(0, offset).split('\n').length;
   try {
     const program = typescript.parse(text, {
       ecmaVersion: 2023,
       sourceType: 'module',
-      // Where the parser goes back and tries again, it tells of a comment twice.
+      // Key by offset, because the parser reports a comment again when it backtracks.
       onComment: (block, value, start, end) =>
         comments.set(start, { type: block ? 'Block' : 'Line', value, start, end }),
     });
@@ -189,7 +189,7 @@ function parseTypeScript(text: string, file: string): Parsed {
   }
 }
 
-/** The nodes directly within a node, whatever their role. */
+/** The direct children of a node. */
 function childrenOf(node: Node): readonly Node[] {
   return Object.values(node)
     .flatMap((value): readonly unknown[] => (Array.isArray(value) ? value : [value]))
@@ -208,52 +208,11 @@ function nodesIn(node: Node, field: string): readonly Node[] {
   return Array.isArray(value) ? value.filter(isNode) : [];
 }
 
-/** The name of an identifier, or what an identifier's place holds instead of one. */
+/** The name of an identifier. Undefined for any other node. */
 function nameOf(node: Node | undefined): string | undefined {
   return node?.type === 'Identifier' ? String(node['name']) : undefined;
 }
 
 function isNode(value: unknown): value is Node {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value;
-}
-
-/** A package that transcribes a module. */
-export interface Transcription {
-  readonly module: string;
-  readonly folder: string;
-  /** The folder of its sources: `src`, or `src/MultiPaxos` where a package has several modules. */
-  readonly inner: string;
-  readonly sources: readonly Source[];
-  /** The exports of its `index.ts`. */
-  readonly exported: ReadonlySet<string>;
-}
-
-/** A declaration that says by its `@spec` what it transcribes. */
-export interface Counterpart extends Declaration {
-  readonly file: string;
-}
-
-/**
- * Reads the sources of a package, tests left out.
- *
- * @throws InputError if there are none, or one is not TypeScript
- */
-export async function readTranscription(module: string, folder: string): Promise<Transcription> {
-  const own = join(folder, 'src', module);
-  const inner = existsSync(own) ? own : join(folder, 'src');
-  const names = await readdir(inner, { recursive: true }).catch((cause: unknown) => {
-    throw new InputError(
-      'no-sources',
-      'there are no sources here to compare: specrefs needs a clone of synod',
-      { file: inner },
-      { cause },
-    );
-  });
-  const wanted = names.filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts')).toSorted();
-  const sources = await Promise.all(
-    wanted.map(async (name) => readSource(await readFile(join(inner, name), 'utf8'), join(inner, name))),
-  );
-  const index = sources.find(({ file }) => file === join(inner, 'index.ts'));
-  const exported = [...(index?.passedOn ?? []), ...(index?.declarations.map(({ name }) => name) ?? [])];
-  return { module, folder, inner, sources, exported: new Set(exported) };
 }

@@ -8,7 +8,7 @@ const phase2b = 'packages/paxos/src/Phase2b.ts';
 const index = 'packages/paxos/src/index.ts';
 const tag = '@spec Paxos!Phase2b';
 
-describe('a definition without its counterpart', () => {
+describe('a definition without a valid counterpart', () => {
   it.each<[string, readonly Edit[], readonly string[]]>([
     [
       'the function is gone',
@@ -63,12 +63,12 @@ describe('a definition without its counterpart', () => {
         'packages/consensus/src/index.ts:2: Consensus!chosen is a variable at specs/Consensus.tla:19, and its counterpart must be a field of a type',
       ],
     ],
-  ])('%s', async (_, edits, says) => {
-    expect(await problemsWith(edits)).toEqual(says);
+  ])('%s', async (_, edits, expected) => {
+    expect(await problemsWith(edits)).toEqual(expected);
   });
 });
 
-describe('parameters', () => {
+describe('mismatched parameters', () => {
   it.each<[string, Edit, string]>([
     [
       'of another name in the code',
@@ -99,14 +99,14 @@ describe('parameters', () => {
       },
       'packages/paxos/src/Inv.ts:9: Inv has the parameters (s, k) where specs/Paxos.tla:146 has no formals: they come last, after k and s',
     ],
-  ])('%s', async (_, edit, says) => {
-    expect(await problemsWith([edit])).toEqual([says]);
+  ])('%s', async (_, edit, expected) => {
+    expect(await problemsWith([edit])).toEqual([expected]);
   });
 });
 
-describe('a reference', () => {
+describe('an invalid @spec tag', () => {
   const init = 'packages/paxos/src/Init.ts';
-  /** Adds a reference, which leaves all others as they are. */
+  /** Appends a tag to the file, without moving the existing ones. */
   const added = (text: string): readonly Edit[] => [{ file: init, from: /$/, to: text }];
   const end = 15;
 
@@ -151,14 +151,14 @@ describe('a reference', () => {
       '/** @spec Paxos!Init */\nexport function Init2() {}\n',
       `Init2 claims Paxos!Init, which Init at ${init}:6 claims too`,
     ],
-  ])('%s', async (_, text, says) => {
+  ])('%s', async (_, text, expected) => {
     const problems = await problemsWith(added(text));
     expect(problems).toHaveLength(1);
-    expect(problems[0]?.replace(/:\d+: /, ' ')).toBe(`${init} ${says}`);
+    expect(problems[0]?.replace(/:\d+: /, ' ')).toBe(`${init} ${expected}`);
     expect(Number(/:(\d+): /.exec(problems[0] ?? '')?.[1])).toBeGreaterThanOrEqual(end - 1);
   });
 
-  it("in a test is nobody's business", async () => {
+  it('is ignored in a test file', async () => {
     const problems = await withTree([], async (tree) => {
       writeFileSync(join(tree, 'packages/paxos/src/Init.test.ts'), '/** @spec Nowhere */ const x = (\n');
       return (await compareTree(tree)).problems;

@@ -5,7 +5,7 @@ import { problemsWith } from './support.js';
 const list = 'tools/selfcheck/specrefs/src/exceptions.ts';
 const unneeded = `its exception in ${list} is not needed any more`;
 
-const also = (exception: Exception): readonly Exception[] => [...exceptions, exception];
+const withException = (exception: Exception): readonly Exception[] => [...exceptions, exception];
 const none = (...definitions: string[]): Exception => ({
   type: 'none',
   definitions,
@@ -13,33 +13,33 @@ const none = (...definitions: string[]): Exception => ({
 });
 
 describe('the list of exceptions', () => {
-  it('needs each of them: without the list there is one problem for each', async () => {
+  it('is minimal: without it, each entry causes one problem', async () => {
     const keys = exceptions.flatMap(({ definitions }) => definitions);
     const problems = await problemsWith([], [], true);
-    const isTold = (key: string): boolean => {
+    const isReported = (key: string): boolean => {
       const [module, name] = key.split('!');
-      const told = new RegExp(
+      const pattern = new RegExp(
         `^specs/${module}\\.tla:.*\\b${name}\\b|: \\w+ (?:transcribes|claims) ${key}\\b`,
       );
-      return problems.some((text) => told.test(text));
+      return problems.some((text) => pattern.test(text));
     };
-    expect(keys.filter((key) => !isTold(key))).toEqual([]);
+    expect(keys.filter((key) => !isReported(key))).toEqual([]);
     expect(problems).toHaveLength(keys.length);
   });
 
-  it('gives a reason for each', () => {
+  it('gives a reason for each entry', () => {
     expect(exceptions.filter(({ reason }) => reason.length < 20)).toEqual([]);
   });
 });
 
 describe('an exception', () => {
-  it('for what has a counterpart is not needed', async () => {
-    expect(await problemsWith([], also(none('Paxos!Send')))).toEqual([
+  it('is reported if the definition has a counterpart', async () => {
+    expect(await problemsWith([], withException(none('Paxos!Send')))).toEqual([
       `specs/Paxos.tla:67: Send at packages/paxos/src/Send.ts:6 transcribes it: ${unneeded}`,
     ]);
   });
 
-  it('for what has got one is not needed any more', async () => {
+  it('is reported when the definition gains a counterpart', async () => {
     const to = '/** @spec Paxos!vars */\nexport function vars() {}\n';
     const problems = await problemsWith([{ file: 'packages/paxos/src/index.ts', from: /^/, to }]);
     expect(problems).toEqual([
@@ -47,27 +47,27 @@ describe('an exception', () => {
     ]);
   });
 
-  it('for what no module defines is reported', async () => {
-    expect(await problemsWith([], also(none('Paxos!Gone', 'Raft!Init')))).toEqual([
+  it('is reported if no module has the definition', async () => {
+    expect(await problemsWith([], withException(none('Paxos!Gone', 'Raft!Init')))).toEqual([
       `${list}:1: there is an exception for Paxos!Gone, which no module defines`,
       `${list}:1: there is an exception for Raft!Init, which no module defines`,
     ]);
   });
 
-  it('that is made twice is reported', async () => {
-    expect(await problemsWith([], also(none('Paxos!vars')))).toEqual([
+  it('is reported if it is a duplicate', async () => {
+    expect(await problemsWith([], withException(none('Paxos!vars')))).toEqual([
       `${list}:1: there are two exceptions for Paxos!vars`,
     ]);
   });
 
-  it('for other names is not needed where there is one counterpart, of the right name', async () => {
+  it('of type "names" is reported if there is a single counterpart with the right name', async () => {
     const names: Exception = { type: 'names', definitions: ['Paxos!Send'], names: ['Send'], reason: 'none' };
-    expect(await problemsWith([], also(names))).toEqual([
+    expect(await problemsWith([], withException(names))).toEqual([
       `specs/Paxos.tla:67: Send has one counterpart, of its name: ${unneeded}`,
     ]);
   });
 
-  it('for other names wants all of them, and no others', async () => {
+  it('of type "names" requires exactly the listed names', async () => {
     const file = 'packages/paxos/src/TypeOK.ts';
     const problems = await problemsWith([
       { file, from: 'function isMessage', to: 'function messageOK' },
@@ -79,7 +79,7 @@ describe('an exception', () => {
     ]);
   });
 
-  it('for other names wants the text at one of them', async () => {
+  it('of type "names" requires one counterpart to quote the definition', async () => {
     const problems = await problemsWith([
       { file: 'packages/paxos/src/TypeOK.ts', from: ' @spec Paxos!Message', to: '' },
     ]);
@@ -89,21 +89,21 @@ describe('an exception', () => {
     ]);
   });
 
-  it('for what is taken over holds as long as it is the same word for word', async () => {
+  it('of type "taken over" requires identical text', async () => {
     const edit = { file: 'specs/Paxos.tla', from: 'Ballot \\subseteq Nat', to: 'Ballot \\subseteq Int' };
     expect(await problemsWith([edit])).toEqual([
       'specs/Paxos.tla:27: Paxos!BallotAssumption is said to be Voting!BallotAssumption word for word, and has "Ballot \\subseteq Int" where specs/Voting.tla:37 has "Ballot \\subseteq Nat"',
     ]);
   });
 
-  it('for other names wants them exported', async () => {
+  it('of type "names" requires the counterparts to be exported', async () => {
     const edit = { file: 'packages/paxos/src/index.ts', from: 'isMessage, ', to: '' };
     expect(await problemsWith([edit])).toEqual([
       'packages/paxos/src/TypeOK.ts:6: isMessage transcribes Paxos!Message, and packages/paxos/src/index.ts does not export it',
     ]);
   });
 
-  it('for what is taken over wants it to be of the same kind', async () => {
+  it('of type "taken over" requires the same kind of definition', async () => {
     const from: Exception = {
       type: 'taken over',
       definitions: ['Paxos!votes'],
@@ -116,7 +116,7 @@ describe('an exception', () => {
     ]);
   });
 
-  it('for what is taken over holds as long as it is there', async () => {
+  it('of type "taken over" requires the other definition to exist', async () => {
     const from: Exception = {
       type: 'taken over',
       definitions: ['Paxos!vars'],

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { compareText } from '../src/index.js';
 import { compareTree, packagesIn, withTree } from './support.js';
 
-describe('input that cannot be used', () => {
-  it('is a module that is not there', async () => {
+describe('invalid input', () => {
+  it('rejects a missing module', async () => {
     await withTree([], async (tree) => {
       rmSync(join(tree, 'specs/Voting.tla'));
       await expect(compareTree(tree)).rejects.toMatchObject({
@@ -15,7 +15,7 @@ describe('input that cannot be used', () => {
     });
   });
 
-  it('is a module that is not TLA+', async () => {
+  it('rejects a module with a syntax error', async () => {
     const edit = { file: 'specs/Paxos.tla', from: 'Send(m) ==', to: 'Send(m ==' };
     await withTree([edit], async (tree) => {
       await expect(compareTree(tree)).rejects.toMatchObject({
@@ -25,7 +25,7 @@ describe('input that cannot be used', () => {
     });
   });
 
-  it('is a package that is not there', async () => {
+  it('rejects a missing package', async () => {
     await withTree([], async (tree) => {
       const packages = { ...packagesIn(tree), Voting: join(tree, 'nowhere') };
       await expect(compareText(join(tree, 'specs'), packages)).rejects.toMatchObject({
@@ -35,7 +35,7 @@ describe('input that cannot be used', () => {
     });
   });
 
-  it('is a source that is not TypeScript', async () => {
+  it('rejects a source file with a syntax error', async () => {
     const edit = { file: 'packages/paxos/src/Send.ts', from: /;$/m, to: '(' };
     await withTree([edit], async (tree) => {
       await expect(compareTree(tree)).rejects.toMatchObject({

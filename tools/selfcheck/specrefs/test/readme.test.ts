@@ -6,7 +6,7 @@ import { root } from './support.js';
 
 const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
 
-it('the example of the README runs', async () => {
+it('runs the README example', async () => {
   const [, example = ''] = /```ts\n(.*?)```/s.exec(readme) ?? [];
   const body = example.replace(/^import .*\n/, '').replaceAll(/'((?:specs|packages)[^']*)'/g, `'${root}/$1'`);
   const log = vi.spyOn(console, 'log').mockReturnValue();

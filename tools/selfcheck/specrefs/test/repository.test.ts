@@ -5,13 +5,13 @@ import { markdownPage, summary } from '../src/index.js';
 import { compareTree, root } from './support.js';
 
 describe('this repository', () => {
-  it('transcribes its specifications word for word, or says why not', async () => {
+  it('quotes every definition exactly or has an exception for it', async () => {
     const comparison = await compareTree(root);
     expect(comparison.problems).toEqual([]);
     expect(summary(comparison)).toBe('203 definitions: 140 transcribed, 63 exceptions');
   });
 
-  it('says where each definition and its counterpart stand', async () => {
+  it('locates each definition and its counterpart', async () => {
     const { references } = await compareTree(root);
     expect(references).toContainEqual({
       module: 'Paxos',
@@ -24,10 +24,10 @@ describe('this repository', () => {
     });
   });
 
-  it('has docs/specrefs.md as it is generated; if not: synod specrefs --write', async () => {
+  it('has an up-to-date docs/specrefs.md (regenerate with synod specrefs --write)', async () => {
     const page = markdownPage(await compareTree(root), root, join(root, 'docs'));
     expect(readFileSync(join(root, 'docs/specrefs.md'), 'utf8')).toBe(page);
-    // The functions of a deployed cluster for each action of Paxos and of ReplicatedLog.
+    // The production functions that implement each action of Paxos.
     const deployed = Array.from(page.matchAll(/^\| `(Phase\w+)` .* \| (`.*) \|$/gm), ([, action, cell]) => [
       action,
       cell?.replaceAll(/`(\w+)` \[[^\]]*\]\([^)]*\)/g, '$1'),
@@ -37,7 +37,7 @@ describe('this repository', () => {
       ['Phase1b', 'promise'],
       ['Phase2a', 'propose'],
       ['Phase2b', 'vote'],
-      // Those of ReplicatedLog.
+      // The same for ReplicatedLog.
       ['Phase1a', 'begin, rejected'],
       ['Phase1b', 'promise, begin'],
       ['Phase2a', 'name'],

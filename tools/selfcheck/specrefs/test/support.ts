@@ -6,19 +6,19 @@ import { type Comparison, compareText, type Exception } from '../src/index.js';
 
 export const root: string = resolve(import.meta.dirname, '../../../..');
 
-/** The modules that are transcribed, and the packages that do it. */
+/** The transcribed modules and their packages. */
 const modules = transcriptions.map(({ specification, package: name }) => [specification.name, name] as const);
 
-/** The modules of a single value. Most tests look at these alone, because each reads all the text anew. */
-const single = new Set(['Consensus', 'Voting', 'Paxos']);
+/** The single-decree modules. Most tests use only these, because each test parses all sources again. */
+const singleDecree = new Set(['Consensus', 'Voting', 'Paxos']);
 
-/** The folders of the packages in a tree like this repository, which may lack some. */
+/** The package directories that exist in a full or partial copy of this repository. */
 export function packagesIn(tree: string): { readonly [module: string]: string } {
   const present = modules.filter(([, name]) => existsSync(join(tree, 'packages', name)));
   return Object.fromEntries(present.map(([module, name]) => [module, join(tree, 'packages', name)]));
 }
 
-/** A change of a text in a file. */
+/** A text replacement in a file. */
 export interface Edit {
   readonly file: string;
   readonly from: string | RegExp;
@@ -26,19 +26,19 @@ export interface Edit {
 }
 
 /**
- * Makes a copy of the specifications and of the packages' sources, changes it, and lets it be compared.
+ * Runs `work` on an edited temporary copy of the specifications and the packages' sources.
  *
- * @param whole whether the modules of the replicated log are in it
+ * @param allModules whether to include the modules of the replicated log
  */
 export async function withTree<T>(
   edits: readonly Edit[],
   work: (tree: string) => Promise<T>,
-  whole = false,
+  allModules = false,
 ): Promise<T> {
   const tree = mkdtempSync(join(realpathSync(tmpdir()), 'synod-specrefs-'));
   try {
     for (const [module, name] of modules) {
-      if (!whole && !single.has(module)) continue;
+      if (!allModules && !singleDecree.has(module)) continue;
       cpSync(join(root, 'specs', `${module}.tla`), join(tree, 'specs', `${module}.tla`));
       const folder = join('packages', name, 'src');
       cpSync(join(root, folder), join(tree, folder), { recursive: true });
@@ -55,23 +55,22 @@ export async function withTree<T>(
   }
 }
 
-/** Compares a tree. */
 export function compareTree(tree: string, exceptions?: readonly Exception[]): Promise<Comparison> {
   const packages = packagesIn(tree);
-  const isThere = (key: string): boolean =>
+  const isPresent = (key: string): boolean =>
     modules.every(([module]) => !key.startsWith(`${module}!`) || Object.hasOwn(packages, module));
-  const known = exceptions?.map((exception) => ({
+  const applicable = exceptions?.map((exception) => ({
     ...exception,
-    definitions: exception.definitions.filter(isThere),
+    definitions: exception.definitions.filter(isPresent),
   }));
-  return compareText(join(tree, 'specs'), packages, known);
+  return compareText(join(tree, 'specs'), packages, applicable);
 }
 
-/** The problems of a changed copy, as the command line shows them, with files named from the copy's folder. */
+/** The problems of an edited copy, formatted as by the CLI, with paths relative to the copy. */
 export function problemsWith(
   edits: readonly Edit[],
   exceptions?: readonly Exception[],
-  whole = false,
+  allModules = false,
 ): Promise<readonly string[]> {
   const compared = async (tree: string): Promise<readonly string[]> => {
     const { problems } = await compareTree(tree, exceptions);
@@ -79,5 +78,5 @@ export function problemsWith(
       `${file}:${line}: ${message}`.replaceAll(`${tree}/`, ''),
     );
   };
-  return withTree(edits, compared, whole);
+  return withTree(edits, compared, allModules);
 }

@@ -4,7 +4,7 @@ import { compareTree, type Edit, problemsWith, withTree } from './support.js';
 const paxos = 'specs/Paxos.tla';
 const phase2b = 'packages/paxos/src/Phase2b.ts';
 
-describe('a text that differs', () => {
+describe('a text mismatch', () => {
   it.each<[string, Edit, string]>([
     [
       'a guard of the specification',
@@ -66,13 +66,13 @@ describe('a text that differs', () => {
       { file: 'packages/paxos/src/TypeOK.ts', from: '{"2b"}', to: '{"2c"}' },
       'packages/paxos/src/TypeOK.ts:13: has',
     ],
-  ])('%s', async (_, edit, says) => {
+  ])('%s', async (_, edit, expected) => {
     const problems = await problemsWith([edit]);
     expect(problems).toHaveLength(1);
-    expect(problems[0]).toContain(says);
+    expect(problems[0]).toContain(expected);
   });
 
-  it('tells programs the two conjuncts and their places', async () => {
+  it('reports both conjuncts and their lines as fields', async () => {
     const edit = { file: paxos, from: 'm.bal >= maxBal[a]', to: 'm.bal > maxBal[a]' };
     const { problems } = await withTree([edit], (tree) => compareTree(tree));
     expect(problems).toMatchObject([
@@ -90,7 +90,7 @@ describe('a text that differs', () => {
 });
 
 describe('indentation', () => {
-  it('tells where comments have the words of the specification and another meaning', async () => {
+  it('reports comments whose indentation changes their meaning', async () => {
     const from = '      // /\\ UNCHANGED <<maxVBal, maxVal>>';
     const to = '      //          /\\ UNCHANGED <<maxVBal, maxVal>>';
     const problems = await problemsWith([{ file: 'packages/paxos/src/Phase1b.ts', from, to }]);
@@ -100,7 +100,7 @@ describe('indentation', () => {
     );
   });
 
-  it('tells a bullet that is nested otherwise', async () => {
+  it('reports a bullet that is nested differently', async () => {
     const from = '//                                                 => mm.val';
     const to = '//                                                  => mm.val';
     const problems = await problemsWith([{ file: 'packages/paxos/src/Inv.ts', from, to }]);
@@ -110,7 +110,7 @@ describe('indentation', () => {
   });
 });
 
-describe('what is not a difference', () => {
+describe('an edit that is not a mismatch', () => {
   it.each<[string, Edit]>([
     [
       'a comment in the module',

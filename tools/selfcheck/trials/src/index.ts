@@ -1,30 +1,31 @@
-import { ledger, logStorage } from './log-storage-trials.js';
+import { ledger } from './storage/ledger.js';
+import { logStorage } from './storage/log.js';
 import {
-  crashTrial,
-  damageTrial,
-  failureTrial,
   type StorageOptions,
   type StorageTrial,
-} from './storage-trial.js';
+  testCorruption,
+  testCrashes,
+  testIoErrors,
+} from './storage/recovery.js';
 
-export { type LifeTrialOptions, tryLife } from './life-trial.js';
-export { type LogTrialOptions, tryLog } from './replicated-log-trial.js';
-export { type ServiceTrialOptions, tryServices } from './service-trial.js';
-export { type SoakTrialOptions, trySoak } from './soak-trial.js';
-export { type StorageTrial, storageText } from './storage-trial.js';
-export type { JudgedTrace, TrialHost } from './trial-host.js';
-export { type Members, type MembersOptions, trialMembers } from './trial-members.js';
-export type { TrialOptions, TrialResult } from './trial-report.js';
-export { tryValues, type ValueTrialOptions } from './value-trial.js';
+export { type Members, type MembersOptions, trialMembers } from './cluster.js';
+export type { JudgedTrace, TrialHost } from './host.js';
+export type { TrialOptions, TrialResult } from './report.js';
+export { type StorageTrial, storageText } from './storage/recovery.js';
+export { type LifeTrialOptions, tryLife } from './suites/lifecycle.js';
+export { type LogTrialOptions, tryLog } from './suites/replicated-log.js';
+export { type ServiceTrialOptions, tryServices } from './suites/services.js';
+export { tryValues, type ValueTrialOptions } from './suites/single-decree.js';
+export { type SoakTrialOptions, trySoak } from './suites/soak.js';
 
-/** `synod ledger --trial`: the disk of a node crashes, fails and is damaged at every place. */
+/** Runs `synod ledger --trial`: injects a crash, an I/O error and corruption at every position of a node's storage. */
 export async function tryStorage(options: Omit<StorageOptions, 'records'>): Promise<readonly StorageTrial[]> {
   return [
-    await crashTrial(ledger, { ...options, records: 1000 }),
-    await failureTrial(ledger, { ...options, records: 100 }),
-    await damageTrial(ledger, { ...options, records: 100 }),
-    await crashTrial(logStorage, { ...options, records: 20 }),
-    await failureTrial(logStorage, { ...options, records: 20 }),
-    await damageTrial(logStorage, { ...options, records: 12 }),
+    await testCrashes(ledger, { ...options, records: 1000 }),
+    await testIoErrors(ledger, { ...options, records: 100 }),
+    await testCorruption(ledger, { ...options, records: 100 }),
+    await testCrashes(logStorage, { ...options, records: 20 }),
+    await testIoErrors(logStorage, { ...options, records: 20 }),
+    await testCorruption(logStorage, { ...options, records: 12 }),
   ];
 }

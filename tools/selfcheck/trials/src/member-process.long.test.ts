@@ -6,11 +6,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import type { MemberTask } from './trial-members.js';
+import type { MemberTask } from './cluster.js';
 
 const entry = resolve(import.meta.dirname, '../dist/member-process.js');
 
-test.each(['log', 'store', 'faulty store'] as const)('a member starts, and stops: %s', async (program) => {
+test.each(['log', 'store', 'faulty store'] as const)('starts and stops a member: %s', async (program) => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-member-'));
   try {
     const server = createServer().listen(0, '127.0.0.1');
@@ -20,10 +20,10 @@ test.each(['log', 'store', 'faulty store'] as const)('a member starts, and stops
     const options = { members: { a1: `127.0.0.1:${port}` }, data: join(folder, 'a1'), snapshotEvery: 65_536 };
     const task: MemberTask = { id: 'a1', program, commands: join(folder, 'commands'), options };
     const member = spawn(process.execPath, [entry, JSON.stringify(task)]);
-    const said = Promise.all([text(member.stdout), text(member.stderr)]);
+    const output = Promise.all([text(member.stdout), text(member.stderr)]);
     member.stdout.once('data', () => member.stdin.end());
     const [code] = await once(member, 'exit');
-    expect([code, ...(await said)]).toEqual([0, `a1 is ready at 127.0.0.1:${port}\n`, '']);
+    expect([code, ...(await output)]).toEqual([0, `a1 is ready at 127.0.0.1:${port}\n`, '']);
     expect(readFileSync(task.commands, 'utf8')).toBe('');
   } finally {
     rmSync(folder, { recursive: true, force: true });

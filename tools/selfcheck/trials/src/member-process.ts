@@ -1,5 +1,5 @@
-// One member in a process of its own. Its only argument is the options as JSON. It ends when standard input does: so it never
-// outlives whoever started it.
+// Runs one member in its own process. The only argument is a `MemberTask` as JSON. The process exits when standard
+// input closes, so it never outlives its parent.
 import { writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type {
@@ -11,15 +11,15 @@ import type {
   StoreQuestion,
   StoreReply,
 } from '@synod/services';
-import { badDisk, brokenNetwork, makeClocksWrong, noTrouble } from './member-faults.js';
-import type { MemberAnswer, MemberMessage, MemberTask } from './trial-members.js';
+import type { MemberAnswer, MemberMessage, MemberTask } from './cluster.js';
+import { faultyDisk, faultyTransport, installClockSkew, noFaults } from './faults/in-process.js';
 
 type Store = Replicated<StoreCommand, StoreAnswer, StoreQuestion, StoreReply>;
 
-/** The longest message between members, and what may wait for one of them, in bytes. */
-const room = { frame: 67_108_864, queue: 134_217_728 };
+/** The maximum size of a message between members and of the send queue for one peer, in bytes. */
+const transportLimits = { frame: 67_108_864, queue: 134_217_728 };
 
-// A terminal interrupts all processes. Whoever started this one says when it is to stop.
+// Ctrl-C in a terminal signals the whole process group. The parent decides when this process stops.
 process.on('SIGINT', () => {});
 try {
   const task = JSON.parse(process.argv[2] ?? '') as MemberTask;
@@ -31,7 +31,11 @@ try {
   process.exit(2);
 }
 
-/** Says that a member can be reached, and waits until it was told to stop. @throws what it could not go on after */
+/**
+ * Announces that the member is ready, and waits until it is stopped.
+ *
+ * @throws the member's fatal error, if any
+ */
 async function untilStopped(
   { id, options }: MemberTask,
   member: { readonly stop: () => Promise<void>; readonly stopped: Promise<void> },
@@ -39,13 +43,13 @@ async function untilStopped(
   const stop = (): void => void member.stop().catch(() => {});
   process.on('SIGTERM', stop);
   process.stdin.once('end', stop).once('error', stop).resume();
-  // Whoever started it may be gone already.
+  // The parent may have exited already.
   if (process.stdin.readableEnded) stop();
   console.log(`${id} is ready at ${options.members[id]}`);
   await member.stopped;
 }
 
-/** A log whose program keeps all commands, one a line. */
+/** Runs a replicated log whose application keeps all commands, one per line. */
 async function runLog(task: MemberTask): Promise<void> {
   const [{ openLog }, { pinoLog }] = await Promise.all([import('@synod/log'), import('@synod/runtime')]);
   const { id, options } = task;
@@ -60,38 +64,38 @@ async function runLog(task: MemberTask): Promise<void> {
         yield `${lines.slice(from, from + piece).join('\n')}\n`;
     },
   });
-  const follow = async (): Promise<void> => {
+  const apply = async (): Promise<void> => {
     for await (const entry of log.entries()) {
       if (entry.type === 'command') {
         lines.push(Buffer.from(entry.command).toString());
         continue;
       }
-      const pieces: Uint8Array[] = [];
-      for await (const piece of entry.chunks) pieces.push(piece);
-      lines = Buffer.concat(pieces).toString().split('\n').slice(0, -1);
+      const chunks: Uint8Array[] = [];
+      for await (const piece of entry.chunks) chunks.push(piece);
+      lines = Buffer.concat(chunks).toString().split('\n').slice(0, -1);
     }
   };
-  // If the member fails, both say why.
-  await Promise.all([untilStopped(task, log), follow()]);
+  // If the member fails, both reject with the reason.
+  await Promise.all([untilStopped(task, log), apply()]);
   writeFileSync(task.commands, lines.map((line) => `${line}\n`).join(''));
 }
 
-/** A store. A faulty one has the troubles that it is told of, a line of JSON each. */
+/** Runs a store. A faulty store reads fault settings and queries from standard input, one JSON object per line. */
 async function runStore(task: MemberTask): Promise<void> {
   const { id, program, commands, options } = task;
-  let trouble = noTrouble;
+  let trouble = noFaults;
   let member: Store | undefined;
-  const troubles = (): typeof trouble => trouble;
+  const currentFaults = (): typeof trouble => trouble;
   const isFaulty = program === 'faulty store';
   if (isFaulty) {
     createInterface(process.stdin).on('line', (line) => {
-      const told = JSON.parse(line) as MemberMessage;
-      if ('trouble' in told) trouble = told.trouble;
-      else void answer(member, told);
+      const message = JSON.parse(line) as MemberMessage;
+      if ('trouble' in message) trouble = message.trouble;
+      else void respond(member, message);
     });
-    makeClocksWrong(troubles);
+    installClockSkew(currentFaults);
   }
-  // The packages are loaded when the clocks are wrong already.
+  // Load the packages only after the clocks have been patched.
   const [{ pinoLog }, { replicate, store }] = await Promise.all([
     import('@synod/runtime'),
     import('@synod/services'),
@@ -102,27 +106,27 @@ async function runStore(task: MemberTask): Promise<void> {
     id,
     log,
     compareEvery: 1000,
-    ...(isFaulty ? await faultyParts(task, log, troubles) : { check: false }),
+    ...(isFaulty ? await faultyIo(task, log, currentFaults) : { check: false }),
   });
   member = started;
-  let difference: unknown;
+  let divergence: unknown;
   started.events.once('different', (found) => {
-    difference = found;
+    divergence = found;
     void started.stop();
   });
   await untilStopped(task, started);
-  if (difference !== undefined)
-    throw Object.assign(new Error(`members came to different states: ${JSON.stringify(difference)}`), {
+  if (divergence !== undefined)
+    throw Object.assign(new Error(`members came to different states: ${JSON.stringify(divergence)}`), {
       code: 'different',
     });
-  writeFileSync(commands, keysIn(started));
+  writeFileSync(commands, dumpKeys(started));
 }
 
-/** The disk and the network of a store that has troubles. */
-async function faultyParts(
+/** Creates the storage and the transport of a store, with fault injection. */
+async function faultyIo(
   { id, options: { members, data } }: MemberTask,
   log: NonNullable<ReplicateOptions['log']>,
-  troubles: () => typeof noTrouble,
+  currentFaults: () => typeof noFaults,
 ): Promise<Pick<ReplicateOptions, 'data' | 'transport'>> {
   const [{ openLogStorage }, { nodeDisk, parseAddress, tcpTransport }, { clusterOf }] = await Promise.all([
     import('@synod/log'),
@@ -136,32 +140,44 @@ async function faultyParts(
       return address === undefined ? [] : [[member, address]];
     }),
   );
-  const disk = await openLogStorage({ folder: data, node: id, cluster, disk: badDisk(nodeDisk, troubles) });
-  const transport = tcpTransport({ id, cluster, addresses, limits: room, logConfiguration: 1, log });
+  const disk = await openLogStorage({
+    folder: data,
+    node: id,
+    cluster,
+    disk: faultyDisk(nodeDisk, currentFaults),
+  });
+  const transport = tcpTransport({
+    id,
+    cluster,
+    addresses,
+    limits: transportLimits,
+    logConfiguration: 1,
+    log,
+  });
   return {
     data: { open: () => disk, beginning: undefined, later: () => undefined },
-    transport: brokenNetwork(transport, troubles),
+    transport: faultyTransport(transport, currentFaults),
   };
 }
 
-/** Says on standard output what the store has now. */
-async function answer(
+/** Reads a key linearizably, and prints the response on standard output. */
+async function respond(
   member: Store | undefined,
   { question, key }: Exclude<MemberMessage, { readonly trouble: unknown }>,
 ): Promise<void> {
-  let said: MemberAnswer = { question };
+  let response: MemberAnswer = { question };
   try {
     const reply = (await member?.read({ type: 'range', key: Buffer.from(key) })) as RangeReply | undefined;
     const value = reply?.kvs[0]?.value;
-    if (reply !== undefined) said = { question, value: value ? Buffer.from(value).toString() : null };
+    if (reply !== undefined) response = { question, value: value ? Buffer.from(value).toString() : null };
   } catch {
-    // Without a value it could not tell.
+    // A response without a value means that the read failed.
   }
-  console.log(JSON.stringify(said));
+  console.log(JSON.stringify(response));
 }
 
-/** All keys of the store, one a line, as this member has them. */
-function keysIn(member: Store): string {
+/** Dumps this member's local copy of all keys, one per line. */
+function dumpKeys(member: Store): string {
   const all = Uint8Array.of(0);
   const { kvs } = member.readStale({ type: 'range', key: all, rangeEnd: all }) as RangeReply;
   return kvs

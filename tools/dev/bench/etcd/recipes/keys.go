@@ -16,7 +16,7 @@ import (
 	"go.etcd.io/etcd/client/v3/ordering"
 )
 
-// The mirrors end when they have seen this key.
+// The mirrors stop when they see this key.
 const lastKey = "keys/last"
 
 func anyKey(prefix string) string { return fmt.Sprint(prefix, rand.IntN(3)) }
@@ -32,7 +32,7 @@ func described(kvs ...*mvccpb.KeyValue) []object {
 	return all
 }
 
-// keys puts a key and reads one. The mirrors and the ordered reads are about these keys.
+// keys puts one key and reads another. The mirrors and the ordered reads observe these keys.
 func (w *worker) keys() {
 	key, value := anyKey("keys/"), w.unique()
 	w.call("keys", "put", []string{key, value}, "info", func(ctx context.Context) (any, error) {
@@ -55,7 +55,7 @@ func found(got *clientv3.GetResponse, err error) (any, error) {
 	return object{"revision": got.Header.Revision, "kvs": described(got.Kvs...)}, nil
 }
 
-// ordering reads what one member after the other has, and trusts the revisions in their answers.
+// ordering reads from each member in turn, and relies on the revisions in the responses.
 func (w *worker) ordering() {
 	kv := ordering.NewKV(w.KV, ordering.NewOrderViolationSwitchEndpointClosure(w.Client))
 	for range 10 {
@@ -66,7 +66,7 @@ func (w *worker) ordering() {
 	}
 }
 
-// mirror copies the keys. The function that it returns follows their changes, and asks for progress all the while.
+// mirror copies the keys. The function that it returns watches their changes and keeps requesting progress notifications.
 func (w *worker) mirror() func() {
 	var syncer mirror.Syncer
 	insist(func(ctx context.Context) error {
@@ -101,7 +101,7 @@ func (w *worker) mirror() func() {
 	}
 }
 
-// stm moves an amount from one of three accounts to the next, and answers with what both had.
+// stm transfers an amount from one of three accounts to the next, and returns their previous balances.
 func (w *worker) stm() {
 	from, amount, receipt := rand.IntN(3), 1+rand.IntN(1000), "receipts/"+w.unique()
 	accounts := []int{from, (from + 1) % 3}
@@ -123,8 +123,8 @@ func (w *worker) stm() {
 	})
 }
 
-// hasMoved finds out what came of a move whose answer was lost: too many of unknown outcome cannot be judged.
-// It writes the receipt if there is none, so that a move which is still on its way meets a conflict.
+// hasMoved resolves the outcome of a transfer whose response was lost, because too many unknown outcomes make the history intractable.
+// It writes the receipt if there is none, so that a transfer that is still in flight fails with a conflict.
 func (w *worker) hasMoved(receipt string) (has bool) {
 	insist(func(ctx context.Context) error {
 		moved := clientv3.Compare(clientv3.Value(receipt), "=", "moved")
@@ -135,10 +135,10 @@ func (w *worker) hasMoved(receipt string) (has bool) {
 	return has
 }
 
-// leasing reads from a cache that other writers must have emptied first. Its own writes are transactions in transactions.
+// leasing reads from a cache that other writers must invalidate first. Its own writes are nested transactions.
 //
-// The package itself is wrong in three cases, which are avoided: its Put repeats a write whose answer was lost; a write that failed
-// may come after the key is cached anew; and so may the release of a key, which it asks for again after two seconds.
+// This avoids three bugs of etcd's leasing package: its Put retries a write whose response was lost; a failed write may take effect
+// after the key has been cached again; and so may the release of a key, which the package retries after two seconds.
 func (w *worker) leasing() {
 	w.withSession(func(session *concurrency.Session) {
 		kv, end, err := leasing.NewKV(w.Client, "owners/", concurrency.WithLease(session.Lease()))

@@ -7,7 +7,7 @@ import (
 	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
-// hold takes something that only one may have, works, and gives it back. If that fails, the end of the session does it.
+// hold acquires an exclusive resource, does some work, and releases it. If the release fails, closing the session releases it.
 func (w *worker) hold(history string, take, give func(context.Context) error, work func()) {
 	if !w.call(history, "acquire", nil, "fail", func(ctx context.Context) (any, error) { return true, take(ctx) }) {
 		return
@@ -23,7 +23,7 @@ func (w *worker) mutex() {
 	})
 }
 
-// election has the winner proclaim a value, and ask who leads: that must be itself.
+// election has the winner proclaim a value and then query the leader, which must be itself.
 func (w *worker) election() {
 	w.withSession(func(session *concurrency.Session) {
 		election := concurrency.NewElection(session, "election")
@@ -52,7 +52,7 @@ func (w *worker) election() {
 	})
 }
 
-// expiry takes a lock and walks away: the next one gets it only when the servers have ended the lease.
+// expiry acquires a lock and abandons it, so the next client gets it only after the servers expire the lease.
 func (w *worker) expiry() {
 	w.call("expiry", "acquire", nil, "fail", func(ctx context.Context) (any, error) {
 		session, err := concurrency.NewSession(w.Client, concurrency.WithTTL(2), concurrency.WithContext(ctx))

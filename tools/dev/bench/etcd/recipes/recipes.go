@@ -1,5 +1,5 @@
-// Uses etcd's client packages on the servers that its arguments name, until its standard input ends.
-// It judges nothing: each call and each answer is a line of JSON, for ../../test/go-recipes.long.test.ts.
+// Runs etcd's client recipes against the servers given as arguments, until standard input closes.
+// It checks nothing: it prints each invocation and response as a JSON line, for ../../test/go-recipes.long.test.ts.
 package main
 
 import (
@@ -16,12 +16,12 @@ import (
 	"go.uber.org/zap"
 )
 
-// No lease of so many seconds ends during a test, however slow the machine is.
+// A TTL in seconds that outlasts any test, however slow the machine is.
 const hour = 3600
 
 type object = map[string]any
 
-// A worker has connections of its own, and makes one call at a time.
+// A worker has its own connections and makes one call at a time.
 type worker struct {
 	*clientv3.Client
 	name  string
@@ -35,7 +35,7 @@ func main() {
 		_, err := first.Put(ctx, "keys/first", "before the mirrors")
 		return err
 	})
-	// A mirror with one member goes on there when that has started again. The last one goes on at another.
+	// A mirror with one endpoint resumes there after the member restarts. The last mirror fails over to another member.
 	var mirrors sync.WaitGroup
 	for at := range endpoints {
 		mirrors.Go(connect(fmt.Sprint("mirror ", at), endpoints[at:at+1]).mirror())
@@ -70,7 +70,7 @@ func main() {
 		return err
 	})
 	mirrors.Wait()
-	// No line is cut off.
+	// Do not exit in the middle of a line.
 	output.Lock()
 }
 
@@ -82,14 +82,14 @@ func connect(name string, endpoints []string) *worker {
 
 var output sync.Mutex
 
-// tell writes an event. The order of the lines is that in time.
+// tell prints an event. Lines appear in real-time order.
 func (w *worker) tell(history, kind, f string, value any) {
 	output.Lock()
 	defer output.Unlock()
 	must(json.NewEncoder(os.Stdout).Encode(object{"history": history, "process": w.name, "type": kind, "f": f, "value": value}))
 }
 
-// call tells a call and its answer. After an error it ends as `otherwise`: "fail" if it had no effect, "info" if nobody knows.
+// call prints an invocation and its response. After an error, the type is `otherwise`: "fail" (no effect) or "info" (outcome unknown).
 func (w *worker) call(history, f string, args any, otherwise string, do func(context.Context) (any, error)) bool {
 	ctx, cancel := limited()
 	defer cancel()
@@ -103,13 +103,13 @@ func (w *worker) call(history, f string, args any, otherwise string, do func(con
 	return true
 }
 
-// unique returns a value that nobody else writes.
+// unique returns a value that no other call writes.
 func (w *worker) unique() string {
 	w.count++
 	return fmt.Sprint(w.name, ".", w.count)
 }
 
-// withSession works with a lease of its own, and revokes it: so a request that comes late cannot disturb the next session.
+// withSession runs with its own lease and then revokes it, so that a delayed request cannot affect the next session.
 func (w *worker) withSession(work func(*concurrency.Session)) {
 	ctx, cancel := limited()
 	defer cancel()
@@ -129,7 +129,7 @@ func (w *worker) withSession(work func(*concurrency.Session)) {
 	})
 }
 
-// insist tries until it is done.
+// insist retries until the operation succeeds.
 func insist(do func(context.Context) error) {
 	for ; ; pause() {
 		ctx, cancel := limited()
@@ -145,7 +145,7 @@ func limited() (context.Context, context.CancelFunc) {
 	return context.WithTimeout(context.Background(), 10*time.Second)
 }
 
-// pause keeps the histories short, and leaves the processors to the members.
+// pause keeps the histories short and leaves CPU time for the members.
 func pause() { time.Sleep(40 * time.Millisecond) }
 
 func must(err error) {

@@ -5,17 +5,17 @@ import { randomNumbers } from '@synod/spec';
 import { isTuple, key, TlaFunction, TlaSet, type TlaValue, toJson } from '@synod/tla';
 import { readBytesSync } from '@synod/tla/node';
 
-/** The numbers that TLC would count for the graph in a file. */
+/** The counts that TLC would report for a generated graph. */
 export interface WrittenGraph {
   readonly states: number;
   readonly generated: number;
 }
 
 /**
- * Writes a DOT as TLC does, of about this many bytes: copies of the export of MCPaxosTiny, each with node ids and ballots of its
- * own, so that no copy has a state or a value of `msgs` of another one.
+ * Writes a DOT file in TLC's format, of roughly `bytes` bytes. It consists of copies of the MCPaxosTiny export, each
+ * with its own node ids and ballots, so that no two copies share a state or a value of `msgs`.
  *
- * @param traces the folder `traces/tlc`
+ * @param traces the `traces/tlc` directory
  */
 export function writeLargeDot(traces: string, path: string, bytes: number): WrittenGraph {
   const text = readBytesSync(join(traces, 'MCPaxosTiny', 'steps.dot.gz')).toString();
@@ -23,16 +23,16 @@ export function writeLargeDot(traces: string, path: string, bytes: number): Writ
   const body = lines.slice(4).filter((line) => /^-?\d/.test(line));
   const copies = Math.max(1, Math.round(bytes / body.join('\n').length));
   const next = randomNumbers(1);
-  const out = largeFile(path);
+  const out = openBufferedFile(path);
   out.write(`${lines.slice(0, 4).join('\n')}\n`);
   let states = 0;
   let generated = 0;
   for (let copy = 0; copy < copies; copy++) {
     const ids = new Map<string, string>();
     const idOf = (id: string): string => {
-      const made = ids.get(id) ?? newId(next);
-      ids.set(id, made);
-      return made;
+      const mapped = ids.get(id) ?? randomFingerprint(next);
+      ids.set(id, mapped);
+      return mapped;
     };
     for (const line of body) {
       const edge = /^(-?\d+) -> (-?\d+)(.*)$/.exec(line);
@@ -52,45 +52,50 @@ export function writeLargeDot(traces: string, path: string, bytes: number): Writ
   return { states, generated };
 }
 
-/** A node with the ballots of a copy; where it has none, "no ballot yet" is another number in each copy. */
+/**
+ * Shifts a node's ballots by the copy number. The "no ballot" value is also made distinct, for nodes that have no
+ * ballots.
+ */
 function nodeOfCopy(line: string, copy: number, idOf: (id: string) => string): string {
-  const own = line
+  const shifted = line
     .replace(/^-?\d+/, idOf)
     .replaceAll(
       /(bal \|-> |:> )(\d+)/g,
       (_, before: string, ballot: string) => before + (Number(ballot) + 2 * copy),
     );
-  return copy === 0 ? own : own.replaceAll(/(a1 :> )-1/g, (_, before: string) => before + (-1 - copy));
+  return copy === 0
+    ? shifted
+    : shifted.replaceAll(/(a1 :> )-1/g, (_, before: string) => before + (-1 - copy));
 }
 
-/** A signed number of 64 bits, as TLC's fingerprints are. */
-function newId(next: () => number): string {
+/** A signed 64-bit number, like a TLC fingerprint. */
+function randomFingerprint(next: () => number): string {
   const high = BigInt(Math.floor(next() * 2 ** 31)) - BigInt(2 ** 30);
   return String((high << 33n) | BigInt(Math.floor(next() * 2 ** 33)));
 }
 
-/** A file that is written in large pieces. */
-interface LargeFile {
+/** A file with a large write buffer. */
+interface BufferedFile {
   write(text: string): void;
   close(): void;
 }
 
-const pieceLength = 4_000_000;
+const bufferLength = 4_000_000;
 
-function largeFile(path: string): LargeFile {
+function openBufferedFile(path: string): BufferedFile {
   const file = openSync(path, 'w');
-  let pieces: string[] = [];
+  let chunks: string[] = [];
   let length = 0;
   const flush = (): void => {
-    if (length > 0) writeSync(file, pieces.join(''));
-    pieces = [];
+    if (length > 0) writeSync(file, chunks.join(''));
+    chunks = [];
     length = 0;
   };
   return {
     write(text) {
-      pieces.push(text);
+      chunks.push(text);
       length += text.length;
-      if (length > pieceLength) flush();
+      if (length > bufferLength) flush();
     },
     close() {
       flush();
@@ -99,10 +104,10 @@ function largeFile(path: string): LargeFile {
   };
 }
 
-/** The content of a trace beside the actions: parameters and all variables, or nothing. */
+/** What a trace records besides action names: the parameters and all variables, or nothing. */
 export type Observed = 'everything' | 'nothing';
 
-/** The names of the parameters, as events have them. */
+/** The parameter names of each action. */
 const formals: Readonly<Record<string, readonly string[]>> = {
   Phase1a: ['b'],
   Phase1b: ['a'],
@@ -111,9 +116,9 @@ const formals: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Writes a trace of MCPaxosTiny: a walk of so many steps through its graph, those that change nothing included.
+ * Writes a trace of MCPaxosTiny: a random walk of `events` steps through its state graph, including stuttering steps.
  *
- * @param traces the folder `traces/tlc`
+ * @param traces the `traces/tlc` directory
  */
 export async function writeLargeTrace(
   traces: string,
@@ -123,13 +128,13 @@ export async function writeLargeTrace(
 ): Promise<void> {
   const { graph } = await openGraph(join(traces, 'MCPaxosTiny'));
   const next = randomNumbers(1);
-  const out = largeFile(path);
+  const out = openBufferedFile(path);
   out.write('{"trace":1,"spec":"Paxos","model":"MCPaxosTiny"}\n');
   const texts = new Map<number, string>();
   const stateText = (state: number): string => {
     const known = texts.get(state);
     if (known !== undefined) return known;
-    const values = graph.values(state).map(observation);
+    const values = graph.values(state).map(toRecordedValue);
     const text = JSON.stringify(Object.fromEntries(graph.variables.map((name, i) => [name, values[i]])));
     texts.set(state, text);
     return text;
@@ -145,22 +150,24 @@ export async function writeLargeTrace(
       out.write(`{"action":"${action}"}\n`);
       continue;
     }
-    const given = (label?.parameters ?? []).map((value, i) => [formals[action]?.[i] ?? '', toJson(value)]);
-    const params = JSON.stringify(Object.fromEntries(given));
+    const args = (label?.parameters ?? []).map((value, i) => [formals[action]?.[i] ?? '', toJson(value)]);
+    const params = JSON.stringify(Object.fromEntries(args));
     out.write(`{"action":"${action}","params":${params},"state":${stateText(state)}}\n`);
   }
   out.close();
 }
 
-/** A value as a program would write it: model values as strings, functions on them as objects. */
-function observation(value: TlaValue): unknown {
-  if (value instanceof TlaSet) return { '#set': value.elements.map(observation) };
+/**
+ * Encodes a value as an implementation would record it: model values as strings, and functions over them as objects.
+ */
+function toRecordedValue(value: TlaValue): unknown {
+  if (value instanceof TlaSet) return { '#set': value.elements.map(toRecordedValue) };
   if (value instanceof TlaFunction) {
     const pairs = value.domain.map((argument: TlaValue, i) => [
       key(argument),
-      observation(value.values[i] as TlaValue),
+      toRecordedValue(value.values[i] as TlaValue),
     ]);
     return Object.fromEntries(pairs);
   }
-  return isTuple(value) ? value.map(observation) : toJson(value);
+  return isTuple(value) ? value.map(toRecordedValue) : toJson(value);
 }

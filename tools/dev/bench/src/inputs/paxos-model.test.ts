@@ -2,7 +2,7 @@ import { key, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { majorities, paxosCfg } from './paxos-model.js';
 
-it('majorities are the smallest sets of more than half', () => {
+it('lists the minimal majorities', () => {
   expect(majorities(['a', 'b', 'c'])).toEqual([
     ['a', 'b'],
     ['a', 'c'],
@@ -12,7 +12,7 @@ it('majorities are the smallest sets of more than half', () => {
   expect(majorities(['a', 'b', 'c', 'd', 'e'])).toHaveLength(10);
 });
 
-it('a cfg file has the constants of its size and what is checked', () => {
+it('writes the constants and the checked properties to the cfg file', () => {
   const { constants, specification, invariants, properties } = parseConfig(
     paxosCfg({ acceptors: 3, values: 2, ballots: 4 }, 'Inv and Voting'),
   );

@@ -1,30 +1,30 @@
 import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
-/** A bounded model of Paxos with majorities for quorums. */
+/** The bounds of a Paxos model with majority quorums. */
 export interface PaxosSize {
   readonly acceptors: number;
   readonly values: number;
-  /** How many ballots: 0, 1, … */
+  /** The number of ballots, which are numbered from 0. */
   readonly ballots: number;
 }
 
-/** The checks beside exploring. */
+/** The properties to check during exploration. */
 export type Checked = 'nothing' | 'Inv and Voting' | 'Inv, Voting and Consensus';
 
-/** A model in a folder of its own, with the modules that it needs. */
+/** A model in its own directory, with the modules that it needs. */
 export interface ModelFiles {
   readonly folder: string;
   readonly module: string;
 }
 
-const lines: Readonly<Record<Checked, readonly string[]>> = {
+const propertyLines: Readonly<Record<Checked, readonly string[]>> = {
   nothing: [],
   'Inv and Voting': ['INVARIANT Inv', 'PROPERTY ImplementsVoting'],
   'Inv, Voting and Consensus': ['INVARIANT Inv', 'PROPERTIES ImplementsVoting ImplementsConsensus'],
 };
 
-/** The sets of more than half of these, as few members each as can be. */
+/** The minimal majorities of a set. */
 export function majorities(members: readonly string[]): readonly (readonly string[])[] {
   const size = Math.floor(members.length / 2) + 1;
   const choose = (from: readonly string[], count: number): readonly (readonly string[])[] => {
@@ -51,13 +51,13 @@ export function paxosCfg({ acceptors, values, ballots }: PaxosSize, checked: Che
     `    Ballot = ${set([...Array(ballots).keys()])}`,
     '    None = None',
     'SPECIFICATION Spec',
-    ...lines[checked],
+    ...propertyLines[checked],
     '',
   ].join('\n');
 }
 
-/** Writes a model of Paxos into a new folder, for TLC and for synod alike. */
-export async function paxosModel(
+/** Writes a Paxos model to a new directory, for use by both TLC and Synod. */
+export async function writePaxosModel(
   specs: string,
   scratch: string,
   size: PaxosSize,

@@ -1,37 +1,36 @@
 import { readFile, writeFile } from 'node:fs/promises';
-import { cpus, totalmem } from 'node:os';
 import { InputError } from '@synod/tla';
 
-/** The lines of a page between which a table stands. */
-export interface Marks {
+/** The comments that delimit a generated table in a page. */
+export interface Markers {
   readonly begin: string;
   readonly end: string;
 }
 
-const programMarks: Marks = {
+const checkerMarkers: Markers = {
   begin: '<!-- what npm run bench printed: begin -->',
   end: '<!-- end -->',
 };
 
-export const logMarks: Marks = {
+export const logMarkers: Markers = {
   begin: '<!-- what npm run bench -- log printed: begin -->',
   end: '<!-- end of the log -->',
 };
 
-export const servicesMarks: Marks = {
+export const servicesMarkers: Markers = {
   begin: '<!-- what npm run bench -- services printed: begin -->',
   end: '<!-- end of the services -->',
 };
 
 /**
- * Puts a table into a page, in place of the one that is there.
+ * Replaces the table between the markers in a page.
  *
- * @throws InputError if the page has no place for it
+ * @throws InputError if the page lacks the markers
  */
-export async function writeInto(
+export async function replaceTable(
   file: string,
   table: string,
-  { begin, end }: Marks = programMarks,
+  { begin, end }: Markers = checkerMarkers,
 ): Promise<void> {
   const text = await readFile(file, 'utf8');
   const [from, to] = [text.indexOf(begin), text.indexOf(end)];
@@ -41,27 +40,4 @@ export async function writeInto(
     });
   }
   await writeFile(file, `${text.slice(0, from)}${begin}\n\n${table}\n\n${text.slice(to)}`);
-}
-
-/** The machine on which the figures were measured. */
-export interface Machine {
-  readonly cores: number;
-  readonly processor: string;
-  readonly memoryBytes: number;
-  readonly node: string;
-}
-
-export function thisMachine(): Machine {
-  const processors = cpus();
-  return {
-    cores: processors.length,
-    processor: processors[0]?.model.trim() ?? 'unknown',
-    memoryBytes: totalmem(),
-    node: process.versions.node,
-  };
-}
-
-/** One line about a machine. */
-export function machineText({ cores, processor, memoryBytes, node }: Machine): string {
-  return `${cores} cores (${processor}), ${Math.round(memoryBytes / 2 ** 30)} GB, Node ${node}`;
 }

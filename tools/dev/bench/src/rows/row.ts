@@ -1,49 +1,43 @@
 import type { Tlc } from '@synod/tlc';
-import {
-  type MeasuredCommand,
-  type Measurement,
-  measure,
-  type Summary,
-  summary,
-} from '../measure/measure-process.js';
+import { type MeasuredCommand, type Measurement, measure } from '../measure/process.js';
+import { type Summary, summarize } from '../measure/summary.js';
 
-/** One way to do a piece of work. */
-export interface Side {
+/** One implementation of a benchmark's task. */
+export interface Variant {
   readonly name: string;
   readonly command: MeasuredCommand;
-  /** How often it is run; as often as was asked for, unless it takes minutes. */
-  readonly mostRuns?: number;
+  /** Overrides the number of runs, for a variant that takes minutes. */
+  readonly maxRuns?: number;
 }
 
-/** A row of the table: a piece of work, and the ways that are held against each other. */
+/** A benchmark: a task, and the variants that are compared on it. */
 export interface Row {
   readonly id: string;
   readonly group: Group;
   readonly work: string;
   /** The program to measure. */
-  readonly side: Side;
-  /** The program to compare with. The two are measured in turn. */
-  readonly against?: Side;
-  /** How much work there is, to say how much is done in a second. */
+  readonly subject: Variant;
+  /** The program to compare with. The two are run alternately. */
+  readonly baseline?: Variant;
+  /** The size of the task, from which throughput is computed. */
   readonly amount?: { readonly of: 'states' | 'events' | 'MB'; readonly count: number };
-  /** The limit that the row must keep. */
-  readonly wanted?: Wanted;
+  /** The performance goal. */
+  readonly goal?: Goal;
 }
 
 export const groups = ['explore', 'check', 'read', 'validate', 'growth'] as const;
 
-/** The group of a row. */
 export type Group = (typeof groups)[number];
 
-/** A bound, and how it is told. */
-export type Wanted =
+/** A performance goal. */
+export type Goal =
   | { readonly type: 'times faster'; readonly atLeast: number; readonly peakBytes?: number }
   | { readonly type: 'times as long'; readonly atMost: number }
   | { readonly type: 'seconds'; readonly below: number }
   | { readonly type: 'a second'; readonly atLeast: number };
 
-/** The measurements of one side. */
-export interface SideResult {
+/** The measurements of one variant. */
+export interface VariantResult {
   readonly name: string;
   readonly seconds: Summary;
   readonly peakBytes: number | undefined;
@@ -52,91 +46,94 @@ export interface SideResult {
 /** The measurements of a row. */
 export interface RowResult {
   readonly row: Row;
-  readonly side: SideResult;
-  readonly against: SideResult | undefined;
-  /** How many times as long the other side took. */
+  readonly subject: VariantResult;
+  readonly baseline: VariantResult | undefined;
+  /** The baseline's time divided by the subject's. */
   readonly ratio: number | undefined;
-  /** Undefined if nothing is wanted. */
+  /** Undefined if the row has no goal. */
   readonly met: boolean | undefined;
 }
 
-/** A side's runs, put together. */
 export type Runs = readonly Measurement[];
 
-/** Where the benchmark works, and what it works with. */
-export interface BenchFolder {
-  /** The project's root. */
+/** The environment of the benchmarks. */
+export interface BenchContext {
+  /** The repository root. */
   readonly root: string;
-  /** A temporary folder for everything that is made. */
+  /** A temporary directory for generated files. */
   readonly scratch: string;
   readonly tlc: Pick<Tlc, 'jar' | 'java'>;
 }
 
-/** Puts the runs of a row together and holds them to what is wanted of it. */
-export function resultOf(row: Row, runs: Runs, againstRuns: Runs): RowResult {
-  const side = sideResult(row.side, runs);
-  const against = row.against && sideResult(row.against, againstRuns);
-  const ratio = against && against.seconds.median / side.seconds.median;
-  return { row, side, against, ratio, met: isMet(row, side, ratio) };
+/** Summarizes the runs of a row and checks them against its goal. */
+export function summarizeRow(row: Row, runs: Runs, baselineRuns: Runs): RowResult {
+  const subject = summarizeVariant(row.subject, runs);
+  const baseline = row.baseline && summarizeVariant(row.baseline, baselineRuns);
+  const ratio = baseline && baseline.seconds.median / subject.seconds.median;
+  return { row, subject, baseline, ratio, met: isMet(row, subject, ratio) };
 }
 
-function sideResult({ name }: Side, runs: Runs): SideResult {
+function summarizeVariant({ name }: Variant, runs: Runs): VariantResult {
   const peaks = runs.flatMap(({ peakBytes }) => (peakBytes === undefined ? [] : [peakBytes]));
   return {
     name,
-    seconds: summary(runs.map(({ seconds }) => seconds)),
+    seconds: summarize(runs.map(({ seconds }) => seconds)),
     peakBytes: peaks.length === 0 ? undefined : Math.max(...peaks),
   };
 }
 
-function isMet({ wanted, amount }: Row, side: SideResult, ratio: number | undefined): boolean | undefined {
-  switch (wanted?.type) {
+function isMet(
+  { goal, amount }: Row,
+  subject: VariantResult,
+  ratio: number | undefined,
+): boolean | undefined {
+  switch (goal?.type) {
     case undefined:
       return undefined;
     case 'times faster':
-      return (ratio ?? 0) >= wanted.atLeast && isWithin(side.peakBytes, wanted.peakBytes);
+      return (ratio ?? 0) >= goal.atLeast && isWithin(subject.peakBytes, goal.peakBytes);
     case 'times as long':
-      return 1 / (ratio ?? 0) <= wanted.atMost;
+      return 1 / (ratio ?? 0) <= goal.atMost;
     case 'seconds':
-      return side.seconds.median < wanted.below;
+      return subject.seconds.median < goal.below;
     case 'a second':
-      return (amount?.count ?? 0) / side.seconds.median >= wanted.atLeast;
+      return (amount?.count ?? 0) / subject.seconds.median >= goal.atLeast;
   }
 }
 
-/** Whether what a process took stays below a bound; where there is one, it must have been measured. */
-function isWithin(peakBytes: number | undefined, bound: number | undefined): boolean {
-  return bound === undefined || (peakBytes !== undefined && peakBytes < bound);
+/** Whether the peak memory is below the limit. If there is a limit, an unmeasured peak fails. */
+function isWithin(peakBytes: number | undefined, maxBytes: number | undefined): boolean {
+  return maxBytes === undefined || (peakBytes !== undefined && peakBytes < maxBytes);
 }
 
-/** The runs of both sides of a row. */
+/** The runs of both variants of a row. */
 interface Alternation {
   readonly runs: readonly Measurement[];
-  readonly againstRuns: readonly Measurement[];
+  readonly baselineRuns: readonly Measurement[];
 }
 
 /**
- * Runs both sides of a row in turn, so that whatever else the machine does meanwhile meets both.
+ * Runs both variants alternately, so that background load affects them equally.
  *
- * @param times how often each side is run, unless it says that it is run less
- * @param onRun hears what is run next
+ * @param times the number of runs of a variant without `maxRuns`
+ * @param onRun called before each run
  */
 export async function alternate(
   row: Row,
   times: number,
-  onRun: (side: string, run: number) => void,
+  onRun: (variant: string, run: number) => void,
   signal?: AbortSignal,
 ): Promise<Alternation> {
   const runs: Measurement[] = [];
-  const againstRuns: Measurement[] = [];
-  const once = async (side: Side | undefined, to: Measurement[], run: number): Promise<void> => {
-    if (side === undefined || run > (side.mostRuns ?? times)) return;
-    onRun(side.name, run);
-    to.push(await measure(side.command, signal));
+  const baselineRuns: Measurement[] = [];
+  const once = async (variant: Variant | undefined, to: Measurement[], run: number): Promise<void> => {
+    if (variant === undefined || run > (variant.maxRuns ?? times)) return;
+    onRun(variant.name, run);
+    to.push(await measure(variant.command, signal));
   };
   for (let run = 1; run <= times; run++) {
-    await once(row.against, againstRuns, run);
-    await once(row.side, runs, run);
+    await once(row.baseline, baselineRuns, run);
+    await once(row.subject, runs, run);
   }
-  return { runs, againstRuns };
+  return { runs, baselineRuns };
 }

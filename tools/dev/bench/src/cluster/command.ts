@@ -1,0 +1,101 @@
+import { tmpdir } from 'node:os';
+import { Command, InvalidArgumentError } from 'commander';
+import { withDurableTempDir } from '../measure/temp-dir.js';
+import { type Markers } from '../output/performance-page.js';
+import { logProgress } from '../output/progress.js';
+import { findEtcd } from './etcd.js';
+import { measureTargets, type Workload } from './measure-targets.js';
+import { writeReport } from './report.js';
+import { etcdApiRow, type Finding, type Goals, loadRow, outageText } from './table.js';
+import type { BenchmarkTarget } from './target.js';
+
+/** The options of the commands that compare Synod's servers with etcd. */
+export interface ServerOptions {
+  readonly clients: readonly number[];
+  readonly runs: number;
+  readonly seconds: number;
+  readonly warmUp: number;
+  readonly folder: string;
+  readonly etcd: boolean;
+  readonly json?: string;
+  readonly write: boolean;
+}
+
+const parsePositive = (text: string): number => {
+  const value = Number(text);
+  if (!(value > 0 && value < 10_000)) throw new InvalidArgumentError('it is a number above 0.');
+  return value;
+};
+
+export const parseCount = (text: string): number => {
+  if (!/^[1-9]\d{0,3}$/.test(text)) throw new InvalidArgumentError('it is a whole number from 1 to 9999.');
+  return Number(text);
+};
+
+const parseCounts = (text: string): readonly number[] => text.split(',').map(parseCount);
+
+/** Creates a command that compares three Synod members with three etcd servers. */
+export function serverCommand(name: string, description: string, warmUp: number): Command {
+  return new Command(name)
+    .description(`${description} beside three servers of etcd, turn about.`)
+    .option('--clients <list>', 'numbers of clients', parseCounts, [1, 16, 64, 256])
+    .option('--runs <n>', 'how often everything is measured', parseCount, 3)
+    .option('--seconds <n>', 'the time that counts, of each measurement', parsePositive, 4)
+    .option('--warm-up <n>', 'the seconds before it, in which Node compiles code', parsePositive, warmUp)
+    .option('--folder <folder>', 'a folder on the disk to measure with', tmpdir())
+    .option('--etcd', 'beside etcd, where Go can build it', true)
+    .option('--no-etcd', 'Synod alone')
+    .option('--json <file>', 'also as JSON, with every run')
+    .option('--write', 'put the table into docs/performance.md', false)
+    .exitOverride();
+}
+
+/** The definition of a result table. */
+interface ServerTable {
+  readonly headings: readonly string[];
+  readonly goals: Goals;
+  readonly markers: Markers;
+  readonly workloads: readonly Workload[];
+}
+
+/** Synod's targets, and the measurements that have no etcd counterpart and run after the workloads. */
+interface SynodSetup {
+  readonly synod: BenchmarkTarget;
+  readonly certificates?: string | undefined;
+  /** The same servers, accessed by etcd clients. */
+  readonly viaEtcdApi?: (etcd: BenchmarkTarget) => BenchmarkTarget;
+  readonly measureExtras?: () => Promise<{ readonly findings: readonly Finding[]; readonly more: object }>;
+}
+
+/**
+ * Runs all workloads and reports the results.
+ *
+ * @returns the exit code: 1 if a goal is missed
+ */
+export async function benchServers(
+  root: string,
+  { etcd: withEtcd, folder: parent, json, write, clients: _, ...plan }: ServerOptions,
+  { headings, goals, markers, workloads }: ServerTable,
+  start: (folder: string, signal: AbortSignal) => SynodSetup | Promise<SynodSetup>,
+): Promise<number> {
+  const [results, extras] = await withDurableTempDir(parent, async (folder, signal) => {
+    const { synod: synodTarget, certificates, viaEtcdApi, measureExtras } = await start(folder, signal);
+    const etcd = withEtcd ? findEtcd(logProgress, certificates) : [];
+    const targets = [synodTarget, ...etcd, ...etcd.flatMap((one) => viaEtcdApi?.(one) ?? [])];
+    const runs = await measureTargets(targets, { ...plan, workloads, folder, signal }, logProgress);
+    return [runs, await measureExtras?.()] as const;
+  });
+  const synodResult = results.find(({ name }) => name === 'synod') as (typeof results)[number];
+  const etcdResult = results.find(({ name }) => name === 'etcd');
+  const rows = workloads.map((work) => loadRow(work, goals, synodResult, etcdResult));
+  const etcdApiResult = results.find(({ name }) => name === 'synod-etcd');
+  if (etcdApiResult !== undefined)
+    rows.push(...workloads.map((work) => etcdApiRow(work, etcdApiResult, etcdResult)));
+  const findings = [outageText(synodResult, etcdResult, goals, etcdApiResult), ...(extras?.findings ?? [])];
+  const text = findings.map((finding) => finding.text).join('\n\n');
+  await writeReport(
+    { headings, rows, text, results, extraJson: extras?.more ?? {} },
+    { json, write, root, markers },
+  );
+  return [...findings, ...rows].every(({ met }) => met !== false) ? 0 : 1;
+}

@@ -1,0 +1,129 @@
+import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
+import type { BenchmarkTarget, RunningCluster } from './target.js';
+
+/** The statistics of one run of a workload. These property names appear in the JSON output. */
+export interface LoadStats {
+  readonly commandsASecond: number;
+  /** The p50 latency in milliseconds. `late` is the p99 latency. */
+  readonly median: number;
+  readonly late: number;
+  /** The CPU time per operation of all servers, in microseconds. `clients` is that of the load generator. */
+  readonly servers: number;
+  readonly clients: number;
+}
+
+export interface LoadOptions {
+  readonly clients: number;
+  /** Defaults to `put`. */
+  readonly operation?: 'put' | 'get' | undefined;
+  readonly seconds: number;
+  readonly warmUp: number;
+  readonly signal: AbortSignal;
+}
+
+/** Applications typically share one or a few connections among many concurrent requests. */
+const clientsPerConnection = 16;
+
+/** Runs closed-loop clients against the leader: each waits for a response before it sends its next request. */
+export async function measureLoad(
+  { loadCommand }: BenchmarkTarget,
+  { servers, leader }: RunningCluster,
+  { clients, operation, seconds, warmUp, signal }: LoadOptions,
+): Promise<LoadStats> {
+  const process = startLoad(loadCommand, signal, {
+    endpoints: leader.address,
+    clients,
+    connections: Math.ceil(clients / clientsPerConnection),
+    seconds,
+    'warm-up': warmUp,
+    ...(operation && { operation }),
+  });
+  const used = (): readonly [number, number] => [
+    servers.reduce((sum, server) => sum + cpuSeconds(server.process), 0),
+    cpuSeconds(process),
+  ];
+  let before = used();
+  let after = before;
+  for await (const line of createInterface({ input: process.stdout })) {
+    if (line === 'begin') before = used();
+    else if (line === 'end') after = used();
+    else {
+      const { commands, failed, median, late } = JSON.parse(line) as Record<
+        'commands' | 'failed' | 'median' | 'late',
+        number
+      >;
+      // Tolerate a few failures, because the leader may change on a busy machine.
+      if (failed > commands / 100)
+        throw new Error(`${failed} commands have failed, and ${commands} were executed`);
+      const [ofServers, ofClients] = [0, 1].map(
+        (at) => (((after[at] ?? 0) - (before[at] ?? 0)) * 1e6) / commands,
+      ) as [number, number];
+      return { commandsASecond: commands / seconds, median, late, servers: ofServers, clients: ofClients };
+    }
+  }
+  throw new Error(`the clients have ended without figures; what they wrote is above`);
+}
+
+/**
+ * Kills the leader while a client puts a key on each follower every 10 ms.
+ *
+ * @returns the seconds until a write that started after the kill succeeds
+ */
+export async function measureOutage(
+  { loadCommand }: BenchmarkTarget,
+  { servers, leader }: RunningCluster,
+  signal: AbortSignal,
+): Promise<number> {
+  const followers = servers.filter((server) => server !== leader);
+  const process = startLoad(loadCommand, signal, {
+    endpoints: followers.map(({ address }) => address).join(','),
+    interval: 0.01,
+    seconds: 20,
+  });
+  try {
+    let killedAt: number | undefined;
+    let acknowledgements = 0;
+    for await (const line of createInterface({ input: process.stdout })) {
+      const [, startedAt = 0, acknowledgedAt = 0] = line.split(' ').map(Number);
+      if (killedAt !== undefined && startedAt > killedAt) return (acknowledgedAt - killedAt) / 1000;
+      acknowledgements += 1;
+      if (acknowledgements < 100 || killedAt !== undefined) continue;
+      const ended = once(leader.process, 'exit');
+      leader.process.kill('SIGKILL');
+      killedAt = Date.now();
+      await ended;
+    }
+  } finally {
+    process.kill('SIGKILL');
+  }
+  throw new Error('nobody could write within 20 s of the death of the leader');
+}
+
+/** Starts the load generator. If the signal is aborted, it is killed without printing statistics. */
+export function startLoad(
+  [command, ...first]: BenchmarkTarget['loadCommand'],
+  signal: AbortSignal,
+  options: Readonly<Record<string, string | number>>,
+): ChildProcessByStdio<null, Readable, null> {
+  signal.throwIfAborted();
+  const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+  const process = spawn(command, [...first, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
+  signal.addEventListener('abort', () => process.kill('SIGKILL'), { once: true });
+  return process;
+}
+
+/** The CPU time that a process has used, or NaN except on Linux, which reports it in hundredths of a second. */
+function cpuSeconds({ pid }: ChildProcess): number {
+  try {
+    const text = readFileSync(`/proc/${pid}/stat`, 'utf8');
+    // The second field is the command name in parentheses, which may contain spaces.
+    const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+    return (Number(fields[11]) + Number(fields[12])) / 100;
+  } catch {
+    return Number.NaN;
+  }
+}

@@ -1,0 +1,49 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { machineText, thisMachine } from '../output/machine.js';
+import { type Markers, replaceTable } from '../output/performance-page.js';
+import { markdownTable, plainTable } from '../output/tables.js';
+import type { TargetResults } from './measure-targets.js';
+import type { ResultRow } from './table.js';
+
+/** The results of a cluster benchmark. */
+export interface ClusterReport {
+  readonly headings: readonly string[];
+  readonly rows: readonly ResultRow[];
+  /** The text below the table. */
+  readonly text: string;
+  readonly results: readonly TargetResults[];
+  /** Extra fields for the JSON output. */
+  readonly extraJson?: object;
+}
+
+export interface Destination {
+  readonly json: string | undefined;
+  /** Whether to write the table to docs/performance.md, between the markers. */
+  readonly write: boolean;
+  readonly root: string;
+  readonly markers: Markers;
+}
+
+/** Prints a report, and writes it to the requested files. */
+export async function writeReport(
+  { headings, rows, text, results, extraJson }: ClusterReport,
+  { json, write, root, markers }: Destination,
+): Promise<void> {
+  const machine = thisMachine();
+  const cells = rows.map((row) => row.cells);
+  console.log(`${machineText(machine)}\n\n${plainTable(headings, cells)}\n\n${text}`);
+  if (json !== undefined) {
+    const runs = results.map(({ name, loads, outages }) => ({
+      name,
+      loads: Object.fromEntries(loads),
+      outages,
+    }));
+    const all = { format: 'synod-bench-log', version: 1, machine, runs, ...extraJson };
+    await writeFile(json, `${JSON.stringify(all, undefined, 2)}\n`);
+  }
+  if (write) {
+    const page = `${machineText(machine)}\n\n${markdownTable(headings, cells)}\n\n${text}`;
+    await replaceTable(join(root, 'docs', 'performance.md'), page, markers);
+  }
+}

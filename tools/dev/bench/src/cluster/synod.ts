@@ -1,0 +1,88 @@
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { connectLog } from '@synod/log';
+import { tlsOptions } from '../programs/tls-options.js';
+import { type BenchmarkTarget, freePorts, type Server, startServer } from './target.js';
+
+const program = (name: string): string => fileURLToPath(new URL(`../programs/${name}.js`, import.meta.url));
+
+/** `synod serve` sets this flag itself, and docs/services.md recommends it for applications that embed a member. */
+const heapGrowth = '--heap-growing-percent=300';
+
+/** A replicated log whose application is a key-value map: see `programs/log-member.ts`. */
+export const synodLog: BenchmarkTarget = synodTarget('log');
+
+/** The store accessed through the etcd v3 API. It uses etcd's load generator and etcd's leader probe. */
+export function synodViaEtcdApi(etcd: BenchmarkTarget, certificates: string | undefined): BenchmarkTarget {
+  return {
+    ...etcd,
+    name: 'synod-etcd',
+    async start(folder): Promise<readonly Server[]> {
+      const free = (await freePorts(9)).map((port) => `127.0.0.1:${port}`);
+      const members = { a1: free[0], a2: free[1], a3: free[2] };
+      return Object.keys(members).map((id, at) => {
+        const memberConfig = { id, data: join(folder, id), http: free[3 + at], etcd: free[6 + at] };
+        const configuration = JSON.stringify({
+          cluster: 'bench',
+          members,
+          ...memberConfig,
+          ...tlsOptions(certificates),
+        });
+        const logFile = join(folder, `${id}.log`);
+        return {
+          address: `${certificates === undefined ? 'http' : 'https'}://${memberConfig.etcd}`,
+          logFile,
+          process: startServer(
+            logFile,
+            process.execPath,
+            heapGrowth,
+            program('served-member'),
+            configuration,
+          ),
+        };
+      });
+    },
+  };
+}
+
+/**
+ * Synod's servers with their native load generator.
+ *
+ * @param kind `log` for the bare log, `service` for the key-value store
+ * @param certificates a directory with `ca.pem`, `cert.pem` and `key.pem`, to use mutual TLS on all connections
+ * @param reportsStalls whether members print their event loop stalls: see `programs/stalls.ts`
+ */
+export function synodTarget(
+  kind: 'log' | 'service',
+  certificates?: string,
+  reportsStalls: boolean = false,
+): BenchmarkTarget {
+  const more = certificates === undefined ? [] : [certificates];
+  return {
+    name: 'synod',
+    loadCommand: [
+      process.execPath,
+      program(`${kind}-load`),
+      ...more.map((folder) => `--certificates=${folder}`),
+    ],
+    async start(folder): Promise<readonly Server[]> {
+      const ports = await freePorts(3);
+      const members = Object.fromEntries(ports.map((port, at) => [`a${at + 1}`, `127.0.0.1:${port}`]));
+      return Object.entries(members).map(([id, address]) => {
+        const logFile = join(folder, `${id}.log`);
+        const args = kind === 'service' ? [heapGrowth] : [];
+        args.push(program(`${kind}-member`), id, JSON.stringify(members), join(folder, id));
+        args.push(certificates ?? '', ...(reportsStalls ? ['stops'] : []));
+        return { address, logFile, process: startServer(logFile, process.execPath, ...args) };
+      });
+    },
+    async isLeader({ address }) {
+      const client = await connectLog(address, tlsOptions(certificates));
+      try {
+        return (await client.status()).role === 'leading';
+      } finally {
+        await client.close();
+      }
+    },
+  };
+}

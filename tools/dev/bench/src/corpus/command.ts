@@ -1,0 +1,96 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { InputError } from '@synod/tla';
+import { findTlc } from '@synod/tlc';
+import { Command, InvalidArgumentError } from 'commander';
+import { parseCount } from '../cluster/command.js';
+import { withTempDir } from '../measure/temp-dir.js';
+import { logProgress } from '../output/progress.js';
+import { type CheckerResult, type Checkers, runSynodOn, runTlcOn } from './checkers.js';
+import { type CorpusModel, findModels, whyIncomparable, withoutDeadlockCheck } from './models.js';
+import { type Comparison, classify, formatReport } from './report.js';
+
+interface CorpusOptions {
+  readonly only?: readonly string[];
+  readonly module?: ReadonlyMap<string, string>;
+  readonly timeout: number;
+  readonly tlc?: string;
+}
+
+/**
+ * Creates the `bench corpus` command.
+ *
+ * @param root the repository root
+ */
+export function corpusCommand(root: string): Command {
+  return new Command('corpus')
+    .description('Runs a collection of models through Synod and TLC, and lists each disagreement.')
+    .argument('<folder>', 'a folder of .tla and .cfg files, or a clone of tlaplus/Examples')
+    .option('--only <text...>', 'run only the models whose path contains one of these texts')
+    .option('--module <model=file...>', 'the module of a cfg file that is not named after it', addModule)
+    .option('--timeout <seconds>', 'the time limit for each checker and model', parseCount, 900)
+    .option('--tlc <file>', "cache TLC's answers in this file")
+    .exitOverride()
+    .action(async (folder: string, options: CorpusOptions) => {
+      process.exitCode = await benchCorpus(root, resolve(folder), options);
+    });
+}
+
+function addModule(text: string, modules: CorpusOptions['module']): CorpusOptions['module'] {
+  const [, model, file] = /^(.+)=(.+\.tla)$/.exec(text) ?? [];
+  if (model === undefined || file === undefined) throw new InvalidArgumentError('expected MODEL=FILE.tla.');
+  return new Map(modules).set(model, file);
+}
+
+/** Returns exit code 1 if the checkers disagree on a model, and 2 if TLC has no verdict for any model. */
+async function benchCorpus(root: string, collection: string, options: CorpusOptions): Promise<number> {
+  const { only = [''], module = new Map(), timeout, tlc: file } = options;
+  const tlc = await findTlc({ log: logProgress });
+  const cache: Record<string, CheckerResult> =
+    file !== undefined && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+  const all = await withTempDir(tmpdir(), async (scratch, signal) => {
+    // Specifications can write files, so both checkers work in a copy.
+    const copy = join(scratch, 'collection');
+    await cp(collection, copy, {
+      recursive: true,
+      dereference: true,
+      filter: (path) => basename(path) !== '.git',
+    });
+    const models = findModels(copy, module).filter(({ name }) => only.some((text) => name.includes(text)));
+    if (models.length === 0) throw new InputError('corpus', `no matching models in ${collection}`);
+    const comparisons: Comparison[] = [];
+    const add = async (model: CorpusModel): Promise<Comparison> => {
+      const comparison = await compare(model, cache[model.name], { root, scratch, tlc, timeout, signal });
+      comparisons.push(comparison);
+      logProgress(`${model.name}: ${comparison.category}`);
+      cache[model.name] = comparison.tlc;
+      if (file !== undefined) writeFileSync(file, `${JSON.stringify(cache, undefined, 2)}\n`);
+      return comparison;
+    };
+    for (const model of models) {
+      const { tlc: answer } = await add(model);
+      if (answer.verdict === 'deadlock') await add(withoutDeadlockCheck(model, scratch));
+    }
+    return comparisons;
+  });
+  console.log(formatReport(all));
+  if (all.some(({ category }) => category === 'disagrees')) return 1;
+  return all.every(({ category }) => category === 'not comparable') ? 2 : 0;
+}
+
+async function compare(
+  model: CorpusModel,
+  cached: CheckerResult | undefined,
+  checkers: Checkers,
+): Promise<Comparison> {
+  const hasMoreTime = cached?.timeout !== undefined && cached.timeout < (checkers.timeout ?? Infinity);
+  let tlc = cached === undefined || hasMoreTime ? await runTlcOn(model, checkers) : cached;
+  const own = tlc.verdict === undefined ? undefined : await runSynodOn(model, checkers);
+  if (tlc.isExact !== true && own?.distinct === tlc.distinct && own?.depth !== tlc.depth) {
+    const { depth } = await runTlcOn({ ...model, workers: '1' }, checkers);
+    tlc = { ...tlc, depth, isExact: true };
+  }
+  return { name: model.name, synod: own, tlc, ...classify(own, tlc, whyIncomparable(model)) };
+}

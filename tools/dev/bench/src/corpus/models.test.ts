@@ -1,0 +1,76 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { parseConfig } from '@synod/tla';
+import { expect, it, onTestFinished } from 'vitest';
+import { type CorpusModel, findModels, whyIncomparable, withoutDeadlockCheck } from './models.js';
+
+function folderWith(files: Readonly<Record<string, string>>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-corpus-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
+  }
+  return folder;
+}
+
+const embedding =
+  '---- MODULE Both ----\n====\n---- CONFIG Both ----\nINIT Init NEXT Next CHECK_DEADLOCK TRUE\n====';
+const pairs = (models: readonly CorpusModel[]): string[] =>
+  models.map(({ name, module }) => `${name}: ${module}`);
+
+it('pairs each cfg file of a plain folder with its module', () => {
+  const names =
+    'Queue.tla Queue.cfg QueueLive.cfg QueueLimit.tla Stack1.cfg StackA.tla sub/MC.cfg sub/Ring.tla';
+  const empty = Object.fromEntries(names.split(' ').map((name) => [name, '']));
+  expect(pairs(findModels(folderWith({ ...empty, 'Both.tla': embedding }), new Map()))).toEqual([
+    'Both.tla: Both.tla',
+    'Queue: Queue.tla',
+    'QueueLive: Queue.tla',
+    'Stack1: StackA.tla',
+    'sub/MC: Ring.tla',
+  ]);
+});
+
+it('takes explicit modules, and rejects unknown names', () => {
+  const folder = folderWith({ 'A.cfg': '', 'A.tla': '', 'B.tla': '' });
+  expect(pairs(findModels(folder, new Map([['A', 'B.tla']])))).toEqual(['A with B.tla: B.tla']);
+  expect(() => findModels(folder, new Map([['C', 'B.tla']]))).toThrow('no model C');
+  expect(() => findModels(folder, new Map([['A', 'C.tla']]))).toThrow('no C.tla');
+});
+
+it('takes only the models with a state count from manifests', () => {
+  const models = [
+    { path: 'specifications/x/Small.cfg', distinctStates: 3 },
+    { path: 'specifications/x/Big.cfg' },
+  ];
+  const manifest = JSON.stringify({ modules: [{ path: 'specifications/x/M.tla', features: [], models }] });
+  const folder = folderWith({ 'specifications/x/manifest.json': manifest, 'specifications/x/Big.cfg': '' });
+  expect(pairs(findModels(folder, new Map()))).toEqual(['x/Small: M.tla']);
+});
+
+it('turns off the deadlock check of an embedded cfg', () => {
+  const [model] = findModels(folderWith({ 'Both.tla': embedding }), new Map()) as [CorpusModel];
+  const { cfg } = withoutDeadlockCheck(model, folderWith({}));
+  expect(parseConfig(readFileSync(cfg, 'utf8'))).toMatchObject({ init: 'Init', checkDeadlock: false });
+});
+
+it('finds random operators and Java overrides in imported modules, but not in comments', () => {
+  const folder = folderWith({
+    'A.cfg': '',
+    'A.tla': 'EXTENDS Naturals, Dice',
+    'B.cfg': '',
+    'B.tla': 'N == INSTANCE Native',
+    'C.cfg': '',
+    'C.tla': '\\* RandomElement\n(* EXTENDS Dice *)',
+    'Dice.tla': 'Roll == RandomElement(1..6)',
+    'Native.tla': '',
+    'Native.class': '',
+  });
+  expect(findModels(folder, new Map()).map(whyIncomparable)).toEqual([
+    'random: Dice uses RandomElement',
+    'module Native has Java overrides',
+    undefined,
+  ]);
+});

@@ -1,0 +1,66 @@
+import { describe, expect, it } from 'vitest';
+import type { CheckerResult } from './checkers.js';
+import { type Comparison, classify, formatReport } from './report.js';
+
+const holds: CheckerResult = { seconds: 4, verdict: 'holds', distinct: 5, generated: 9, depth: 3 };
+const error: CheckerResult = { seconds: 1, verdict: 'error', why: 'division by zero' };
+const refusal: CheckerResult = {
+  seconds: 1,
+  verdict: 'error',
+  why: '`-+->` is not supported',
+  isRefusal: true,
+};
+const timeout: CheckerResult = { seconds: 9, timeout: 9, why: 'timed out after 9 s' };
+const violation = (verdict: string, violated?: string): CheckerResult => ({ seconds: 1, verdict, violated });
+
+describe('classify', () => {
+  it.each<[string, CheckerResult, CheckerResult, Comparison['category']]>([
+    ['equal counts', holds, holds, 'agrees'],
+    ['no states', { ...holds, distinct: 0, depth: 0 }, { ...holds, distinct: 0, depth: 1 }, 'agrees'],
+    ['two errors', error, { ...error, why: 'other words' }, 'agrees'],
+    ['input that both reject', refusal, error, 'agrees'],
+    [
+      'a property that TLC calls an invariant',
+      violation('property', 'P'),
+      violation('invariant', 'P'),
+      'agrees',
+    ],
+    ['a refusal', refusal, holds, 'refused'],
+    ['a different state count', { ...holds, distinct: 6 }, holds, 'disagrees'],
+    ['a different depth', { ...holds, depth: 4 }, holds, 'disagrees'],
+    ['a different violation', violation('property', 'P'), violation('invariant', 'Q'), 'disagrees'],
+    ['a pass of rejected input', holds, error, 'disagrees'],
+    ['an error where TLC has a verdict', error, holds, 'disagrees'],
+    ['an unchecked property', { ...holds, verdict: undefined }, holds, 'disagrees'],
+    ['a hang on rejected input', timeout, error, 'disagrees'],
+    ['a timeout of TLC', holds, timeout, 'not comparable'],
+  ])('classifies %s', (_, synod, tlc, category) => {
+    expect(classify(synod, tlc).category).toBe(category);
+  });
+
+  it('tolerates different results for a randomized model, but not a hang', () => {
+    expect(classify(holds, holds, 'random').category).toBe('agrees');
+    expect(classify({ ...holds, distinct: 6 }, holds, 'random').category).toBe('not comparable');
+    expect(classify(timeout, holds, 'random').category).toBe('disagrees');
+  });
+});
+
+it('reports each reason and the tally', () => {
+  const compare = (name: string, synod: CheckerResult, tlc: CheckerResult): Comparison => ({
+    name,
+    synod,
+    tlc,
+    ...classify(synod, tlc),
+  });
+  const text = formatReport([
+    compare('One', { ...holds, seconds: 1 }, holds),
+    compare('Two', refusal, holds),
+    compare('Three', { ...holds, distinct: 6 }, holds),
+    compare('Four', holds, error),
+  ]);
+  expect(text).toMatch(/^Three +6 \(TLC: 5\) +3 +holds .*DISAGREES$/m);
+  expect(text).toContain('refused:\n  Two: `-+->` is not supported');
+  expect(text).toContain('  Four: false pass: Synod: holds; TLC: error: division by zero');
+  expect(text).toContain('4 models: agrees 1, refused 1, not comparable 0, disagrees 2');
+  expect(text).toContain('0 slower than TLC; the median is 4.0 times');
+});

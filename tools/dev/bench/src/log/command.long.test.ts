@@ -1,0 +1,31 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+
+const program = resolve(import.meta.dirname, '../../dist/bench-main.js');
+
+test('benchmarks the log with real processes and leaves no files behind', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
+  try {
+    const json = join(folder, 'result.json');
+    // On a busy machine, no request may complete within one second.
+    const shortRun = ['--clients', '3', '--runs', '1', '--seconds', '2', '--warm-up', '1'];
+    const { status, stdout } = spawnSync(
+      process.execPath,
+      [program, 'log', '--no-etcd', ...shortRun, '--folder', folder, '--json', json],
+      { encoding: 'utf8' },
+    );
+    // Whether the targets are met depends on the machine.
+    expect([0, 1]).toContain(status);
+    expect(stdout).toContain('Without writes after the leader is killed');
+    const [run] = JSON.parse(readFileSync(json, 'utf8')).runs;
+    expect(run.name).toBe('synod');
+    expect(run.loads['3'][0].commandsASecond).toBeGreaterThan(1);
+    expect(run.outages[0]).toBeGreaterThan(0);
+    expect(readdirSync(folder)).toEqual(['result.json']);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+});

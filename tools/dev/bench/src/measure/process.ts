@@ -1,0 +1,114 @@
+import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { constants } from 'node:os';
+
+/** A command to run to completion. */
+export interface RunCommand {
+  readonly command: string;
+  readonly arguments: readonly string[];
+  readonly cwd: string;
+}
+
+/** A command to measure. */
+export interface MeasuredCommand extends RunCommand {
+  /** The output must match this pattern, which ensures that all variants do the same work. */
+  readonly expectedOutput: RegExp;
+  /** The expected exit code. Defaults to 0. */
+  readonly exitCode?: number;
+}
+
+/** The time and memory of one run. */
+export interface Measurement {
+  /** Wall-clock time, including process startup. */
+  readonly seconds: number;
+  /** Peak RSS. Undefined if the system does not report it. */
+  readonly peakBytes: number | undefined;
+  readonly output: string;
+}
+
+/** Ways to end a run early. */
+export interface Limits {
+  readonly signal?: AbortSignal | undefined;
+  /** In seconds. */
+  readonly timeout?: number | undefined;
+}
+
+/** A finished run, whether or not it succeeded. */
+export interface Run extends Omit<Measurement, 'output'> {
+  /** The exit code, or undefined after a timeout. */
+  readonly code: number | undefined;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+const pollMilliseconds = 20;
+
+/**
+ * Runs a command and measures it.
+ *
+ * @throws Error if it cannot be started, or if its exit code or output is unexpected
+ */
+export async function measure(request: MeasuredCommand, signal?: AbortSignal): Promise<Measurement> {
+  const { code, stdout, stderr, ...measured } = await run(request, { signal });
+  const output = stdout + stderr;
+  checkResult(request, code, output);
+  return { ...measured, output };
+}
+
+/**
+ * Runs a command without checking its result.
+ *
+ * @throws Error if it cannot be started
+ */
+export async function run(request: RunCommand, { signal, timeout }: Limits): Promise<Run> {
+  const start = performance.now();
+  const child = spawn(request.command, [...request.arguments], {
+    cwd: request.cwd,
+    env: { ...process.env, LC_ALL: 'C.UTF-8' },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    signal,
+    ...(timeout === undefined ? {} : { timeout: timeout * 1000 }),
+    // A hung process may ignore SIGTERM.
+    killSignal: timeout === undefined ? 'SIGTERM' : 'SIGKILL',
+  });
+  let stdout = '';
+  let stderr = '';
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+  let peakBytes: number | undefined;
+  const poll = setInterval(() => {
+    peakBytes = highWaterMark(child.pid) ?? peakBytes;
+  }, pollMilliseconds);
+  try {
+    const ended = await new Promise<number>((resolve, reject) => {
+      child.once('error', reject);
+      child.once('close', (exit, killed) => resolve(exit ?? 128 + (killed ? constants.signals[killed] : 0)));
+    });
+    const seconds = (performance.now() - start) / 1000;
+    return { code: child.killed ? undefined : ended, seconds, peakBytes, stdout, stderr };
+  } finally {
+    clearInterval(poll);
+  }
+}
+
+/** The peak RSS of a process so far, in bytes. Available only on Linux. */
+function highWaterMark(pid: number | undefined): number | undefined {
+  try {
+    const [, kilobytes] = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
+    return kilobytes === undefined ? undefined : Number(kilobytes) * 1024;
+  } catch {
+    return undefined;
+  }
+}
+
+function checkResult(
+  { command, arguments: args, expectedOutput, exitCode = 0 }: MeasuredCommand,
+  code: number | undefined,
+  output: string,
+): void {
+  const line = [command, ...args].join(' ');
+  const end = output.trim().split('\n').slice(-12).join('\n');
+  if (code !== exitCode) throw new Error(`exit code ${code}, not ${exitCode}: ${line}\n${end}`);
+  if (!expectedOutput.test(output))
+    throw new Error(`the output does not show ${expectedOutput}: ${line}\n${end}`);
+}

@@ -1,0 +1,23 @@
+/**
+ * The median, minimum (`least`) and maximum (`most`) of several runs. These property names appear in the JSON output.
+ */
+export interface Summary {
+  readonly median: number;
+  readonly least: number;
+  readonly most: number;
+  readonly runs: number;
+}
+
+/** Summarizes at least one value. The median of an even number of values is the mean of the middle two. */
+export function summarize(values: readonly number[]): Summary {
+  const sorted = values.toSorted((a, b) => a - b);
+  const middle = sorted.length / 2;
+  const low = sorted[Math.ceil(middle) - 1];
+  const high = sorted[Math.floor(middle)];
+  const [least] = sorted;
+  const most = sorted.at(-1);
+  if (low === undefined || high === undefined || least === undefined || most === undefined) {
+    throw new RangeError('nothing was measured');
+  }
+  return { median: (low + high) / 2, least, most, runs: sorted.length };
+}

@@ -1,0 +1,39 @@
+import { setMaxListeners } from 'node:events';
+import { mkdtemp, rm, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { InputError } from '@synod/tla';
+import { untilInterrupted } from '@synod/tlc';
+
+/** Linux's file system type for tmpfs. */
+const tmpfs = 0x01021994;
+
+/** Like `withTempDir`, but rejects an in-memory file system, where fsync costs nothing. */
+export async function withDurableTempDir<T>(
+  parent: string,
+  measure: (folder: string, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const { type } = await statfs(parent);
+  if (type === tmpfs)
+    throw new InputError(
+      'folder',
+      `${parent} is in memory, where nothing is durable: name one on a disk with --folder`,
+    );
+  return withTempDir(parent, measure);
+}
+
+/** Runs a measurement in a temporary directory, and removes it afterwards. The signal is aborted on Ctrl-C. */
+export async function withTempDir<T>(
+  parent: string,
+  measure: (folder: string, signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const folder = await mkdtemp(join(parent, 'synod-bench-'));
+  try {
+    return await untilInterrupted((signal) => {
+      // Every server and load generator listens to this signal.
+      setMaxListeners(0, signal);
+      return measure(folder, signal);
+    });
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,1 @@
+export const logProgress = (text: string): void => console.error(text);

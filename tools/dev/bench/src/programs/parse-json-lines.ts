@@ -1,0 +1,11 @@
+// Parses each line of a file, as a lower bound for any NDJSON reader: `node parse-json-lines.js FILE`.
+import { createReadStream } from 'node:fs';
+import { createInterface } from 'node:readline';
+
+const [, , file = ''] = process.argv;
+let lines = 0;
+for await (const line of createInterface({ input: createReadStream(file) })) {
+  JSON.parse(line);
+  lines++;
+}
+console.log(`${lines} lines`);

@@ -1,0 +1,30 @@
+import { readFileSync } from 'node:fs';
+
+/** The interval at which the event loop is sampled. Shorter stalls are ignored. */
+const sampleIntervalMs = 5;
+
+/**
+ * Prints a line for each event loop stall of this process: its start, its duration, and the thread's CPU time during
+ * it, in milliseconds. The rest of a stall is spent waiting for a core, another thread or a file.
+ */
+export function reportStalls(): void {
+  let [last, lastCpuMs] = [performance.now(), threadCpuMs()];
+  setInterval(() => {
+    const [now, cpuMs] = [performance.now(), threadCpuMs()];
+    const stallMs = now - last - sampleIntervalMs;
+    if (stallMs > sampleIntervalMs) {
+      const work = Math.min(stallMs, cpuMs - lastCpuMs);
+      console.log(`stop ${Date.now() - stallMs} ${stallMs.toFixed(1)} ${work.toFixed(1)}`);
+    }
+    [last, lastCpuMs] = [now, cpuMs];
+  }, sampleIntervalMs).unref();
+}
+
+/** Falls back to wall-clock time except on Linux, so that a whole stall counts as CPU time. */
+function threadCpuMs(): number {
+  try {
+    return Number(readFileSync('/proc/self/schedstat', 'latin1').split(' ')[0]) / 1e6;
+  } catch {
+    return performance.now();
+  }
+}

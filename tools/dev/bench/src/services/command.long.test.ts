@@ -1,0 +1,45 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+
+const program = resolve(import.meta.dirname, '../../dist/bench-main.js');
+
+test('benchmarks the store with TLS and a snapshot, and leaves no files behind', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-bench-test-'));
+  try {
+    const json = join(folder, 'result.json');
+    // On a busy machine, no request may complete within one second.
+    const shortRun = [
+      '--clients',
+      '2',
+      '--runs',
+      '1',
+      '--seconds',
+      '2',
+      '--warm-up',
+      '1',
+      '--keys',
+      '500',
+      '--stops',
+      '1',
+    ];
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [program, 'services', '--no-etcd', ...shortRun, '--folder', folder, '--json', json],
+      { encoding: 'utf8' },
+    );
+    // Whether the goals are met depends on the machine.
+    expect([0, 1], stderr).toContain(status);
+    expect(stdout).toContain('write down 500 keys');
+    const { runs, snapshot, tls } = JSON.parse(readFileSync(json, 'utf8'));
+    expect(Object.keys(runs[0].loads)).toEqual(['2, put', '2, get']);
+    expect(runs[0].loads['2, get'][0].commandsASecond).toBeGreaterThan(1);
+    expect(snapshot.during.get).toBeGreaterThan(0);
+    expect(tls).toBe(true);
+    expect(readdirSync(folder)).toEqual(['result.json']);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+});

@@ -1,0 +1,83 @@
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { makeCertificates } from '../cluster/certificates.js';
+import { benchServers, type ServerOptions, serverCommand } from '../cluster/command.js';
+import type { Workload } from '../cluster/measure-targets.js';
+import { synodTarget, synodViaEtcdApi } from '../cluster/synod.js';
+import { type Finding, type Goals, loadHeadings } from '../cluster/table.js';
+import { servicesMarkers } from '../output/performance-page.js';
+import { logProgress } from '../output/progress.js';
+import { failoverText, measureFailover } from './failover.js';
+import { measureSnapshot, snapshotText } from './snapshot.js';
+
+interface ServicesOptions extends ServerOptions {
+  readonly only: readonly string[];
+  readonly keys: number;
+  readonly stops: number;
+  readonly tls: boolean;
+}
+
+export const serviceGoals: Goals = {
+  loads: {
+    put: [
+      [64, 2],
+      [16, 1.5],
+      [1, 0.8],
+    ],
+    get: [[1, 2]],
+  },
+  outage: 0.6,
+};
+
+/**
+ * Creates the `bench services` command.
+ *
+ * @param root the repository root
+ */
+export function servicesCommand(root: string): Command {
+  const keys = 'the keys of the store whose snapshot is measured; 0 for no snapshot';
+  return serverCommand('services', 'Measures the key-value store on three members', 5)
+    .option('--only <list>', 'of put, get', (text) => text.split(','), ['put', 'get'])
+    .option('--keys <n>', keys, Number, 1_000_000)
+    .option('--stops <n>', 'how often the leader is told to stop, and paused; 0 for never', Number, 10)
+    .option('--no-tls', 'without certificates: nothing is encrypted')
+    .action(async (options: ServicesOptions) => {
+      process.exitCode = await benchServices(root, options);
+    });
+}
+
+/** Returns the exit code: 1 if a goal is missed. */
+function benchServices(
+  root: string,
+  { only, keys, stops, tls, ...options }: ServicesOptions,
+): Promise<number> {
+  const workloads = (['put', 'get'] as const).flatMap((operation): readonly Workload[] =>
+    only.includes(operation)
+      ? options.clients.map((clients) => ({ name: `${clients}, ${operation}`, clients, operation }))
+      : [],
+  );
+  const headings = loadHeadings(['a second', 'each'], ['a second', 'each']);
+  const table = { headings, goals: serviceGoals, markers: servicesMarkers, workloads };
+  return benchServers(root, options, table, (folder, signal) => {
+    const certificates = tls ? makeCertificates(join(folder, 'certificates')) : undefined;
+    const synod = synodTarget('service', certificates);
+    return {
+      synod,
+      certificates,
+      viaEtcdApi: (etcd) => synodViaEtcdApi(etcd, certificates),
+      async measureExtras() {
+        const changes =
+          stops === 0
+            ? undefined
+            : await measureFailover(synod, { times: stops, folder, signal }, logProgress);
+        const stallReporting = synodTarget('service', certificates, true);
+        const plan = { keys, warmUp: options.warmUp, folder, certificates, signal };
+        const snapshot = keys === 0 ? undefined : await measureSnapshot(stallReporting, plan, logProgress);
+        const findings: Finding[] = [];
+        if (changes !== undefined) findings.push(failoverText(changes));
+        if (snapshot !== undefined) findings.push(snapshotText(snapshot));
+        return { findings, more: { changes, snapshot, tls } };
+      },
+    };
+  });
+}

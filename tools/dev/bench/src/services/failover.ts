@@ -1,0 +1,144 @@
+import { once } from 'node:events';
+import { mkdtemp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { startLoad } from '../cluster/measure-load.js';
+import { type Finding, verdict } from '../cluster/table.js';
+import {
+  type BenchmarkTarget,
+  type Server,
+  startCluster,
+  startServer,
+  stopCluster,
+} from '../cluster/target.js';
+import { summarize } from '../measure/summary.js';
+
+/** The maximum write latency, in milliseconds, during each graceful shutdown and each pause of the leader. */
+export interface FailoverStats {
+  readonly stopped: readonly number[];
+  readonly paused: readonly number[];
+}
+
+/** The times at which a write started and was acknowledged, in milliseconds. */
+export interface Write {
+  readonly startedAt: number;
+  readonly acknowledgedAt: number;
+}
+
+export interface FailoverPlan {
+  readonly times: number;
+  readonly folder: string;
+  readonly signal: AbortSignal;
+}
+
+/** The goals for the maximum write latency. */
+const maxLatencyGoalsMs = { stopped: 100, paused: 1000 };
+
+/** A write counts if it was pending at the fault or started within this time after it. */
+const windowMs = 500;
+/** The time that the cluster gets to settle before and after each fault. */
+const settleMs = 1500;
+
+/** Repeatedly shuts down the leader and then pauses its successor, while a client puts a key every 5 ms. */
+export async function measureFailover(
+  synod: BenchmarkTarget,
+  { times, folder, signal }: FailoverPlan,
+  onProgress: (text: string) => void,
+): Promise<FailoverStats> {
+  const cluster = await startCluster(synod, await mkdtemp(join(folder, 'changes-')), signal);
+  const servers = [...cluster.servers];
+  const load = startLoad(synod.loadCommand, signal, {
+    endpoints: cluster.leader.address,
+    interval: 0.005,
+    seconds: 86_400,
+  });
+  const writes: Write[] = [];
+  createInterface({ input: load.stdout }).on('line', (line) => {
+    const [, startedAt = 0, acknowledgedAt = 0] = line.split(' ').map(Number);
+    writes.push({ startedAt, acknowledgedAt });
+  });
+  /**
+   * Waits for a write that started after the given time.
+   *
+   * @throws Error if the load generator has exited
+   */
+  const awaitWrite = async (after: number): Promise<void> => {
+    while (!writes.some(({ startedAt }) => startedAt > after)) {
+      if (load.exitCode !== null) throw new Error('the client has ended; what it wrote is above');
+      await sleep(50, undefined, { signal });
+    }
+  };
+  const failOver = async (faultSignal: 'SIGTERM' | 'SIGSTOP'): Promise<number> => {
+    await sleep(settleMs);
+    const at = await findLeader(servers, synod, signal);
+    const { process: leader, logFile, address } = servers[at] as Server;
+    const exited = faultSignal === 'SIGTERM' ? once(leader, 'exit') : undefined;
+    const startedAt = Date.now();
+    leader.kill(faultSignal);
+    await awaitWrite(startedAt + windowMs);
+    await sleep(settleMs);
+    if (faultSignal === 'SIGSTOP') leader.kill('SIGCONT');
+    else {
+      await exited;
+      const [program = '', ...args] = leader.spawnargs;
+      const restarted = { address, logFile, process: startServer(logFile, program, ...args) };
+      servers[at] = restarted;
+      // Wait for the restart, or the next fault would leave no majority.
+      while (!(await isReachable(restarted, synod))) await sleep(50, undefined, { signal });
+    }
+    return maxLatencyAt(startedAt, writes.splice(0));
+  };
+  const stats = { stopped: [] as number[], paused: [] as number[] };
+  try {
+    await awaitWrite(0);
+    for (let time = 1; time <= times; time += 1) {
+      onProgress(`synod: the leader is stopped and paused, time ${time}`);
+      stats.stopped.push(await failOver('SIGTERM'));
+      stats.paused.push(await failOver('SIGSTOP'));
+    }
+    return stats;
+  } finally {
+    load.kill('SIGKILL');
+    await stopCluster({ servers });
+  }
+}
+
+function isReachable(server: Server, target: BenchmarkTarget): Promise<boolean> {
+  return target.isLeader(server).then(
+    () => true,
+    () => false,
+  );
+}
+
+async function findLeader(
+  servers: readonly Server[],
+  target: BenchmarkTarget,
+  signal: AbortSignal,
+): Promise<number> {
+  for (;;) {
+    for (const [at, server] of servers.entries())
+      if (await target.isLeader(server).catch(() => false)) return at;
+    await sleep(50, undefined, { signal });
+  }
+}
+
+/** The maximum latency of the writes that were pending at `time` or started soon after it. */
+export function maxLatencyAt(time: number, writes: readonly Write[]): number {
+  const affected = writes.filter(
+    ({ startedAt, acknowledgedAt }) => acknowledgedAt >= time && startedAt < time + windowMs,
+  );
+  return Math.max(0, ...affected.map(({ startedAt, acknowledgedAt }) => acknowledgedAt - startedAt));
+}
+
+/** Reports the write latency during failover. */
+export function failoverText({ stopped, paused }: FailoverStats): Finding {
+  const [stop, pause] = [summarize(stopped), summarize(paused)];
+  const met = stop.median < maxLatencyGoalsMs.stopped && pause.median < maxLatencyGoalsMs.paused;
+  const shown = ({ median, least, most }: typeof stop): string =>
+    `${median.toFixed(0)} ms (${least.toFixed(0)}–${most.toFixed(0)})`;
+  return {
+    met,
+    text: `When the leader is told to stop, the slowest write takes ${shown(stop)}; when it stands still, ${shown(pause)}. Wanted: under ${maxLatencyGoalsMs.stopped} ms and under ${maxLatencyGoalsMs.paused} ms, ${verdict(met)}.`,
+  };
+}

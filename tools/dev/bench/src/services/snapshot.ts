@@ -1,0 +1,174 @@
+import type { ChildProcess } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { mkdtemp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connectLog } from '@synod/log';
+import { thousands } from '@synod/tla';
+import { startLoad } from '../cluster/measure-load.js';
+import { type Finding, verdict } from '../cluster/table.js';
+import { type BenchmarkTarget, type Server, startCluster, stopCluster } from '../cluster/target.js';
+import { tlsOptions } from '../programs/tls-options.js';
+
+/**
+ * The maximum latencies, in milliseconds, before and during snapshots. These property names appear in the JSON output.
+ */
+export interface SnapshotStats {
+  readonly keys: number;
+  /** The total time for all members to write both of their snapshots, one after the other. */
+  readonly seconds: number;
+  readonly before: MaxLatencies;
+  readonly during: MaxLatencies;
+}
+
+interface MaxLatencies {
+  readonly get: number;
+  readonly put: number;
+  /**
+   * The longest event loop stall of a member. `work` is the most CPU time in one stall; the rest is waiting, mostly for
+   * a core.
+   */
+  readonly stop: number;
+  readonly work: number;
+  /** The longest stall of the client, during which it cannot measure latency accurately. */
+  readonly client: number;
+}
+
+/** A timed request or stall. */
+interface Sample {
+  readonly kind: string;
+  readonly startedAt: number;
+  readonly durationMs: number;
+  /** The CPU time within a stall. */
+  readonly work: number;
+}
+
+export interface SnapshotPlan {
+  readonly keys: number;
+  /**
+   * In seconds. Requests run for twice this time as a warm-up, and as long again for the baseline before the snapshots.
+   */
+  readonly warmUp: number;
+  readonly folder: string;
+  readonly certificates: string | undefined;
+  readonly signal: AbortSignal;
+}
+
+/** The goal for the maximum request latency during a snapshot. */
+const maxLatencyGoalMs = 50;
+
+/** The interval between probes: short enough to detect such a stall, and long enough not to cause one. */
+const probeIntervalSeconds = 0.02;
+
+/** Each member writes two, because the second replaces a large file, which must then be deleted. */
+const snapshotsPerMember = 2;
+
+/** Fills a store, then measures read and write latency while each member takes snapshots. */
+export async function measureSnapshot(
+  synod: BenchmarkTarget,
+  { keys, warmUp, folder, certificates, signal }: SnapshotPlan,
+  onProgress: (text: string) => void,
+): Promise<SnapshotStats> {
+  onProgress(`synod: ${thousands(keys)} keys, and a snapshot of them`);
+  const cluster = await startCluster(synod, await mkdtemp(join(folder, 'snapshot-')), signal);
+  const { servers, leader } = cluster;
+  let probing: ChildProcess | undefined;
+  try {
+    const filling = startLoad(synod.loadCommand, signal, { endpoints: leader.address, fill: keys });
+    for await (const line of createInterface({ input: filling.stdout })) onProgress(line);
+    const options = tlsOptions(certificates);
+    const probes = startLoad(synod.loadCommand, signal, {
+      endpoints: leader.address,
+      probe: probeIntervalSeconds,
+    });
+    probing = probes;
+    const samples: Sample[] = [];
+    createInterface({ input: probes.stdout }).on('line', (line) => samples.push(parseSample(line)));
+    while (samples.length === 0) await sleep(100);
+    const baselineMs = 2000 * warmUp;
+    await sleep(2 * baselineMs);
+    const begun = Date.now();
+    // Members take snapshots one at a time, as they do in production.
+    for (const server of Array.from({ length: snapshotsPerMember }, () => servers).flat()) {
+      const earlier = await snapshotSlot(server, options);
+      server.process.kill('SIGUSR2');
+      while ((await snapshotSlot(server, options)) === earlier) await sleep(100);
+    }
+    const written = Date.now();
+    // Include the deletion of the last old snapshot.
+    await sleep(1000);
+    const ended = Date.now();
+    // Let the requests that have started complete.
+    await sleep(1000);
+    const stalls = servers.flatMap(({ logFile }) => readStalls(logFile));
+    const before = maxLatenciesBetween(samples, stalls, begun - baselineMs, begun);
+    const during = maxLatenciesBetween(samples, stalls, begun, ended);
+    return { keys, seconds: (written - begun) / 1000, before, during };
+  } finally {
+    probing?.kill('SIGKILL');
+    await stopCluster(cluster);
+  }
+}
+
+function parseSample(line: string): Sample {
+  const [what = '', begun, time, work = 0] = line.split(' ');
+  return { kind: what, startedAt: Number(begun), durationMs: Number(time), work: Number(work) };
+}
+
+/** The stalls that a member has reported in its output. */
+function readStalls(log: string): readonly Sample[] {
+  const lines = readFileSync(log, 'utf8').split('\n');
+  return lines.filter((line) => line.startsWith('stop ')).map(parseSample);
+}
+
+export function maxLatenciesBetween(
+  samples: readonly Sample[],
+  stalls: readonly Sample[],
+  from: number,
+  to: number,
+): MaxLatencies {
+  const longest = (all: readonly Sample[], what: string): number =>
+    all.reduce(
+      (max, sample) =>
+        sample.kind === what && sample.startedAt >= from && sample.startedAt < to
+          ? Math.max(max, sample.durationMs)
+          : max,
+      0,
+    );
+  return {
+    get: longest(samples, 'get'),
+    put: longest(samples, 'put'),
+    stop: longest(stalls, 'stop'),
+    work: longest(
+      stalls.map((stop) => ({ ...stop, durationMs: stop.work })),
+      'stop',
+    ),
+    client: longest(samples, 'stop'),
+  };
+}
+
+/** The slot of a member's latest snapshot. */
+async function snapshotSlot({ address }: Server, options: ReturnType<typeof tlsOptions>): Promise<number> {
+  const client = await connectLog(address, options);
+  try {
+    return (await client.status()).snapshot;
+  } finally {
+    await client.close();
+  }
+}
+
+/** Reports the latency during snapshots. */
+export function snapshotText({ keys, seconds, before, during }: SnapshotStats): Finding {
+  const met = Math.max(during.get, during.put) <= maxLatencyGoalMs;
+  return {
+    met,
+    text: `While three members write down ${thousands(keys)} keys twice, one after the other (${seconds.toFixed(1)} s), the slowest request takes ${latencyText(during)}; before that, ${latencyText(before)}. Wanted: at most ${maxLatencyGoalMs} ms, ${verdict(met)}. Meanwhile ${stallText(during)}; before that, ${stallText(before)}.`,
+  };
+}
+
+const latencyText = ({ get, put }: MaxLatencies): string =>
+  `${get.toFixed(0)} ms to read, ${put.toFixed(0)} ms to write`;
+
+const stallText = ({ stop, work, client }: MaxLatencies): string =>
+  `members stood still for at most ${stop.toFixed(0)} ms, in which they worked for at most ${work.toFixed(0)} ms, and their client for ${client.toFixed(0)} ms`;

@@ -1,0 +1,122 @@
+import type { JSX } from 'preact';
+import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
+
+/** The CSS class that gives a value its colour. */
+export function colourClass(value: string, values: readonly string[]): string {
+  // The simpler algorithms use the values red and blue. If red is the only value, do not draw it in blue.
+  if (value === 'red' && values.length === 1) return 'value-1';
+  const index = values.indexOf(value);
+  return `value-${(index < 0 ? values.length : index) % 3}`;
+}
+
+/** Draws a value as a disc, or as a ring if it is only proposed. */
+export function ValueMark(props: { value: string; values: readonly string[]; ring?: boolean }): JSX.Element {
+  const { value, values, ring = false } = props;
+  return <span class={`mark ${colourClass(value, values)}${ring ? ' ring' : ''}`}>{value}</span>;
+}
+
+interface BoardProps {
+  readonly board: BallotBoard;
+  /** All values of the run, so that each keeps its colour. */
+  readonly values: readonly string[];
+  /** The number of ballot columns. */
+  readonly ballots: number;
+  /** A vote that the specification does not allow. */
+  readonly illegalVote?: BoardVote | undefined;
+}
+
+/** One row per acceptor and one column per ballot. A promise closes all ballots to its left. */
+export function BoardPicture(props: BoardProps): JSX.Element {
+  const { board, ballots } = props;
+  return (
+    <div class="board" style={`--columns: ${ballots}`} role="img" aria-label={describeBoard(board)}>
+      <BallotHeader {...props} />
+      {board.acceptors.map((acceptor) => (
+        <div class="board-row" key={acceptor}>
+          <span class="who">{acceptor}</span>
+          <AcceptorTrack {...props} acceptor={acceptor} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** The header row: ballot numbers, in bold once started, with their proposed values. */
+export function BallotHeader({ board: { started, proposed }, values, ballots }: BoardProps): JSX.Element {
+  return (
+    <div class="board-row heads">
+      <span class="who">ballot</span>
+      <span class="track">
+        {Array.from({ length: ballots }, (_, ballot) => (
+          <span key={ballot} class={started.has(ballot) ? 'begun' : ''}>
+            {ballot}
+            {proposed.has(ballot) && <ValueMark value={proposed.get(ballot) ?? ''} values={values} ring />}
+          </span>
+        ))}
+      </span>
+    </div>
+  );
+}
+
+/** Positions an element in a ballot's column. */
+const columnStyle = (ballot: number): string => `--at: ${ballot}`;
+
+/** An acceptor's promise and its votes. */
+export function AcceptorTrack(props: BoardProps & { readonly acceptor: string }): JSX.Element {
+  const { board, acceptor, values, illegalVote } = props;
+  const { promised, votes, chosen } = board;
+  const promise = promised.get(acceptor) ?? -1;
+  return (
+    <span class="track">
+      {[...chosen].map(([ballot, value]) => (
+        <span key={ballot} class={`won ${colourClass(value, values)}`} style={columnStyle(ballot)} />
+      ))}
+      <span class={promise < 0 ? 'closed none' : 'closed'} style={columnStyle(Math.max(promise, 0))} />
+      {votes
+        .filter((vote) => vote.acceptor === acceptor)
+        .map(({ ballot, value }) => (
+          <span class="place" style={columnStyle(ballot)} key={`${ballot} ${value}`}>
+            <ValueMark value={value} values={values} />
+          </span>
+        ))}
+      {illegalVote?.acceptor === acceptor && (
+        <span class="place tried" style={columnStyle(illegalVote.ballot)}>
+          <span class="mark">{illegalVote.value}</span>×
+        </span>
+      )}
+    </span>
+  );
+}
+
+export function BoardLegend(): JSX.Element {
+  return (
+    <p class="legend">
+      <span>
+        <i class="bar" /> promised: closed to the left
+      </span>
+      <span>
+        <i class="mark ring" /> proposed
+      </span>
+      <span>
+        <i class="mark" /> voted for
+      </span>
+      <span>
+        <i class="shade" /> shaded: chosen
+      </span>
+    </p>
+  );
+}
+
+/** Describes the board for screen readers. */
+function describeBoard({ acceptors, promised, votes, chosen }: BallotBoard): string {
+  const rows = acceptors.map((acceptor) => {
+    const promise = promised.get(acceptor) ?? -1;
+    const acceptorVotes = votes.filter((vote) => vote.acceptor === acceptor);
+    const voteTexts = acceptorVotes.map(({ ballot, value }) => `voted for ${value} in ballot ${ballot}`);
+    return `${acceptor} has ${[promise < 0 ? 'promised nothing' : `promised ballot ${promise}`, ...voteTexts].join(', ')}`;
+  });
+  return [
+    ...rows,
+    chosen.size === 0 ? 'nothing is chosen' : `${[...new Set(chosen.values())].join(' and ')} is chosen`,
+  ].join('; ');
+}

@@ -1,0 +1,107 @@
+import type { Side } from '@synod/compiler';
+import type { Conjunct } from '@synod/conformance/internal';
+import type { ComponentChildren, JSX } from 'preact';
+import type { Problem } from '../types.js';
+
+/** A titled section of a view. */
+export function Panel(props: {
+  title: string;
+  aside?: ComponentChildren;
+  children: ComponentChildren;
+}): JSX.Element {
+  return (
+    <section class="part">
+      <h2>
+        {props.title} <small>{props.aside}</small>
+      </h2>
+      {props.children}
+    </section>
+  );
+}
+
+/** The header of a view: its headline, a description and its controls. */
+export function ViewHeader(props: {
+  headline: string;
+  about?: ComponentChildren;
+  children?: ComponentChildren;
+}): JSX.Element {
+  return (
+    <header class="head">
+      <div>
+        <h1>{props.headline}</h1>
+        {props.about !== undefined && <p>{props.about}</p>}
+      </div>
+      <div class="tools">{props.children}</div>
+    </header>
+  );
+}
+
+interface StepperProps {
+  readonly at: number;
+  readonly of: number;
+  /** Describes the current position. Defaults to "`at` of `of`". */
+  readonly position?: string;
+  readonly go: (at: number) => void;
+}
+
+/** Buttons that step through a run. The arrow keys click them. */
+export function Stepper(props: StepperProps): JSX.Element {
+  const { at, of, position = `${at} of ${of}`, go } = props;
+  return (
+    <span class="stepper">
+      <button type="button" aria-label="one step back" disabled={at <= 0} onClick={() => go(at - 1)}>
+        ←
+      </button>
+      {position}
+      <button type="button" aria-label="one step forward" disabled={at >= of} onClick={() => go(at + 1)}>
+        →
+      </button>
+    </span>
+  );
+}
+
+/** A longer value does not fit below its expression. */
+const maxValueLength = 40;
+
+const isShown = ({ text, value }: Side): boolean =>
+  value !== '' && value !== text && value.length <= maxValueLength;
+
+/** Shows a false conjunct, with the value of each operand below it. */
+export function ConditionLine({ condition }: { condition: Conjunct }): JSX.Element {
+  const { file, line, text, bindings = {}, note, sides = [] } = condition;
+  const [left, right] = sides;
+  const isSplit =
+    left !== undefined && right !== undefined && text.startsWith(left.text) && text.endsWith(right.text);
+  const between = isSplit ? text.slice(left.text.length, text.length - right.text.length) : '';
+  const pieces = isSplit ? [left, { text: between, value: '' }, right] : [{ text, value: '' }];
+  const bound = Object.entries(bindings).map(([name, value]) => `${name} is ${value}`);
+  return (
+    <div class="condition">
+      <p>
+        {pieces.map((one, index) => (
+          <span key={index}>
+            {one.text}
+            {isShown(one) && <b>{one.value}</b>}
+          </span>
+        ))}
+      </p>
+      <p class="place">
+        {file}:{line}
+      </p>
+      {!pieces.some(isShown) && (note !== undefined || bound.length > 0) && (
+        <p class="why">{note ?? bound.join(', ')}</p>
+      )}
+    </div>
+  );
+}
+
+/** Shows an error with its source location. */
+export function ErrorMessage({ problem }: { problem: Problem }): JSX.Element {
+  const { file, line, column, message } = problem;
+  const location = [file, line, column].filter((one) => one !== undefined).join(':');
+  return (
+    <p class="fault" role="alert">
+      {location !== '' && <code>{location}</code>} {message}
+    </p>
+  );
+}

@@ -1,0 +1,177 @@
+import type {
+  DivergenceReport,
+  EventReport,
+  MismatchReport,
+  PrefixReport,
+  TraceReport,
+} from '@synod/conformance/internal';
+import { cutText, kinds, placeText, shrunkTitle, suggestionText, traceText } from '@synod/conformance/text';
+import { thousands } from '@synod/tla';
+import type { JSX } from 'preact';
+import { ConditionLine, Panel } from './common.js';
+import type { RunRow } from './run-list.js';
+
+interface DivergenceProps {
+  readonly report: TraceReport;
+  readonly divergence: DivergenceReport;
+  readonly rows: readonly RunRow[];
+  /** The index of the row whose promise the diverging step breaks. */
+  readonly promiseRow: number | undefined;
+  readonly causes: readonly number[];
+  readonly go: (at: number) => void;
+}
+
+/** Helps the user diagnose the first step that the specification does not allow. */
+export function DivergencePanels({
+  report,
+  divergence,
+  rows,
+  promiseRow,
+  causes,
+  go,
+}: DivergenceProps): JSX.Element {
+  const { first, suggestions = [], prefixes } = divergence;
+  const enabled = prefixes[0]?.enabled ?? [];
+  return (
+    <div class="then">
+      <Panel title="What to look at">
+        <ol class="todo">
+          {promiseRow !== undefined && (
+            <li>
+              <button type="button" class="link" onClick={() => go(promiseRow + 1)}>
+                Line {rows[promiseRow]?.number}
+              </button>
+              , where {rows[promiseRow]?.description}. What did the program keep of that? It must be on the
+              disk before anybody hears of it, or a restart forgets it.
+            </li>
+          )}
+          {promiseRow === undefined &&
+            causes.map((rowIndex) => (
+              <li key={rowIndex}>
+                <button type="button" class="link" onClick={() => go(rowIndex + 1)}>
+                  Line {rows[rowIndex]?.number}
+                </button>{' '}
+                was the last to change something that this step depends on: {rows[rowIndex]?.description}.
+              </li>
+            ))}
+          <li>
+            {first.line === undefined ? 'The step' : `Line ${first.line}`}, as it was logged:
+            <code class="raw">{rawEventText(first)}</code>
+          </li>
+          {suggestions.map((one, index) => (
+            <li key={index}>Is a line missing? {suggestionText(one, divergence, report.events)}.</li>
+          ))}
+        </ol>
+      </Panel>
+      <Panel title={`Allowed instead of ${first.line === undefined ? 'it' : `line ${first.line}`}`}>
+        <ul class="labels">
+          {enabled.map((label) => (
+            <li key={label}>
+              <code>{label}</code>
+            </li>
+          ))}
+        </ul>
+        {enabled.length === 0 && <p class="quiet">Nothing.</p>}
+      </Panel>
+      <DivergenceDetails report={report} />
+    </div>
+  );
+}
+
+/** The event's fields, as they were recorded. */
+function rawEventText({ action, params, state, derived }: EventReport): string {
+  return JSON.stringify({ action, params, state, derived });
+}
+
+/** The full divergence report, in a collapsed section. */
+function DivergenceDetails({ report }: { report: TraceReport }): JSX.Element | null {
+  const { divergence, events } = report;
+  if (divergence === undefined) return null;
+  const { prefixes, prefixCount, shrunk, bound } = divergence;
+  return (
+    <details class="part">
+      <summary>In the words of the specification</summary>
+      {bound !== undefined && <p>{bound}</p>}
+      {prefixes.map((prefix, index) => (
+        <PrefixDetails key={index} {...{ divergence, prefix }} isOpen={index === 0} />
+      ))}
+      {prefixCount > prefixes.length && (
+        <p class="quiet">and {thousands(prefixCount - prefixes.length)} more ways to read the log</p>
+      )}
+      {shrunk !== undefined && (
+        <details>
+          <summary>{shrunkTitle(shrunk, events)}</summary>
+          <pre>{shrunk.lines.join('\n')}</pre>
+        </details>
+      )}
+    </details>
+  );
+}
+
+interface PrefixProps {
+  readonly divergence: DivergenceReport;
+  readonly prefix: PrefixReport;
+  readonly isOpen: boolean;
+}
+
+/** Shows a longest matching prefix of the trace, and why no event can extend it. */
+function PrefixDetails({ divergence, prefix, isOpen }: PrefixProps): JSX.Element {
+  const { next, stateCount } = prefix;
+  return (
+    <details open={isOpen}>
+      <summary>{cutText(divergence, prefix)}</summary>
+      {next.map((mismatch, index) => (
+        <MismatchDetails key={index} mismatch={mismatch} />
+      ))}
+      {stateCount > 1 && (
+        <p class="quiet small">
+          {thousands(stateCount)} states are possible there; the picture has one of them.
+        </p>
+      )}
+    </details>
+  );
+}
+
+function MismatchDetails({ mismatch }: { mismatch: MismatchReport }): JSX.Element {
+  const { event, kind, message, conjuncts, nearest, possible } = mismatch;
+  return (
+    <div class="mismatch">
+      <p>
+        <b>{kinds[kind]}</b> {kind !== 'init' && <code>{event.text}</code>}{' '}
+        <span class="quiet">{placeText(event)}</span>
+      </p>
+      <p>{message}</p>
+      {conjuncts.map((condition, index) => (
+        <ConditionLine key={index} condition={condition} />
+      ))}
+      {nearest !== undefined && (
+        <div class="scroll">
+          <table>
+            <caption>
+              {nearest.label === undefined
+                ? 'The closest possible state'
+                : `The closest possible step, ${nearest.label}`}
+            </caption>
+            <thead>
+              <tr>
+                <th scope="col">where</th>
+                <th scope="col">the log says</th>
+                <th scope="col">the specification has</th>
+              </tr>
+            </thead>
+            <tbody>
+              {nearest.differences.map(({ path, trace, specification }) => (
+                <tr key={path}>
+                  <th scope="row">{path}</th>
+                  <td class="wrong">{traceText(trace)}</td>
+                  <td>{specification ?? 'nothing there'}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+      {possible.length > 0 && <p class="quiet small">Possible: {possible.join(', ')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,256 @@
+import type { LogMove, LogWorld } from '@synod/simulator';
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import {
+  type LogBoard,
+  type LogScenario,
+  simulateLog,
+  toLogBoard,
+  withAllDelivered,
+  withLogSyncs,
+  withTicks,
+} from '../simulation/log.js';
+import { Panel } from './common.js';
+
+interface LogStageProps {
+  readonly scenario: LogScenario;
+  readonly go: (scenario: LogScenario) => void;
+}
+
+/** Only the first messages, and the last slots and steps, are shown. */
+const [maxMessages, maxSlots, maxSteps] = [24, 12, 12];
+
+/** Draws a replicated-log cluster: one row per member with its slots and its store, then the in-flight messages. */
+export function LogStage({ scenario, go }: LogStageProps): JSX.Element {
+  const world = useMemo(() => simulateLog(scenario), [scenario]);
+  const [partitioned, setPartitioned] = useState<readonly string[]>([]);
+  const toggle = (node: string): void =>
+    setPartitioned(
+      partitioned.includes(node) ? partitioned.filter((one) => one !== node) : [...partitioned, node],
+    );
+  const board = toLogBoard(world);
+  const shownSlots = board.slots.slice(-maxSlots);
+  const applyMoves = (...moves: readonly LogMove[]): void => go(withLogSyncs(scenario, ...moves));
+  return (
+    <div class="log-stage">
+      <LogTools
+        {...{ scenario, go, applyMoves, partitioned }}
+        leader={board.leader}
+        isNetworkEmpty={world.network.flights.length === 0}
+      />
+      <div class="scroll">
+        <table class="slots">
+          <thead>
+            <tr>
+              {['member', ...shownSlots, 'its store'].map((name) => (
+                <th scope="col" key={name}>
+                  {name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {scenario.cluster.acceptors.map((node) => (
+              <MemberRow
+                key={node}
+                {...{ node, board, shownSlots, applyMoves, toggle }}
+                isPartitioned={partitioned.includes(node)}
+                isUp={world.node(node).up}
+              />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <InFlightMessages {...{ world, applyMoves, partitioned }} />
+      <LogSteps world={world} />
+    </div>
+  );
+}
+
+type ApplyMoves = (...moves: readonly LogMove[]) => void;
+
+interface ToolsProps extends LogStageProps {
+  readonly leader: string | undefined;
+  readonly isNetworkEmpty: boolean;
+  readonly partitioned: readonly string[];
+  readonly applyMoves: ApplyMoves;
+}
+
+function LogTools({
+  scenario,
+  go,
+  leader,
+  isNetworkEmpty,
+  partitioned,
+  applyMoves,
+}: ToolsProps): JSX.Element {
+  const [command, setCommand] = useState('x=1');
+  // The simulator identifies a command by its text, so each can be proposed only once.
+  const isProposed = scenario.moves.some((one) => one.move === 'propose' && one.commands.includes(command));
+  return (
+    <p class="tools">
+      <input
+        aria-label="a command for the store"
+        value={command}
+        onInput={({ currentTarget: { value } }) => setCommand(value)}
+      />
+      <button
+        type="button"
+        class="do"
+        disabled={leader === undefined || isProposed}
+        onClick={() =>
+          leader !== undefined && applyMoves({ move: 'propose', node: leader, commands: [command] })
+        }
+      >
+        {leader === undefined
+          ? 'Nobody leads yet'
+          : isProposed
+            ? 'Asked: type another'
+            : `Ask ${leader} for it`}
+      </button>
+      <button type="button" class="do" onClick={() => go(withTicks(scenario))}>
+        Let time pass
+      </button>
+      <button
+        type="button"
+        class="do"
+        disabled={isNetworkEmpty}
+        onClick={() => go(withAllDelivered(scenario, partitioned))}
+      >
+        Deliver everything
+      </button>
+    </p>
+  );
+}
+
+interface MemberProps {
+  readonly node: string;
+  readonly isUp: boolean;
+  readonly isPartitioned: boolean;
+  /** Partitions the member, or heals the partition. */
+  readonly toggle: (node: string) => void;
+  readonly board: LogBoard;
+  readonly shownSlots: readonly number[];
+  readonly applyMoves: ApplyMoves;
+}
+
+function MemberRow({
+  node,
+  isUp,
+  isPartitioned,
+  board,
+  shownSlots,
+  applyMoves,
+  toggle,
+}: MemberProps): JSX.Element {
+  const store = [...(board.stores.get(node) ?? [])].map(([name, value]) => `${name}=${value}`);
+  return (
+    <tr class={isUp ? '' : 'down'}>
+      <th scope="row">
+        <span>{node}</span> {node === board.leader && <small>leads</small>}{' '}
+        <button
+          type="button"
+          class="link"
+          onClick={() => applyMoves({ move: isUp ? 'crash' : 'restart', node })}
+        >
+          {isUp ? 'crash' : 'restart'}
+        </button>{' '}
+        <button type="button" class="link" aria-pressed={isPartitioned} onClick={() => toggle(node)}>
+          {isPartitioned ? 'join' : 'cut off'}
+        </button>
+      </th>
+      {shownSlots.map((slot) => {
+        const entry = board.entries.get(node)?.get(slot);
+        return (
+          <td key={slot} class={entry?.isExecuted === true ? 'executed' : ''}>
+            {entry?.command}{' '}
+            {entry && <small>{entry.isExecuted ? 'executed' : `voted in ${entry.ballot}`}</small>}
+          </td>
+        );
+      })}
+      <td>{store.join(' ')}</td>
+    </tr>
+  );
+}
+
+function InFlightMessages({
+  world,
+  applyMoves,
+  partitioned,
+}: {
+  world: LogWorld;
+  applyMoves: ApplyMoves;
+  partitioned: readonly string[];
+}): JSX.Element {
+  const { network } = world;
+  const hiddenCount = network.flights.length - maxMessages;
+  return (
+    <div class="elsewhere">
+      <h3>{network.flights.length === 0 ? 'No message is on its way.' : 'On their way'}</h3>
+      {network.flights.slice(0, maxMessages).map((packet, index) => {
+        const name = network.nameOf(packet);
+        const { from, to, type, bal, slot } = name;
+        const text = `${type}${bal === undefined ? '' : `, ballot ${bal}`}${slot === undefined ? '' : `, slot ${slot}`}`;
+        const description = `${text} from ${from} to ${to}`;
+        const lose = (): void => applyMoves({ move: 'lose', ...name });
+        // Ignore the second click of a double click, because another message is under the pointer by then.
+        return (
+          <span
+            class="token"
+            key={index}
+            onKeyDown={({ key }) => ['Delete', 'Backspace'].includes(key) && lose()}
+          >
+            <button
+              type="button"
+              disabled={partitioned.includes(from) || partitioned.includes(to)}
+              onClick={({ detail }) => detail < 2 && applyMoves({ move: 'deliver', ...name })}
+            >
+              <small>
+                {from} to {to}
+              </small>{' '}
+              {text}
+            </button>
+            <button
+              type="button"
+              aria-label={`double ${description}`}
+              onClick={() => applyMoves({ move: 'duplicate', ...name })}
+            >
+              ×2
+            </button>
+            <button
+              type="button"
+              aria-label={`lose ${description}`}
+              onClick={({ detail }) => detail < 2 && lose()}
+            >
+              ×
+            </button>
+          </span>
+        );
+      })}
+      {hiddenCount > 0 && <small>and {hiddenCount} more</small>}
+    </div>
+  );
+}
+
+/** Lists the latest steps of ReplicatedLog.tla that the moves produced. */
+function LogSteps({ world }: { world: LogWorld }): JSX.Element | null {
+  const { events } = world.run();
+  if (events.length === 0) return null;
+  return (
+    <Panel title="The last steps in the specification" aside="ReplicatedLog">
+      <ol class="steps" start={Math.max(1, events.length - maxSteps + 1)}>
+        {events.slice(-maxSteps).map(({ process, seq, action, params }) => (
+          <li key={`${process} ${seq}`}>
+            <code>
+              {process}: {action}(
+              {Object.entries(params)
+                .map(([name, value]) => `${name} = ${String(value)}`)
+                .join(', ')}
+              )
+            </code>
+          </li>
+        ))}
+      </ol>
+    </Panel>
+  );
+}

@@ -1,0 +1,49 @@
+/** A collapsible range of rows, with inclusive indexes. */
+export interface Fold {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** The layout of a run list. */
+export interface RunLayout {
+  /** Row indexes and folds, from top to bottom. An open fold precedes its rows. */
+  readonly items: readonly (number | Fold)[];
+  /** Maps each row index to the item that shows or hides the row. */
+  readonly itemOf: Int32Array;
+}
+
+/** A shorter range is not worth folding. */
+const minFoldRows = 4;
+
+/** Folds the ranges between the rows that must stay visible. */
+export function foldsBetween(visible: Iterable<number>, count: number): readonly Fold[] {
+  const edges = [-1, ...[...visible].filter((row) => row >= 0 && row < count), count];
+  edges.sort((a, b) => a - b);
+  return edges
+    .slice(1)
+    .map((next, index) => ({ first: (edges[index] as number) + 1, last: next - 1 }))
+    .filter(({ first, last }) => last - first + 1 >= minFoldRows);
+}
+
+/** Lays out a run. The current row is visible even in a closed fold, so that the user can step through the fold. */
+export function layOutRun(
+  count: number,
+  folds: readonly Fold[],
+  opened: readonly Fold[],
+  current: number,
+): RunLayout {
+  const items: (number | Fold)[] = [];
+  const itemOf = new Int32Array(count);
+  let [next, hiddenUpTo] = [0, -1];
+  for (let row = 0; row < count; row++) {
+    const fold = folds[next];
+    if (fold?.first === row) {
+      items.push(fold);
+      next++;
+      if (!opened.includes(fold)) hiddenUpTo = fold.last;
+    }
+    if (row > hiddenUpTo || row === current) items.push(row);
+    itemOf[row] = items.length - 1;
+  }
+  return { items, itemOf };
+}

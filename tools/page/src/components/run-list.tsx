@@ -1,0 +1,237 @@
+import { thousands } from '@synod/tla';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Marker } from '../describe/step.js';
+import { colourClass } from './board.js';
+import { type Fold, layOutRun } from './run-folds.js';
+
+export interface RunRow {
+  /** The line number in the trace, or the step number. */
+  readonly number: number;
+  readonly description: string;
+  readonly label: string;
+  readonly lane: string;
+  readonly marker: Marker | 'nothing' | 'crashes' | 'refused' | 'unread';
+  readonly value?: string | undefined;
+  /** The indexes of the rows whose messages this step read. */
+  readonly reads: readonly number[];
+  /** The index of the row whose promise this step breaks. */
+  readonly brokenBy?: number | undefined;
+}
+
+interface RunProps {
+  readonly rows: readonly RunRow[];
+  /** The number of steps taken at the current position. */
+  readonly at: number;
+  readonly values: readonly string[];
+  /** The processes, in lane order. By default they are sorted by name. */
+  readonly order?: readonly string[] | undefined;
+  readonly folds?: readonly Fold[];
+  readonly go: (at: number) => void;
+}
+
+const rowHeight = 31;
+const laneWidth = 22;
+/** Extra rows rendered above and below the viewport, so that scrolling shows no gap. */
+const overscanRows = 12;
+/** A longer run gets its own scroll bar. */
+export const maxUnscrolledRows = 40;
+const noFolds: readonly Fold[] = [];
+
+/** Lists the steps of a run, with one lane per process. Only the rows near the viewport are rendered. */
+export function RunList({ rows, at, values, order, folds = noFolds, go }: RunProps): JSX.Element {
+  const lanes = useMemo(() => order ?? defaultLanes(rows), [order, rows]);
+  const [top, setTop] = useState(0);
+  const [opened, setOpened] = useState(noFolds);
+  const { items, itemOf } = useMemo(
+    () => layOutRun(rows.length, folds, opened, at - 1),
+    [rows, folds, opened, at],
+  );
+  const box = useRef<HTMLDivElement>(null);
+  const isLong = rows.length > maxUnscrolledRows;
+  const first = isLong ? Math.max(0, Math.floor(top / rowHeight) - overscanRows) : 0;
+  const shown = items.slice(first, first + maxUnscrolledRows + 2 * overscanRows);
+  useLayoutEffect(() => {
+    const element = box.current;
+    if (element === null || !isLong) return;
+    const y = (itemOf[at - 1] ?? 0) * rowHeight;
+    const visibleHeight = element.clientHeight - (element.firstElementChild?.clientHeight ?? 0) - rowHeight;
+    if (y < element.scrollTop || y > element.scrollTop + visibleHeight)
+      element.scrollTop = y - element.clientHeight / 2;
+  }, [at, isLong]);
+  const toggle = (fold: Fold): void =>
+    setOpened(opened.includes(fold) ? opened.filter((one) => one !== fold) : [...opened, fold]);
+  const digits = Math.max(4, String(rows.at(-1)?.number ?? 0).length);
+  return (
+    <div
+      class={isLong ? 'run long' : 'run'}
+      ref={box}
+      style={`--lanes: ${lanes.length * laneWidth}px; --row: ${rowHeight}px; --number: ${digits / 2}rem`}
+      onScroll={(event) => setTop(event.currentTarget.scrollTop)}
+    >
+      <div class={lanes.some((lane) => lane.length > 2) ? 'lanes upright' : 'lanes'} aria-hidden="true">
+        {lanes.map((lane) => (
+          <span key={lane} style={`width: ${laneWidth}px`}>
+            {lane}
+          </span>
+        ))}
+      </div>
+      <ol style={`height: ${items.length * rowHeight}px`}>
+        <RunLanes {...{ rows, itemOf, lanes, values, shown, first, at }} />
+        {shown.map((item, index) =>
+          typeof item === 'number' ? (
+            <RunItem
+              key={item}
+              {...{ at, go }}
+              row={rows[item] as RunRow}
+              rowIndex={item}
+              item={first + index}
+            />
+          ) : (
+            <FoldItem
+              key={`fold ${item.first}`}
+              {...{ rows, toggle }}
+              fold={item}
+              isOpen={opened.includes(item)}
+              item={first + index}
+            />
+          ),
+        )}
+      </ol>
+    </div>
+  );
+}
+
+interface ItemProps extends Pick<RunProps, 'at' | 'go'> {
+  readonly row: RunRow;
+  readonly rowIndex: number;
+  readonly item: number;
+}
+
+function RunItem({ row, rowIndex, item, at, go }: ItemProps): JSX.Element {
+  const { marker, number, description, label } = row;
+  const kind = marker === 'refused' ? 'no' : rowIndex >= at || marker === 'unread' ? 'later' : '';
+  return (
+    <li
+      class={kind}
+      style={`top: ${item * rowHeight}px`}
+      aria-current={rowIndex === at - 1 ? 'step' : undefined}
+    >
+      <button type="button" onClick={() => go(rowIndex + 1)}>
+        <span class="number">{number}</span>
+        <span class="says" title={description}>
+          {description}
+        </span>
+        {label !== description && <code>{label.replace(/\(.*/, '')}</code>}
+      </button>
+    </li>
+  );
+}
+
+interface FoldProps extends Pick<RunProps, 'rows'> {
+  readonly fold: Fold;
+  readonly item: number;
+  readonly isOpen: boolean;
+  readonly toggle: (fold: Fold) => void;
+}
+
+function FoldItem({ rows, fold, item, isOpen, toggle }: FoldProps): JSX.Element {
+  const { first, last } = fold;
+  return (
+    <li class="fold later" style={`top: ${item * rowHeight}px`}>
+      <button type="button" aria-expanded={isOpen} onClick={() => toggle(fold)}>
+        <span class="number" aria-hidden="true">
+          {isOpen ? '–' : '+'}
+        </span>
+        <span class="says">
+          {isOpen ? 'fold' : 'show'} {thousands(last - first + 1)}{' '}
+          {rows[first]?.marker === 'unread' && 'later '}steps
+        </span>
+      </button>
+    </li>
+  );
+}
+
+/** The processes of a run, or none if there are too many to draw. */
+function defaultLanes(rows: readonly RunRow[]): readonly string[] {
+  const lanes = [...new Set(rows.map(({ lane }) => lane))].filter((lane) => lane !== '');
+  return lanes.length > 9 ? [] : lanes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+}
+
+const laneX = (lane: number): number => (lane + 0.5) * laneWidth;
+
+interface LanesProps extends Pick<RunProps, 'rows' | 'at' | 'values'> {
+  readonly itemOf: Int32Array;
+  readonly lanes: readonly string[];
+  /** The rendered items. `first` is the index of the first one. */
+  readonly shown: readonly (number | Fold)[];
+  readonly first: number;
+}
+
+function RunLanes(props: LanesProps): JSX.Element {
+  const { lanes, shown, first } = props;
+  const [width, y, height] = [lanes.length * laneWidth, first * rowHeight, shown.length * rowHeight];
+  return (
+    <svg
+      aria-hidden="true"
+      {...{ width, height }}
+      style={`top: ${y}px`}
+      viewBox={`0 ${y} ${width} ${height}`}
+    >
+      {lanes.map((lane, index) => (
+        <path key={lane} class="lane" d={`M${laneX(index)} ${y}v${height}`} />
+      ))}
+      {shown.map(
+        (rowIndex) =>
+          typeof rowIndex === 'number' && <RowMarker key={rowIndex} {...props} rowIndex={rowIndex} />,
+      )}
+    </svg>
+  );
+}
+
+/** Draws a step's marker, and lines from the steps whose messages it read. */
+function RowMarker({
+  rows,
+  itemOf,
+  rowIndex,
+  lanes,
+  values,
+  at,
+}: LanesProps & { rowIndex: number }): JSX.Element | null {
+  const row = rows[rowIndex] as RunRow;
+  const lane = lanes.indexOf(row.lane);
+  if (lane < 0) return null;
+  const rowY = (one: number): number => ((itemOf[one] as number) + 0.5) * rowHeight;
+  const [x, y] = [laneX(lane), rowY(rowIndex)];
+  const from = (other: number): string => {
+    const start = lanes.indexOf((rows[other] as RunRow).lane);
+    return `M${laneX(start)} ${rowY(other)}L${x} ${y}`;
+  };
+  const colour = row.value === undefined ? '' : ` ${colourClass(row.value, values)}`;
+  return (
+    <g class={`sign ${row.marker}${colour}`}>
+      {row.reads.map((other) => (
+        <path key={other} class={rowIndex === at - 1 ? 'read now' : 'read'} d={from(other)} />
+      ))}
+      {row.brokenBy !== undefined && <path class="broken" d={from(row.brokenBy)} />}
+      <path class="form" d={markerPaths[row.marker](x, y)} />
+    </g>
+  );
+}
+
+const circle =
+  (radius: number) =>
+  (x: number, y: number): string =>
+    `M${x - radius} ${y}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;
+
+const markerPaths: { readonly [marker in RunRow['marker']]: (x: number, y: number) => string } = {
+  begins: circle(4),
+  proposes: circle(5),
+  votes: circle(5.5),
+  other: circle(3.5),
+  nothing: circle(1.5),
+  unread: circle(1.5),
+  promises: (x, y) => `M${x} ${y - 7}v14`,
+  crashes: (x, y) => `M${x - 6} ${y}h12`,
+  refused: (x, y) => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`,
+};

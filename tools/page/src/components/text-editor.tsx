@@ -1,0 +1,70 @@
+import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { setDiagnostics } from '@codemirror/lint';
+import { EditorState } from '@codemirror/state';
+import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import type { JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Problem } from '../types.js';
+
+interface EditorProps {
+  readonly file: string;
+  readonly text: string;
+  readonly problem: Problem | undefined;
+  readonly change: (text: string) => void;
+}
+
+/** Long enough not to interrupt a word, and short enough to keep up with typing. */
+const debounceMs = 500;
+
+/** An editor for one file, which marks an error at its line. */
+export function TextEditor({ file, text, problem, change }: EditorProps): JSX.Element {
+  const container = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(null);
+  // The editor outlives the initial callback, which would not see later changes to other files.
+  const latestChange = useRef(change);
+  latestChange.current = change;
+  useEffect(() => {
+    if (container.current === null) return;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const listener = EditorView.updateListener.of(({ docChanged, state }) => {
+      if (!docChanged) return;
+      clearTimeout(timer);
+      timer = setTimeout(() => latestChange.current(state.doc.toString()), debounceMs);
+    });
+    const extensions = [
+      lineNumbers(),
+      history(),
+      keymap.of([...defaultKeymap, ...historyKeymap]),
+      EditorView.contentAttributes.of({ 'aria-label': file }),
+      listener,
+    ];
+    const editor = new EditorView({
+      parent: container.current,
+      state: EditorState.create({ doc: text, extensions }),
+    });
+    view.current = editor;
+    return () => {
+      clearTimeout(timer);
+      editor.destroy();
+    };
+    // `text` is not a dependency: once the editor exists, it owns the text.
+  }, [file]);
+  useEffect(() => {
+    const editor = view.current;
+    if (editor === null) return;
+    const { doc } = editor.state;
+    const { line = 0, column = 1, message = '' } = problem?.file === file ? problem : {};
+    const hasLine = line >= 1 && line <= doc.lines;
+    const { from, to } = doc.line(hasLine ? line : 1);
+    const marks = hasLine
+      ? [{ from: Math.min(to, from + column - 1), to, severity: 'error' as const, message }]
+      : [];
+    editor.dispatch(setDiagnostics(editor.state, marks));
+  }, [problem, file]);
+  return (
+    <div class="editor">
+      <h3>{file}</h3>
+      <div ref={container} />
+    </div>
+  );
+}

@@ -1,0 +1,89 @@
+import type { JSX } from 'preact';
+import type { ValenceNode } from '../types.js';
+import { colourClass } from './board.js';
+
+interface ValenceGraphProps {
+  readonly levels: readonly (readonly ValenceNode[])[];
+  readonly values: readonly string[];
+  readonly go: (node: ValenceNode) => void;
+}
+
+const [columnWidth, rowHeight] = [118, 26];
+
+/**
+ * Draws the next few levels of the state graph. Each state has the colours of the values that can still be decided from
+ * it.
+ */
+export function ValenceGraph({ levels, values, go }: ValenceGraphProps): JSX.Element {
+  const rows = Math.max(...levels.map((level) => level.length));
+  const position = (level: number, index: number): readonly [number, number] => [
+    20 + level * columnWidth,
+    ((index + 0.5) * rows * rowHeight) / (levels[level]?.length ?? 1),
+  ];
+  const positions = new Map(
+    levels.flatMap((level, column) =>
+      level.map((node, index) => [node.to, position(column, index)] as const),
+    ),
+  );
+  return (
+    <div class="scroll">
+      <svg
+        class="reach"
+        width={80 + (levels.length - 1) * columnWidth}
+        height={rows * rowHeight}
+        role="group"
+        aria-label="states that can be reached"
+      >
+        {levels.flat().flatMap(({ to, from }) =>
+          from.map((predecessor) => {
+            const [start, end] = [positions.get(predecessor), positions.get(to)];
+            return start && end && <path key={`${predecessor} ${to}`} d={`M${start.join()}L${end.join()}`} />;
+          }),
+        )}
+        {levels.flat().map((node) => {
+          const [x, y] = positions.get(node.to) ?? [0, 0];
+          const text =
+            node.valence.length === 0
+              ? 'nothing can be decided'
+              : `${node.valence.join(' or ')} can be decided`;
+          return (
+            <a
+              key={node.to}
+              href="#"
+              // The graph has one tab stop. The arrow keys reach the other nodes.
+              tabindex={node === levels[0]?.[0] ? 0 : -1}
+              aria-label={text}
+              onClick={(event) => (event.preventDefault(), go(node))}
+            >
+              <title>{text}</title>
+              {node.valence.length === 0 && <path class="none" d={`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`} />}
+              {node.valence.map((value, index) => (
+                <path
+                  key={value}
+                  class={colourClass(value, values)}
+                  d={slice(x, y, index / node.valence.length, (index + 1) / node.valence.length)}
+                />
+              ))}
+              {node.valence.length < values.length && (
+                <text x={x + radius + 3} y={y + 4}>
+                  {node.valence.join(' ')}
+                </text>
+              )}
+            </a>
+          );
+        })}
+      </svg>
+    </div>
+  );
+}
+
+const radius = 8;
+
+/** The SVG path of a pie slice. `from` and `to` are fractions of a turn, clockwise from the top. */
+function slice(x: number, y: number, from: number, to: number): string {
+  if (to - from === 1)
+    return `M${x - radius} ${y}a${radius} ${radius} 0 1 0 ${2 * radius} 0a${radius} ${radius} 0 1 0 ${-2 * radius} 0`;
+  const edge = (part: number): string =>
+    `${x + radius * Math.sin(2 * Math.PI * part)} ${y - radius * Math.cos(2 * Math.PI * part)}`;
+  return `M${x} ${y}L${edge(from)}A${radius} ${radius} 0 ${to - from > 0.5 ? 1 : 0} 1 ${edge(to)}Z`;
+}

@@ -1,0 +1,34 @@
+import type { Modules } from '@synod/compiler';
+import type { Label } from '@synod/spec';
+import { key } from '@synod/tla';
+
+/** A longer sentence does not fit in a list. */
+const maxSentenceLength = 100;
+/** A shorter comment is a heading for several actions, such as `The coordinator.` */
+const minSentenceWords = 3;
+
+/**
+ * Returns the first sentence of the comment above an action, with the step's arguments substituted for the parameter
+ * names: `Node n3 crashes`. Returns undefined if there is no suitable sentence.
+ */
+export function actionSentence(modules: Modules, { action, parameters }: Label): string | undefined {
+  const definition = [...modules.values()]
+    .flatMap(({ units }) => units)
+    .find((unit) => unit.type === 'definition' && unit.name === action);
+  if (definition?.type !== 'definition') return undefined;
+  const [first = ''] = definition.documentation
+    .replace(/\s+/g, ' ')
+    .trim()
+    .split(/(?<=\.) /);
+  const values = new Map(definition.parameters.map(({ name }, index) => [name, parameters[index]]));
+  // Skip "a" and "I", which are also English words.
+  const filled = first.replace(/\b[b-zB-HJ-Z]\w*\b/g, (word) => {
+    const value = values.get(word);
+    return value === undefined ? word : key(value);
+  });
+  const isSubstituted = [...values.keys()].every(
+    (name) => name === 'a' || filled !== first || !first.includes(name),
+  );
+  const isSentence = filled.length <= maxSentenceLength && filled.split(' ').length >= minSentenceWords;
+  return !isSentence || !isSubstituted ? undefined : filled.replace(/\.$/, '');
+}

@@ -1,0 +1,137 @@
+import { key, parseActionLabel, type TlaValue } from '@synod/tla';
+import { type BallotBoard, toBallotBoard } from '../state/ballot-board.js';
+import { entriesOf, parseCached } from '../state/values.js';
+import type { StateText } from '../types.js';
+
+/** The kind of marker that represents a step in the run list. */
+export type Marker = 'begins' | 'promises' | 'proposes' | 'votes' | 'other';
+
+/** A step as the page presents it. */
+export interface StepDescription {
+  /** A sentence without a full stop, such as `a1 promises ballot 0`, or the label if there is no description. */
+  readonly description: string;
+  /** For example, `Phase1b(a1)`. */
+  readonly label: string;
+  /** The process that took the step. */
+  readonly lane: string;
+  readonly marker: Marker;
+  readonly value?: string | undefined;
+  readonly ballot?: number | undefined;
+}
+
+/**
+ * Describes a step of Paxos or Voting in English.
+ *
+ * @param fallback the description for a step of any other specification
+ */
+export function describeStep(
+  label: string,
+  after: StateText | undefined,
+  fallback: string = label,
+): StepDescription {
+  const { name, parameters = [] } = parseActionLabel(label);
+  const args = parameters.map((one) => key(one));
+  const [who = ''] = args;
+  const generic = {
+    label,
+    description: fallback,
+    lane: stepLane(parameters, after),
+    marker: 'other',
+  } as const;
+  const board = after && toBallotBoard(after);
+  if (board === undefined) return generic;
+  const ballot = board.promised.get(who) ?? Number(who);
+  const ofBallot = { ...generic, lane: `p${ballot}`, ballot };
+  switch (name) {
+    case 'Phase1a':
+      return { ...ofBallot, description: `ballot ${who} begins`, marker: 'begins' };
+    case 'Phase1b':
+      return { ...generic, description: `${who} promises ballot ${ballot}`, marker: 'promises', ballot };
+    case 'Phase2a': {
+      const value = args[1] ?? board.proposed.get(ballot);
+      return { ...ofBallot, description: `ballot ${who} proposes ${value}`, marker: 'proposes', value };
+    }
+    case 'IncreaseMaxBal':
+      return { ...generic, description: `${who} promises ballot ${args[1]}`, marker: 'promises', ballot };
+    case 'Phase2b':
+    case 'VoteFor': {
+      const value = currentVote(board, who);
+      if (value === undefined) return generic;
+      return {
+        ...generic,
+        description: `${who} votes for ${value} in ballot ${ballot}`,
+        marker: 'votes',
+        value,
+        ballot,
+      };
+    }
+    default:
+      return generic;
+  }
+}
+
+/** The value that an acceptor voted for in its current ballot. */
+function currentVote(board: BallotBoard, acceptor: string): string | undefined {
+  const ballot = board.promised.get(acceptor);
+  return board.votes.find((vote) => vote.acceptor === acceptor && vote.ballot === ballot)?.value;
+}
+
+/** Guesses which process takes a step: its first argument, if some variable of the state is indexed by it. */
+function stepLane([first]: readonly TlaValue[], state: StateText = {}): string {
+  if (typeof first !== 'symbol' && typeof first !== 'string') return '';
+  const name = key(first);
+  const isProcess = Object.values(state).some((text) =>
+    entriesOf(parseCached(text))?.some(([one]) => one === name),
+  );
+  return isProcess || Object.keys(state).length === 0 ? name.replaceAll('"', '') : '';
+}
+
+/** For each step, finds the earlier steps whose messages it read, based on their markers and ballots. */
+export function messageSources(
+  steps: readonly { readonly marker: string; readonly ballot?: number | undefined }[],
+): readonly (readonly number[])[] {
+  const last = (at: number, marker: Marker, ballot: number | undefined): number =>
+    steps.slice(0, at).findLastIndex((step) => step.marker === marker && step.ballot === ballot);
+  return steps.map(({ marker, ballot }, at) => {
+    if (marker === 'promises') return [last(at, 'begins', ballot)].filter((one) => one >= 0);
+    if (marker === 'votes') return [last(at, 'proposes', ballot)].filter((one) => one >= 0);
+    if (marker !== 'proposes') return [];
+    return steps.slice(0, at).flatMap((step, index) => {
+      return step.marker === 'promises' && step.ballot === ballot ? [index] : [];
+    });
+  });
+}
+
+/** Explains why a step of Paxos or Voting is disabled in a state. Returns undefined for other specifications. */
+export function explainDisabledStep(label: string, state: StateText): string | undefined {
+  const board = toBallotBoard(state);
+  if (board === undefined) return undefined;
+  const { name, parameters = [] } = parseActionLabel(label);
+  const [who = '', second = '', third = ''] = parameters.map((parameter) => key(parameter));
+  const promised = board.promised.get(who) ?? -1;
+  const proposed = board.proposed.get(Number(who));
+  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(who)).length;
+  switch (name) {
+    case 'Phase1b':
+      return board.started.size === 0
+        ? `${who} has no ballot to promise`
+        : `${who} has promised ballot ${promised}, and no higher one has begun`;
+    case 'Phase2a':
+      if (proposed !== undefined) return `ballot ${who} has proposed ${proposed} already`;
+      if (2 * promises <= board.acceptors.length)
+        return `ballot ${who} may not propose ${second} without the promises of a quorum`;
+      return `ballot ${who} may not propose ${second}: a promise names another vote`;
+    case 'Phase2b':
+      return board.proposed.size === 0
+        ? `${who} has nothing to vote for`
+        : `${who} may not vote: it has promised ballot ${promised}`;
+    case 'IncreaseMaxBal':
+      return `${who} has promised ballot ${promised} already`;
+    case 'VoteFor':
+      if (Number(second) < promised)
+        return `${who} may not vote in ballot ${second}: it has promised ballot ${promised}`;
+      return `${who} may not vote for ${third} in ballot ${second}`;
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,177 @@
+import type { Conjunct, EventReport, TraceReport } from '@synod/conformance/internal';
+import { firstMismatch } from '@synod/conformance/text';
+import { thousands } from '@synod/tla';
+import { type Fold, foldsBetween } from '../components/run-folds.js';
+import type { RunRow } from '../components/run-list.js';
+import type { BallotBoard, BoardVote } from '../state/ballot-board.js';
+import type { JudgedLog, LogStep, StateText } from '../types.js';
+import { describeStep, messageSources } from './step.js';
+
+/** A plain-English explanation of the first step that the specification does not allow. */
+export interface DivergenceExplanation {
+  /** A full sentence. */
+  readonly text: string;
+  /** The possible consequence. */
+  readonly consequence?: string;
+  /** The text of the event's row in the run list. */
+  readonly row: string;
+  /** The illegal vote, to draw on the board. */
+  readonly illegalVote?: BoardVote | undefined;
+  /** The acceptor that broke its promise, and the ballot that it had promised. */
+  readonly brokenPromise?: { readonly acceptor: string; readonly ballot: number } | undefined;
+}
+
+/** States the verdict on a trace in one sentence. */
+export function verdictText({ verdict, reason, spec, events }: TraceReport): string {
+  if (verdict === 'conforms')
+    return `${spec || 'The specification'} allows all ${thousands(events)} steps of this log.`;
+  return reason === undefined
+    ? 'Whether this log is allowed could not be told.'
+    : `It could not be told: ${reason}`;
+}
+
+/** The false conjuncts that disable the diverging step. */
+export function falseConjuncts({ divergence }: TraceReport): readonly Conjunct[] {
+  return (divergence && firstMismatch(divergence)?.mismatch.conjuncts) ?? [];
+}
+
+/**
+ * Explains why an event of Paxos or Voting is not allowed. For other specifications, gives only the event's line and
+ * label.
+ */
+export function explainDivergence(
+  { first }: { readonly first: EventReport },
+  board: BallotBoard | undefined,
+): DivergenceExplanation {
+  const { text, line, index, action, params } = first;
+  const where = line === undefined ? `Step ${index + 1}` : `Line ${line}`;
+  const generic = { text: `${where} takes a step that is not allowed: ${text}.`, row: text };
+  const args = Object.values(typeof params === 'object' && params !== null ? params : {}).map(String);
+  const [who = '', second = '', third = ''] = args;
+  if (board === undefined) return generic;
+  const promised = board.promised.get(who) ?? -1;
+  const brokenPromise = { acceptor: who, ballot: promised };
+  if (action === 'Phase1b' || action === 'IncreaseMaxBal') {
+    const ballot = recordedValue(first, 'maxBal', who) ?? second;
+    if (ballot === '' || Number(ballot) > promised) return generic;
+    return {
+      text: `${who} promised ballot ${ballot} after it had promised ballot ${promised}.`,
+      row: `${who} promises ballot ${ballot}`,
+      brokenPromise,
+    };
+  }
+  if (action === 'Phase2b' || action === 'VoteFor') {
+    const ballot = Number(
+      recordedValue(first, 'maxVBal', who) ?? recordedValue(first, 'maxBal', who) ?? (second || Number.NaN),
+    );
+    const value = recordedValue(first, 'maxVal', who) ?? (third || board.proposed.get(ballot));
+    if (Number.isNaN(ballot) || value === undefined) return generic;
+    const row = `${who} votes for ${value} in ballot ${ballot}`;
+    const illegalVote = { acceptor: who, ballot, value };
+    if (ballot < promised)
+      return {
+        text: `${who} voted in ballot ${ballot} after it had promised ballot ${promised}.`,
+        row,
+        illegalVote,
+        brokenPromise,
+        consequence: `Whoever leads ballot ${promised} counts on that promise, and may propose another value: two could be chosen.`,
+      };
+    const proposed = board.proposed.get(ballot);
+    if (action === 'Phase2b' && proposed !== value)
+      return {
+        text: `${who} voted for ${value} in ballot ${ballot}, which had proposed ${proposed ?? 'nothing'}.`,
+        row,
+        illegalVote,
+      };
+    return { text: `${who} voted for ${value} in ballot ${ballot}, which was not safe.`, row, illegalVote };
+  }
+  if (action !== 'Phase2a') return generic;
+  const row = `ballot ${who} proposes ${second}`;
+  const proposed = board.proposed.get(Number(who));
+  if (proposed !== undefined)
+    return { text: `Ballot ${who} proposed ${second} after it had proposed ${proposed}.`, row };
+  const promises = [...board.promised.values()].filter((ballot) => ballot >= Number(who)).length;
+  const lacksQuorum = 2 * promises <= board.acceptors.length;
+  return {
+    text: `Ballot ${who} proposed ${second} ${lacksQuorum ? 'without the promises of a quorum' : 'although a promise named another vote'}.`,
+    row,
+  };
+}
+
+/** The value of `variable[acceptor]` that an event recorded. */
+function recordedValue({ state }: EventReport, variable: string, acceptor: string): string | undefined {
+  const value = state?.[variable];
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
+  const entry = (value as { readonly [name: string]: unknown })[acceptor];
+  return typeof entry === 'number' || typeof entry === 'string' ? String(entry) : undefined;
+}
+
+/** Converts the events of a trace to rows of the run list. */
+export function traceRows(
+  { report, steps, allowed }: JudgedLog,
+  explanation: DivergenceExplanation | undefined,
+): readonly RunRow[] {
+  const { verdict } = report;
+  const described = steps.map(({ text, process, state, isHidden }) => {
+    const step = describeStep(text, state, isHidden === true ? `${text}, which nobody logged` : text);
+    return process === undefined ? step : { ...step, lane: process };
+  });
+  const reads = messageSources(described.slice(0, allowed));
+  return described.map((step, index): RunRow => {
+    const row = { ...step, number: lineNumber(steps[index], index), reads: reads[index] ?? [] };
+    if (verdict !== 'diverges' || index < allowed) return row;
+    if (index > allowed) return { ...row, marker: 'unread' };
+    const brokenPromise = explanation?.brokenPromise;
+    const brokenBy =
+      brokenPromise &&
+      described
+        .slice(0, allowed)
+        .findLastIndex((one) => one.lane === row.lane && one.ballot === brokenPromise.ballot);
+    // A vote reads the proposal of its ballot.
+    const { ballot } = explanation?.illegalVote ?? {};
+    const proposal = described
+      .slice(0, allowed)
+      .findLastIndex((one) => one.marker === 'proposes' && one.ballot === ballot);
+    return {
+      ...row,
+      reads: proposal < 0 ? [] : [proposal],
+      description: explanation?.row ?? row.description,
+      marker: 'refused',
+      brokenBy: brokenBy === -1 ? undefined : brokenBy,
+    };
+  });
+}
+
+function lineNumber(step: LogStep | undefined, index: number): number {
+  return step?.line ?? index + 1;
+}
+
+/** The indexes of the steps that caused the divergence. */
+export function causeIndexes({ steps }: JudgedLog): readonly number[] {
+  return steps.flatMap(({ isCause }, index) => (isCause === true ? [index] : []));
+}
+
+/** The number of steps before and after the divergence that are never folded. */
+const [contextBefore, contextAfter] = [6, 2];
+
+/** Folds the steps that are far from the divergence, except its causes and the steps whose messages they read. */
+export function traceFolds(result: JudgedLog, rows: readonly RunRow[]): readonly Fold[] {
+  const { allowed } = result;
+  if (rows[allowed]?.marker !== 'refused') return [];
+  const visible = new Set([allowed, rows[allowed].brokenBy ?? allowed, ...causeIndexes(result)]);
+  for (const index of visible) for (const read of rows[index]?.reads ?? []) visible.add(read);
+  for (let index = allowed - contextBefore; index <= allowed + contextAfter; index++) visible.add(index);
+  return foldsBetween(visible, rows.length);
+}
+
+const isRecorded = ({ isHidden }: LogStep): boolean => isHidden !== true;
+
+/**
+ * The state after `at` steps, if it was retained. After a hidden step, this is the state after the last recorded event.
+ */
+export function stateAfter({ start, steps, allowed }: JudgedLog, at: number): StateText | undefined {
+  const last = steps.slice(0, at).findLast(isRecorded);
+  if (last !== undefined) return last.state;
+  // In a long trace, `start` may be the state before the retained steps, and not the initial state.
+  return allowed === 0 || steps.find(isRecorded)?.state !== undefined ? start : undefined;
+}

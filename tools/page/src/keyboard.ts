@@ -1,0 +1,41 @@
+/** The lists in which the up and down arrows move the focus between buttons. */
+const listSelector = '.run, .choices, .story, .refusals, .board, .elsewhere, .reach';
+
+/**
+ * Handles a key press: left and right step through the current view, up and down move within a list. Returns whether
+ * the key was handled.
+ */
+export function handleKey({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
+  const element = target instanceof Element ? target : undefined;
+  if (
+    ctrlKey ||
+    metaKey ||
+    altKey ||
+    element?.closest('input, select, textarea, [contenteditable], dialog[open]')
+  )
+    return false;
+  const [back, forward] = document.querySelectorAll<HTMLButtonElement>('main .stepper button');
+  switch (key) {
+    case 'ArrowLeft':
+      back?.click();
+      return back !== undefined;
+    case 'ArrowRight':
+      forward?.click();
+      return forward !== undefined;
+    case '?':
+      document.querySelector('dialog')?.showModal();
+      return true;
+    case 'ArrowUp':
+    case 'ArrowDown': {
+      const focusable = [
+        ...(element?.closest(listSelector)?.querySelectorAll<HTMLElement>('button:enabled, summary, a') ??
+          []),
+      ];
+      const next = focusable[focusable.indexOf(element as HTMLElement) + (key === 'ArrowDown' ? 1 : -1)];
+      next?.focus();
+      return next !== undefined;
+    }
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,291 @@
+import { readLogSchedule, readSchedule } from '@synod/simulator';
+import { type JSX, render } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { Bundled, type BundledFiles } from './bundled-files.js';
+import { ErrorMessage } from './components/common.js';
+import { OpenFiles, readFiles } from './components/files.js';
+import { handleKey } from './keyboard.js';
+import type { GivenFile, PageContent, SpecificationPlace } from './types.js';
+import { ClusterView, newCluster, type Scenario } from './views/cluster.js';
+import { CodeView } from './views/code.js';
+import { CoverageView } from './views/coverage.js';
+import { SpecificationView } from './views/specification.js';
+import { StartView } from './views/start.js';
+import { StoriesView } from './views/stories.js';
+import { type TraceSelection, TracesView } from './views/traces.js';
+
+const views = {
+  stories: 'Stories',
+  cluster: 'Cluster',
+  specification: 'Specification',
+  code: 'Code',
+  logs: 'Logs',
+};
+
+type ViewName = keyof typeof views | 'start' | 'coverage';
+
+/** Parses the JSON that is embedded under an element id. Returns null if there is no such element. */
+function readEmbeddedJson(id: string): unknown {
+  return JSON.parse(document.getElementById(id)?.textContent ?? 'null');
+}
+
+const bundled = new Bundled(readEmbeddedJson('files') as BundledFiles);
+/** The content that a command has embedded in the page. */
+const content = (readEmbeddedJson('given') ?? {}) as PageContent;
+
+if (content.place !== undefined && location.hash === '') history.replaceState(null, '', `#${content.place}`);
+
+/** The view to show first, which depends on the embedded content. */
+const initialView: ViewName =
+  content.coverage !== undefined
+    ? 'coverage'
+    : content.judged !== undefined
+      ? 'logs'
+      : content.specification !== undefined
+        ? 'specification'
+        : 'start';
+
+const initialTraces: TraceSelection =
+  content.judged !== undefined
+    ? { judged: content.judged }
+    : { files: [bundled.exampleTrace], judged: [bundled.exampleResult] };
+
+/** Parses a URL fragment into a view and the route within it. */
+function parseRoute(hash: string): readonly [ViewName, readonly string[]] {
+  try {
+    const [view = '', ...route] = hash.replace(/^#/, '').split('/').map(decodeURIComponent);
+    return [Object.hasOwn(views, view) ? (view as ViewName) : initialView, route];
+  } catch {
+    // The link may have been truncated inside a percent escape.
+    return [initialView, []];
+  }
+}
+
+/** The specification that a command has embedded, or else the one that the URL names. */
+function initialSpecification(view: ViewName, route: readonly string[]): SpecificationPlace {
+  const [root = 'MCPaxosTiny', ...path] = view === 'specification' ? route : [];
+  return content.specification ?? { source: bundled.source(root), path };
+}
+
+/**
+ * Applies a route to the open specification view. A URL cannot carry a user's own or edited source, so that source is
+ * kept.
+ */
+function applyRoute(
+  current: SpecificationPlace,
+  [root = '', ...path]: readonly string[],
+): SpecificationPlace {
+  const source = root === current.source.root ? current.source : bundled.source(root);
+  return source.cfg === '' ? current : { source, path };
+}
+
+interface Scenarios {
+  readonly cluster: Scenario;
+  /** The previous simulation, if any. */
+  readonly previous: Scenario | undefined;
+}
+
+interface ScenarioControls extends Scenarios {
+  readonly go: (next: Scenario | ((current: Scenario) => Scenario)) => void;
+  /** Starts another simulation, and keeps the current one as `previous`. */
+  readonly begin: (next: Scenario) => void;
+}
+
+function useScenarios(): ScenarioControls {
+  const [scenarios, setScenarios] = useState<Scenarios>({ cluster: newCluster, previous: undefined });
+  return {
+    ...scenarios,
+    go: (next) =>
+      setScenarios((current) => ({
+        ...current,
+        cluster: typeof next === 'function' ? next(current.cluster) : next,
+      })),
+    begin: (next) =>
+      setScenarios(({ cluster, previous }) => ({
+        cluster: next,
+        previous: cluster.moves.length > 0 ? cluster : previous,
+      })),
+  };
+}
+
+function Page(): JSX.Element {
+  const [[view, route], setRoute] = useState(() => parseRoute(location.hash));
+  const scenarios = useScenarios();
+  const [specification, setSpecification] = useState(() => initialSpecification(view, route));
+  const [traces, setTraces] = useState(initialTraces);
+  const [openError, setOpenError] = useState<string>();
+  const updateUrl = (next: readonly string[]): void => {
+    history.replaceState(null, '', `#${[view, ...next].map(encodeURIComponent).join('/')}`);
+  };
+  const go = (next: readonly string[]): void => {
+    updateUrl(next);
+    setRoute([view, next]);
+  };
+  const openScenario = (next: Scenario): void => {
+    scenarios.begin(next);
+    location.hash = 'cluster';
+  };
+  const openSpecification = (next: SpecificationPlace): void => {
+    setSpecification(next);
+    location.hash = 'specification';
+  };
+  const open = (files: readonly GivenFile[]): void => {
+    try {
+      setOpenError(undefined);
+      if (/^\ufeff?\s*\{"schedule"/.test(files[0]?.text ?? ''))
+        openScenario(parseScenario(files[0]?.text ?? ''));
+      else if (files.every(({ name }) => /\.(?:tla|cfg)$/.test(name)))
+        openSpecification({ source: bundled.sourceForFiles(files), path: [] });
+      else {
+        setTraces({ files });
+        location.hash = 'logs';
+      }
+    } catch (error) {
+      setOpenError(`${files[0]?.name}: ${(error as Error).message}`);
+    }
+  };
+  useWindowEvents(({ newURL }) => {
+    const next = parseRoute(new URL(newURL).hash);
+    setRoute(next);
+    if (next[0] === 'specification') setSpecification((current) => applyRoute(current, next[1]));
+  }, open);
+  const showCounterexample = (root: string): void =>
+    openSpecification({ source: bundled.source(root), path: [], find: true });
+  return (
+    <>
+      <NavigationBar view={view} open={open} />
+      <main class="frame">
+        {openError !== undefined && <ErrorMessage problem={{ message: openError }} />}
+        {view === 'start' && <StartView judged={bundled.exampleResult} />}
+        {view === 'stories' && (
+          <StoriesView {...{ bundled, route, go, showCounterexample }} leave={openScenario} />
+        )}
+        {view === 'cluster' && <ClusterView {...scenarios} showCounterexample={showCounterexample} />}
+        {view === 'specification' && (
+          <SpecificationView
+            {...{ bundled }}
+            place={specification}
+            onPathChange={({ source, path }) => updateUrl([source.root, ...path])}
+            go={setSpecification}
+          />
+        )}
+        {view === 'code' && <CodeView actions={bundled.actions} {...{ route, go }} />}
+        {view === 'coverage' && content.coverage !== undefined && (
+          <CoverageView
+            coverage={content.coverage}
+            openBehaviour={behaviourOpener(content.coverage.against, openSpecification)}
+          />
+        )}
+        {view === 'logs' && <TracesView {...{ bundled, openSpecification }} selection={traces} />}
+      </main>
+      <KeysDialog />
+    </>
+  );
+}
+
+function NavigationBar({
+  view,
+  open,
+}: {
+  view: ViewName;
+  open: (files: readonly GivenFile[]) => void;
+}): JSX.Element {
+  return (
+    <nav class="frame bar" aria-label="Views">
+      <a class="name" href="#">
+        <svg viewBox="0 0 16 16" aria-hidden="true">
+          <path d="M1 0h3v16H1z" />
+          <circle cx="11" cy="8" r="4.5" />
+        </svg>
+        Synod
+      </a>
+      {Object.entries(views).map(([name, title]) => (
+        <a key={name} href={`#${name}`} aria-current={name === view ? 'page' : undefined}>
+          {title}
+        </a>
+      ))}
+      <OpenFiles label="Open files" open={open} />
+      <button type="button" class="theme" onClick={toggleTheme}>
+        Dark or light
+      </button>
+      <button type="button" onClick={() => document.querySelector('dialog')?.showModal()}>
+        Keys
+      </button>
+    </nav>
+  );
+}
+
+/** Returns a function that opens a behaviour of the model, or undefined if the model is not bundled. */
+function behaviourOpener(
+  model: string,
+  openSpecification: (route: SpecificationPlace) => void,
+): ((behaviour: readonly string[]) => void) | undefined {
+  const source = bundled.source(model);
+  return source.cfg === ''
+    ? undefined
+    : (behaviour) => openSpecification({ source, path: ['', ...behaviour] });
+}
+
+/** Listens for URL changes, key presses and files dropped anywhere in the window. */
+function useWindowEvents(
+  onHashChange: (event: HashChangeEvent) => void,
+  open: (files: readonly GivenFile[]) => void,
+): void {
+  // Use a layout effect, so that a key press or a drop before the first paint is not lost.
+  useLayoutEffect(() => {
+    addEventListener('hashchange', onHashChange);
+    addEventListener('keydown', (event) => {
+      if (handleKey(event)) event.preventDefault();
+    });
+    addEventListener('dragover', (event) => event.preventDefault());
+    addEventListener('drop', (event) => {
+      event.preventDefault();
+      void readFiles(event.dataTransfer?.files ?? []).then(open);
+    });
+    if (content.files !== undefined) open(content.files);
+  }, []);
+}
+
+/**
+ * Parses a saved schedule of either kind.
+ *
+ * @throws ScheduleError
+ */
+function parseScenario(text: string): Scenario {
+  const isLog = /^[^\n]*"log"/.test(text);
+  return isLog ? { of: 'log', ...readLogSchedule(text) } : { of: 'value', ...readSchedule(text) };
+}
+
+function KeysDialog(): JSX.Element {
+  return (
+    <dialog aria-labelledby="keys">
+      <h2 id="keys">Keys</h2>
+      <dl>
+        <dt>← →</dt>
+        <dd>one step back or forward</dd>
+        <dt>↑ ↓</dt>
+        <dd>within a list</dd>
+        <dt>Enter</dt>
+        <dd>take the step, deliver the message, or open the fold</dd>
+        <dt>Delete</dt>
+        <dd>lose the message</dd>
+        <dt>Tab</dt>
+        <dd>everything else</dd>
+      </dl>
+      <form method="dialog">
+        <button type="submit" class="do">
+          Close
+        </button>
+      </form>
+    </dialog>
+  );
+}
+
+function toggleTheme(): void {
+  const { dataset } = document.documentElement;
+  const isDark =
+    (dataset['theme'] ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : '')) === 'dark';
+  dataset['theme'] = isDark ? 'light' : 'dark';
+}
+
+render(<Page />, document.body);

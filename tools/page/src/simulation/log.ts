@@ -1,0 +1,139 @@
+import { batchName } from '@synod/replica';
+import type { Cluster, NodeId } from '@synod/roles';
+import {
+  type LogMove,
+  type LogStory,
+  type LogWorld,
+  type LogWorldOptions,
+  openLogWorld,
+} from '@synod/simulator';
+
+/** A replicated-log cluster and the moves made in it. */
+export interface LogScenario {
+  readonly cluster: Cluster;
+  readonly timing: LogWorldOptions['timing'];
+  readonly limits: LogWorldOptions['limits'];
+  readonly moves: readonly LogMove[];
+}
+
+/** A member's entry for one slot. */
+export interface SlotEntry {
+  readonly command: string;
+  readonly ballot: number;
+  /** Whether the member has executed it, and so knows that it is chosen. */
+  readonly isExecuted: boolean;
+}
+
+/** Each member's log, and the store that results from executing it. */
+export interface LogBoard {
+  readonly slots: readonly number[];
+  readonly entries: ReadonlyMap<NodeId, ReadonlyMap<number, SlotEntry>>;
+  readonly stores: ReadonlyMap<NodeId, ReadonlyMap<string, string>>;
+  readonly leader: NodeId | undefined;
+}
+
+/** A cluster after a sequence of moves. `commands` maps the batch ids that appear in trace events to their commands. */
+export type LogSimulation = LogWorld & { readonly commands: ReadonlyMap<string, readonly string[]> };
+
+/** Replays the moves in a new cluster. */
+export function simulateLog({ cluster, timing, limits, moves }: LogScenario): LogSimulation {
+  const commands = new Map<string, readonly string[]>();
+  const decoder = new TextDecoder();
+  const world = openLogWorld(cluster, {
+    timing,
+    limits,
+    onSent({ message }) {
+      if (message.type === '2a')
+        commands.set(
+          batchName(message.batch),
+          message.batch.commands.map((one) => decoder.decode(one)),
+        );
+    },
+  });
+  for (const move of moves) world.apply(move);
+  return { ...world, commands };
+}
+
+/** Appends moves, each followed by a sync of every disk that has pending writes. */
+export function withLogSyncs(scenario: LogScenario, ...more: readonly LogMove[]): LogScenario {
+  const world = simulateLog(scenario);
+  const moves = [...scenario.moves];
+  const apply = (move: LogMove): void => {
+    if (world.apply(move)) moves.push(move);
+  };
+  for (const move of more) {
+    apply(move);
+    for (const node of scenario.cluster.acceptors)
+      if (world.node(node).isDirty) apply({ move: 'sync', node });
+  }
+  return { ...scenario, moves };
+}
+
+/** Advances the clock until a member sends a message, by at most 20 ticks. */
+export function withTicks(scenario: LogScenario): LogScenario {
+  const { acceptors } = scenario.cluster;
+  let next = scenario;
+  for (let tick = 0; tick < 20; tick++) {
+    const sent = simulateLog(next).network.flights.length;
+    // Give each member a different election timeout, as randomization would.
+    next = withLogSyncs(
+      next,
+      ...acceptors.map((node, index): LogMove => ({ move: 'tick', node, chance: index / acceptors.length })),
+    );
+    if (simulateLog(next).network.flights.length > sent) return next;
+  }
+  return next;
+}
+
+/** Delivers all in-flight messages and any that they trigger, except those from or to partitioned members. */
+export function withAllDelivered(scenario: LogScenario, partitioned: readonly NodeId[] = []): LogScenario {
+  let next = scenario;
+  for (let count = 0; count < 200; count++) {
+    const world = simulateLog(next);
+    const packet = world.network.flights.find(
+      ({ from, to }) => world.node(to).up && !partitioned.includes(from) && !partitioned.includes(to),
+    );
+    if (packet === undefined) return next;
+    next = withLogSyncs(next, { move: 'deliver', ...world.network.nameOf(packet) });
+  }
+  return next;
+}
+
+/** Reconstructs each member's log from the trace events. */
+export function toLogBoard(world: LogSimulation): LogBoard {
+  const { events } = world.run();
+  const { acceptors } = world.cluster;
+  const entries = new Map(acceptors.map((node) => [node, new Map<number, SlotEntry>()]));
+  const stores = new Map(acceptors.map((node) => [node, new Map<string, string>()]));
+  let leader: NodeId | undefined;
+  for (const { action, params, process } of events) {
+    const { s, v = '', b = -1 } = params as { readonly s?: number; readonly v?: string; readonly b?: number };
+    const commands = world.commands.get(v) ?? [];
+    const command = commands.length === 0 ? 'no-op' : commands.join(', ');
+    if (action === 'Phase1a') leader = process;
+    if (s === undefined) continue;
+    const memberLog = entries.get(process);
+    if (action === 'Phase2b') memberLog?.set(s, { command, ballot: b, isExecuted: false });
+    if (action !== 'Execute') continue;
+    memberLog?.set(s, { command, ballot: memberLog.get(s)?.ballot ?? b, isExecuted: true });
+    for (const one of commands) {
+      const [name, value] = one.split('=');
+      if (name !== undefined && value !== undefined) stores.get(process)?.set(name, value);
+    }
+  }
+  const slots = new Set([...entries.values()].flatMap((memberLog) => [...memberLog.keys()]));
+  return { slots: [...slots].toSorted((one, other) => one - other), entries, stores, leader };
+}
+
+/** The sentences of a replicated-log story, each with the moves that lead up to it. */
+export function logStoryItems(
+  story: LogStory,
+): readonly { readonly text: string; readonly scenario: LogScenario }[] {
+  const { cluster, timing, limits, parts } = story;
+  const world = openLogWorld(cluster, { timing, limits });
+  return parts.flatMap((part) => {
+    if (part.type === 'scene') part.play(world);
+    if (part.type !== 'claim') return [];
+    return [{ text: part.text, scenario: { cluster, timing, limits, moves: world.run().schedule.moves } }];
+  });
+}

@@ -1,0 +1,53 @@
+import type { Move, Part, Story } from '@synod/simulator';
+import { simulate } from './paxos.js';
+
+/** A paragraph, a step or a heading of a story. */
+export interface StoryItem {
+  readonly type: 'text' | 'step' | 'title';
+  readonly text: string;
+  /** The moves made up to this item. */
+  readonly moves: readonly Move[];
+}
+
+type LinearPart = Exclude<Part, { readonly type: 'branch' }>;
+type Branch = Extract<Part, { readonly type: 'branch' }>;
+
+/** The alternative endings of a story. */
+export function storyBranches({ parts }: Story): readonly Branch[] {
+  return parts.filter((part): part is Branch => part.type === 'branch');
+}
+
+/**
+ * Flattens a story into items, each with the moves up to that point.
+ *
+ * @param branch the ending to append
+ */
+export function storyItems(story: Story, branch: string | undefined): readonly StoryItem[] {
+  const trunk = story.parts.filter((part): part is LinearPart => part.type !== 'branch');
+  const chosen = storyBranches(story).find(({ name }) => name === branch);
+  const main = partItems(story, trunk, []);
+  if (chosen === undefined) return main;
+  const moves = main.at(-1)?.moves ?? [];
+  return [...main, { type: 'title', text: chosen.title, moves }, ...partItems(story, chosen.parts, moves)];
+}
+
+function partItems(
+  { cluster }: Story,
+  parts: readonly LinearPart[],
+  before: readonly Move[],
+): readonly StoryItem[] {
+  const items: StoryItem[] = [];
+  let applied = before;
+  for (const part of parts) {
+    if (part.type === 'prose' || part.type === 'claim')
+      items.push({ type: 'text', text: part.text, moves: applied });
+    if (part.type !== 'moves') continue;
+    const { rows, world } = simulate(cluster, [...applied, ...part.moves]);
+    // The schedule omits moves that were impossible, and so do the move counts of the rows.
+    const scheduled = world.run().schedule.moves;
+    for (const row of rows.filter(({ moves }) => moves > applied.length))
+      items.push({ type: 'step', text: row.description, moves: scheduled.slice(0, row.moves) });
+    applied = scheduled;
+  }
+  return items;
+}

@@ -1,0 +1,96 @@
+import { isTuple, key, type TlaValue } from '@synod/tla';
+import type { StateText } from '../types.js';
+import { elementsOf, entriesOf, fieldsOf, parseCached } from './values.js';
+
+export interface BoardVote {
+  readonly acceptor: string;
+  readonly ballot: number;
+  readonly value: string;
+}
+
+/** The promises and votes of all acceptors in a state of Paxos or Voting. */
+export interface BallotBoard {
+  readonly acceptors: readonly string[];
+  /** The highest ballot that each acceptor has promised, or -1. */
+  readonly promised: ReadonlyMap<string, number>;
+  readonly votes: readonly BoardVote[];
+  /** The ballots that have started. */
+  readonly started: ReadonlySet<number>;
+  readonly proposed: ReadonlyMap<number, string>;
+  /** The ballots in which a majority has voted, with their values. */
+  readonly chosen: ReadonlyMap<number, string>;
+}
+
+/** Returns undefined if the state does not have the variables of Paxos or Voting. */
+export function toBallotBoard(state: StateText): BallotBoard | undefined {
+  const { maxBal, msgs, votes } = state;
+  if (maxBal === undefined || (msgs === undefined && votes === undefined)) return undefined;
+  const promised = new Map<string, number>();
+  for (const [acceptor, ballot] of entriesOf(parseCached(maxBal)) ?? []) {
+    if (typeof ballot !== 'number') return undefined;
+    promised.set(acceptor, ballot);
+  }
+  const ballots =
+    votes === undefined ? fromMessages(parseCached(msgs as string)) : fromVotes(parseCached(votes));
+  if (ballots === undefined || promised.size === 0) return undefined;
+  return {
+    acceptors: [...promised.keys()],
+    promised,
+    ...ballots,
+    chosen: chosenBallots(ballots.votes, promised.size),
+  };
+}
+
+type Ballots = Pick<BallotBoard, 'votes' | 'started' | 'proposed'>;
+
+/** Paxos: derives the ballots from the set of sent messages. */
+function fromMessages(sent: TlaValue): Ballots | undefined {
+  const votes: BoardVote[] = [];
+  const started = new Set<number>();
+  const proposed = new Map<number, string>();
+  for (const message of elementsOf(sent)) {
+    const { type, bal, val, acc } = fieldsOf(message) ?? {};
+    if (typeof bal !== 'number') return undefined;
+    if (type === '1a') started.add(bal);
+    if (type === '2a' && val !== undefined) proposed.set(bal, key(val));
+    if (type === '2b' && acc !== undefined && val !== undefined)
+      votes.push({ acceptor: key(acc), ballot: bal, value: key(val) });
+  }
+  return { votes, started, proposed };
+}
+
+/** Voting: derives the ballots from each acceptor's votes. */
+function fromVotes(votesByAcceptor: TlaValue): Ballots | undefined {
+  const votes: BoardVote[] = [];
+  for (const [acceptor, acceptorVotes] of entriesOf(votesByAcceptor) ?? []) {
+    for (const vote of elementsOf(acceptorVotes)) {
+      const [ballot, value] = isTuple(vote) ? vote : [];
+      if (typeof ballot !== 'number' || value === undefined) return undefined;
+      votes.push({ acceptor, ballot, value: key(value) });
+    }
+  }
+  return { votes, started: new Set(votes.map(({ ballot }) => ballot)), proposed: new Map() };
+}
+
+function chosenBallots(votes: readonly BoardVote[], acceptorCount: number): ReadonlyMap<number, string> {
+  const isChosen = ({ ballot, value }: BoardVote): boolean =>
+    2 * votes.filter((vote) => vote.ballot === ballot && vote.value === value).length > acceptorCount;
+  return new Map(votes.filter(isChosen).map(({ ballot, value }) => [ballot, value]));
+}
+
+/**
+ * The values and the number of ballots in a whole run, so that colours and columns stay fixed while the user steps
+ * through it.
+ */
+export function boardExtent(states: readonly StateText[]): {
+  readonly values: readonly string[];
+  readonly ballots: number;
+} {
+  const boards = states.map(toBallotBoard).filter((board) => board !== undefined);
+  const values = boards.flatMap(({ proposed, votes }) => [
+    ...proposed.values(),
+    ...votes.map(({ value }) => value),
+  ]);
+  const highest = boards.flatMap(({ started, promised }) => [...started, ...promised.values()]);
+  return { values: [...new Set(values)].toSorted(), ballots: Math.max(1, ...highest) + 1 };
+}

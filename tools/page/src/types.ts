@@ -1,0 +1,132 @@
+import type { Conjunct, CoverageReport, TraceReport } from '@synod/conformance/internal';
+
+/** The value of each variable of a state, formatted as TLA+. */
+export type StateText = { readonly [variable: string]: string };
+
+/** The source of a model: its files, keyed by file name, and its root module. */
+export interface ModelSource {
+  /** The name of the root module, without `.tla`. */
+  readonly root: string;
+  readonly files: { readonly [file: string]: string };
+  /** The contents of the cfg file. */
+  readonly cfg: string;
+}
+
+/** An enabled step and the state that it leads to. */
+export interface EnabledStep {
+  /** For example, `Phase1b(a1)`. */
+  readonly label: string;
+  /** A description taken from the comment on the action. */
+  readonly description?: string;
+  /** Its index among the enabled steps with the same label. Omitted for the first. */
+  readonly occurrence?: number;
+  /** The id of the successor state. */
+  readonly to: number;
+  readonly state: StateText;
+}
+
+/** A disabled step or a violated invariant, with the conjuncts that are false. */
+export interface FalseFormula {
+  readonly label: string;
+  readonly description?: string;
+  readonly conditions: readonly Conjunct[];
+}
+
+/** A model that the worker has compiled. */
+export interface OpenedModel {
+  readonly name: string;
+  readonly variables: readonly string[];
+  readonly initial: readonly EnabledStep[];
+  readonly warnings: readonly string[];
+}
+
+/** An error, usually in a user's file, with its location. */
+export interface Problem {
+  readonly message: string;
+  readonly file?: string;
+  readonly line?: number;
+  readonly column?: number;
+}
+
+/** The enabled steps and the violated invariants of a state. */
+export interface StateInfo {
+  readonly next: readonly EnabledStep[];
+  readonly violated: readonly FalseFormula[];
+}
+
+/** The result of a search for a counterexample. */
+export interface SearchResult {
+  /** The number of states explored. */
+  readonly states: number;
+  readonly isComplete: boolean;
+  /** Describes the last state of the counterexample, without a full stop. */
+  readonly outcome?: string;
+  /** The id of the initial state, followed by the labels of the steps. */
+  readonly labels?: readonly string[];
+}
+
+/** A state in the valence graph. */
+export interface ValenceNode {
+  readonly to: number;
+  /** Its predecessors in the previous level. */
+  readonly from: readonly number[];
+  /** The labels of a path to it from the root of the graph. */
+  readonly labels: readonly string[];
+  readonly valence: readonly string[];
+}
+
+/** A file that the user has opened or dropped. */
+export interface GivenFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+/** A specification and a path through it: the id of an initial state, followed by step labels. */
+export interface SpecificationPlace {
+  readonly source: ModelSource;
+  readonly path: readonly string[];
+  /** The states along the path, for when the labels alone are ambiguous. */
+  readonly states?: readonly StateText[];
+  /** Whether to search for a counterexample. */
+  readonly find?: boolean;
+  /** A caption. */
+  readonly says?: string;
+}
+
+/** A trace event, as the page lists it. */
+export interface LogStep {
+  readonly file?: string;
+  readonly line?: number;
+  /** The step's label, such as `Phase1b(a1)`, as far as the trace records it. */
+  readonly text: string;
+  readonly process?: string;
+  /**
+   * Set for a step that the trace does not record, but that must have happened for the recorded steps to be allowed.
+   */
+  readonly isHidden?: true;
+  /** Set if this step was the last to change a part of the state that disables the diverging step. */
+  readonly isCause?: true;
+  /** The state after the step, if known. */
+  readonly state?: StateText;
+}
+
+/** A validated trace: the report that the command line prints, and the events in the order of a matching behaviour. */
+export interface JudgedLog {
+  readonly report: TraceReport;
+  readonly start: StateText | undefined;
+  readonly steps: readonly LogStep[];
+  /** The number of steps that the specification allows. The next step, if any, is the divergence. */
+  readonly allowed: number;
+}
+
+/** Content that a command embeds in the page. */
+export interface PageContent {
+  readonly judged?: readonly JudgedLog[];
+  readonly coverage?: CoverageReport;
+  /** Files to open as if the user had dropped them on the page. */
+  readonly files?: readonly GivenFile[];
+  /** A specification and a behaviour of it. */
+  readonly specification?: SpecificationPlace;
+  /** The initial route, such as `stories/duel`. */
+  readonly place?: string;
+}

@@ -1,0 +1,190 @@
+import { type Cluster, clusterOf } from '@synod/roles';
+import { logScheduleText, type Move, scheduleText } from '@synod/simulator';
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { Panel, ViewHeader } from '../components/common.js';
+import { saveFile } from '../components/files.js';
+import { LogStage } from '../components/log-cluster.js';
+import { ClusterStage } from '../components/paxos-cluster.js';
+import { RunList } from '../components/run-list.js';
+import { StateTables } from '../components/state-tables.js';
+import { type LogScenario, simulateLog } from '../simulation/log.js';
+import { simulate, withSyncs } from '../simulation/paxos.js';
+import { toBallotBoard } from '../state/ballot-board.js';
+
+/** A single-decree cluster and the moves made in it, by the user or by a story. */
+export interface PaxosScenario {
+  readonly cluster: Cluster;
+  readonly moves: readonly Move[];
+}
+
+/** A single-decree or replicated-log cluster and the moves made in it. */
+export type Scenario = ({ readonly of: 'value' } & PaxosScenario) | ({ readonly of: 'log' } & LogScenario);
+
+const proposers = ['p0', 'p1'];
+
+/** Three acceptors, and two proposers that are also learners. */
+export const newCluster: Scenario = {
+  of: 'value',
+  cluster: clusterOf(['a1', 'a2', 'a3'], { name: 'play', proposers, learners: proposers }),
+  moves: [],
+};
+
+const newLog: Scenario = {
+  of: 'log',
+  cluster: clusterOf(['m1', 'm2', 'm3'], { name: 'play' }),
+  timing: {},
+  limits: {},
+  moves: [],
+};
+
+interface ClusterProps {
+  readonly cluster: Scenario;
+  readonly go: (scenario: Scenario | ((current: Scenario) => Scenario)) => void;
+  /** Starts another simulation. The current one is kept as `previous`. */
+  readonly begin: (scenario: Scenario) => void;
+  readonly previous: Scenario | undefined;
+  /** Shows the counterexample of a simpler, incorrect algorithm. */
+  readonly showCounterexample: (root: string) => void;
+}
+
+/** Lets the user drive a simulated cluster, which runs the production protocol code. */
+export function ClusterView(props: ClusterProps): JSX.Element {
+  const { cluster: scenario, go, begin, previous, showCounterexample } = props;
+  const { moves } = scenario;
+  const save = (): void =>
+    saveFile(
+      'play.ndjson',
+      scenario.of === 'value'
+        ? scheduleText(scenario)
+        : logScheduleText({ ...scenario, timing: scenario.timing ?? {}, limits: scenario.limits ?? {} }),
+    );
+  return (
+    <>
+      <ViewHeader
+        headline={scenario.of === 'value' ? paxosHeadline(scenario) : logHeadline(scenario)}
+        about={
+          <>
+            Press a message to deliver it, ×2 to double it, or × to lose it. Two values are never chosen;{' '}
+            <button type="button" class="link" onClick={() => showCounterexample('FixedRule')}>
+              with a simpler algorithm
+            </button>{' '}
+            they are.
+          </>
+        }
+      >
+        <div class="pick">
+          <button type="button" aria-pressed={scenario.of === 'value'} onClick={() => begin(newCluster)}>
+            One value
+          </button>
+          <button type="button" aria-pressed={scenario.of === 'log'} onClick={() => begin(newLog)}>
+            A log with a store
+          </button>
+        </div>
+        <button
+          type="button"
+          class="do"
+          disabled={moves.length === 0}
+          onClick={() =>
+            begin(scenario.of === 'value' ? { ...scenario, moves: [] } : { ...scenario, moves: [] })
+          }
+        >
+          Start again
+        </button>
+        <button type="button" class="do" disabled={moves.length === 0} onClick={save}>
+          Save this play
+        </button>
+        {previous !== undefined && (
+          <button type="button" class="do" onClick={() => begin(previous)}>
+            Back to the earlier play
+          </button>
+        )}
+      </ViewHeader>
+      {scenario.of === 'value' ? (
+        <PaxosCluster
+          {...scenario}
+          go={(next) => go({ of: 'value', ...next })}
+          // Use an updater function, because two messages may be clicked before the next render.
+          applyMove={(move) =>
+            go((current) =>
+              current.of === 'value'
+                ? { ...current, moves: withSyncs(current.cluster, current.moves, move) }
+                : current,
+            )
+          }
+        />
+      ) : (
+        <LogStage scenario={scenario} go={(next) => go({ ...next, of: 'log' })} />
+      )}
+    </>
+  );
+}
+
+interface PaxosProps extends PaxosScenario {
+  readonly go: (scenario: PaxosScenario) => void;
+  readonly applyMove: (move: Move) => void;
+}
+
+function PaxosCluster({ cluster, moves, go, applyMove }: PaxosProps): JSX.Element {
+  const simulation = useMemo(() => simulate(cluster, moves), [cluster, moves]);
+  const { rows, values, start } = simulation;
+  const backTo = (row: number): void => go({ cluster, moves: moves.slice(0, rows[row]?.moves ?? 0) });
+  const last = rows.findLast((row) => row.marker !== 'nothing' && row.marker !== 'crashes');
+  const before = last && (rows[rows.indexOf(last) - 1]?.state ?? start);
+  return (
+    <div class="two">
+      <Panel
+        title="So far"
+        aside={
+          rows.length > 0 && (
+            <button type="button" class="link" onClick={() => backTo(rows.length - 2)}>
+              Undo
+            </button>
+          )
+        }
+      >
+        {rows.length === 0 && <p class="quiet">Let p0 or p1 propose something.</p>}
+        <RunList
+          order={laneOrder(cluster)}
+          rows={rows}
+          at={rows.length}
+          values={values}
+          go={(at) => backTo(at - 1)}
+        />
+        {rows.length > 0 && <p class="quiet small">A dot or a dash changes nothing in the specification.</p>}
+      </Panel>
+      <div class="now">
+        <Panel title="Now">
+          <ClusterStage {...{ cluster, simulation, applyMove }} />
+        </Panel>
+        {last !== undefined && (
+          <Panel title="The last step in the specification" aside={last.label}>
+            <StateTables state={last.state} before={before} />
+          </Panel>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Puts the proposers on both sides of the acceptors, as in the diagram. */
+function laneOrder({ proposers: allProposers, acceptors }: Cluster): readonly string[] {
+  const half = Math.ceil(allProposers.length / 2);
+  return [...new Set([...allProposers.slice(0, half), ...acceptors, ...allProposers.slice(half)])];
+}
+
+function paxosHeadline({ cluster, moves }: PaxosScenario): string {
+  const { world, rows, start } = simulate(cluster, moves);
+  const learned = new Set(world.run().learned.map(({ val }) => val));
+  const [value] = toBallotBoard(rows.at(-1)?.state ?? start)?.chosen.values() ?? [];
+  if (learned.size > 1) return `${[...learned].join(' and ')} are both taken for chosen.`;
+  if (learned.size === 1) return `${[...learned].join('')} is chosen.`;
+  return value === undefined ? 'Nothing is chosen yet.' : `${value} is chosen, but nobody knows it yet.`;
+}
+
+function logHeadline(scenario: LogScenario): string {
+  const { log } = simulateLog(scenario).run();
+  return log.length === 0
+    ? 'The log is empty. Let time pass, and somebody will lead.'
+    : `${log.length} ${log.length === 1 ? 'command is' : 'commands are'} executed.`;
+}

@@ -1,0 +1,113 @@
+import type { JSX } from 'preact';
+import { ViewHeader } from '../components/common.js';
+
+interface CodeLine {
+  readonly line?: number;
+  readonly text: string;
+}
+
+/** An action in English, TLA+ and TypeScript. `action-texts.mjs` produces this data at build time. */
+export interface ActionTexts {
+  readonly module: string;
+  readonly name: string;
+  readonly says: string;
+  /** The file that contains the action's transcription. */
+  readonly typeScript: string;
+  readonly rows: readonly {
+    readonly words: string;
+    readonly tla: readonly CodeLine[];
+    readonly typeScript: readonly CodeLine[];
+    /** The lines of production code that enforce this conjunct. */
+    readonly program: readonly CodeLine[];
+  }[];
+  /** The production functions that implement the action. */
+  readonly program: readonly { readonly file: string; readonly lines: readonly CodeLine[] }[];
+}
+
+interface CodeProps {
+  readonly actions: readonly ActionTexts[];
+  /** The action's name, and the line of the specification to highlight. */
+  readonly route: readonly string[];
+  readonly go: (route: readonly string[]) => void;
+}
+
+/**
+ * Shows an action in English, TLA+ and TypeScript, one conjunct per row, followed by the production code that
+ * implements it.
+ */
+export function CodeView({ actions, route, go }: CodeProps): JSX.Element | null {
+  const [name = 'Phase2b', line = ''] = route;
+  const action = actions.find((one) => one.name === name) ?? actions[0];
+  if (action === undefined) return null;
+  return (
+    <>
+      <ViewHeader
+        headline={`${action.says}.`}
+        about="Each line of the specification stands beside the code that says the same."
+      >
+        <div class="pick">
+          {actions.map((one) => (
+            <button type="button" key={one.name} aria-pressed={one === action} onClick={() => go([one.name])}>
+              <code>{one.name}</code>
+            </button>
+          ))}
+        </div>
+      </ViewHeader>
+      <table class="texts">
+        <thead>
+          <tr>
+            <th scope="col">In words</th>
+            <th scope="col">
+              In TLA+ <small>{action.module}.tla</small>
+            </th>
+            <th scope="col">
+              In TypeScript <small>{action.typeScript}</small>
+            </th>
+            <th scope="col">
+              In the running program <small>{action.program[0]?.file}</small>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {action.rows.map(({ words, tla, typeScript, program }, index) => (
+            <tr key={index} class={tla.some((one) => String(one.line) === line) ? 'meant' : ''}>
+              <td>{words}</td>
+              <td data-title="TLA+">
+                <CodeLines lines={tla} />
+              </td>
+              <td data-title="TypeScript">
+                <CodeLines lines={typeScript} />
+              </td>
+              <td data-title="Program">
+                <CodeLines lines={program} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {action.program.map(({ file, lines }) => (
+        <section class="part program" key={`${file} ${lines[0]?.line}`}>
+          <h2>
+            All of it in the running program <small>{file}</small>
+          </h2>
+          <CodeLines lines={lines} />
+        </section>
+      ))}
+    </>
+  );
+}
+
+function CodeLines({ lines }: { lines: readonly CodeLine[] }): JSX.Element {
+  // Remove the common indentation, so that deeply nested conjuncts wrap less.
+  const indent = Math.min(...lines.map(({ text }) => text.search(/\S|$/u)));
+  return (
+    <div class="source">
+      {lines.map(({ line, text }, index) => (
+        <div key={index}>
+          <i>{line}</i>
+          <span>{text.slice(indent)}</span>
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,151 @@
+import type { CoverageCount, CoverageReport, CoveredTrace } from '@synod/conformance/internal';
+import { filesText } from '@synod/conformance/text';
+import { thousands } from '@synod/tla';
+import type { JSX } from 'preact';
+import { Panel, ViewHeader } from '../components/common.js';
+
+/** Limits the rows of the trace table, to keep the page usable. */
+const maxTraceRows = 1000;
+
+interface CoverageProps {
+  readonly coverage: CoverageReport;
+  /** Opens a behaviour in the specification view. Undefined if the model is not bundled with the page. */
+  readonly openBehaviour: ((behaviour: readonly string[]) => void) | undefined;
+}
+
+/** Shows which transitions of a specification a set of traces covers, and the shortest paths to uncovered ones. */
+export function CoverageView({ coverage, openBehaviour }: CoverageProps): JSX.Element {
+  const { spec, against, actions, steps, states, byAction, byDepth, missing, traces, warnings } = coverage;
+  return (
+    <>
+      <ViewHeader
+        headline={`${percentText(steps)} % of the steps of ${spec} are taken.`}
+        about={`Counted in ${against}; ${thousands(traces.length)} logs.`}
+      />
+      {warnings.map((one) => (
+        <p class="quiet" key={one}>
+          {one}
+        </p>
+      ))}
+      <div class="columns">
+        <Panel title="All">
+          <CountTable rows={Object.entries({ actions, steps, states })} />
+        </Panel>
+        <Panel title="Steps by action">
+          <CountTable
+            rows={byAction.map((one) => [one.action === '' ? '(no name)' : one.action, one.steps])}
+          />
+        </Panel>
+        <Panel title="States by depth" aside="steps from an initial state">
+          <CountTable rows={byDepth.map((one) => [String(one.depth), one.states])} />
+        </Panel>
+        <Panel title="Steps by the depth that they begin at">
+          <CountTable rows={byDepth.map((one) => [String(one.depth), one.steps])} />
+        </Panel>
+      </div>
+      <Panel title="The shortest way to a step not taken" aside="one for each action">
+        {missing.length === 0 && <p>Every step was surely taken.</p>}
+        <ul class="behaviours">
+          {missing.map(({ behaviour, perhaps }) => (
+            <li key={behaviour.join()}>
+              {behaviour.map((label, index) => (
+                <code key={index}>{label}</code>
+              ))}
+              {perhaps && <span class="quiet small">perhaps taken</span>}
+              {openBehaviour && (
+                <button type="button" class="link" onClick={() => openBehaviour(behaviour)}>
+                  Follow it
+                </button>
+              )}
+            </li>
+          ))}
+        </ul>
+      </Panel>
+      <TraceTable traces={traces} />
+    </>
+  );
+}
+
+function TraceTable({ traces }: { traces: readonly CoveredTrace[] }): JSX.Element {
+  return (
+    <Panel title="What each log adds" aside="steps that none before it had surely taken">
+      <div class="scroll">
+        <table>
+          <thead>
+            <tr>
+              {['log', 'verdict', 'events', 'steps', 'adds'].map((name) => (
+                <th scope="col" key={name}>
+                  {name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {traces.slice(0, maxTraceRows).map((trace, index) => {
+              const isCounted = trace.verdict === 'conforms';
+              return (
+                <tr key={index}>
+                  <th scope="row">{filesText(trace)}</th>
+                  <td class={trace.verdict === 'diverges' ? 'wrong' : ''}>
+                    {trace.verdict}
+                    {trace.reason !== undefined && `: ${trace.reason}`}
+                    {isCounted && !trace.exact && ', not all orders looked at'}
+                  </td>
+                  <td>{thousands(trace.events)}</td>
+                  <td>{isCounted ? thousands(trace.steps) : '–'}</td>
+                  <td>{isCounted ? thousands(trace.fresh) : '–'}</td>
+                </tr>
+              );
+            })}
+          </tbody>
+        </table>
+      </div>
+      {traces.length > maxTraceRows && (
+        <p class="quiet">and {thousands(traces.length - maxTraceRows)} more, which --json has</p>
+      )}
+    </Panel>
+  );
+}
+
+/** Rounds down, so that 100 means full coverage. */
+function percentText({ taken, total }: CoverageCount): string {
+  return total === 0 ? '100' : (Math.floor((taken * 1000) / total) / 10).toFixed(1);
+}
+
+/** One bar per row: covered, then possibly covered. */
+function CountTable({
+  rows,
+}: {
+  rows: readonly (readonly [name: string, count: CoverageCount])[];
+}): JSX.Element {
+  return (
+    <table class="counts">
+      <tbody>
+        {rows.map(([name, count]) => {
+          const { taken, perhaps, total } = count;
+          const width = (part: number): string => `width: ${total === 0 ? 0 : (part * 100) / total}%`;
+          return (
+            <tr key={name} class={taken + perhaps === 0 && total > 0 ? 'wrong' : ''}>
+              <th scope="row">{name}</th>
+              <td>
+                <span
+                  class="share"
+                  role="img"
+                  aria-label={`${thousands(taken)} of ${thousands(total)} taken, ${thousands(perhaps)} perhaps`}
+                >
+                  <i style={width(taken)} />
+                  <i class="perhaps" style={width(perhaps)} />
+                </span>
+              </td>
+              <td>{percentText(count)} %</td>
+              <td>
+                {thousands(taken)} of {thousands(total)}
+                {perhaps > 0 && `, ${thousands(perhaps)} perhaps`}
+              </td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,233 @@
+import { thousands } from '@synod/tla';
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import type { Bundled } from '../bundled-files.js';
+import { BoardLegend, BoardPicture, ValueMark } from '../components/board.js';
+import { ConditionLine, ErrorMessage, Panel, Stepper, ViewHeader } from '../components/common.js';
+import { OpenFiles } from '../components/files.js';
+import { DisabledSteps, NextSteps } from '../components/next-steps.js';
+import { RunList, type RunRow } from '../components/run-list.js';
+import { StateTables } from '../components/state-tables.js';
+import { TextEditor } from '../components/text-editor.js';
+import { ValenceGraph } from '../components/valence-graph.js';
+import { describeStep, messageSources } from '../describe/step.js';
+import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import type { EnabledStep, ModelSource, Problem, SearchResult, SpecificationPlace } from '../types.js';
+import { type SteppedSpecification, toPath, useSpecification } from './use-specification.js';
+
+interface SpecificationProps {
+  readonly bundled: Bundled;
+  readonly place: SpecificationPlace;
+  /** Records the current path in the URL, without rendering again. */
+  readonly onPathChange: (place: SpecificationPlace) => void;
+  readonly go: (place: SpecificationPlace) => void;
+}
+
+/** Steps through any specification: shows the path so far, the current state, and the enabled and disabled steps. */
+export function SpecificationView(props: SpecificationProps): JSX.Element {
+  const { place, onPathChange, go } = props;
+  const { source, says } = place;
+  const stepped = useSpecification(place, onPathChange);
+  const [isEditing, setEditing] = useState(false);
+  const { run, at, problem, searchResult } = stepped;
+  const edit = (file: string, text: string): void => {
+    const changed = file.endsWith('.cfg') ? { cfg: text } : { files: { ...source.files, [file]: text } };
+    go({ source: { ...source, ...changed }, path: toPath(run.slice(0, at + 1)) });
+  };
+  return (
+    <>
+      <SpecificationHeader {...props} {...{ stepped, isEditing }} edit={() => setEditing(!isEditing)} />
+      {problem !== undefined && <ErrorMessage problem={problem} />}
+      {says !== undefined && <p class="found">{says}</p>}
+      {searchResult !== undefined && (
+        <p class="found" role="status">
+          {searchResultText(searchResult)}
+        </p>
+      )}
+      {isEditing && <Editors {...{ source, problem, edit }} />}
+      {run[at] !== undefined && <SteppedView {...{ stepped }} state={run[at]} />}
+    </>
+  );
+}
+
+function searchResultText({ outcome, states, isComplete }: SearchResult): string {
+  if (outcome !== undefined) return `${outcome} after these steps. There is no shorter way.`;
+  const all = `${isComplete ? 'all' : 'the first'} ${thousands(states)} states`;
+  return `It fails in none of ${all}.${isComplete ? '' : ' There are more: "synod explore" looks at all of them.'}`;
+}
+
+interface HeaderProps extends SpecificationProps {
+  readonly stepped: SteppedSpecification;
+  readonly isEditing: boolean;
+  readonly edit: () => void;
+}
+
+function SpecificationHeader({ bundled, place, go, stepped, isEditing, edit }: HeaderProps): JSX.Element {
+  const { root } = place.source;
+  const { title, about } = bundled.modelInfo(root);
+  const [first] = stepped.details.violated ?? [];
+  const isBundled = bundled.modelGroups.some(({ models }) => models.some((one) => one.root === root));
+  return (
+    <ViewHeader
+      headline={first === undefined ? `${title}, step by step.` : `${first.label} is false now.`}
+      about={about}
+    >
+      <select
+        aria-label="specification"
+        value={root}
+        onChange={({ currentTarget: { value } }) => go({ source: bundled.source(value), path: [] })}
+      >
+        {!isBundled && <option>{root}</option>}
+        {bundled.modelGroups.map(({ group, models }) => (
+          <optgroup key={group} label={group}>
+            {models.map((one) => (
+              <option key={one.root} value={one.root}>
+                {one.title}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
+      <OpenFiles
+        label="Open your own"
+        open={(files) => go({ source: bundled.sourceForFiles(files), path: [] })}
+      />
+      <button type="button" class="do" aria-pressed={isEditing} onClick={edit}>
+        Edit
+      </button>
+      <button type="button" class="do" onClick={stepped.search}>
+        Find how it fails
+      </button>
+      <button type="button" class="do" onClick={() => stepped.go(0)}>
+        Start again
+      </button>
+    </ViewHeader>
+  );
+}
+
+function SteppedView({ stepped, state }: { stepped: SteppedSpecification; state: EnabledStep }): JSX.Element {
+  const { run, at, details, opened, go, take, replay } = stepped;
+  const { violated = [], decidable, reach } = details;
+  const rows = useMemo(() => toRows(run), [run]);
+  const { values, ballots } = useMemo(() => boardExtent(run.map((one) => one.state)), [run]);
+  const board = toBallotBoard(state.state);
+  const valence = decidable?.[0];
+  const colours = values.length > 0 ? values : [...new Set(decidable?.flat())].toSorted();
+  return (
+    <div class="three">
+      <Panel title="So far" aside={<Stepper at={at} of={run.length - 1} go={go} />}>
+        {rows.length === 0 && <p class="quiet">Nothing has happened yet.</p>}
+        <RunList {...{ rows, at, values, go }} />
+      </Panel>
+      <div class="now">
+        {violated.map(({ label, conditions }) => (
+          <Panel key={label} title={`${label} is false`}>
+            {conditions.map((condition, index) => (
+              <ConditionLine key={index} condition={condition} />
+            ))}
+          </Panel>
+        ))}
+        {board !== undefined && (
+          <Panel title="Now">
+            <BoardPicture {...{ board, values, ballots }} />
+            <BoardLegend />
+          </Panel>
+        )}
+        <Panel title={board === undefined ? 'Now' : 'The same in the specification'} aside={opened?.name}>
+          <StateTables state={state.state} before={at > 0 ? run[at - 1]?.state : undefined} />
+          {valence !== undefined && (
+            <p class="still">
+              {valence.length === 0 ? 'Nothing can be decided any more.' : 'May still be decided: '}
+              {valence.map((value) => (
+                <ValueMark key={value} value={value} values={colours} />
+              ))}
+            </p>
+          )}
+        </Panel>
+        {reach !== undefined && reach.length > 1 && (
+          <Panel title="What can still be decided, up to three steps on">
+            <ValenceGraph
+              levels={reach}
+              values={colours}
+              go={({ labels }) => replay([...toPath(run.slice(0, at + 1)), ...labels])}
+            />
+          </Panel>
+        )}
+      </div>
+      <div class="then">
+        <NextSteps at={state} values={colours} {...{ details, take }} />
+        {at === 0 && <InitialStates {...{ stepped }} />}
+        <DisabledSteps state={state.state} details={details} />
+      </div>
+    </div>
+  );
+}
+
+const maxInitialStates = 12;
+
+/** Lists the other initial states by the variables in which they differ from the current one. */
+function InitialStates({
+  stepped: { opened, run, replay },
+}: {
+  stepped: SteppedSpecification;
+}): JSX.Element | null {
+  const initial = opened?.initial ?? [];
+  const current = run[0]?.state;
+  if (initial.length < 2 || current === undefined) return null;
+  const differences = ({ state }: EnabledStep): string =>
+    Object.entries(state)
+      .filter(([name, value]) => value !== current[name])
+      .map(([name, value]) => `${name} = ${value}`)
+      .join(', ');
+  return (
+    <Panel title="Other beginnings" aside={`${initial.length} in all`}>
+      <ul class="choices">
+        {initial
+          .filter(({ to }) => to !== run[0]?.to)
+          .slice(0, maxInitialStates)
+          .map((one) => (
+            <li key={one.to}>
+              <button type="button" onClick={() => replay([String(one.to)])}>
+                <code>{differences(one)}</code>
+              </button>
+            </li>
+          ))}
+      </ul>
+    </Panel>
+  );
+}
+
+interface EditorsProps {
+  readonly source: ModelSource;
+  readonly problem: Problem | undefined;
+  readonly edit: (file: string, text: string) => void;
+}
+
+function Editors({ source, problem, edit }: EditorsProps): JSX.Element {
+  const { root, files, cfg } = source;
+  // Offer the root module and the modules that it extends, except library modules.
+  const extended =
+    /EXTENDS\s+([\w\s,]+?)\n\s*\n/.exec(files[`${root}.tla`] ?? '')?.[1]?.split(/[\s,]+/) ?? [];
+  const extendedFiles = extended.map((name) => `${name}.tla`).filter((file) => file in files);
+  return (
+    <div class="editors">
+      {[...extendedFiles, `${root}.tla`, `${root}.cfg`].slice(0, 3).map((file) => (
+        <TextEditor
+          key={file}
+          file={file}
+          text={file.endsWith('.cfg') ? cfg : (files[file] ?? '')}
+          problem={problem}
+          change={(text) => edit(file, text)}
+        />
+      ))}
+    </div>
+  );
+}
+
+function toRows(run: readonly EnabledStep[]): readonly RunRow[] {
+  const described = run
+    .slice(1)
+    .map(({ label, state, description }) => describeStep(label, state, description));
+  const reads = messageSources(described);
+  return described.map((step, index) => ({ ...step, number: index + 1, reads: reads[index] ?? [] }));
+}

@@ -1,0 +1,190 @@
+import { logStories, type Move, stories } from '@synod/simulator';
+import type { JSX } from 'preact';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import type { Bundled } from '../bundled-files.js';
+import { Panel, Stepper, ViewHeader } from '../components/common.js';
+import { LogStage } from '../components/log-cluster.js';
+import { ClusterStage } from '../components/paxos-cluster.js';
+import { logStoryItems } from '../simulation/log.js';
+import { simulate, withSyncs } from '../simulation/paxos.js';
+import { type StoryItem, storyBranches, storyItems } from '../simulation/story.js';
+import type { Scenario } from './cluster.js';
+
+interface StoriesProps {
+  /** The story's name, the position in it, and the chosen branch. */
+  readonly route: readonly string[];
+  readonly bundled: Bundled;
+  readonly go: (route: readonly string[]) => void;
+  /** Continues in the cluster view, where the user makes the moves. */
+  readonly leave: (route: Scenario) => void;
+  readonly showCounterexample: (root: string) => void;
+}
+
+/** Narrates well-known Paxos scenarios next to a cluster in the matching state. A move by the user leaves the story. */
+export function StoriesView({ route, bundled, go, leave, showCounterexample }: StoriesProps): JSX.Element {
+  const [name = 'three-acceptors', position = '0', branch] = route;
+  // For these algorithms, the specification view finds and shows a counterexample.
+  const failing = bundled.modelGroups.at(-1) ?? { group: '', models: [] };
+  const logStory = logStories.find((one) => one.name === name);
+  const { title } = logStory ??
+    stories.find((one) => one.name === name) ?? { title: 'There is no such story' };
+  const goTo = (at: number): void => go([name, String(at), ...(branch === undefined ? [] : [branch])]);
+  const choose = (value: string): void =>
+    failing.models.some(({ root }) => root === value) ? showCounterexample(value) : go([value]);
+  return (
+    <>
+      <ViewHeader
+        headline={`${title}.`}
+        about="Proposers ask for votes, and acceptors vote. A ballot is a numbered attempt: who promises ballot 1 takes part in no lower one. What a majority votes for in one ballot is chosen. You can leave at any point: do something else in the picture, and the run is yours."
+      >
+        <select aria-label="story" value={name} onChange={({ currentTarget: { value } }) => choose(value)}>
+          {[...stories, ...logStories].map((one) => (
+            <option key={one.name} value={one.name}>
+              {one.title}
+            </option>
+          ))}
+          <optgroup label={failing.group}>
+            {failing.models.map((one) => (
+              <option key={one.root} value={one.root}>
+                {one.title}
+              </option>
+            ))}
+          </optgroup>
+        </select>
+      </ViewHeader>
+      {logStory === undefined ? (
+        <PaxosStory
+          key={`${name} ${branch}`}
+          {...{ name, branch, goTo, go, leave }}
+          position={Number(position) || 0}
+        />
+      ) : (
+        <LogStory key={name} {...{ name, goTo, leave }} position={Number(position) || 0} />
+      )}
+    </>
+  );
+}
+
+interface StoryProps {
+  readonly name: string;
+  readonly position: number;
+  readonly goTo: (at: number) => void;
+  readonly leave: StoriesProps['leave'];
+}
+
+function PaxosStory({
+  name,
+  branch,
+  position,
+  goTo,
+  go,
+  leave,
+}: StoryProps & {
+  readonly branch: string | undefined;
+  readonly go: StoriesProps['go'];
+}): JSX.Element | null {
+  const story = stories.find((one) => one.name === name);
+  const items = useMemo(() => (story === undefined ? [] : storyItems(story, branch)), []);
+  const at = Math.min(position, items.length - 1);
+  const { moves = [] } = items[at] ?? {};
+  const simulation = useMemo(() => story && simulate(story.cluster, moves), [moves]);
+  if (story === undefined || simulation === undefined) return null;
+  const { cluster } = story;
+  const branches = storyBranches(story);
+  return (
+    <div class="two">
+      <Panel
+        title="The story"
+        aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}
+      >
+        <StoryText items={items} at={at} go={goTo} />
+        {at === items.length - 1 && branches.length > 0 && (
+          <div class="choices on">
+            <p class="quiet">
+              {branch === undefined ? 'How it may go on:' : 'The other cases, from the same point:'}
+            </p>
+            {branches.map((one) => (
+              <button
+                type="button"
+                key={one.name}
+                disabled={one.name === branch}
+                onClick={() => go([name, String(storyItems(story, undefined).length), one.name])}
+              >
+                {one.title}
+              </button>
+            ))}
+          </div>
+        )}
+      </Panel>
+      <div class="now">
+        <Panel title="Now">
+          <ClusterStage
+            {...{ cluster, simulation }}
+            applyMove={(move: Move) =>
+              leave({ of: 'value', cluster, moves: withSyncs(cluster, moves, move) })
+            }
+          />
+        </Panel>
+      </div>
+    </div>
+  );
+}
+
+function LogStory({ name, position, goTo, leave }: StoryProps): JSX.Element | null {
+  const items = useMemo(() => {
+    const story = logStories.find((one) => one.name === name);
+    return story === undefined ? [] : logStoryItems(story);
+  }, []);
+  const at = Math.min(position, items.length - 1);
+  const item = items[at];
+  if (item === undefined) return null;
+  return (
+    <div class="two">
+      <Panel
+        title="The story"
+        aside={<Stepper at={at + 1} of={items.length} go={(next) => goTo(next - 1)} />}
+      >
+        <StoryText items={items.map(({ text }) => ({ type: 'text', text }))} at={at} go={goTo} />
+      </Panel>
+      <div class="now">
+        <Panel title="Now">
+          <LogStage scenario={item.scenario} go={(route) => leave({ of: 'log', ...route })} />
+        </Panel>
+      </div>
+    </div>
+  );
+}
+
+function StoryText(props: {
+  items: readonly Pick<StoryItem, 'type' | 'text'>[];
+  at: number;
+  go: (at: number) => void;
+}): JSX.Element {
+  const { items, at, go } = props;
+  const current = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    // Scroll only the text, so that the diagram and the navigation buttons stay in place.
+    const [line, box] = [current.current, current.current?.parentElement];
+    if (line && box) box.scrollTop = line.offsetTop - box.offsetTop - box.clientHeight / 2;
+  }, [at]);
+  return (
+    <div class="story">
+      {items.map(({ type, text }, index) =>
+        type === 'title' ? (
+          <h3 key={index}>{text}</h3>
+        ) : (
+          <button
+            type="button"
+            key={index}
+            ref={index === at ? current : null}
+            class={`${type} ${index < at ? 'past' : ''}`}
+            aria-current={index === at ? 'step' : undefined}
+            onClick={() => go(index)}
+          >
+            {text}
+          </button>
+        ),
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,266 @@
+import type { TraceReport } from '@synod/conformance/internal';
+import { thousands } from '@synod/tla';
+import type { JSX } from 'preact';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Bundled } from '../bundled-files.js';
+import { BoardLegend, BoardPicture } from '../components/board.js';
+import { ConditionLine, ErrorMessage, Panel, Stepper, ViewHeader } from '../components/common.js';
+import { DivergencePanels } from '../components/divergence.js';
+import { maxUnscrolledRows, RunList, type RunRow } from '../components/run-list.js';
+import { StateTables } from '../components/state-tables.js';
+import {
+  causeIndexes,
+  type DivergenceExplanation,
+  explainDivergence,
+  falseConjuncts,
+  stateAfter,
+  traceFolds,
+  traceRows,
+  verdictText,
+} from '../describe/trace.js';
+import { boardExtent, toBallotBoard } from '../state/ballot-board.js';
+import type { GivenFile, JudgedLog, Problem, SpecificationPlace } from '../types.js';
+import { WorkerClient, WorkerError } from '../worker/client.js';
+import type { TraceFile } from '../worker/validate-trace.js';
+
+/** The trace files to validate, or the results of a command that has already validated them. */
+export interface TraceSelection {
+  readonly files?: readonly GivenFile[];
+  readonly judged?: readonly JudgedLog[];
+}
+
+interface TracesProps {
+  readonly bundled: Bundled;
+  readonly selection: TraceSelection;
+  /** Opens the specification view, where the user continues from the current step of the trace. */
+  readonly openSpecification: (selection: SpecificationPlace) => void;
+}
+
+/** Shows recorded traces and the first step of each that its specification does not allow. */
+export function TracesView({ bundled, selection, openSpecification }: TracesProps): JSX.Element {
+  const worker = useRef(new WorkerClient());
+  const [validated, setValidated] = useState<readonly JudgedLog[]>();
+  const [problem, setProblem] = useState<Problem>();
+  const [selected, select] = useState<number>();
+  const { files = [] } = selection;
+  const traces = files.filter(({ name }) => !/\.(?:tla|cfg)$/.test(name));
+  useEffect(() => {
+    setValidated(undefined);
+    setProblem(undefined);
+    select(undefined);
+    if (selection.judged !== undefined) return undefined;
+    void (async () => {
+      const bytes = traces.map(
+        ({ name, text }): TraceFile => ({ name, bytes: new TextEncoder().encode(text) }),
+      );
+      setValidated([await worker.current.call('validate', bytes, bundled.sourceForFiles(files))]);
+    })().catch((error: unknown) => {
+      if (!(error instanceof WorkerError)) throw error;
+      setProblem(error.detail);
+    });
+    return () => worker.current.stop();
+  }, [selection]);
+  const results = selection.judged ?? validated;
+  if (results === undefined) {
+    const headline = problem === undefined ? 'Reading …' : 'This log could not be read.';
+    return (
+      <>
+        <ViewHeader headline={headline} about={traces.map(({ name }) => name).join(', ')} />
+        {problem !== undefined && <ErrorMessage problem={problem} />}
+      </>
+    );
+  }
+  const first = results.findIndex(({ report }) => report.verdict === 'diverges');
+  const at = selected ?? Math.max(first, 0);
+  const shown = results[at];
+  return (
+    <>
+      {results.length > 1 && <VerdictTable {...{ judged: results, at, select }} />}
+      {shown !== undefined && (
+        <TraceView
+          key={at}
+          judged={shown}
+          continueFrom={(path) => openSpecification({ source: bundled.sourceForFiles(files), path })}
+        />
+      )}
+    </>
+  );
+}
+
+/** Lists all traces with their verdicts. */
+function VerdictTable(props: {
+  judged: readonly JudgedLog[];
+  at: number;
+  select: (at: number) => void;
+}): JSX.Element {
+  return (
+    <table class="verdicts">
+      <tbody>
+        {props.judged.map(({ report: { files, verdict, matched, events } }, index) => (
+          <tr key={index} aria-current={index === props.at ? 'true' : undefined}>
+            <th scope="row">
+              <button type="button" onClick={() => props.select(index)}>
+                {files.join(', ')}
+              </button>
+            </th>
+            <td class={verdict === 'diverges' ? 'wrong' : ''}>{verdict}</td>
+            <td>
+              {thousands(matched)} of {thousands(events)} events match
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface TraceProps {
+  readonly judged: JudgedLog;
+  readonly continueFrom: (path: readonly string[]) => void;
+}
+
+/** A position in a validated trace. */
+interface TracePosition {
+  readonly judged: JudgedLog;
+  readonly at: number;
+  readonly explanation: DivergenceExplanation | undefined;
+  readonly rows: readonly RunRow[];
+  readonly values: readonly string[];
+  readonly ballots: number;
+}
+
+function TraceView({ judged, continueFrom }: TraceProps): JSX.Element {
+  const { report, start, steps, allowed } = judged;
+  const { divergence, warnings } = report;
+  const end = divergence === undefined ? steps.length : allowed + 1;
+  const [at, setAt] = useState(end);
+  const derived = useMemo(() => {
+    const last = stateAfter(judged, allowed);
+    const explanation = divergence && explainDivergence(divergence, last && toBallotBoard(last));
+    const rows = traceRows(judged, explanation);
+    const folds = rows.length > maxUnscrolledRows ? traceFolds(judged, rows) : [];
+    return {
+      explanation,
+      rows,
+      folds,
+      causes: causeIndexes(judged),
+      ...boardExtent(last === undefined ? [] : [last]),
+    };
+  }, [judged]);
+  const { explanation, rows, folds, causes, values } = derived;
+  const path = (): string[] => steps.slice(0, Math.min(at, allowed)).map(({ text }) => text);
+  return (
+    <>
+      <ViewHeader
+        headline={explanation?.text ?? verdictText(report)}
+        about={<TraceSummary report={report} consequence={explanation?.consequence} />}
+      >
+        {start !== undefined && (
+          <button type="button" class="do" onClick={() => continueFrom(['0', ...path()])}>
+            Try other steps from here
+          </button>
+        )}
+      </ViewHeader>
+      {warnings.map((one) => (
+        <p class="quiet" key={one}>
+          {one}
+        </p>
+      ))}
+      <div class="three">
+        <Panel
+          title="The log"
+          aside={<Stepper at={at} of={end} position={positionText(rows, at)} go={setAt} />}
+        >
+          <RunList {...{ rows, folds, at, values }} go={(next) => setAt(Math.min(next, end))} />
+          {steps.length > end && <p class="quiet small">What comes after it was not looked at.</p>}
+        </Panel>
+        <CurrentState {...{ judged, at }} {...derived} />
+        {divergence !== undefined && (
+          <DivergencePanels
+            {...{ report, divergence, rows, causes }}
+            promiseRow={rows[allowed]?.brokenBy}
+            go={setAt}
+          />
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Gives the position in a trace as a line number rather than a step number. */
+function positionText(rows: readonly RunRow[], at: number): string {
+  return at === 0 ? 'before it' : `line ${rows[at - 1]?.number} of ${rows.at(-1)?.number}`;
+}
+
+function TraceSummary({
+  report,
+  consequence,
+}: {
+  report: TraceReport;
+  consequence: string | undefined;
+}): JSX.Element {
+  const { divergence, files, spec } = report;
+  const names = files.join(', ');
+  if (divergence === undefined) return <>{names}</>;
+  const { file = names, line, index } = divergence.first;
+  return (
+    <>
+      {line === undefined ? `Step ${index + 1}` : `Line ${line}`} of <code>{file}</code> is the first step
+      that {spec || 'the specification'} does not allow. {consequence}
+    </>
+  );
+}
+
+/** Shows the state after a step. For the diverging step, shows the state before it and the false conjuncts. */
+function CurrentState({ judged, at, explanation, rows, values, ballots }: TracePosition): JSX.Element {
+  const { report, allowed } = judged;
+  const { divergence, spec } = report;
+  const isAtDivergence = divergence !== undefined && at > allowed;
+  const shown = Math.min(at, allowed);
+  const state = stateAfter(judged, shown);
+  const board = state && toBallotBoard(state);
+  const conditions = isAtDivergence ? falseConjuncts(report) : [];
+  const when = at === 0 ? 'Before the first line' : `After line ${rows[at - 1]?.number}`;
+  return (
+    <div class="now">
+      {board !== undefined && (
+        <Panel title={isAtDivergence ? 'When it happened' : when}>
+          <BoardPicture
+            {...{ board, values, ballots }}
+            illegalVote={isAtDivergence ? explanation?.illegalVote : undefined}
+          />
+          <BoardLegend />
+        </Panel>
+      )}
+      {conditions.length > 0 && (
+        <Panel
+          title={conditions.length === 1 ? 'The condition that is false' : 'The conditions that are false'}
+        >
+          {conditions.map((condition, index) => (
+            <ConditionLine key={index} condition={condition} />
+          ))}
+          {spec === 'Paxos' && (
+            <a href={`#code/${divergence?.first.action ?? ''}/${conditions[0]?.line ?? ''}`}>
+              See this line in the code
+            </a>
+          )}
+        </Panel>
+      )}
+      {state === undefined && judged.start !== undefined && (
+        <Panel title={when}>
+          <p class="quiet">
+            This state was not kept. Those of the last 500 steps are, and those that a fault depends on.
+          </p>
+        </Panel>
+      )}
+      {state !== undefined && (
+        <Panel title="The same in the specification" aside={spec}>
+          <StateTables
+            state={state}
+            before={shown < at || shown === 0 ? undefined : stateAfter(judged, shown - 1)}
+          />
+        </Panel>
+      )}
+    </div>
+  );
+}

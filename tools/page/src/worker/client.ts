@@ -1,0 +1,69 @@
+import type { Problem } from '../types.js';
+import type { WorkerApi, WorkerRequest, WorkerResponse } from './main.js';
+
+/** An error that the worker reported, usually in the user's input. */
+export class WorkerError extends Error {
+  readonly detail: Problem;
+
+  constructor(detail: Problem) {
+    super(detail.message);
+    this.detail = detail;
+  }
+}
+
+type PendingRequest = {
+  readonly resolve: (result: unknown) => void;
+  readonly reject: (error: Error) => void;
+};
+
+/**
+ * Client of the page's worker. The worker starts from an embedded script, because browsers do not load workers from
+ * `file://` URLs.
+ */
+export class WorkerClient {
+  #worker: Worker | undefined;
+  #nextId = 0;
+  readonly #pending = new Map<number, PendingRequest>();
+
+  /**
+   * Sends a request to the worker. Responses arrive in request order.
+   *
+   * @throws WorkerError
+   */
+  call<Name extends keyof WorkerApi>(
+    name: Name,
+    ...args: Parameters<WorkerApi[Name]>
+  ): Promise<ReturnType<WorkerApi[Name]>> {
+    this.#worker ??= this.#start();
+    const request: WorkerRequest = { id: this.#nextId++, name, args };
+    this.#worker.postMessage(request);
+    return new Promise((resolve, reject) => {
+      this.#pending.set(request.id, { resolve: resolve as PendingRequest['resolve'], reject });
+    });
+  }
+
+  /** Whether any request is pending. */
+  get isBusy(): boolean {
+    return this.#pending.size > 0;
+  }
+
+  /** Terminates the worker. Pending requests never settle. The next request starts a new worker. */
+  stop(): void {
+    this.#worker?.terminate();
+    this.#worker = undefined;
+    this.#pending.clear();
+  }
+
+  #start(): Worker {
+    const text = document.getElementById('worker')?.textContent ?? '';
+    const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
+    const worker = new Worker(url);
+    worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => {
+      const pending = this.#pending.get(data.id);
+      this.#pending.delete(data.id);
+      if (data.problem === undefined) pending?.resolve(data.result);
+      else pending?.reject(new WorkerError(data.problem));
+    });
+    return worker;
+  }
+}

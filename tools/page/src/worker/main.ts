@@ -1,0 +1,79 @@
+import { EvaluationError, InputError } from '@synod/tla';
+import type {
+  FalseFormula,
+  JudgedLog,
+  ModelSource,
+  OpenedModel,
+  Problem,
+  SearchResult,
+  StateInfo,
+  ValenceNode,
+} from '../types.js';
+import { ModelSession } from './model-session.js';
+import { type TraceFile, validateTraceFiles } from './validate-trace.js';
+
+/** The methods that the page can call on its worker. */
+export interface WorkerApi {
+  open(source: ModelSource): OpenedModel;
+  inspect(state: number): StateInfo;
+  disabledSteps(state: number): readonly FalseFormula[];
+  decidable(states: readonly number[]): readonly (readonly string[])[] | undefined;
+  valenceLevels(state: number): readonly (readonly ValenceNode[])[] | undefined;
+  findCounterexample(): SearchResult;
+  validate(files: readonly TraceFile[], source: ModelSource): JudgedLog;
+}
+
+export interface WorkerRequest {
+  readonly id: number;
+  readonly name: keyof WorkerApi;
+  readonly args: readonly unknown[];
+}
+
+/** The result of a request, or its error. */
+export interface WorkerResponse {
+  readonly id: number;
+  readonly result?: unknown;
+  readonly problem?: Problem;
+}
+
+let session: ModelSession | undefined;
+
+function currentSession(): ModelSession {
+  if (session === undefined) throw new Error('no specification is open');
+  return session;
+}
+
+const handlers: { readonly [Name in keyof WorkerApi]: (...args: Parameters<WorkerApi[Name]>) => unknown } = {
+  async open(source) {
+    session = await ModelSession.open(source);
+    return session.opened;
+  },
+  inspect: (state) => currentSession().inspect(state),
+  decidable: (states) => currentSession().decidable(states),
+  valenceLevels: (state) => currentSession().valenceLevels(state),
+  findCounterexample: () => currentSession().findCounterexample(),
+  disabledSteps: (state) => currentSession().disabledSteps(state),
+  validate: validateTraceFiles,
+};
+
+addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
+  const { id, name, args } = data;
+  const handler = handlers[name] as (...all: readonly unknown[]) => unknown;
+  void (async () => handler(...args))()
+    .then((value): WorkerResponse => ({ id, result: value }))
+    .catch((error: unknown): WorkerResponse => ({ id, problem: toProblem(error) }))
+    .then((message) => postMessage(message));
+});
+
+function toProblem(error: unknown): Problem {
+  const hasLocation = error instanceof InputError || error instanceof EvaluationError;
+  if (!hasLocation)
+    return { message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+  const { file, line, column } = error.place;
+  return {
+    message: error.message,
+    ...(file === undefined ? {} : { file }),
+    ...(line === undefined ? {} : { line }),
+    ...(column === undefined ? {} : { column }),
+  };
+}

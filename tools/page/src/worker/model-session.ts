@@ -1,0 +1,304 @@
+import {
+  type CompiledModel,
+  compileModel,
+  type Evaluator,
+  evaluator,
+  loadModules,
+  type Modules,
+} from '@synod/compiler';
+import { shownConjuncts } from '@synod/conformance/browser';
+import type { Label } from '@synod/spec';
+import { type Config, key, parseConfig, SynodError, TlaSet, type TlaValue } from '@synod/tla';
+import { actionSentence } from '../describe/action.js';
+import type {
+  EnabledStep,
+  FalseFormula,
+  ModelSource,
+  OpenedModel,
+  SearchResult,
+  StateInfo,
+  StateText,
+  ValenceNode,
+} from '../types.js';
+
+/**
+ * The smaller search collects the action labels of the model. The larger one computes valence and looks for
+ * counterexamples.
+ */
+const [maxLabelSearchStates, maxSearchStates] = [2000, 20_000];
+
+/** The limits on the disabled steps that are explained and on the enabled steps that are listed. */
+const [maxDisabledSteps, maxEnabledSteps] = [60, 200];
+
+/** The maximum number of states in a column of the valence graph. */
+const maxStatesPerLevel = 30;
+
+/** The states that a breadth-first search has found, in discovery order. */
+interface StateGraph {
+  /** The incoming transitions of each state. The first lies on a shortest path to it. */
+  readonly incoming: ReadonlyMap<number, readonly { readonly from: number; readonly label: Label }[]>;
+  readonly isComplete: boolean;
+}
+
+/** A compiled model whose states are computed on demand as the user steps through it. */
+export class ModelSession {
+  readonly #modules: Modules;
+  readonly #model: CompiledModel;
+  readonly #evaluator: Evaluator;
+  readonly #states: Int32Array[] = [];
+  readonly #ids = new Map<string, number>();
+  readonly #graphs = new Map<number, StateGraph>();
+  #valence: ReadonlyMap<number, ReadonlySet<string>> | undefined;
+
+  private constructor(modules: Modules, root: string, config: Config) {
+    this.#modules = modules;
+    this.#model = compileModel({ modules, root, config, labels: true });
+    this.#evaluator = evaluator(modules, root, config.constants, config);
+  }
+
+  /** @throws InputError if the model does not compile */
+  static async open({ root, files, cfg }: ModelSource): Promise<ModelSession> {
+    const modules = await loadModules(root, (name) => {
+      const file = `${name}.tla`;
+      const text = files[file];
+      return Promise.resolve(text === undefined ? undefined : { text, file });
+    });
+    return new ModelSession(modules, root, parseConfig(cfg, `${root}.cfg`));
+  }
+
+  get opened(): OpenedModel {
+    const { engine, warnings } = this.#model;
+    const initial = new Set<number>();
+    engine.init(() => {
+      if (this.#satisfiesConstraints() && initial.size < maxEnabledSteps)
+        initial.add(this.#internSuccessor());
+    });
+    const choices = Array.from(initial, (to): EnabledStep => ({ label: '', to, state: this.stateText(to) }));
+    return { name: engine.name, variables: engine.variables, initial: choices, warnings };
+  }
+
+  /** Returns the enabled steps of a state and the invariants that it violates. */
+  inspect(at: number): StateInfo {
+    const steps = this.#stepsFrom(at).slice(0, maxEnabledSteps);
+    const next = steps.map(({ label, to }, index): EnabledStep => {
+      const occurrence = steps.slice(0, index).filter((one) => one.label.key === label.key).length;
+      const description = actionSentence(this.#modules, label);
+      const described = description === undefined ? {} : { description };
+      return {
+        label: label.key,
+        to,
+        state: this.stateText(to),
+        ...described,
+        ...(occurrence === 0 ? {} : { occurrence }),
+      };
+    });
+    const words = this.#words(at);
+    const violated = this.#model.engine.invariants.filter(({ holds }) => !holds(words, 0));
+    return {
+      next,
+      violated: violated.map(({ name }) => {
+        const { conjuncts } = this.#evaluator.explainValue(name, this.#valuesOf(at));
+        return { label: name, conditions: shownConjuncts(conjuncts) };
+      }),
+    };
+  }
+
+  /** Explains why steps that the model takes elsewhere are disabled in this state. */
+  disabledSteps(from: number): readonly FalseFormula[] {
+    const enabled = new Set(this.#stepsFrom(from).map(({ label }) => label.key));
+    const labels = new Map<string, Label>();
+    for (const steps of this.#explore(maxLabelSearchStates).incoming.values())
+      for (const { label } of steps) labels.set(label.key, label);
+    const disabledSteps = [...labels.values()].filter((label) => !enabled.has(label.key));
+    return disabledSteps
+      .toSorted((one, other) => (one.key < other.key ? -1 : 1))
+      .slice(0, maxDisabledSteps)
+      .map((label): FalseFormula => {
+        const description = actionSentence(this.#modules, label);
+        const conditions = this.#falseGuards(label, from);
+        return { label: label.key, conditions, ...(description === undefined ? {} : { description }) };
+      });
+  }
+
+  /**
+   * Returns the valence of each state: the values of `answers` or `chosen` in the states reachable from it. Returns
+   * undefined if the specification defines neither, or has too many states.
+   */
+  decidable(states: readonly number[]): readonly (readonly string[])[] | undefined {
+    const { isComplete, incoming } = this.#explore();
+    const decided =
+      this.#decidedIn(0) === undefined || !isComplete
+        ? undefined
+        : (this.#valence ??= this.#propagateValence(incoming));
+    return decided && states.map((state) => [...(decided.get(state) ?? [])].toSorted());
+  }
+
+  /**
+   * Returns a state and its successors up to three steps ahead, by level, each with its valence. Returns undefined when
+   * `decidable` does.
+   */
+  valenceLevels(start: number): readonly (readonly ValenceNode[])[] | undefined {
+    const valence = (state: number): readonly string[] => this.decidable([state])?.[0] ?? [];
+    if (this.decidable([start]) === undefined) return undefined;
+    const levels: ValenceNode[][] = [[{ to: start, from: [], labels: [], valence: valence(start) }]];
+    const seen = new Set([start]);
+    for (let depth = 0; depth < 3; depth++) {
+      const level = new Map<number, { from: number[]; labels: readonly string[] }>();
+      for (const node of levels.at(-1) ?? []) {
+        for (const { label, to } of this.#stepsFrom(node.to)) {
+          const known = level.get(to);
+          if (known !== undefined) known.from.push(node.to);
+          else if (!seen.has(to) && level.size < maxStatesPerLevel)
+            level.set(to, {
+              from: [node.to],
+              labels: [...node.labels, this.#pathSegment(node.to, label, to)],
+            });
+        }
+      }
+      if (level.size === 0) break;
+      for (const to of level.keys()) seen.add(to);
+      levels.push(Array.from(level, ([to, found]) => ({ to, ...found, valence: valence(to) })));
+    }
+    return levels;
+  }
+
+  /** Searches for a shortest path to a state that violates an invariant, or from which no value can be decided. */
+  findCounterexample(): SearchResult {
+    const { incoming, isComplete } = this.#explore();
+    const { invariants } = this.#model.engine;
+    const searched = { states: incoming.size, isComplete };
+    for (const state of incoming.keys()) {
+      const violated = invariants.find(({ holds }) => !holds(this.#words(state), 0));
+      if (violated !== undefined)
+        return { ...searched, outcome: `${violated.name} is false`, labels: this.#labelsTo(state) };
+    }
+    const stuck = [...incoming.keys()].find((state) => this.decidable([state])?.[0]?.length === 0);
+    const outcome = 'Nothing can be decided any more, whatever happens next,';
+    return stuck === undefined ? searched : { ...searched, outcome, labels: this.#labelsTo(stuck) };
+  }
+
+  /** Formats the values of a state as TLA+. */
+  stateText(number: number): StateText {
+    return Object.fromEntries(
+      Object.entries(this.#valuesOf(number)).map(([name, value]) => [name, key(value)]),
+    );
+  }
+
+  #falseGuards({ action, parameters }: Label, from: number): FalseFormula['conditions'] {
+    try {
+      const { holds, conjuncts } = this.#evaluator.explainGuards(action, parameters, this.#valuesOf(from));
+      return holds ? [] : shownConjuncts(conjuncts);
+    } catch (error) {
+      if (error instanceof SynodError) return [];
+      throw error;
+    }
+  }
+
+  /** Explores the state space breadth-first, up to `maxStates` states. */
+  #explore(maxStates: number = maxSearchStates): StateGraph {
+    const known = this.#graphs.get(maxStates);
+    if (known !== undefined) return known;
+    const steps = new Map<number, { from: number; label: Label }[]>(
+      this.opened.initial.map(({ to }) => [to, []]),
+    );
+    for (const state of steps.keys()) {
+      for (const { label, to } of this.#stepsFrom(state)) {
+        const edges = steps.get(to);
+        if (edges !== undefined) edges.push({ from: state, label });
+        else if (steps.size < maxStates) steps.set(to, [{ from: state, label }]);
+      }
+    }
+    const found = { incoming: steps, isComplete: steps.size < maxStates };
+    this.#graphs.set(maxStates, found);
+    return found;
+  }
+
+  #labelsTo(state: number): readonly string[] {
+    const labels: string[] = [];
+    for (let at = state; ; ) {
+      const [first] = this.#explore().incoming.get(at) ?? [];
+      if (first === undefined || first.from === at) return [String(at), ...labels];
+      labels.unshift(this.#pathSegment(first.from, first.label, at));
+      at = first.from;
+    }
+  }
+
+  /** A step's label, with a `~n` suffix if it is not the first step from that state with that label. */
+  #pathSegment(from: number, { key: name }: Label, to: number): string {
+    const occurrence = this.#stepsFrom(from)
+      .filter(({ label }) => label.key === name)
+      .findIndex((one) => one.to === to);
+    return occurrence === 0 ? name : `${name}~${occurrence}`;
+  }
+
+  /** The values that are decided in a state, or undefined if the specification has no such notion. */
+  #decidedIn(state: number): readonly string[] | undefined {
+    const { engine } = this.#model;
+    const values = this.#valuesOf(state);
+    const operator = engine.operator('chosen') ?? engine.operator('V!chosen');
+    const value = values['answers'] ?? values['chosen'] ?? operator?.value(this.#words(state), 0, []);
+    return value instanceof TlaSet ? value.elements.map((one) => key(one)) : undefined;
+  }
+
+  /** Computes the valence of every state by propagating decided values backwards to a fixed point. */
+  #propagateValence(steps: StateGraph['incoming']): ReadonlyMap<number, ReadonlySet<string>> {
+    const all = new Map(Array.from(steps.keys(), (state) => [state, new Set(this.#decidedIn(state))]));
+    const worklist = new Set([...all.keys()].toReversed());
+    for (const state of worklist) {
+      worklist.delete(state);
+      const values = all.get(state) as ReadonlySet<string>;
+      for (const { from } of steps.get(state) ?? []) {
+        const before = all.get(from) as Set<string>;
+        const { size } = before;
+        for (const value of values) before.add(value);
+        if (before.size > size) worklist.add(from);
+      }
+    }
+    return all;
+  }
+
+  /** The distinct transitions from a state, with stuttering steps last. */
+  #stepsFrom(from: number): readonly { readonly label: Label; readonly to: number }[] {
+    const { engine } = this.#model;
+    const found = new Map<string, { readonly label: Label; readonly to: number }>();
+    const words = this.#words(from);
+    engine.next(words, 0, (number) => {
+      const { successor, actionConstraints } = engine;
+      if (
+        !actionConstraints.every(({ holds }) => holds(words, 0, successor, 0)) ||
+        !this.#satisfiesConstraints()
+      )
+        return;
+      const [label, to] = [engine.label(number), this.#internSuccessor()];
+      found.set(`${label.key} ${to}`, { label, to });
+    });
+    return [...found.values()].toSorted((one, other) => Number(one.to === from) - Number(other.to === from));
+  }
+
+  #satisfiesConstraints(): boolean {
+    const { constraints, successor } = this.#model.engine;
+    return constraints.every(({ holds }) => holds(successor, 0));
+  }
+
+  /** Interns the successor that the engine has just computed, and returns its id. */
+  #internSuccessor(): number {
+    const { successor, width } = this.#model.engine;
+    const words = successor.slice(0, width);
+    const name = words.join();
+    const known = this.#ids.get(name) ?? this.#states.push(words) - 1;
+    this.#ids.set(name, known);
+    return known;
+  }
+
+  #words(number: number): Int32Array {
+    const words = this.#states[number];
+    if (words === undefined) throw new RangeError(`there is no state ${number}`);
+    return words;
+  }
+
+  #valuesOf(number: number): { readonly [variable: string]: TlaValue } {
+    const { engine } = this.#model;
+    const values = engine.decode(this.#words(number), 0);
+    return Object.fromEntries(engine.variables.map((name, index) => [name, values[index] as TlaValue]));
+  }
+}

@@ -1,0 +1,154 @@
+import { loadModules } from '@synod/compiler';
+import {
+  type BehaviourStep,
+  type EventReport,
+  eventCount,
+  eventReport,
+  type Judgement,
+  joinTraces,
+  modulesModel,
+  readExecution,
+  reportTrace,
+  type Trace,
+  type TraceEvent,
+  type TraceReport,
+} from '@synod/conformance/browser';
+import { visible } from '@synod/conformance/text';
+import { InputError, key, parseConfig, type TlaValue } from '@synod/tla';
+import type { JudgedLog, LogStep, ModelSource, StateText } from '../types.js';
+import { findCauses } from './causes.js';
+
+/** A trace file as bytes, because traces can be large. */
+export interface TraceFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Missing events are suggested only for traces up to this length, because each candidate needs its own search. */
+const maxEventsForSuggestions = 1000;
+
+/** States are sent to the page for this many final events, and around the steps that caused a divergence. */
+const retainedStates = 500;
+
+/**
+ * Validates the trace files of one execution against a specification.
+ *
+ * @throws InputError if a trace or the specification cannot be parsed
+ */
+export async function validateTraceFiles(
+  files: readonly TraceFile[],
+  { root, files: texts, cfg }: ModelSource,
+): Promise<JudgedLog> {
+  const modules = await loadModules(root, (name) => {
+    const [file, text] = [`${name}.tla`, texts[`${name}.tla`]];
+    return Promise.resolve(text === undefined ? undefined : { text, file });
+  });
+  const config = parseConfig(cfg, `${root}.cfg`);
+  const model = modulesModel(modules, root, config);
+  const traces = await Promise.all(
+    files.map(({ name, bytes }) => readExecution({ file: name, chunks: [bytes], part: files.length > 1 })),
+  );
+  const trace = traces.length === 1 ? (traces[0] as Trace) : joinTraces(traces);
+  const names = files.map(({ name }) => name);
+  let judgement: Judgement | undefined;
+  const report = reportTrace(trace, model, names, {
+    onJudged: (result) => {
+      judgement = result;
+    },
+    suggestHidden: eventCount(trace) <= maxEventsForSuggestions,
+  });
+  return visible(judgedLog(report, judgement));
+}
+
+/**
+ * Prepares a validation result for the page. Lists the matched events in the order of a behaviour, followed by the
+ * unmatched events.
+ */
+export function judgedLog(report: TraceReport, judgement: Judgement | undefined): JudgedLog {
+  const { divergence, matched } = report;
+  if (judgement === undefined || report.verdict === 'could not tell')
+    return { report, start: undefined, steps: listedSteps(report), allowed: matched };
+  const { order, outcome, search, space } = judgement.validation;
+  const cut = outcome.maximal[0]?.cut ?? order.counts;
+  const walk = (divergence && fullWalk(search, cut)) ?? search.walk(cut, retainedStates);
+  const { start, steps: walked = [] } = walk ?? {};
+  const causes =
+    divergence && walk && findCauses(divergence, space, [walk.start, ...walked.map(({ state }) => state)]);
+  const addedCounts = cut.map(() => 0);
+  const steps: LogStep[] = [];
+  const add = (process: number, more?: Partial<LogStep>): void => {
+    const index = addedCounts[process] as number;
+    addedCounts[process] = index + 1;
+    steps.push({
+      ...toLogStep(eventReport(order.event(process, index) as TraceEvent, index, space)),
+      ...more,
+    });
+  };
+  const walkedCount = (process: number): number => walked.filter((step) => step.process === process).length;
+  const addUpTo = (counts: readonly number[]): void => {
+    for (const [process, count] of counts.entries())
+      while ((addedCounts[process] as number) < count) add(process);
+  };
+  addUpTo(cut.map((count, process) => count - walkedCount(process)));
+  const hidden = hiddenStepsByEvent(divergence?.prefixes[0]?.behaviour ?? []);
+  for (const [index, { process, state }] of walked.entries()) {
+    for (const text of hidden.at(index - walked.length) ?? []) steps.push({ text, isHidden: true });
+    const isCause = causes?.has(index) === true;
+    const keepsState = isCause || causes?.has(index + 1) === true || index >= walked.length - retainedStates;
+    add(process, { ...(keepsState && { state: stateText(space, state) }), ...(isCause && { isCause }) });
+  }
+  const allowed = steps.length;
+  // The diverging event comes next, whichever process recorded it.
+  if (divergence !== undefined) add(Math.max(0, order.processes.indexOf(divergence.first.process ?? '')));
+  addUpTo(order.counts);
+  return { report, start: start === undefined ? undefined : stateText(space, start), steps, allowed };
+}
+
+type Validation = Judgement['validation'];
+
+/** Reconstructs the behaviour from its initial state. Returns undefined if that exceeds a search limit. */
+function fullWalk(search: Validation['search'], cut: readonly number[]): ReturnType<typeof search.walk> {
+  try {
+    return search.walk(cut);
+  } catch (error) {
+    if (error instanceof InputError && error.code === 'limit') return undefined;
+    throw error;
+  }
+}
+
+/** For each of the last events of a behaviour, lists the hidden (unrecorded) steps that precede it. */
+function hiddenStepsByEvent(behaviour: readonly BehaviourStep[]): readonly (readonly string[])[] {
+  const before: string[][] = [];
+  let hidden: string[] = [];
+  for (const { label, event } of behaviour) {
+    if (event === undefined) hidden.push(label);
+    else {
+      before.push(hidden);
+      hidden = [];
+    }
+  }
+  return before;
+}
+
+/** The events that the report itself lists, for when no validation result is available. */
+function listedSteps({ divergence }: TraceReport): readonly LogStep[] {
+  const events = (divergence?.lanes ?? [])
+    .flatMap((lane) => lane.events)
+    .toSorted((a, b) => a.index - b.index);
+  return events.map(toLogStep);
+}
+
+function toLogStep({ text, file, line, process }: EventReport): LogStep {
+  return {
+    text,
+    ...(file === undefined ? {} : { file }),
+    ...(line === undefined ? {} : { line }),
+    ...(process === undefined ? {} : { process }),
+  };
+}
+
+function stateText(space: Validation['space'], state: number): StateText {
+  const { variables } = space;
+  const values = space.values(state);
+  return Object.fromEntries(variables.map((name, index) => [name, key(values[index] as TlaValue)]));
+}

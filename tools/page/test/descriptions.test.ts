@@ -1,0 +1,163 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadModules } from '@synod/compiler';
+import { clusterOf } from '@synod/roles';
+import { stories } from '@synod/simulator';
+import { expect, it } from 'vitest';
+import { layOutRun } from '../src/components/run-folds.js';
+import { actionSentence } from '../src/describe/action.js';
+import { describeStep, explainDisabledStep } from '../src/describe/step.js';
+import { explainDivergence, stateAfter, traceFolds, traceRows, verdictText } from '../src/describe/trace.js';
+import { simulate, withSyncs } from '../src/simulation/paxos.js';
+import { storyBranches, storyItems } from '../src/simulation/story.js';
+import { toBallotBoard } from '../src/state/ballot-board.js';
+import { ModelSession } from '../src/worker/model-session.js';
+import { validateTraceFiles } from '../src/worker/validate-trace.js';
+import { doors, longForgottenPromise } from './long-traces.js';
+
+const root = join(import.meta.dirname, '../../..');
+const readSpecs = (folder: string) =>
+  Object.fromEntries(
+    readdirSync(join(root, folder))
+      .filter((file) => /\.(?:tla|cfg)$/.test(file))
+      .map((file) => [file, readFileSync(join(root, folder, file), 'utf8')]),
+  );
+const files = { ...readSpecs('specs/study'), ...readSpecs('specs') };
+const source = (name: string) => ({ root: name, files, cfg: files[`${name}.cfg`] ?? '' });
+
+const validate = async (name: string) => {
+  const bytes = readFileSync(join(root, 'traces/executions', name));
+  return validateTraceFiles([{ name, bytes }], source('MCPaxosTiny'));
+};
+
+it('explains a broken promise, and points to the promise and to the vote that breaks it', async () => {
+  const result = await validate('paxos-forgotten-promise.ndjson');
+  const state = stateAfter(result, result.allowed) ?? {};
+  const explanation =
+    result.report.divergence && explainDivergence(result.report.divergence, toBallotBoard(state));
+  expect(explanation?.text).toBe('a2 voted in ballot 0 after it had promised ballot 1.');
+  const rows = traceRows(result, explanation);
+  const diverging = rows[result.allowed];
+  expect([diverging?.number, diverging?.description, rows[diverging?.brokenBy ?? 0]?.number]).toEqual([
+    10,
+    'a2 votes for v1 in ballot 0',
+    8,
+  ]);
+  expect(rows.slice(result.allowed + 1).map(({ marker }) => marker)).toEqual(['unread', 'unread']);
+});
+
+/**
+ * Lays out a trace with its folds closed. `visible` has the line number of each row, and the negated length of each
+ * fold.
+ */
+async function folded(text: string, from: Parameters<typeof validateTraceFiles>[1]) {
+  const result = await validateTraceFiles([{ name: 'log', bytes: Buffer.from(text) }], from);
+  const { divergence } = result.report;
+  const rows = traceRows(
+    result,
+    divergence && explainDivergence(divergence, toBallotBoard(stateAfter(result, result.allowed) ?? {})),
+  );
+  const { items } = layOutRun(rows.length, traceFolds(result, rows), [], result.allowed);
+  return {
+    log: result,
+    rows,
+    seen: items.map((one) => (typeof one === 'number' ? rows[one]?.number : one.first - one.last - 1)),
+  };
+}
+
+it('folds a long trace, except for the proposal that the vote read and the promise that it breaks', async () => {
+  const { rows, seen: visible } = await folded(longForgottenPromise(), source('MCPaxosTiny'));
+  expect(visible).toEqual([
+    -1803, 1805, -1802, 3608, -1195, 4804, 4805, 4806, 4807, 4808, 4809, 4810, 4811, 4812, -1800,
+  ]);
+  expect([rows[1803]?.description, rows[3606]?.description]).toEqual([
+    'ballot 0 proposes v1',
+    'a2 promises ballot 1',
+  ]);
+  expect([rows[4808]?.reads, rows[4808]?.brokenBy]).toEqual([[1803], 3606]);
+});
+
+it('keeps the cause of a divergence visible for any specification, and omits states that were not retained', async () => {
+  const { 'log.ndjson': text = '', ...own } = doors(2000);
+  const { log: result, seen: visible } = await folded(text, {
+    root: 'Doors',
+    files: own,
+    cfg: own['Doors.cfg'] ?? '',
+  });
+  expect(visible.slice(0, 4)).toEqual([-20, 22, -1963, 1986]);
+  expect([21, 1000, 1990].map((at) => stateAfter(result, at)?.['x'])).toEqual(['20', undefined, '1988']);
+});
+
+it('reports that a trace is allowed only if it conforms', async () => {
+  const { report, steps, allowed } = await validate('paxos.ndjson');
+  expect(verdictText(report)).toBe('Paxos allows all 7 steps of this log.');
+  expect(steps).toHaveLength(allowed);
+  const inconclusive = { ...report, verdict: 'could not tell' as const, reason: 'a line is damaged' };
+  expect(verdictText(inconclusive)).toBe('It could not be told: a line is damaged');
+});
+
+it('explains a proposal of an unsafe value', async () => {
+  const { report, ...result } = await validate('paxos-other-value.ndjson');
+  const board = toBallotBoard(stateAfter({ report, ...result }, result.allowed) ?? {});
+  expect(report.divergence && explainDivergence(report.divergence, board).text).toBe(
+    'Ballot 1 proposed v2 although a promise named another vote.',
+  );
+});
+
+it('finds a shortest counterexample, and lists enabled and disabled steps', async () => {
+  const session = await ModelSession.open(source('Majority'));
+  const { outcome, labels = [], isComplete } = session.findCounterexample();
+  expect([outcome, labels.length, isComplete]).toEqual([
+    'Nothing can be decided any more, whatever happens next,',
+    4,
+    true,
+  ]);
+  const paxos = await ModelSession.open(source('MCPaxosTiny'));
+  const [start] = paxos.opened.initial;
+  const { next } = paxos.inspect(start?.to ?? 0);
+  expect(next.map(({ label, state }) => describeStep(label, state).description)).toEqual([
+    'ballot 0 begins',
+    'ballot 1 begins',
+  ]);
+  const [refused] = paxos.disabledSteps(start?.to ?? 0);
+  expect(refused?.conditions[0]?.text).toBe('\\E m \\in msgs');
+  expect(explainDisabledStep(refused?.label ?? '', start?.state ?? {})).toBe('a1 has no ballot to promise');
+});
+
+it('replays a schedule in a simulated cluster', () => {
+  const cluster = clusterOf(['a1', 'a2', 'a3'], { proposers: ['p0'], learners: ['p0'] });
+  const proposed = withSyncs(cluster, [], { move: 'propose', node: 'p0', value: 'A' });
+  const delivered = withSyncs(cluster, proposed, {
+    move: 'deliver',
+    from: 'p0',
+    to: 'a1',
+    type: '1a',
+    bal: 0,
+  });
+  const { rows, ballots } = simulate(cluster, delivered);
+  expect(rows.map(({ description, lane, reads }) => [description, lane, reads])).toEqual([
+    ['ballot 0 begins', 'p0', []],
+    ['a1 promises ballot 0', 'a1', [0]],
+  ]);
+  expect(ballots).toBe(2);
+});
+
+it('plays every branch of every story to its end', () => {
+  for (const story of stories) {
+    for (const name of [undefined, ...storyBranches(story).map((branch) => branch.name)]) {
+      const items = storyItems(story, name);
+      const counts = items.map(({ moves }) => moves.length);
+      expect(counts, `${story.name} ${name}`).toEqual(counts.toSorted((one, other) => one - other));
+      expect(items.filter(({ type }) => type === 'text').length).toBeGreaterThan(1);
+    }
+  }
+});
+
+it('describes a step with the comment above its action, unless that comment is a heading', async () => {
+  const describe = async (folder: string, module: string, action: string, ...parameters: number[]) => {
+    const modules = await loadModules(module, async (name) => readSpecs(folder)[`${name}.tla`]);
+    return actionSentence(modules, { key: action, action, parameters });
+  };
+  expect(await describe('specs', 'Raft', 'Stand', 3, 0)).toBe('Server 3 stands for leader of term 0');
+  expect(await describe('examples/two-phase-commit', 'TwoPhase', 'AskAll')).toBeUndefined();
+});

@@ -1,0 +1,87 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readHistory } from '@synod/linearizable';
+import { expect, it, onTestFinished } from 'vitest';
+import { createFindings, type Findings } from '../report.js';
+import { type ServiceName, services } from '../workload/services.js';
+import { checkHistories, createHistory } from './history.js';
+
+type Outcome = readonly [f: string, answer: unknown, value?: string];
+
+/** Records these responses as one client's sequential history, and checks it. */
+async function check(
+  name: ServiceName,
+  ...responses: readonly Outcome[]
+): Promise<Findings & { readonly folder: string }> {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-test-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const history = createHistory(name, services[name].model);
+  const caller = { name: 'c', incarnation: 0 };
+  for (const [f, answer, value] of responses) {
+    const work = async (): Promise<unknown> => {
+      if (answer instanceof Error) throw answer;
+      return answer;
+    };
+    await history.call(caller, { f, key: 'k', value, work });
+  }
+  const findings = createFindings();
+  checkHistories([history], folder, findings);
+  return { ...findings, folder };
+}
+
+const errorWithCode = (code: string): Error => Object.assign(new Error(code), { code });
+
+it('reports a command that executed twice, and saves its history', async () => {
+  const { failures, folder } = await check('counter', ['add', 1], ['add', 3]);
+  expect(failures).toEqual(['counter k: "add" by c.0 was answered 3, and only 2 was possible']);
+  expect(readHistory(readFileSync(join(folder, 'counter.jsonl'), 'utf8')).events).toHaveLength(4);
+});
+
+it('allows a command with an unknown outcome to take effect, but not a rejected one', async () => {
+  const unknown = ['add', errorWithCode('outcome-unknown')] as const;
+  const rejected = ['add', errorWithCode('not-executed')] as const;
+  const passed = await check('counter', ['add', 1], unknown, ['add', 3], rejected, ['add', 4]);
+  expect(passed.failures).toEqual([]);
+  expect(passed.services.get('counter')).toEqual({ operations: 4, unknown: 1 });
+  expect(readdirSync(passed.folder)).toEqual([]);
+  expect((await check('counter', ['add', 1], rejected, ['add', 3])).failures).toHaveLength(1);
+});
+
+it.each<readonly [string, readonly Outcome[], string[]]>([
+  [
+    'the same any number of times',
+    [
+      ['read', null],
+      ['propose', 'A', 'A'],
+      ['propose', 'A', 'B'],
+      ['read', 'A'],
+    ],
+    [],
+  ],
+  [
+    'another',
+    [
+      ['propose', 'A', 'A'],
+      ['read', 'B'],
+    ],
+    ['"read" by c.0 was answered "B", and only "A" was possible'],
+  ],
+  [
+    'lost',
+    [
+      ['propose', 'A', 'A'],
+      ['read', null],
+    ],
+    ['"read" by c.0 was answered null, and only "A" was possible'],
+  ],
+  [
+    'one that nobody proposed',
+    [['propose', 'C', 'A']],
+    ['"propose" by c.0 was answered "C", and only "A" was possible'],
+  ],
+])('checks a chosen value that is %s', async (_, responses, failures) => {
+  expect((await check('names', ...responses)).failures).toEqual(
+    failures.map((failure) => `names k: ${failure}`),
+  );
+});

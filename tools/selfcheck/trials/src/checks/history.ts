@@ -1,0 +1,130 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type HistoryEvent, judge, type Model, type NotLinearizable } from '@synod/linearizable';
+import { type Findings, hasPassed } from '../report.js';
+
+/** A client, as a history identifies it. */
+export interface Caller {
+  readonly name: string;
+  /**
+   * Incremented after a call with an unknown outcome, because that call stays pending and a process has one call at a
+   * time.
+   */
+  incarnation: number;
+  /** The last value that the client read, for use in conditional writes. */
+  lastRead?: string;
+}
+
+export interface Call<T> {
+  readonly f: string;
+  /** The key that the call operates on, if there is exactly one. */
+  readonly key?: string | undefined;
+  readonly value?: unknown;
+  readonly work: () => Promise<T>;
+  /** Maps the result of `work` to the value of the response event. Defaults to the identity. */
+  readonly answer?: (result: T) => unknown;
+}
+
+/** The calls to one service, and the sequential model that they must be linearizable against. */
+export interface History {
+  readonly name: string;
+  readonly model: Model<never>;
+  readonly events: readonly HistoryEvent[];
+  /**
+   * Makes a call, and records its invocation and its response.
+   *
+   * @returns undefined if the call failed or its outcome is unknown
+   */
+  call<T>(caller: Caller, call: Call<T>): Promise<T | undefined>;
+}
+
+/** Without a response, these calls count as failed: a read has no effect, and only its holder can use a lock. */
+const effectFreeCalls = new Set(['read', 'get', 'acquire']);
+
+export function createHistory(name: string, model: Model<never>): History {
+  const events: HistoryEvent[] = [];
+  const record = (event: HistoryEvent): void => {
+    events.push({ ...event, time: Math.round(performance.now() * 1e6) });
+  };
+  return {
+    name,
+    model,
+    events,
+    async call(caller, { f, key, value = null, work, answer = (result) => result }) {
+      const operation = key === undefined ? { f } : { f, key };
+      const process = `${caller.name}.${caller.incarnation}`;
+      record({ process, type: 'invoke', ...operation, value });
+      try {
+        const result = await work();
+        record({ process, type: 'ok', ...operation, value: answer(result) ?? null });
+        return result;
+      } catch (error) {
+        const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+        const type = effectFreeCalls.has(f) ? 'fail' : classifyError(code, error);
+        if (type === 'info') caller.incarnation += 1;
+        record({ process, type, ...operation, value: code });
+        return undefined;
+      }
+    },
+  };
+}
+
+/** Classifies an error: `fail` if the call had no effect, `info` if it may have had one. */
+function classifyError(code: string, error: unknown): 'fail' | 'info' {
+  if (code === 'not-executed' || code === 'busy') return 'fail';
+  if (code === 'outcome-unknown') return 'info';
+  if (code !== 'session-ended') throw error;
+  return (error as { readonly executed?: boolean }).executed === false ? 'fail' : 'info';
+}
+
+/** The time limit for checking one history. */
+const checkTimeoutSeconds = 20;
+
+/**
+ * Checks each history for linearizability, and adds the results to `findings`.
+ *
+ * @param folder where the histories are saved unless all checks have passed
+ */
+export function checkHistories(histories: readonly History[], folder: string, findings: Findings): void {
+  for (const { name, model, events } of histories) {
+    const calls = findings.services.get(name) ?? { operations: 0, unknown: 0 };
+    const unknown = events.filter(({ type }) => type === 'info').length;
+    calls.operations += unknown + events.filter(({ type }) => type === 'ok').length;
+    calls.unknown += unknown;
+    findings.services.set(name, calls);
+    findings.maxWriteLatencyMs = Math.max(findings.maxWriteLatencyMs, maxWriteLatencyMs(events));
+    const verdict = judge(events, model, { seconds: checkTimeoutSeconds });
+    if (verdict.type === 'unknown')
+      findings.inconclusive.push(`${objectName(name, verdict.key)}: its history was too hard to judge`);
+    else if (verdict.type === 'not-linearizable') findings.failures.push(describeViolation(name, verdict));
+  }
+  if (hasPassed(findings)) return;
+  mkdirSync(folder, { recursive: true });
+  for (const { name, events } of histories)
+    writeFileSync(
+      join(folder, `${name}.jsonl`),
+      events.map((event) => `${JSON.stringify(event)}\n`).join(''),
+    );
+}
+
+function describeViolation(name: string, { key, operation, possible }: NotLinearizable): string {
+  const { f, answer, process } = operation;
+  const expected = (possible ?? []).map((value) => JSON.stringify(value)).join(' or ');
+  const reason =
+    expected === '' ? 'which no order of the calls explains' : `and only ${expected} was possible`;
+  return `${objectName(name, key)}: "${f}" by ${process} was answered ${JSON.stringify(answer)}, ${reason}`;
+}
+
+function objectName(name: string, key: unknown): string {
+  return typeof key === 'string' ? `${name} ${key}` : name;
+}
+
+function maxWriteLatencyMs(events: readonly HistoryEvent[]): number {
+  const invokedAt = new Map<HistoryEvent['process'], number>();
+  let maxNs = 0;
+  for (const { process, type, f, time = 0 } of events) {
+    if (type === 'invoke') invokedAt.set(process, time);
+    else if (type === 'ok' && f !== 'read') maxNs = Math.max(maxNs, time - (invokedAt.get(process) ?? time));
+  }
+  return maxNs / 1e6;
+}

@@ -1,0 +1,148 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { type Members, type MembersOptions, trialMembers } from '../cluster.js';
+import type { JudgedTrace } from '../host.js';
+import { eventually } from '../processes.js';
+import type { Findings } from '../report.js';
+
+/** The outcomes that clients received for their commands. All commands are distinct. */
+export interface Outcomes {
+  /** The acknowledged commands, each with its index. */
+  readonly executed: ReadonlyMap<string, number>;
+  /** The commands that were rejected, and so must never execute. */
+  readonly refused: ReadonlySet<string>;
+}
+
+const noOutcomes: Outcomes = { executed: new Map(), refused: new Set() };
+
+/**
+ * Starts a cluster and runs `work` on it. Afterwards all members must have the same commands or keys, consistent with
+ * what clients received, and their traces must conform.
+ *
+ * @param work may resolve with the outcomes of individual commands
+ * @returns the number of commands or keys, and the result of trace validation
+ */
+export async function withCheckedCluster(
+  options: MembersOptions,
+  findings: Findings,
+  work: (members: Members) => Promise<Outcomes | void>,
+): Promise<{ readonly length: number; readonly traces: JudgedTrace }> {
+  const { failures, inconclusive } = findings;
+  const members = await trialMembers(options);
+  const { ids } = members;
+  try {
+    await Promise.all(ids.map((id) => members.start(id, { isEarlier: options.earlier !== undefined })));
+    const outcomes = (await work(members)) ?? noOutcomes;
+    failures.push(...(members.failures.length > 0 ? members.failures : await awaitConvergence(members)));
+    await members.stop();
+    const logs = new Map<string, readonly string[]>();
+    for (const id of ids) {
+      const lines = members.linesOf(id);
+      if (lines !== undefined) logs.set(id, lines);
+    }
+    const missing = ids.filter((id) => !logs.has(id));
+    if (missing.length === 0) failures.push(...compareLogs(logs, outcomes));
+    // If the member crashed, that has already been reported as a failure.
+    else inconclusive.push(`${missing.join(' and ')} did not stop in time, so nobody knows what it had`);
+    const traces = await validateTraces(ids, options);
+    findings.events += traces.events;
+    if (traces.failure !== undefined) failures.push(traces.failure);
+    return { length: logs.get('a1')?.length ?? 0, traces };
+  } finally {
+    await members.stop();
+  }
+}
+
+/** The time that members have to converge after the last fault. */
+const convergenceTimeoutMs = 30_000;
+
+/**
+ * Waits until all members have applied the same slots.
+ *
+ * @returns a failure message if they do not converge in time
+ */
+async function awaitConvergence({
+  ids,
+  status,
+}: Pick<Members, 'ids' | 'status'>): Promise<readonly string[]> {
+  let previous = '';
+  const poll = async (): Promise<true | undefined> => {
+    const statuses = await Promise.all(ids.map(status));
+    const states = statuses.map((one) => one && `${one.slot} slots, ${one.applied} of ${one.index} commands`);
+    const now = ids.map((id, at) => `${id} has ${states[at] ?? 'no answer'}`).join('; ');
+    // Two equal polls in a row show that nothing is in flight.
+    const isSettled = states[0] !== undefined && new Set(states).size === 1 && now === previous;
+    previous = now;
+    return isSettled || undefined;
+  };
+  if (await eventually(poll, convergenceTimeoutMs, 200)) return [];
+  return [`the members did not come to the same log within ${convergenceTimeoutMs / 1000} s: ${previous}.`];
+}
+
+/**
+ * Compares the logs of all members with each other and with the outcomes that clients received.
+ *
+ * @param logs the commands of each member, in order
+ * @returns one sentence per problem
+ */
+export function compareLogs(
+  logs: ReadonlyMap<string, readonly string[]>,
+  { executed, refused }: Outcomes,
+): readonly string[] {
+  const problems: string[] = [];
+  const [first] = logs;
+  if (first === undefined) return ['no member has a log.'];
+  const [firstId, log] = first;
+  for (const [id, other] of logs) {
+    const length = Math.max(log.length, other.length);
+    let at = 0;
+    while (at < length && log[at] === other[at]) at += 1;
+    if (at === length) continue;
+    const [one, another] = [log[at] ?? 'nothing', other[at] ?? 'nothing'];
+    problems.push(`at index ${at + 1} ${firstId} has ${one}, and ${id} has ${another}.`);
+  }
+  const indexes = new Map<string, number>();
+  for (const [at, command] of log.entries()) {
+    const before = indexes.get(command);
+    if (before !== undefined) problems.push(`${command} is in the log twice, at ${before} and ${at + 1}.`);
+    indexes.set(command, at + 1);
+  }
+  for (const [command, index] of executed) {
+    const actual = indexes.get(command);
+    if (actual === index) continue;
+    const found = actual === undefined ? 'it is not in the log' : `it is at ${actual}`;
+    problems.push(`a client was told that ${command} has the index ${index}, and ${found}.`);
+  }
+  for (const command of refused) {
+    const actual = indexes.get(command);
+    if (actual !== undefined)
+      problems.push(`a client was told that ${command} was not executed, and it is at ${actual}.`);
+  }
+  return problems;
+}
+
+/** Validates the members' traces against ReplicatedLog.tla, one configuration at a time. */
+async function validateTraces(
+  ids: readonly string[],
+  { host, folder }: Pick<MembersOptions, 'host' | 'folder'>,
+): Promise<JudgedTrace> {
+  const traces = relative(process.cwd(), join(folder, 'traces'));
+  const first = ids.map((id) => join(traces, `${id}.ndjson`));
+  const missing = first.find((file) => !existsSync(file));
+  if (missing !== undefined) return { events: 0, seconds: 0, failure: `there is no trace ${missing}.` };
+  const later = readdirSync(traces)
+    .filter((name) => /^configuration\.\d+$/.test(name))
+    .map((name) => join(traces, name))
+    .map((dir) => readdirSync(dir).map((name) => join(dir, name)));
+  let total: JudgedTrace = { events: 0, seconds: 0, failure: undefined };
+  for (const files of [first, ...later.map((paths) => paths.filter((file) => file.endsWith('.ndjson')))]) {
+    if (files.length === 0) continue;
+    const { events, seconds, failure } = await host.judgeLog(files);
+    total = {
+      events: total.events + events,
+      seconds: total.seconds + seconds,
+      failure: total.failure ?? failure,
+    };
+  }
+  return total;
+}

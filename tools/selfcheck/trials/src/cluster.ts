@@ -1,0 +1,227 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { connectLog, type LogClient, type LogStatus } from '@synod/log';
+import { InputError } from '@synod/tla';
+import { noFaults, type Trouble } from './faults/in-process.js';
+import type { Child, TrialHost } from './host.js';
+import { eventually, type Processes, superviseProcesses } from './processes.js';
+
+/** The argument of a member process. Members of earlier versions read it too, so its property names must not change. */
+export interface MemberTask {
+  readonly id: string;
+  /** A replicated log of lines, or the store. A faulty store supports fault injection but not membership changes. */
+  readonly program: 'log' | 'store' | 'faulty store';
+  /** The file to which the member writes all its commands or keys when it stops, one per line. */
+  readonly commands: string;
+  readonly options: {
+    /** The `HOST:PORT` of each member. */
+    readonly members: Readonly<Record<string, string>>;
+    readonly data: string;
+    readonly trace?: string;
+    readonly snapshotEvery: number;
+    readonly reserve?: number;
+    /** The number of slots retained behind a snapshot. A member that lags further receives the snapshot. */
+    readonly limits?: { readonly kept: number };
+  };
+}
+
+/** A JSON line to a member: its new fault settings, or a request to read a key. */
+export type MemberMessage =
+  | { readonly trouble: Trouble }
+  | { readonly question: number; readonly key: string };
+
+/** A JSON line from a member: the response to a read. `value` is absent if the read failed. */
+export interface MemberAnswer {
+  readonly question: number;
+  readonly value?: string | null;
+}
+
+/** Options for one start of one member. */
+interface StartOptions {
+  /** The disk space that the member must keep free, in bytes. */
+  readonly reserve?: number;
+  /** Whether to run the earlier version. */
+  readonly isEarlier?: boolean;
+}
+
+/** A local cluster of log or store members, each in its own process. */
+export interface Members extends Processes<StartOptions> {
+  readonly ids: readonly string[];
+  /** The `HOST:PORT` of each member. */
+  readonly addresses: Readonly<Record<string, string>>;
+  /** The commands or keys that a member wrote out when it stopped, or undefined if it wrote no file. */
+  readonly linesOf: (id: string) => readonly string[] | undefined;
+  /**
+   * Returns a connection to a member, reusing the previous one while it is open. Undefined if the member is
+   * unreachable.
+   */
+  readonly client: (id: string) => Promise<LogClient | undefined>;
+  /** Returns a member's status, or undefined if it does not respond. */
+  readonly status: (id: string) => Promise<LogStatus | undefined>;
+  /**
+   * Waits until there is a leader, and returns its id.
+   *
+   * @param except a deposed leader to ignore
+   * @throws if no leader is elected within 30 s
+   */
+  readonly leader: (except?: string) => Promise<string>;
+  /** Changes the faults that are injected into a member. A restart clears them. */
+  readonly trouble: (id: string, change: Partial<Trouble>) => void;
+  /**
+   * Reads a key linearizably inside one member's process.
+   *
+   * @returns null if the key does not exist
+   * @throws if the read fails or times out
+   */
+  readonly ask: (id: string, key: string) => Promise<string | null>;
+}
+
+export interface MembersOptions extends Pick<MemberTask, 'program'> {
+  readonly host: TrialHost;
+  /** An empty directory for the members' data and traces. */
+  readonly folder: string;
+  readonly count?: number;
+  /** The number of command bytes between snapshots. `kept` is the number of slots retained behind a snapshot. */
+  readonly snapshotEvery: number;
+  readonly kept?: number;
+  readonly isTraced?: boolean;
+  /** The directory of a built checkout of an earlier version. */
+  readonly earlier?: string | undefined;
+}
+
+/** The time limits for a read at one member, for a status request, and for the election of a leader. */
+const timeoutsMs = { answer: 3000, status: 200, leader: 30_000 };
+
+/** Allocates ports for a local cluster, without starting its members. */
+export async function trialMembers(options: MembersOptions): Promise<Members> {
+  const { host, folder, program, count = 3, snapshotEvery, kept, isTraced = true, earlier } = options;
+  const ids = Array.from({ length: count }, (_, at) => `a${at + 1}`);
+  const ports = await host.freePorts(count);
+  const addresses = Object.fromEntries(ids.map((id, at) => [id, `127.0.0.1:${ports[at]}`]));
+  const entry = new URL('./member-process.js', import.meta.url);
+  const earlierEntry = earlier === undefined ? entry : findEarlierEntry(earlier);
+  const commands = (id: string): string => join(folder, `${id}.commands`);
+  const processes = superviseProcesses<StartOptions>(host, (id, { isEarlier = false, ...more } = {}) => {
+    const memberOptions: MemberTask['options'] = {
+      ...more,
+      members: addresses,
+      data: join(folder, id),
+      snapshotEvery,
+      ...(kept === undefined ? {} : { limits: { kept } }),
+      ...(isTraced ? { trace: join(folder, 'traces') } : {}),
+    };
+    const task: MemberTask = { id, program, commands: commands(id), options: memberOptions };
+    // Earlier versions expect all options in one flat object, and select the store with `services`.
+    const earlierTask = { ...memberOptions, ...task, services: true };
+    const child = isEarlier ? host.startProcess(earlierEntry, earlierTask) : host.startProcess(entry, task);
+    control.attach(child);
+    return child;
+  });
+  const control = createControlChannel(processes.tell);
+  const { close, ...clients } = createClientPool(addresses);
+  return {
+    ...processes,
+    ...clients,
+    ...control,
+    ids,
+    addresses,
+    linesOf(id) {
+      const file = commands(id);
+      return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : undefined;
+    },
+    async stop() {
+      await close();
+      await processes.stop();
+    },
+  };
+}
+
+/** Manages a log client for each member. */
+function createClientPool(
+  addresses: Members['addresses'],
+): Pick<Members, 'client' | 'status' | 'leader'> & { readonly close: () => Promise<void> } {
+  const clients = new Map<string, Promise<LogClient | undefined>>();
+  const connect = (id: string): Promise<LogClient | undefined> =>
+    connectLog(addresses[id] ?? '', { connectTimeout: 2000 }).catch(() => undefined);
+  const client: Members['client'] = async (id) => {
+    const before = clients.get(id);
+    const last = await before;
+    if (last?.isOpen === true) return last;
+    // Concurrent callers share one connection attempt.
+    if (clients.get(id) === before) clients.set(id, connect(id));
+    return clients.get(id);
+  };
+  const status: Members['status'] = async (id) => (await client(id))?.status().catch(() => undefined);
+  const reportedLeader = async (id: string): Promise<string | undefined> =>
+    (await Promise.race([status(id), delay(timeoutsMs.status, undefined, { ref: false })]))?.leader;
+  return {
+    client,
+    status,
+    async leader(except) {
+      const others = Object.keys(addresses).filter((id) => id !== except);
+      const found = await eventually(async () => {
+        const reported = await Promise.all(others.map(reportedLeader));
+        return reported.find((id) => id !== undefined && id !== except);
+      }, timeoutsMs.leader);
+      if (found !== undefined) return found;
+      throw new Error(`no member has led for ${timeoutsMs.leader / 1000} s, although a majority is well.`);
+    },
+    async close() {
+      await Promise.all([...clients.values()].map(async (each) => (await each)?.close()));
+    },
+  };
+}
+
+/** Exchanges JSON lines with faulty stores over standard input and output. */
+function createControlChannel(
+  tell: (id: string, message: MemberMessage) => void,
+): Pick<Members, 'trouble' | 'ask'> & { readonly attach: (child: Child) => void } {
+  const faults = new Map<string, Trouble>();
+  const pendingReads = new Map<number, (answer: MemberAnswer) => void>();
+  let readCount = 0;
+  return {
+    attach(child) {
+      faults.delete(child.id);
+      child.onSaid = (line) => {
+        if (!line.startsWith('{')) return;
+        const answer = JSON.parse(line) as MemberAnswer;
+        pendingReads.get(answer.question)?.(answer);
+      };
+    },
+    trouble(id, change) {
+      const trouble = { ...(faults.get(id) ?? noFaults), ...change };
+      faults.set(id, trouble);
+      tell(id, { trouble });
+    },
+    async ask(id, key) {
+      readCount += 1;
+      const question = readCount;
+      const answered = new Promise<MemberAnswer>((resolve) => {
+        pendingReads.set(question, resolve);
+      });
+      tell(id, { question, key });
+      const answer = await Promise.race([answered, delay(timeoutsMs.answer, undefined, { ref: false })]);
+      pendingReads.delete(question);
+      if (answer?.value === undefined) throw new Error(`${id} could not tell`);
+      return answer.value;
+    },
+  };
+}
+
+/** Finds the member script of an earlier version. */
+function findEarlierEntry(folder: string): URL {
+  // Its path depends on the version.
+  const files = [
+    'tools/trials/dist/member-process.js',
+    'tools/selfcheck/trials/dist/member-process.js',
+    'tools/trace/dist/cluster/log/member-process.js',
+  ];
+  const found = files.map((file) => join(folder, file)).find((file) => existsSync(file));
+  if (found !== undefined) return pathToFileURL(found);
+  throw new InputError(
+    'options',
+    `${folder} has no built clone of synod: "node tools/dev/setup/earlier.mjs" makes one, and prints its folder`,
+  );
+}

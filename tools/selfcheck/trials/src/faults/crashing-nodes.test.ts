@@ -1,0 +1,50 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { encodeEntry, encodeHead, type LedgerRecord } from '@synod/roles';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { createLedgerChecker } from './crashing-nodes.js';
+
+let folder: string;
+let failures: string[];
+let checkLedger: (id: string) => void;
+
+beforeEach(() => {
+  folder = mkdtempSync(join(realpathSync(tmpdir()), 'synod-test-'));
+  mkdirSync(join(folder, 'a1'));
+  failures = [];
+  checkLedger = createLedgerChecker(folder, failures);
+});
+
+afterEach(() => {
+  rmSync(folder, { recursive: true });
+});
+
+function write(...records: readonly LedgerRecord[]): void {
+  const entries = records.map((record) => encodeEntry({ instance: 'law', record }));
+  writeFileSync(join(folder, 'a1', 'ledger'), Buffer.concat([encodeHead('local', 'a1'), ...entries]));
+  checkLedger('a1');
+}
+
+describe('the ledger check after a kill', () => {
+  it('accepts increasing promises', () => {
+    write({ type: 'promise', bal: 1 });
+    write({ type: 'promise', bal: 1 }, { type: 'promise', bal: 4 });
+    expect(failures).toEqual([]);
+  });
+
+  it('reports a promise that went back and a vote that was lost', () => {
+    write({ type: 'promise', bal: 4 }, { type: 'vote', bal: 4, val: 'A' });
+    write({ type: 'promise', bal: 1 });
+    expect(failures).toEqual([
+      'a1: promise of law went back from ballot 4 to 1',
+      'a1: vote of law went back from ballot 4 to -1',
+    ]);
+  });
+
+  it('reports a corrupt ledger', () => {
+    writeFileSync(join(folder, 'a1', 'ledger'), 'nonsense that is not a ledger at all\n'.repeat(9));
+    checkLedger('a1');
+    expect(failures).toHaveLength(1);
+  });
+});

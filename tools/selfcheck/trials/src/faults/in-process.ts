@@ -1,0 +1,124 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Greeting } from '@synod/roles';
+import type { DiskFile, LogDisk, TcpTransport, Transport } from '@synod/runtime';
+
+/** The faults that are currently injected into one member. */
+export interface Trouble {
+  /** The peers whose incoming messages are dropped. `losesTo` does the same for outgoing messages. */
+  readonly losesFrom: readonly string[];
+  readonly losesTo: readonly string[];
+  /** Latency added to each disk write, in milliseconds. */
+  readonly diskDelay: number;
+  /** Whether the next write fails after writing half of its bytes. */
+  readonly diskFails: boolean;
+  /** The offset of the member's clocks, in milliseconds. */
+  readonly jump: number;
+  /** The speed of its interval timers. 1 is real time. */
+  readonly speed: number;
+}
+
+export const noFaults: Trouble = {
+  losesFrom: [],
+  losesTo: [],
+  diskDelay: 0,
+  diskFails: false,
+  jump: 0,
+  speed: 1,
+};
+
+/** Returns the faults that are currently injected. */
+type CurrentFaults = () => Trouble;
+
+/** Wraps a disk so that its writes can be delayed or made to fail. */
+export function faultyDisk(disk: LogDisk, currentFaults: CurrentFaults): LogDisk {
+  return {
+    ...disk,
+    open: async (file) => faultyFile(await disk.open(file), currentFaults),
+    create: async (file) => faultyFile(await disk.create(file), currentFaults),
+  };
+}
+
+function faultyFile(file: DiskFile, currentFaults: CurrentFaults): DiskFile {
+  const { writeThrough } = file;
+  return {
+    write: faultyWrite((bytes, position) => file.write(bytes, position), currentFaults),
+    ...(writeThrough && { writeThrough: faultyWrite(writeThrough, currentFaults) }),
+    truncate: (length) => file.truncate(length),
+    sync: () => file.sync(),
+    close: () => file.close(),
+  };
+}
+
+/** Delays a write, or writes only the first half and then throws EIO. */
+function faultyWrite(write: DiskFile['write'], currentFaults: CurrentFaults): DiskFile['write'] {
+  return async (bytes, position) => {
+    const { diskDelay, diskFails } = currentFaults();
+    if (diskDelay > 0) await delay(diskDelay);
+    if (!diskFails) return write(bytes, position);
+    await write(bytes.subarray(0, bytes.length >> 1), position);
+    throw Object.assign(new Error('EIO: i/o error, write'), { code: 'EIO' });
+  };
+}
+
+/** The interval at which a held-back greeting is retried. */
+const greetingRetryMs = 50;
+
+/** Patches a transport to drop messages between members. Clients can still reach the member. */
+export function faultyTransport(transport: TcpTransport, currentFaults: CurrentFaults): Transport {
+  const { channel } = transport;
+  const start = transport.start.bind(transport);
+  const send = channel.send.bind(channel);
+  channel.send = (to, bytes) => {
+    if (!currentFaults().losesTo.includes(to)) send(to, bytes);
+  };
+  // The log installs its handlers before it starts the transport.
+  transport.start = () => {
+    const { onReceive } = channel;
+    channel.onReceive = (from, bytes) => {
+      if (!currentFaults().losesFrom.includes(from)) onReceive(from, bytes);
+    };
+    const { onGreeting } = transport;
+    // A greeting is resent only when it changes, so delay it instead of dropping it.
+    const deliverGreeting = (from: string, greeting: Greeting | undefined): void => {
+      if (currentFaults().losesFrom.includes(from))
+        setTimeout(deliverGreeting, greetingRetryMs, from, greeting);
+      else onGreeting?.(from, greeting);
+    };
+    transport.onGreeting = deliverGreeting;
+    return start();
+  };
+  return transport;
+}
+
+/** Each interval is simulated by this many shorter ones. */
+const subIntervals = 4;
+
+/**
+ * Patches the clocks and interval timers of this process to follow the injected skew. Call it before loading the code
+ * under test.
+ */
+export function installClockSkew(currentFaults: CurrentFaults): void {
+  const now = performance.now.bind(performance);
+  performance.now = () => now() + currentFaults().jump;
+  const RealDate = Date;
+  const skewedNow = (): number => RealDate.now() + currentFaults().jump;
+  globalThis.Date = new Proxy(RealDate, {
+    construct: (target, args) => Reflect.construct(target, args.length === 0 ? [skewedNow()] : args) as Date,
+    get: (target, name) => (name === 'now' ? skewedNow : Reflect.get(target, name)),
+  });
+  const realSetInterval = globalThis.setInterval;
+  const skewedSetInterval = (
+    callback: (...args: unknown[]) => void,
+    intervalMs = 1,
+    ...args: unknown[]
+  ): unknown => {
+    let elapsed = 0;
+    return realSetInterval(() => {
+      elapsed += currentFaults().speed;
+      if (elapsed < subIntervals) return;
+      elapsed %= subIntervals;
+      callback(...args);
+    }, intervalMs / subIntervals);
+  };
+  globalThis.setInterval = skewedSetInterval as typeof globalThis.setInterval;
+}

@@ -1,0 +1,80 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Members } from '../cluster.js';
+import { type Findings } from '../report.js';
+import { injectFault } from './nemesis.js';
+
+/** A scripted sequence of faults, as opposed to a random one. */
+export type Scenario = 'paused leader' | 'cut-off leader' | 'new leader' | 'lost answers';
+
+/** The operations of the workload that scenarios use. */
+export interface Workload {
+  /**
+   * Resolves when a write that started after this call is acknowledged.
+   *
+   * @throws if no write succeeds in time
+   */
+  readonly awaitWrite: () => Promise<void>;
+  /** Reads several keys from one member repeatedly for the given time. */
+  readonly readFrom: (member: string, durationMs: number) => Promise<void>;
+}
+
+interface ScenarioOptions extends Workload {
+  readonly members: Members;
+  readonly findings: Findings;
+}
+
+/** Reads from a deposed leader, which must not return stale data. */
+async function readFromDeposedLeader(
+  { members, readFrom, awaitWrite }: ScenarioOptions,
+  inject: (id: string) => void,
+  heal: (id: string) => void,
+): Promise<void> {
+  const old = await members.leader();
+  inject(old);
+  let reads: Promise<void> | undefined;
+  try {
+    await members.leader(old);
+    await awaitWrite();
+    // The reads queue up, and are the first input that the old leader handles when it resumes.
+    reads = readFrom(old, 500);
+    await delay(50);
+  } finally {
+    heal(old);
+  }
+  await reads;
+}
+
+export const scenarios: Readonly<Record<Scenario, (options: ScenarioOptions) => Promise<void>>> = {
+  'paused leader': (options) =>
+    readFromDeposedLeader(
+      options,
+      (id) => options.members.signal(id, 'SIGSTOP'),
+      (id) => options.members.signal(id, 'SIGCONT'),
+    ),
+  'cut-off leader': (options) => {
+    const { members } = options;
+    const others = (id: string): readonly string[] => members.ids.filter((other) => other !== id);
+    return readFromDeposedLeader(
+      options,
+      (id) => members.trouble(id, { losesFrom: others(id), losesTo: others(id) }),
+      (id) => members.trouble(id, { losesFrom: [], losesTo: [] }),
+    );
+  },
+  /**
+   * Reads from the followers as soon as the leader is killed. The new leader must not respond before it has caught up.
+   */
+  async 'new leader'({ members, findings, readFrom, awaitWrite }) {
+    const id = await members.leader();
+    await awaitWrite();
+    const others = members.ids.filter((other) => other !== id);
+    await Promise.all([
+      injectFault('kill', { members, id, durationMs: 900 }, findings),
+      ...others.map((other) => readFrom(other, 1000)),
+    ]);
+  },
+  /** Kills two leaders while commands are in flight. Clients retry them, and each must execute exactly once. */
+  async 'lost answers'({ members, findings }) {
+    for (let times = 0; times < 2; times += 1)
+      await injectFault('kill', { members, id: await members.leader(), durationMs: 300 }, findings);
+  },
+};

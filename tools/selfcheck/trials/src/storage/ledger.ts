@@ -1,0 +1,70 @@
+import { type DiskLedger, type LedgerEntry, type MemoryDisk, openLedger } from '@synod/runtime';
+import type { StorageUnderTest, Written } from './recovery.js';
+
+export const folder = 'data';
+
+/** Opens a node's ledger as on startup. */
+function openLedgerOn(disk: MemoryDisk): Promise<DiskLedger> {
+  return openLedger(folder, { cluster: 'synod', node: 'a1', disk });
+}
+
+/** A realistic sequence of entries: increasing ballots, each of which is started, promised and voted in. */
+export function entryAt(index: number): LedgerEntry {
+  const bal = Math.floor(index / 3);
+  const instance = bal % 2 === 0 ? 'law' : 'bill';
+  if (index % 3 === 0) return { instance, record: { type: 'ballot', bal } };
+  if (index % 3 === 1) return { instance, record: { type: 'promise', bal } };
+  return { instance, record: { type: 'vote', bal, val: bal % 4 < 2 ? 'A' : 'K' } };
+}
+
+/** Describes the first recovered entry that differs from the one that was written. */
+export function firstMismatch(recovered: readonly LedgerEntry[]): string | undefined {
+  const index = recovered.findIndex((entry, at) => !isSame(entry, entryAt(at)));
+  return index === -1 ? undefined : `record ${index + 1} is ${JSON.stringify(recovered[index])}`;
+}
+
+function isSame(one: LedgerEntry, other: LedgerEntry): boolean {
+  const [a, b] = [one.record, other.record];
+  if (one.instance !== other.instance || a.type !== b.type || a.bal !== b.bal) return false;
+  return a.type !== 'vote' || b.type !== 'vote' || a.val === b.val;
+}
+
+/** The node restarts after this many records, which rewrites its ledger. */
+const recordsBeforeRestart = 100;
+
+/** The ledger of a single-decree node. The workload appends and syncs one record at a time. */
+export const ledger: StorageUnderTest<Written> = {
+  name: '',
+  folder,
+  corruptionCodes: ['damaged-ledger'],
+  initial: { appended: 0, acknowledged: 0 },
+  async write(disk, records, written, afterRecord) {
+    let open = await openLedgerOn(disk);
+    try {
+      while (written.appended < records) {
+        open.append(entryAt(written.appended));
+        written.appended += 1;
+        await open.sync();
+        written.acknowledged = written.appended;
+        if (written.appended === Math.min(recordsBeforeRestart, records)) {
+          await open.close();
+          open = await openLedgerOn(disk);
+        }
+        await afterRecord();
+      }
+    } finally {
+      await open.close().catch(() => {});
+    }
+  },
+  async open(disk, { appended, acknowledged }) {
+    const { entries } = await openLedgerOn(disk);
+    const mismatch = firstMismatch(entries);
+    if (mismatch !== undefined) return mismatch;
+    const lost = acknowledged - entries.length;
+    if (lost > 0) return `${lost} acknowledged are gone`;
+    // The record that was being written may survive, provided that it is complete.
+    return entries.length > appended
+      ? `there are ${entries.length}`
+      : { appended, acknowledged: entries.length };
+  },
+};

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { entryAt, firstMismatch, ledger } from './ledger.js';
+import { logStorage } from './log.js';
+import { storageText, testCorruption, testCrashes, testIoErrors } from './recovery.js';
+
+test('log storage loses nothing after a crash at any byte, any I/O error or any corrupt byte', async () => {
+  for (const trial of [testCrashes, testIoErrors, testCorruption]) {
+    const tried = await trial(logStorage, { records: 6 });
+    expect(tried).toMatchObject({ wrong: 0, examples: [] });
+    expect(tried.tried).toBeGreaterThan(50);
+  }
+});
+
+test('the ledger loses nothing after a crash or an I/O error, even while it is rewritten', async () => {
+  const crashed = await testCrashes(ledger, { records: 30 });
+  expect(crashed).toMatchObject({ records: 30, refused: 0, wrong: 0, examples: [] });
+  // Each byte is written once, and again when the node restarts.
+  expect(crashed.tried).toBeGreaterThan(2 * crashed.bytes);
+  const failed = await testIoErrors(ledger, { records: 10 });
+  expect(failed).toMatchObject({ records: 10, refused: 0, wrong: 0, examples: [] });
+  expect(failed.tried).toBeGreaterThan(20);
+});
+
+test('detects a storage that acknowledges writes before they are durable', async () => {
+  const acknowledgesEarly: typeof ledger = {
+    ...ledger,
+    async write(disk, records, written, rest) {
+      written.acknowledged = records;
+      await ledger.write(disk, records, written, rest);
+    },
+  };
+  for (const trial of [testCrashes, testIoErrors]) {
+    const { wrong, examples } = await trial(acknowledgesEarly, { records: 3 });
+    expect(wrong).toBeGreaterThan(0);
+    expect(examples[0]).toMatch(/^(?:before|after) step 1 .*, 3 acknowledged are gone$/);
+  }
+});
+
+test('a corrupt ledger byte is either reported or harmless', async () => {
+  const trial = await testCorruption(ledger, { records: 3, everyValue: true });
+  // A final line feed that became a zero is indistinguishable from a torn write.
+  expect(trial).toMatchObject({ kept: 1, wrong: 0, examples: [] });
+  expect(trial.tried).toBe(trial.bytes * 255);
+}, 120_000);
+
+test('reports a record that differs from the one written', () => {
+  const entries = Array.from({ length: 9 }, (_, at) => entryAt(at));
+  expect(firstMismatch(entries)).toBeUndefined();
+  expect(firstMismatch(entries.slice(0, 4))).toBeUndefined();
+  const other = { instance: 'law', record: { type: 'vote', bal: 0, val: 'K' } } as const;
+  expect(firstMismatch(entries.with(2, other))).toBe(`record 3 is ${JSON.stringify(other)}`);
+});
+
+test('formats the counts and the examples of failures', () => {
+  const counts = { records: 1000, bytes: 71_234, tried: 3, kept: 1, refused: 1, wrong: 1, seconds: 2 };
+  const trial = { name: 'a crash', ...counts, examples: ['after 5 bytes, …'] };
+  const table = (...parts: unknown[]): string => JSON.stringify(parts[1]);
+  expect(storageText([trial], table, (text) => `${text}!`)).toBe(
+    '[["a crash","1,000","71,234","3","1","1","1!","2.0 s"]]\n\na crash: after 5 bytes, …',
+  );
+});

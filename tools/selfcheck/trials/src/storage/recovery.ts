@@ -1,0 +1,259 @@
+import { type MemoryDisk, memoryDisk } from '@synod/runtime';
+import { thousands } from '@synod/tla';
+import type { Progress, TrialHost } from '../host.js';
+
+/** The result of injecting one kind of fault into a node's storage at every position. */
+export interface StorageTrial {
+  readonly name: string;
+  readonly records: number;
+  /** The total size of the files. */
+  readonly bytes: number;
+  readonly tried: number;
+  /** The cases in which recovery found all acknowledged records, and none that was never written. */
+  readonly kept: number;
+  /** The cases in which recovery reported corruption and refused to open the storage. */
+  readonly refused: number;
+  readonly wrong: number;
+  /** Descriptions of the first few failures. */
+  readonly examples: readonly string[];
+  readonly seconds: number;
+}
+
+export interface StorageOptions {
+  readonly records: number;
+  /**
+   * Whether to replace each byte with all 255 other values. By default, each bit is flipped, and the byte is set to 0
+   * and to 255.
+   */
+  readonly everyValue?: boolean;
+  readonly progress?: Progress;
+}
+
+/** The number of records (for a log, slots) that were appended and that were acknowledged. */
+export interface Written {
+  appended: number;
+  acknowledged: number;
+}
+
+/** A storage under test. `W` tracks what was written and what recovery must find. */
+export interface StorageUnderTest<W extends Written> {
+  /** A prefix for the names of its tests. */
+  readonly name: string;
+  readonly folder: string;
+  /** The error codes that report corruption. A crash must never cause them. */
+  readonly corruptionCodes: readonly string[];
+  readonly initial: W;
+  /**
+   * Runs the write workload on a disk.
+   *
+   * @param written kept up to date, even if the disk fails
+   * @param afterRecord awaited after each record
+   */
+  write(disk: MemoryDisk, records: number, written: W, afterRecord: () => Promise<void>): Promise<void>;
+  /**
+   * Recovers the storage and leaves it open, as a running process would.
+   *
+   * @returns what was recovered, or a description of the problem
+   */
+  open(disk: MemoryDisk, written: W): Promise<W | string>;
+}
+
+/** The state of a disk after a fault, and what had been written before it. */
+interface FaultedDisk<W> {
+  readonly disk: MemoryDisk;
+  readonly written: W;
+  readonly when: string;
+}
+
+/** Recovers a storage from many disk states, and counts the outcomes. */
+class RecoveryChecker<W extends Written> {
+  private readonly storage: StorageUnderTest<W>;
+  private readonly started = performance.now();
+  private readonly counts = { kept: 0, refused: 0, wrong: 0 };
+  private readonly examples: string[] = [];
+
+  constructor(storage: StorageUnderTest<W>) {
+    this.storage = storage;
+  }
+
+  /**
+   * Checks that all acknowledged records are recovered.
+   *
+   * @returns what was recovered, if the check passed
+   */
+  async open(
+    { disk, written, when }: FaultedDisk<W>,
+    damage: readonly string[] = [],
+  ): Promise<W | undefined> {
+    try {
+      const found = await this.storage.open(disk, written);
+      if (typeof found === 'string') return this.fail(`${when}, ${found}`);
+      this.counts.kept += 1;
+      return found;
+    } catch (error) {
+      const { code, message } = error as Error & { readonly code?: string };
+      // A node must be able to restart after any crash.
+      if (!damage.includes(code ?? '')) return this.fail(`${when}, it was not opened: ${message}`);
+      this.counts.refused += 1;
+      return undefined;
+    }
+  }
+
+  /**
+   * Recovers, crashes and recovers again. The first recovery's result must be durable, because the process may have
+   * acted on it.
+   */
+  async openTwice(faulted: FaultedDisk<W>): Promise<void> {
+    const written = await this.open(faulted);
+    const when = `${faulted.when}, and again when it was open`;
+    if (written !== undefined) await this.open({ disk: faulted.disk.crashed(), written, when });
+  }
+
+  private fail(description: string): undefined {
+    this.counts.wrong += 1;
+    if (this.examples.length < 5) this.examples.push(description);
+  }
+
+  /**
+   * Returns the totals.
+   *
+   * @param disk the disk with the complete workload
+   */
+  async result(what: string, records: number, disk: MemoryDisk): Promise<StorageTrial> {
+    const { counts, examples, storage } = this;
+    const tried = counts.kept + counts.refused + counts.wrong;
+    const files = await readAllFiles(disk, storage.folder);
+    const bytes = [...files.values()].reduce((sum, { length }) => sum + length, 0);
+    const seconds = (performance.now() - this.started) / 1000;
+    return { name: storage.name + what, records, bytes, tried, ...counts, examples, seconds };
+  }
+}
+
+async function readAllFiles(disk: MemoryDisk, folder: string): Promise<ReadonlyMap<string, Uint8Array>> {
+  const paths = (await disk.list(folder)).map((name) => `${folder}/${name}`);
+  return new Map(paths.map((path) => [path, disk.bytes(path) ?? new Uint8Array()]));
+}
+
+/**
+ * Simulates a machine crash at every point of the workload, and recovers from each. Before a sync, it crashes after
+ * each unsynced byte, in some cases with the rest of the write filled with zeros. Before every disk operation, it
+ * crashes both with and without the pending renames. Every tenth recovery is followed by a second crash.
+ */
+export async function testCrashes<W extends Written>(
+  storage: StorageUnderTest<W>,
+  { records, progress }: StorageOptions,
+): Promise<StorageTrial> {
+  const checker = new RecoveryChecker(storage);
+  const written = { ...storage.initial };
+  const crashes: FaultedDisk<W>[] = [];
+  let [steps, syncs, crashed] = [0, 0, 0];
+  const disk: MemoryDisk = memoryDisk({
+    fault({ type, path }) {
+      steps += 1;
+      const crash = (options: Parameters<MemoryDisk['crashed']>[0], when: string): void =>
+        void crashes.push({ disk: disk.crashed(options), written: { ...written }, when });
+      const before = `before step ${steps} (${type} ${path})`;
+      crash({}, before);
+      crash({ renamed: true }, `${before}, with new names`);
+      if (type !== 'sync') return undefined;
+      syncs += 1;
+      // A renamed file is still reported under its original name.
+      const length = Math.max(disk.unsynced(path), disk.unsynced(path.replace(/\.new$/, '')));
+      for (let kept = 1; kept <= length; kept += 1) {
+        const when = `${before}, with ${kept} bytes`;
+        crash({ kept }, when);
+        const zeros = syncs % 10 === 0 ? length - kept : kept % 10 === 0 ? 1 + (kept % 30) : 0;
+        if (zeros > 0) crash({ kept, zeros }, `${when} and ${zeros} zeros`);
+      }
+      return undefined;
+    },
+  });
+  const checkPendingCrashes = async (): Promise<void> => {
+    for (const faulted of crashes.splice(0)) {
+      crashed += 1;
+      await (crashed % 10 === 0 ? checker.openTwice(faulted) : checker.open(faulted));
+    }
+    progress?.(`${storage.name}${crashed} crashes, ${written.acknowledged} of ${records} records`);
+  };
+  await storage.write(disk, records, written, checkPendingCrashes);
+  crashes.push({ disk: disk.crashed(), written: { ...written }, when: 'at the end' });
+  await checkPendingCrashes();
+  return checker.result('a crash after every byte', records, disk);
+}
+
+/**
+ * Fails each disk operation once, which ends the process. The process restarts on the same machine, whose page cache
+ * still holds the unsynced data, and then the machine crashes.
+ */
+export async function testIoErrors<W extends Written>(
+  storage: StorageUnderTest<W>,
+  { records, progress }: StorageOptions,
+): Promise<StorageTrial> {
+  const checker = new RecoveryChecker(storage);
+  for (let failing = 1; ; failing += 1) {
+    const written = { ...storage.initial };
+    let steps = 0;
+    const disk = memoryDisk({
+      fault({ type }) {
+        steps += 1;
+        if (steps === failing) throw Object.assign(new Error('EIO'), { code: 'EIO' });
+        // Occasionally simulate a short write.
+        return type === 'write' && steps % 7 === 0 ? 1 : undefined;
+      },
+    });
+    await storage.write(disk, records, written, async () => {}).catch(() => {});
+    const isPastLastStep = steps < failing;
+    steps = Number.POSITIVE_INFINITY;
+    await checker.openTwice({ disk, written, when: `after step ${failing} has failed` });
+    progress?.(`${storage.name}step ${failing} fails`);
+    if (isPastLastStep) return checker.result('a step that fails, and a crash', records, disk);
+  }
+}
+
+/** Corrupts every byte of every file, one at a time, after all writes have been acknowledged. */
+export async function testCorruption<W extends Written>(
+  storage: StorageUnderTest<W>,
+  { records, everyValue = false, progress }: StorageOptions,
+): Promise<StorageTrial> {
+  const checker = new RecoveryChecker(storage);
+  const written = { ...storage.initial };
+  const disk = memoryDisk();
+  await storage.write(disk, records, written, async () => {});
+  const files = await readAllFiles(disk, storage.folder);
+  for (const [path, bytes] of files)
+    for (const [at, original] of bytes.entries()) {
+      const values = everyValue
+        ? bytesOf(256, (value) => value)
+        : [0, 255, ...bytesOf(8, (bit) => original ^ (1 << bit))];
+      for (const value of new Set(values)) {
+        if (value === original) continue;
+        const corrupted = memoryDisk({ files: new Map(files).set(path, bytes.with(at, value)) });
+        const when = `byte ${at} of ${path} made ${value}`;
+        await checker.open({ disk: corrupted, written, when }, storage.corruptionCodes);
+      }
+      progress?.(`byte ${at} of ${bytes.length} in ${path} is damaged`);
+    }
+  return checker.result('one byte changed', records, disk);
+}
+
+const bytesOf = (length: number, value: (at: number) => number): readonly number[] =>
+  Array.from({ length }, (_, at) => value(at));
+
+/** Formats the results as a table with one row per test, followed by examples of failures. */
+export function storageText(
+  trials: readonly StorageTrial[],
+  table: TrialHost['table'],
+  red: (text: string) => string,
+): string {
+  const headings = ['', 'records', 'bytes', 'tried', 'all there', 'refused', 'wrong', 'time'];
+  const rows = trials.map((trial) => [
+    trial.name,
+    ...[trial.records, trial.bytes, trial.tried, trial.kept, trial.refused].map(thousands),
+    trial.wrong === 0 ? '0' : red(thousands(trial.wrong)),
+    `${trial.seconds.toFixed(1)} s`,
+  ]);
+  const examples = trials.flatMap((trial) =>
+    trial.examples.map((description) => `${trial.name}: ${description}`),
+  );
+  return [table(headings, rows), ...(examples.length > 0 ? ['', ...examples] : [])].join('\n');
+}

@@ -1,0 +1,248 @@
+import { execFile } from 'node:child_process';
+import { mkdirSync, rmSync } from 'node:fs';
+import { statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import type { LogStatus } from '@synod/log';
+import { backUp, connectStore, replicate, restoreBackup, type StoreClient, store } from '@synod/services';
+import { thousands } from '@synod/tla';
+import { withCheckedCluster } from '../checks/members.js';
+import type { Members } from '../cluster.js';
+import { injectFault } from '../faults/nemesis.js';
+import type { TrialHost } from '../host.js';
+import { ensureEmptyDirectory, eventually } from '../processes.js';
+import { createFindings, formatReport, type TrialOptions, type TrialResult } from '../report.js';
+import { openClients, runWorkload } from '../workload/clients.js';
+
+export interface LifeTrialOptions extends TrialOptions {
+  readonly minutes: number;
+  /** The directory of a built checkout of an earlier version. Members start on it and are upgraded. */
+  readonly earlier?: string | undefined;
+}
+
+/** The minimum time that clients run before and after each event. */
+const settleMs = 1000;
+
+/**
+ * Runs the lifecycle test, `synod cluster --life`. Clients use all services while the members of a store are upgraded,
+ * killed, paused and replaced, a disk fills up, and a backup is restored. Then it checks the clients' histories and the
+ * members' traces.
+ */
+export async function tryLife(options: LifeTrialOptions): Promise<TrialResult> {
+  const { host, folder, minutes, seed, earlier, signal, progress } = options;
+  ensureEmptyDirectory(folder);
+  const startedAt = performance.now();
+  const findings = createFindings();
+  const { failures } = findings;
+  const latencies: (readonly [event: string, maxLatency: string])[] = [];
+  let eventCount = 0;
+  const clusterOptions = { host, folder, program: 'store', snapshotEvery: 262_144, earlier } as const;
+  await withCheckedCluster(clusterOptions, findings, async (members) => {
+    const clients = await openClients(members);
+    const events = lifecycleEvents({ host, members, folder, isUpgraded: earlier !== undefined });
+    eventCount = events.length;
+    for (const [at, event] of events.entries()) {
+      if (signal.aborted || failures.length > 0 || members.failures.length > 0) break;
+      progress(`${at + 1} of ${eventCount}: ${event.name}`);
+      const until = startedAt + ((at + 1) * minutes * 60_000) / eventCount;
+      const dir = join(folder, event.name.replaceAll(' ', '-'));
+      let maxLatencyMs = 0;
+      const nemesis = async (): Promise<void> => {
+        maxLatencyMs = await measureWriteLatency(clients.writer.client, `r${seed + at}/pulse`, () =>
+          runEvent(event, until),
+        );
+      };
+      await runWorkload({ clients, members, seed: seed + at, folder: dir }, nemesis, findings);
+      latencies.push([event.name, `${(maxLatencyMs / 1000).toFixed(2)} s`]);
+    }
+    await clients.close();
+    progress('comparing the steps of the members');
+  });
+  let calls = 0;
+  for (const { operations } of findings.services.values()) calls += operations;
+  return formatReport({
+    title: `${latencies.length} of ${eventCount} events in ${((performance.now() - startedAt) / 60_000).toFixed(1)} minutes`,
+    lines: [
+      ['clients', `${thousands(calls)} calls were judged`],
+      ['members', `${thousands(findings.events)} steps were held to ReplicatedLog.tla`],
+    ],
+    table: host.table(['event', 'longest wait of a write'], latencies),
+    isIncomplete: latencies.length < eventCount,
+    folder,
+    ...findings,
+  });
+}
+
+async function runEvent({ name, run }: LifecycleEvent, until: number): Promise<void> {
+  await delay(settleMs);
+  try {
+    await run();
+  } catch (error) {
+    throw new Error(`${name}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+  }
+  await delay(Math.max(settleMs, until - performance.now()));
+}
+
+/**
+ * Writes one key repeatedly while `work` runs.
+ *
+ * @returns the maximum write latency in milliseconds
+ */
+async function measureWriteLatency(
+  client: StoreClient,
+  key: string,
+  work: () => Promise<void>,
+): Promise<number> {
+  const stop = new AbortController();
+  const write = async (): Promise<number> => {
+    let maxLatencyMs = 0;
+    let writeStartedAt = performance.now();
+    while (!stop.signal.aborted) {
+      const isWritten = await client.put(key, '').then(
+        () => true,
+        () => false,
+      );
+      // A failed attempt counts towards the latency of the write that finally succeeds.
+      if (!isWritten) continue;
+      maxLatencyMs = Math.max(maxLatencyMs, performance.now() - writeStartedAt);
+      await delay(2);
+      writeStartedAt = performance.now();
+    }
+    return maxLatencyMs;
+  };
+  const writing = write();
+  try {
+    await work();
+  } finally {
+    stop.abort();
+  }
+  return writing;
+}
+
+/** An operational event of the lifecycle test. */
+interface LifecycleEvent {
+  readonly name: string;
+  readonly run: () => Promise<void>;
+}
+
+interface LifecycleEventOptions {
+  readonly host: TrialHost;
+  readonly members: Members;
+  readonly folder: string;
+  /** Whether the members start on an earlier version. */
+  readonly isUpgraded: boolean;
+}
+
+/** The size of the file that fills the disk. It exceeds the headroom that the member is given above its reserve. */
+const fillerBytes = 536_870_912;
+const headroomBytes = 268_435_456;
+
+/** The time limit for each change of a member's status. */
+const statusTimeoutMs = 60_000;
+
+/** Lists all events. Most are applied to each member in turn. */
+function lifecycleEvents(options: LifecycleEventOptions): readonly LifecycleEvent[] {
+  const { members, isUpgraded } = options;
+  const each = (name: string, run: (id: string) => Promise<void>): readonly LifecycleEvent[] =>
+    members.ids.map((id) => ({ name: `${id} is ${name}`, run: () => run(id) }));
+  const restart = async (id: string, isEarlier: boolean = false): Promise<void> => {
+    await members.end(id, 'SIGTERM');
+    await members.start(id, { isEarlier });
+  };
+  return [
+    ...each(isUpgraded ? 'upgraded' : 'started again', (id) => restart(id)),
+    ...(isUpgraded
+      ? [
+          { name: 'a1 goes back to the earlier version', run: () => restart('a1', true) },
+          { name: 'a1 is upgraded again', run: () => restart('a1') },
+        ]
+      : []),
+    ...each('killed', (id) => injectFault('kill', { members, id, durationMs: 3000 }, createFindings())),
+    ...each('paused', (id) => injectFault('pause', { members, id, durationMs: 2000 }, createFindings())),
+    ...each('replaced', (id) => replace(options, id)),
+    { name: 'the disk of a2 is full', run: () => fillDisk(options, 'a2') },
+    { name: 'a backup is restored elsewhere', run: () => restoreElsewhere(options) },
+  ];
+}
+
+/**
+ * Waits until a member's status satisfies a predicate.
+ *
+ * @throws on timeout
+ */
+async function awaitStatus(
+  { status }: Members,
+  id: string,
+  description: string,
+  predicate: (status: LogStatus) => boolean,
+): Promise<void> {
+  const poll = async (): Promise<true | undefined> => {
+    const now = await status(id);
+    return (now !== undefined && predicate(now)) || undefined;
+  };
+  if ((await eventually(poll, statusTimeoutMs, 100)) === undefined)
+    throw new Error(`${id} did not say in ${statusTimeoutMs / 1000} s that ${description}.`);
+}
+
+/** Deletes a member's data, restarts it empty, and adds it back as its own replacement. */
+async function replace({ host, members, folder }: LifecycleEventOptions, id: string): Promise<void> {
+  await members.end(id);
+  rmSync(join(folder, id), { recursive: true, force: true });
+  const started = members.start(id);
+  await Promise.race([
+    started,
+    awaitStatus(members, id, 'it waits to be added', ({ joining }) => joining !== undefined),
+  ]);
+  await host.replaceMember(Object.values(members.addresses), id, statusTimeoutMs);
+  await started;
+}
+
+/** Restarts a member with a reserve just below the free disk space, then temporarily uses up the rest. */
+async function fillDisk({ members, folder }: LifecycleEventOptions, id: string): Promise<void> {
+  const { bavail, bsize } = await statfs(folder);
+  await members.end(id, 'SIGTERM');
+  await members.start(id, { reserve: bavail * bsize - headroomBytes });
+  const file = join(folder, 'filling');
+  try {
+    await promisify(execFile)('fallocate', ['-l', String(fillerBytes), file]);
+    await awaitStatus(members, id, 'its disk is full', ({ full }) => full === true);
+    await delay(2000);
+  } finally {
+    rmSync(file, { force: true });
+  }
+  await awaitStatus(members, id, 'its disk has room', ({ full, paused }) => full !== true && paused !== true);
+  await members.end(id, 'SIGTERM');
+  await members.start(id);
+}
+
+/**
+ * Backs up the running store and restores it as a new cluster, which must contain a write acknowledged before the
+ * backup.
+ */
+async function restoreElsewhere({ host, members, folder }: LifecycleEventOptions): Promise<void> {
+  const addresses = Object.values(members.addresses);
+  const client = await connectStore(addresses);
+  const { revision } = await client.put('before the backup', 'yes');
+  await client.close();
+  const dir = join(folder, 'restored');
+  mkdirSync(dir, { recursive: true });
+  const file = join(dir, 'backup');
+  await backUp(addresses, file);
+  const [port] = await host.freePorts(1);
+  const address = `127.0.0.1:${port}`;
+  const data = join(dir, 'b1');
+  await restoreBackup(store, file, { id: 'b1', data, address, cluster: 'restored' });
+  const member = await replicate(store, { id: 'b1', members: { b1: address }, cluster: 'restored', data });
+  try {
+    const other = await connectStore([address]);
+    const found = await other.get('before the backup');
+    await other.close();
+    if (found?.value.toString() !== 'yes')
+      throw new Error(
+        `the restored store lacks revision ${revision}, which was acknowledged before the backup.`,
+      );
+  } finally {
+    await member.stop();
+  }
+}

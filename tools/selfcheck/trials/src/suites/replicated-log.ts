@@ -1,0 +1,120 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { LogError } from '@synod/log';
+import { randomNumbers } from '@synod/spec';
+import { thousands } from '@synod/tla';
+import { type Outcomes, withCheckedCluster } from '../checks/members.js';
+import type { Members } from '../cluster.js';
+import { killAndPauseUntil } from '../faults/nemesis.js';
+import { ensureEmptyDirectory } from '../processes.js';
+import { createFindings, formatReport, type TrialOptions, type TrialResult } from '../report.js';
+
+export interface LogTrialOptions extends TrialOptions {
+  readonly nodes: number;
+  /** The number of acknowledged commands after which the test ends. */
+  readonly commands: number;
+}
+
+/** The number of concurrent clients. */
+const clientCount = 256;
+
+/**
+ * Runs `synod cluster --log`: clients propose commands while members are killed, paused and restarted. Afterwards all
+ * members must have the same log, with every acknowledged command at its index.
+ */
+export async function tryLog(options: LogTrialOptions): Promise<TrialResult> {
+  const { host, folder, nodes, commands, seed } = options;
+  ensureEmptyDirectory(folder);
+  const findings = createFindings();
+  const { failures } = findings;
+  let [outcomes, seconds] = [noOutcomes, 0];
+  // Snapshot often and retain little, so that restarted members must install snapshots.
+  const frequentSnapshots = { snapshotEvery: 131_072, kept: 5 };
+  const { length, traces } = await withCheckedCluster(
+    { host, folder, program: 'log', count: nodes, ...frequentSnapshots },
+    findings,
+    async (members) => {
+      const startedAt = performance.now();
+      const stopNemesis = new AbortController();
+      const nemesis = killAndPauseUntil(stopNemesis.signal, members, randomNumbers(seed), findings);
+      try {
+        outcomes = await propose(members, options);
+      } finally {
+        stopNemesis.abort();
+      }
+      seconds = (performance.now() - startedAt) / 1000;
+      await nemesis;
+      return outcomes;
+    },
+  );
+  const { executed, refused, unknown } = outcomes;
+  const faultCount = (fault: string): string => thousands(findings.faults.get(fault) ?? 0);
+  const rate = thousands(Math.round(executed.size / seconds));
+  const equal =
+    failures.length === 0 ? 'the same on every member, each acknowledged one at its index' : 'see below';
+  const conform = traces.failure === undefined ? 'conform' : 'do not conform';
+  return formatReport({
+    title: `${thousands(executed.size)} commands, seed ${seed}`,
+    lines: [
+      [
+        'members',
+        `${faultCount('kill')} times one was killed and came back, ${faultCount('pause')} times one stood still`,
+      ],
+      [
+        'clients',
+        `${thousands(refused.size)} commands were refused, and of ${thousands(unknown)} nobody could tell; ${rate} a second were executed`,
+      ],
+      ['log', `${thousands(length)} commands, ${equal}`],
+      [
+        'traces',
+        `${thousands(traces.events)} events ${conform} to ReplicatedLog.tla, checked in ${traces.seconds.toFixed(1)} s`,
+      ],
+      ['time', `${seconds.toFixed(0)} s`],
+    ],
+    stopped:
+      executed.size < commands
+        ? `${thousands(executed.size)} of ${thousands(commands)} commands were executed`
+        : undefined,
+    folder,
+    ...findings,
+  });
+}
+
+interface LogOutcomes extends Outcomes {
+  /** The number of commands whose outcome is unknown. */
+  readonly unknown: number;
+}
+
+const noOutcomes: LogOutcomes = { executed: new Map(), refused: new Set(), unknown: 0 };
+
+/** Proposes commands at all members until enough are acknowledged or a member exits unexpectedly. */
+async function propose(
+  members: Members,
+  { commands, signal, progress }: LogTrialOptions,
+): Promise<LogOutcomes> {
+  const { ids } = members;
+  const executed = new Map<string, number>();
+  const refused = new Set<string>();
+  let [proposed, unknown] = [0, 0];
+  const runClient = async (): Promise<void> => {
+    // Clients rotate through the members, and never wait for one that is down.
+    while (executed.size < commands && !signal.aborted && members.failures.length === 0) {
+      proposed += 1;
+      const command = `c${proposed}`;
+      const client = await members.client(ids[proposed % ids.length] ?? '');
+      try {
+        if (client !== undefined) {
+          executed.set(command, await client.propose(command));
+          progress(`${executed.size} of ${commands} commands`);
+          continue;
+        }
+      } catch (error) {
+        if (!(error instanceof LogError)) throw error;
+        if (error.code === 'not-executed') refused.add(command);
+        else unknown += 1;
+      }
+      await delay(20);
+    }
+  };
+  await Promise.all(Array.from({ length: clientCount }, runClient));
+  return { executed, refused, unknown };
+}

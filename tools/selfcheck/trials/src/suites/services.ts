@@ -1,0 +1,126 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { randomNumbers } from '@synod/spec';
+import { thousands } from '@synod/tla';
+import { withCheckedCluster } from '../checks/members.js';
+import type { Members } from '../cluster.js';
+import { injectRandomFaults } from '../faults/nemesis.js';
+import { type Scenario, scenarios } from '../faults/scenarios.js';
+import { ensureEmptyDirectory } from '../processes.js';
+import {
+  countFault,
+  createFindings,
+  type Findings,
+  formatReport,
+  hasPassed,
+  type TrialOptions,
+  type TrialResult,
+} from '../report.js';
+import { type Clients, openClients, runWorkload } from '../workload/clients.js';
+
+export interface ServiceTrialOptions extends TrialOptions {
+  /** The number of rounds. The first uses `seed`, the second `seed + 1`, and so on. */
+  readonly rounds: number;
+  /** Whether to keep the files even if the test passes. */
+  readonly keep: boolean;
+}
+
+/** Start a new cluster after this many rounds, because a restarting member reads its whole trace. */
+const maxRoundsPerCluster = 20;
+
+/** Every second round runs a scripted scenario, in this order. */
+const scenarioOrder: readonly Scenario[] = ['paused leader', 'new leader', 'cut-off leader', 'lost answers'];
+
+/**
+ * Runs `synod cluster --services`: in each round, clients use all services while faults are injected. Checks the
+ * clients' histories and the members' traces, and stops after the first cluster that does not pass.
+ */
+export async function tryServices(options: ServiceTrialOptions): Promise<TrialResult> {
+  const { host, folder, rounds: requestedRounds, seed, keep, signal } = options;
+  ensureEmptyDirectory(folder);
+  const startedAt = performance.now();
+  const findings = createFindings();
+  let rounds = 0;
+  // The number of rounds that were complete when the last cluster started.
+  let roundsBeforeCluster = 0;
+  while (rounds < requestedRounds && hasPassed(findings) && !signal.aborted) {
+    roundsBeforeCluster = rounds;
+    const dir = join(folder, `from-${seed + rounds}`);
+    rounds += await runCluster(
+      { ...options, folder: dir, seed: seed + rounds, rounds: requestedRounds - rounds },
+      findings,
+    );
+    if (hasPassed(findings) && !keep) rmSync(dir, { recursive: true, force: true });
+  }
+  const rows = Array.from(findings.services, ([name, { operations, unknown }]) => [
+    name,
+    thousands(operations),
+    thousands(unknown),
+  ]);
+  return formatReport({
+    title: `${thousands(rounds)} rounds, seed ${seed}`,
+    lines: [
+      ['faults', Array.from(findings.faults, ([name, count]) => `${name} ${thousands(count)}`).join(', ')],
+      ['longest wait', `${(findings.maxWriteLatencyMs / 1000).toFixed(2)} s for a change`],
+      ['members', `${thousands(findings.events)} steps were held to ReplicatedLog.tla`],
+      ['time', `${((performance.now() - startedAt) / 1000).toFixed(0)} s`],
+    ],
+    table: host.table(['service', 'calls', 'outcome unknown'], rows),
+    stopped: rounds < requestedRounds ? `${rounds} of ${requestedRounds} rounds were made` : undefined,
+    isIncomplete: rounds === 0,
+    folder,
+    ...findings,
+    advice: [
+      `The same faults again: synod cluster --services --rounds ${rounds - roundsBeforeCluster} --seed ${seed + roundsBeforeCluster}`,
+      'Of the histories, "synod history" explains those of the store, of variables and of locks.',
+    ],
+  });
+}
+
+/**
+ * Runs the rounds of one cluster.
+ *
+ * @returns the number of rounds completed
+ */
+async function runCluster(options: ServiceTrialOptions, findings: Findings): Promise<number> {
+  const { host, folder, rounds, seed, signal, progress } = options;
+  let completed = 0;
+  // Snapshot often and retain little, so that restarted members must install snapshots.
+  const frequentSnapshots = { snapshotEvery: 65_536, kept: 20 };
+  await withCheckedCluster(
+    { host, folder, program: 'faulty store', ...frequentSnapshots },
+    findings,
+    async (members) => {
+      const clients = await openClients(members);
+      const shouldStop = (): boolean => signal.aborted || !hasPassed(findings) || members.failures.length > 0;
+      for (; completed < Math.min(rounds, maxRoundsPerCluster) && !shouldStop(); completed += 1) {
+        progress(`round ${completed + 1}, and ${rounds - completed - 1} after it`);
+        await runRound({ folder, members, clients, seed: seed + completed }, findings);
+      }
+      await clients.close();
+    },
+  );
+  return completed;
+}
+
+interface Round {
+  readonly folder: string;
+  readonly members: Members;
+  readonly clients: Clients;
+  readonly seed: number;
+}
+
+/** Runs one round. Its seed alone determines its faults. */
+async function runRound({ folder, members, clients, seed }: Round, findings: Findings): Promise<void> {
+  const scenario = seed % 2 === 0 ? scenarioOrder[(seed / 2) % scenarioOrder.length] : undefined;
+  const dir = join(folder, `round-${seed}`);
+  await runWorkload(
+    { clients, members, seed, folder: dir },
+    async (workload) => {
+      if (scenario === undefined) return injectRandomFaults(members, randomNumbers(seed), findings);
+      countFault(findings, scenario);
+      await scenarios[scenario]({ ...workload, members, findings });
+    },
+    findings,
+  );
+}

@@ -1,0 +1,278 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { traceHeader } from '@synod/roles';
+import { type Client, connect, RuntimeError, readConfiguration } from '@synod/runtime';
+import { randomNumbers } from '@synod/spec';
+import { thousands } from '@synod/tla';
+import { checkHistories, createHistory, type History } from '../checks/history.js';
+import { type CrashingNodes, startCrashingNodes } from '../faults/crashing-nodes.js';
+import type { ValueNodes } from '../host.js';
+import { ensureEmptyDirectory } from '../processes.js';
+import { pickRandom, type Random } from '../random.js';
+import {
+  createFindings,
+  type Findings,
+  formatReport,
+  type TrialOptions,
+  type TrialResult,
+} from '../report.js';
+import { services } from '../workload/services.js';
+import { mergeTraces } from './merge-traces.js';
+
+export interface ValueTrialOptions extends TrialOptions {
+  readonly nodes: number;
+  readonly rounds: number;
+  /** The maximum duration of a round after the last restart, in milliseconds. */
+  readonly bound: number;
+}
+
+/** Short timeouts suffice, because all nodes are on one machine. */
+const timing = { retry: 100, tries: 3, backoff: { least: 20, most: 500 } };
+
+/** The state of a running test. */
+interface TestRun extends ValueTrialOptions {
+  readonly cluster: ValueNodes;
+  readonly random: Random;
+  readonly history: History;
+  readonly findings: Findings;
+  /** The Paxos instances that have been decided. */
+  readonly instances: string[];
+}
+
+/**
+ * Runs `synod cluster --rounds`: decides values while nodes are killed. Checks the clients' history, the ledgers, and
+ * every trace against Paxos.tla.
+ */
+export async function tryValues(options: ValueTrialOptions): Promise<TrialResult> {
+  const { host, folder, nodes, rounds, seed, bound } = options;
+  const started = performance.now();
+  ensureEmptyDirectory(folder);
+  const findings = createFindings();
+  const run: TestRun = {
+    ...options,
+    cluster: await host.valueNodes(folder, nodes, timing),
+    random: randomNumbers(seed),
+    history: createHistory('values', services.names.model),
+    findings,
+    instances: [],
+  };
+  const { kills, restarts, maxRoundMs } = await runRounds(run);
+  await queryAfterRestart(run);
+  checkHistories([run.history], folder, findings);
+  const { conforming, ballot } = await validateInstances(run);
+  const roundCount = thousands(run.instances.length);
+  const killCount = Object.values(kills).reduce((sum, times) => sum + times, 0);
+  const answers = findings.services.get('values')?.operations ?? 0;
+  return formatReport({
+    title: `${roundCount} rounds, seed ${seed}`,
+    lines: [
+      [
+        'kill -9',
+        `${thousands(killCount)}: ${kills.ledger} between ledger and trace, ${kills.trace} between trace and send, ${kills.send} between messages, ${kills.any} at any moment; ${thousands(restarts)} restarts`,
+      ],
+      [
+        'traces',
+        `${thousands(conforming)} of ${roundCount} instances conform to Paxos.tla: ${thousands(findings.events)} events, ballots up to ${ballot}`,
+      ],
+      [
+        'answers',
+        `${thousands(answers)} to clients, ${findings.failures.length === 0 ? 'none contradicts another' : 'see below'}`,
+      ],
+      [
+        'longest',
+        `${(maxRoundMs / 1000).toFixed(1)} s until all knew, once nodes stayed up (bound: ${bound / 1000} s)`,
+      ],
+      ['time', `${((performance.now() - started) / 1000).toFixed(0)} s`],
+    ],
+    stopped:
+      run.instances.length < rounds ? `${roundCount} of ${thousands(rounds)} rounds were made` : undefined,
+    folder,
+    ...findings,
+  });
+}
+
+/** Runs the rounds, and stops at the first failure. */
+async function runRounds(
+  run: TestRun,
+): Promise<Pick<CrashingNodes, 'kills' | 'restarts'> & { readonly maxRoundMs: number }> {
+  const { rounds, progress, instances, findings } = run;
+  const isAborted = (): boolean => run.signal.aborted;
+  const nodes = await startCrashingNodes(run);
+  let maxRoundMs = 0;
+  try {
+    while (instances.length < rounds && findings.failures.length === 0 && !isAborted()) {
+      const instance = `round-${instances.length + 1}`;
+      progress(`${instance} of ${rounds}`);
+      const { failures, durationMs } = await runRound(instance, nodes, run);
+      // Ctrl-C also stops the nodes, so timeouts and failed restarts after it are meaningless.
+      if (isAborted()) break;
+      maxRoundMs = Math.max(maxRoundMs, durationMs);
+      instances.push(instance);
+      // If a node failed to restart, the other failures are only consequences.
+      findings.failures.push(...(nodes.failures.length > 0 ? nodes.failures : failures));
+    }
+  } finally {
+    await nodes.stop();
+  }
+  return { kills: nodes.kills, restarts: nodes.restarts, maxRoundMs };
+}
+
+/**
+ * Runs one round. Proposes different values at different nodes while nodes are killed and restarted, queries every node
+ * until it returns the chosen value, and then queries a random earlier instance.
+ */
+async function runRound(
+  instance: string,
+  nodes: CrashingNodes,
+  run: TestRun,
+): Promise<{ readonly failures: readonly string[]; readonly durationMs: number }> {
+  const { cluster, random, instances, bound, signal } = run;
+  const count = cluster.ids.length;
+  const failures: string[] = [];
+  const isExpired = (): boolean => signal.aborted || nodes.failures.length > 0 || nodes.stableForMs() > bound;
+  const query = async (queried: string, node: number): Promise<void> => {
+    if (!(await request(queried, undefined, node, run, isExpired))) failures.push(unanswered(queried));
+  };
+  const values = random() < 0.3 ? ['A', 'B', 'C'] : ['A', 'B'];
+  const first = Math.floor(random() * count);
+  nodes.startRound();
+  const answered = Promise.all(
+    values.map((value, at) => request(instance, `${value}${instance}`, first + at, run, isExpired)),
+  );
+  await nodes.killOne(answered);
+  await answered;
+  await nodes.allUp();
+  await Promise.all(cluster.ids.map((_, node) => query(instance, node)));
+  const durationMs = nodes.stableForMs();
+  if (durationMs > bound)
+    failures.push(
+      `${instance}: not all nodes knew what was chosen ${bound / 1000} s after the last of them came up`,
+    );
+  const [one, ...others] = instances;
+  if (one !== undefined) await query(pickRandom(random, [one, ...others]), Math.floor(random() * count));
+  return { failures, durationMs };
+}
+
+const unanswered = (instance: string): string => `${instance}: nobody answered what was chosen in time`;
+
+/** Restarts all nodes and queries every instance again. */
+async function queryAfterRestart(run: TestRun): Promise<void> {
+  const { host, signal, progress, cluster, random, instances, findings } = run;
+  if (findings.failures.length > 0 || signal.aborted) return;
+  progress('asking again, after all nodes were started anew');
+  const nodes = cluster.ids.map((id) => cluster.start(id));
+  try {
+    await Promise.all(nodes.map(({ ready }) => ready));
+    for (const instance of instances) {
+      const until = performance.now() + 20_000;
+      const isExpired = (): boolean => signal.aborted || performance.now() > until;
+      const isAnswered = await request(
+        instance,
+        undefined,
+        Math.floor(random() * nodes.length),
+        run,
+        isExpired,
+      );
+      if (!isAnswered && performance.now() > until) findings.failures.push(unanswered(instance));
+    }
+  } finally {
+    await host.stopChildren(nodes);
+  }
+}
+
+/** Validates the merged trace of each instance against Paxos.tla. */
+async function validateInstances(
+  run: TestRun,
+): Promise<{ readonly conforming: number; readonly ballot: number }> {
+  const { host, folder, rounds, progress, cluster, instances, findings } = run;
+  const validate = await host.valuesJudge();
+  let [conforming, ballot] = [0, -1];
+  for (const instance of instances) {
+    progress(`${instance} of ${rounds}: checked against Paxos.tla`);
+    const file = writeMergedTrace(instance, cluster, folder);
+    const result = file === undefined ? undefined : await validate(file);
+    findings.events += result?.events ?? 0;
+    ballot = Math.max(ballot, result?.ballots ?? -1);
+    if (result !== undefined && result.failure === undefined) conforming += 1;
+    else findings.failures.push(`${instance}: ${result?.failure ?? 'nobody wrote a trace of it'}`);
+  }
+  return { conforming, ballot };
+}
+
+/** How long a client waits for one node before it tries the next. */
+const requestTimeoutMs = 2000;
+
+let callers = 0;
+
+/**
+ * Sends a proposal or a query to the nodes in turn until one responds.
+ *
+ * @param value the value to propose, or undefined to query the chosen value
+ * @param isExpired whether to give up
+ * @returns whether a node responded
+ */
+async function request(
+  instance: string,
+  value: string | undefined,
+  first: number,
+  { cluster: { name, ids, addresses }, history }: TestRun,
+  isExpired: () => boolean,
+): Promise<boolean> {
+  const attempt = async (address: ValueNodes['addresses'][string]): Promise<string | null | undefined> => {
+    let client: Client | undefined;
+    try {
+      client = await connect(address, {
+        cluster: name,
+        connectTimeout: requestTimeoutMs,
+        requestTimeout: requestTimeoutMs,
+      });
+      const answer = await (value === undefined ? client.query(instance) : client.propose(instance, value));
+      return answer.type === 'chosen' ? answer.val : null;
+    } catch (error) {
+      // For example, the node is down.
+      if (error instanceof RuntimeError) return undefined;
+      throw error;
+    } finally {
+      await client?.close();
+    }
+  };
+  const untilAnswered = async (): Promise<string | null> => {
+    for (let turn = first; !isExpired(); turn += 1) {
+      const address = addresses[ids[turn % ids.length] ?? ''];
+      const answer = address && (await attempt(address));
+      // Ignore a late response, because a node that is shutting down may have discarded state.
+      if (answer !== undefined && !isExpired()) return answer;
+      await delay(50);
+    }
+    // The proposed value may still be chosen.
+    throw Object.assign(new Error('nobody answered'), { code: 'outcome-unknown' });
+  };
+  callers += 1;
+  const caller = { name: `client-${callers}`, incarnation: 0 };
+  const answer = await history.call(caller, {
+    ...(value === undefined ? { f: 'read' } : { f: 'propose', value }),
+    key: instance,
+    work: untilAnswered,
+  });
+  return answer !== undefined;
+}
+
+/**
+ * Merges the nodes' traces of one instance into a file.
+ *
+ * @returns the file's path, or undefined if no node recorded an event
+ */
+function writeMergedTrace(instance: string, { ids, config }: ValueNodes, folder: string): string | undefined {
+  const texts = ids
+    .map((id) => join(folder, 'traces', instance, `${id}.ndjson`))
+    .filter((file) => existsSync(file))
+    .map((file) => readFileSync(file, 'utf8'));
+  const text = mergeTraces(traceHeader(readConfiguration(config).cluster), texts);
+  if (text === undefined) return undefined;
+  const merged = join(folder, 'merged');
+  mkdirSync(merged, { recursive: true });
+  const file = join(merged, `${instance}.ndjson`);
+  writeFileSync(file, text);
+  return file;
+}

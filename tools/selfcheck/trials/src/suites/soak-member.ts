@@ -1,0 +1,68 @@
+// One member of a soak test, served as by `synod serve`. Its only argument is its task as JSON. It prints a line of JSON for
+// each report, and exits when standard input ends.
+import { createInterface } from 'node:readline';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { pinoLog } from '@synod/runtime';
+import { type MemberConfiguration, type RangeReply, type ServedStore, serveStore } from '@synod/services';
+import { passes, type SoakData, soakKey, soakValue } from '../workload/soak-data.js';
+
+export interface SoakTask {
+  readonly id: string;
+  readonly configuration: MemberConfiguration;
+  readonly data: SoakData;
+}
+
+export interface SoakReport {
+  readonly peakRssBytes: number;
+  readonly applied: number;
+  readonly isLeader: boolean;
+  readonly ballot: number;
+  /** The slot of its latest snapshot. */
+  readonly snapshot: number;
+  /** Sent in response to a line on standard input: the number of keys that have lost a write. */
+  readonly wrongKeys?: number;
+}
+
+const reportIntervalMs = 200;
+
+// Ctrl-C in a terminal signals the whole process group. The parent decides when this process stops.
+process.on('SIGINT', () => {});
+try {
+  await run(JSON.parse(process.argv[2] ?? '') as SoakTask);
+  process.stdin.pause().unref();
+} catch (error) {
+  console.error(`synod: ${String(error).replace(/\s*\n\s*/g, ' ')}`);
+  process.exit(2);
+}
+
+async function run({ id, configuration, data }: SoakTask): Promise<void> {
+  const member = await serveStore(configuration, await pinoLog(id, 'warn'));
+  const report = (more: Partial<SoakReport> = {}): void => {
+    const { applied, role, ballot, snapshot } = member.status();
+    const peakRssBytes = 1024 * process.resourceUsage().maxRSS;
+    console.log(
+      JSON.stringify({ peakRssBytes, applied, isLeader: role === 'leading', ballot, snapshot, ...more }),
+    );
+  };
+  const stop = (): void => void member.stop().catch(() => {});
+  process.on('SIGTERM', stop);
+  createInterface(process.stdin)
+    .on('line', () => void countWrongKeys(member, data).then((wrongKeys) => report({ wrongKeys })))
+    .on('close', stop);
+  report();
+  setInterval(report, reportIntervalMs).unref();
+  await member.stopped;
+}
+
+/** Compares this member's own copy of every key with what the clients wrote. */
+async function countWrongKeys(member: ServedStore, data: SoakData): Promise<number> {
+  let wrong = 0;
+  for (let index = 0; index < data.keys; index += 1) {
+    const [found] = (member.readStale({ type: 'range', key: Buffer.from(soakKey(index)) }) as RangeReply).kvs;
+    // A write whose outcome was unknown is repeated, so there may be more versions than passes.
+    if (found === undefined || found.version < passes || !soakValue(data, index, passes).equals(found.value))
+      wrong += 1;
+    if (data.valueBytes > 65_536 || index % 256 === 0) await nextTurn();
+  }
+  return wrong;
+}

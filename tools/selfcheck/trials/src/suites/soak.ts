@@ -1,0 +1,267 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { connectStore, ServiceError, type StoreClient } from '@synod/services';
+import { thousands } from '@synod/tla';
+import { ensureEmptyDirectory, eventually, type Processes, superviseProcesses } from '../processes.js';
+import { formatReport, type TrialOptions, type TrialResult } from '../report.js';
+import { passes, type SoakData, soakKey, soakValue } from '../workload/soak-data.js';
+import type { SoakReport, SoakTask } from './soak-member.js';
+
+export interface SoakTrialOptions extends TrialOptions {
+  readonly quotaBytes: number;
+}
+
+interface Workload {
+  readonly valueBytes: number;
+  readonly keysPerRequest: number;
+}
+
+const workloads: readonly Workload[] = [
+  { valueBytes: 1_000_000, keysPerRequest: 1 },
+  { valueBytes: 1000, keysPerRequest: 100 },
+];
+
+const ids = ['a1', 'a2', 'a3'];
+const cluster = 'soak';
+const concurrency = 8;
+
+/** The bytes that the quota counts for each key, besides the key and its value. */
+const keyOverheadBytes = 200;
+
+/** How long a write may be retried, and how long members have to catch up or verify their keys. */
+const timeoutMs = 300_000;
+
+/** Stored data are the live keys and the retained history, as the store reports them at the end. */
+const maxRssBytes = (storedBytes: number): number => 2.5 * storedBytes + 200e6;
+const megabytes = (bytes: number): string => `${thousands(Math.round(bytes / 1e6))} MB`;
+
+/**
+ * `synod cluster --soak`: fills three members to the quota and overwrites every key twice, first with large values and then with
+ * small ones. The leader is killed and restarted meanwhile. No member may exit, lose a write, or exceed its bound on memory.
+ */
+export async function trySoak(options: SoakTrialOptions): Promise<TrialResult> {
+  const { host, folder, quotaBytes, signal } = options;
+  ensureEmptyDirectory(folder);
+  const failures: string[] = [];
+  const rows: (readonly string[])[] = [];
+  for (const workload of workloads) {
+    const dir = join(folder, String(workload.valueBytes));
+    const row = await soak({ ...options, folder: dir }, workload, failures);
+    if (row !== undefined) rows.push(row);
+    if (signal.aborted || failures.length > 0) break;
+    rmSync(dir, { recursive: true });
+  }
+  const headings = [
+    'value',
+    'stored',
+    'writes',
+    'slowest',
+    'snapshots',
+    'elections',
+    'peak RSS',
+    'RSS limit',
+  ];
+  return formatReport({
+    title: `soak test with a quota of ${megabytes(quotaBytes)}`,
+    lines: [['workloads', `${rows.length} of ${workloads.length} completed`]],
+    table: host.table(headings, rows),
+    isIncomplete: rows.length < workloads.length,
+    folder,
+    failures,
+    inconclusive: [],
+  });
+}
+
+/**
+ * Runs one workload on a new cluster.
+ *
+ * @returns its row of the table, if it completed
+ */
+async function soak(
+  options: SoakTrialOptions,
+  workload: Workload,
+  failures: string[],
+): Promise<readonly string[] | undefined> {
+  const { quotaBytes, signal, progress } = options;
+  const { valueBytes } = workload;
+  const keyBytes = soakKey(0).length + valueBytes + keyOverheadBytes;
+  // The quota admits a request only if all of it would fit in addition.
+  const data = { valueBytes, keys: Math.floor(quotaBytes / keyBytes) - workload.keysPerRequest };
+  const members = await soakMembers(options, data);
+  let client: StoreClient | undefined;
+  try {
+    await Promise.all(ids.map((id) => members.start(id)));
+    client = await connectStore(members.addresses, { cluster, wait: timeoutMs });
+    await client.quota({ bytes: quotaBytes });
+    const load = { ...options, ...workload, client, data, members };
+    const startedAt = performance.now();
+    const slowestMs = await writeAll(load);
+    const seconds = (performance.now() - startedAt) / 1000;
+    if (signal.aborted) return undefined;
+    const size = await client.quota();
+    const bytes = size.bytes + size.history;
+    progress('verifying every key on every member');
+    failures.push(...(await verify(members, bytes)));
+    const { peakRssBytes, snapshots, ballots } = members.seen;
+    return [
+      `${thousands(valueBytes)} B`,
+      megabytes(bytes),
+      `${megabytes((passes * data.keys * valueBytes) / seconds)}/s`,
+      `${(slowestMs / 1000).toFixed(1)} s`,
+      String(snapshots.size),
+      String(ballots.size),
+      megabytes(Math.max(...peakRssBytes.values())),
+      megabytes(maxRssBytes(bytes)),
+    ];
+  } catch (error) {
+    if (!signal.aborted) failures.push(`writing values of ${valueBytes} bytes failed: ${String(error)}`);
+    return undefined;
+  } finally {
+    failures.push(...members.failures);
+    await members.stop();
+    await client?.close();
+  }
+}
+
+interface SoakMembers extends Processes<never> {
+  readonly addresses: readonly string[];
+  readonly latest: ReadonlyMap<string, SoakReport>;
+  readonly seen: {
+    readonly peakRssBytes: Map<string, number>;
+    readonly wrongKeys: Map<string, number>;
+    readonly snapshots: Set<string>;
+    /** The ballots in which a member led. */
+    readonly ballots: Set<number>;
+  };
+}
+
+async function soakMembers({ host, folder }: SoakTrialOptions, data: SoakData): Promise<SoakMembers> {
+  const ports = (await host.freePorts(2 * ids.length)).map((port) => `127.0.0.1:${port}`);
+  const addresses = ports.slice(0, ids.length);
+  const members = Object.fromEntries(ids.map((id, at) => [id, addresses[at] as string]));
+  const latest = new Map<string, SoakReport>();
+  const seen: SoakMembers['seen'] = {
+    peakRssBytes: new Map(),
+    wrongKeys: new Map(),
+    snapshots: new Set(),
+    ballots: new Set(),
+  };
+  const processes = superviseProcesses<never>(host, (id) => {
+    const http = ports[ids.length + ids.indexOf(id)] as string;
+    const configuration = { id, cluster, members, http, etcd: '127.0.0.1:0', data: join(folder, id) };
+    const task: SoakTask = { id, configuration, data };
+    const child = host.startProcess(new URL('./soak-member.js', import.meta.url), task);
+    child.onSaid = (line) => {
+      const report = JSON.parse(line) as SoakReport;
+      latest.set(id, report);
+      seen.peakRssBytes.set(id, Math.max(seen.peakRssBytes.get(id) ?? 0, report.peakRssBytes));
+      if (report.wrongKeys !== undefined) seen.wrongKeys.set(id, report.wrongKeys);
+      if (report.snapshot > 0) seen.snapshots.add(`${id} ${report.snapshot}`);
+      if (report.isLeader) seen.ballots.add(report.ballot);
+    };
+    return child;
+  });
+  return { ...processes, addresses, latest, seen };
+}
+
+interface Load extends SoakTrialOptions, Workload {
+  readonly client: StoreClient;
+  readonly data: SoakData;
+  readonly members: SoakMembers;
+}
+
+/**
+ * Writes all passes, and restarts the leader halfway through.
+ *
+ * @returns the latency of the slowest request
+ */
+async function writeAll(load: Load): Promise<number> {
+  const { data, keysPerRequest, members, seed, signal, progress } = load;
+  let slowestMs = 0;
+  let restarted: Promise<void> | undefined;
+  for (let pass = 1; pass <= passes; pass += 1) {
+    let next = 0;
+    const write = async (): Promise<void> => {
+      while (next < data.keys && !signal.aborted) {
+        const first = next;
+        next = Math.min(first + keysPerRequest, data.keys);
+        progress(`values of ${data.valueBytes} bytes, pass ${pass} of ${passes}: ${thousands(next)} keys`);
+        if (pass === 2 && next > data.keys / 2) restarted ??= restartLeader(members);
+        const indexes = Array.from({ length: next - first }, (_, at) =>
+          scatter(first + at, seed + pass, data.keys),
+        );
+        const startedAt = performance.now();
+        await put(load, indexes, pass);
+        slowestMs = Math.max(slowestMs, performance.now() - startedAt);
+      }
+    };
+    await Promise.all(Array.from({ length: concurrency }, write));
+  }
+  await restarted;
+  return slowestMs;
+}
+
+/** A permutation of the keys, so that overwrites touch the whole store: the step is a prime that exceeds their number. */
+function scatter(position: number, offset: number, count: number): number {
+  return (position * (2_147_483_647 % count) + offset) % count;
+}
+
+async function put(
+  { client, data, members, signal }: Load,
+  indexes: readonly number[],
+  pass: number,
+): Promise<void> {
+  const success = indexes.map(
+    (at) => ({ type: 'put', key: soakKey(at), value: soakValue(data, at, pass) }) as const,
+  );
+  const deadline = performance.now() + timeoutMs;
+  for (;;) {
+    if (members.failures.length > 0) throw new Error('a member exited');
+    try {
+      await client.txn({ success });
+      return;
+    } catch (error) {
+      const isOverQuota = error instanceof ServiceError && error.code === 'no-space';
+      if (isOverQuota || signal.aborted || performance.now() > deadline) throw error;
+      await delay(100);
+    }
+  }
+}
+
+function restartLeader(members: SoakMembers): Promise<void> {
+  const id = ids.find((each) => members.latest.get(each)?.isLeader === true) ?? 'a1';
+  const restarted = members.end(id).then(() => members.start(id));
+  // It is awaited when the writes are over.
+  restarted.catch(() => {});
+  return restarted;
+}
+
+/**
+ * Checks every member's keys and peak memory.
+ *
+ * @returns one sentence per problem
+ */
+async function verify({ latest, seen, tell }: SoakMembers, storedBytes: number): Promise<readonly string[]> {
+  const until = (holds: () => boolean): Promise<true | undefined> =>
+    eventually(async () => holds() || undefined, timeoutMs, 200);
+  // Reports lag: wait for one from each member that was made after the last write.
+  const before = new Map(latest);
+  await until(() => ids.every((id) => latest.get(id) !== before.get(id)));
+  const applied = Math.max(...ids.map((id) => latest.get(id)?.applied ?? 0));
+  if (!(await until(() => ids.every((id) => (latest.get(id)?.applied ?? 0) >= applied))))
+    return [`the members did not catch up within ${timeoutMs / 1000} s.`];
+  for (const id of ids) tell(id, 'verify');
+  await until(() => seen.wrongKeys.size === ids.length);
+  return ids.flatMap((id) => {
+    const [wrongKeys, rss = 0] = [seen.wrongKeys.get(id), seen.peakRssBytes.get(id)];
+    const limit = maxRssBytes(storedBytes);
+    return [
+      ...(wrongKeys === undefined ? [`${id} did not verify its keys in time.`] : []),
+      ...((wrongKeys ?? 0) > 0 ? [`${id} lost acknowledged writes to ${wrongKeys} keys.`] : []),
+      ...(rss > limit
+        ? [`${id} reached an RSS of ${megabytes(rss)}; the limit is ${megabytes(limit)}.`]
+        : []),
+    ];
+  });
+}

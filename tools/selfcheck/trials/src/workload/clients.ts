@@ -1,0 +1,205 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { connectStore, type StoreClient } from '@synod/services';
+import { randomNumbers } from '@synod/spec';
+import { type Caller, checkHistories, createHistory, type History } from '../checks/history.js';
+import type { Members } from '../cluster.js';
+import { type Workload } from '../faults/scenarios.js';
+import { eventually } from '../processes.js';
+import { pickRandom } from '../random.js';
+import type { Findings } from '../report.js';
+import { type ServiceName, services, type Worker, write } from './services.js';
+
+/** A client that exercises one service. */
+interface ServiceClient {
+  readonly name: ServiceName;
+  readonly caller: Caller;
+  readonly client: StoreClient;
+  /** Connects another client. */
+  readonly connect: () => Promise<StoreClient>;
+}
+
+/** The clients that generate the workload. */
+export interface Clients {
+  readonly users: readonly ServiceClient[];
+  /** An extra client that writes to the store on demand. */
+  readonly writer: ServiceClient;
+  close(): Promise<void>;
+}
+
+/** The request timeout of each client of a service. One is short, to provoke unknown outcomes. */
+const requestTimeoutsMs = [10_000, 10_000, 400] as const;
+
+/**
+ * The maximum pause between a client's calls, and the time within which a call must succeed once a majority is healthy.
+ */
+const [maxThinkTimeMs, progressTimeoutMs] = [20, 30_000];
+
+const names = Object.keys(services) as ServiceName[];
+
+/** Connects clients to all members. */
+export async function openClients({ addresses }: Pick<Members, 'addresses'>): Promise<Clients> {
+  const open = async (name: ServiceName, callerName: string, timeout: number): Promise<ServiceClient> => {
+    const connect = (): Promise<StoreClient> =>
+      connectStore(Object.values(addresses), { ttl: 5000, timeout });
+    return { name, caller: { name: callerName, incarnation: 0 }, client: await connect(), connect };
+  };
+  const users = await Promise.all(
+    names.flatMap((name) => requestTimeoutsMs.map((timeout, at) => open(name, `${name}-${at + 1}`, timeout))),
+  );
+  const writer = await open('store', 'writer', requestTimeoutsMs[0]);
+  return {
+    users,
+    writer,
+    async close() {
+      await Promise.all([...users, writer].map(({ client }) => client.close().catch(() => {})));
+    },
+  };
+}
+
+export interface WorkloadOptions {
+  readonly clients: Clients;
+  readonly members: Pick<Members, 'ask'>;
+  readonly seed: number;
+  /** Where the histories are saved if a check fails. */
+  readonly folder: string;
+}
+
+/** Runs all clients and a watcher while `nemesis` injects faults, then checks what they observed. */
+export async function runWorkload(
+  { clients: { users, writer }, members, seed, folder }: WorkloadOptions,
+  nemesis: (load: Workload) => Promise<void>,
+  findings: Findings,
+): Promise<void> {
+  // Prefixes all keys of this round.
+  const keyPrefix = `r${seed}/`;
+  const histories = new Map(names.map((name) => [name, createHistory(name, services[name].model)]));
+  const historyOf = (name: ServiceName): History => histories.get(name) as History;
+  const stop = new AbortController();
+  const work = async (user: ServiceClient, at: number): Promise<void> => {
+    const random = randomNumbers(seed * 100 + at);
+    const { randomOperation, keys } = services[user.name];
+    while (!stop.signal.aborted) {
+      await randomOperation(
+        createWorker(user, historyOf(user.name), {
+          random,
+          keyPrefix,
+          key: pickRandom(random, keys),
+        }),
+      );
+      await delay(random() * maxThinkTimeMs);
+    }
+  };
+  const working = Promise.all(users.map(work));
+  // The rejection is handled where `working` is awaited.
+  working.catch(() => {});
+  const watching = watchChanges(writer.client, keyPrefix);
+  const retryUntilSuccess = async (user: ServiceClient, key: string, call: typeof write): Promise<void> => {
+    const worker = createWorker(user, historyOf(user.name), { random: Math.random, keyPrefix, key });
+    if ((await eventually(() => call(worker), progressTimeoutMs, maxThinkTimeMs)) === undefined)
+      throw noProgressError(user.name, key);
+  };
+  const load: Workload = {
+    awaitWrite: () => retryUntilSuccess(writer, 's1', write),
+    async readFrom(member, durationMs) {
+      const until = performance.now() + durationMs;
+      const readRepeatedly = async (key: string): Promise<void> => {
+        const caller = { name: `${member}-${key}`, incarnation: 0 };
+        const call = { f: 'get', key, work: () => members.ask(member, keyPrefix + key) };
+        for (; performance.now() < until; await delay(1)) await historyOf('store').call(caller, call);
+      };
+      await Promise.all(services.store.keys.map(readRepeatedly));
+    },
+  };
+  try {
+    await nemesis(load);
+    stop.abort();
+    await working;
+    // Finish by reading every key.
+    const readAll = async (user: ServiceClient): Promise<void> => {
+      const { keys, read } = services[user.name];
+      for (const key of keys) await retryUntilSuccess(user, key, read);
+    };
+    await Promise.all(Array.from(new Map(users.map((user) => [user.name, user])).values(), readAll));
+    findings.failures.push(...(await watching.end()));
+  } catch (error) {
+    // A call timed out, a member failed to restart, or a client received an unexpected error.
+    findings.failures.push(error instanceof Error ? error.message : String(error));
+  } finally {
+    stop.abort();
+  }
+  const earlierChanges = findings.services.get('watches')?.operations ?? 0;
+  findings.services.set('watches', { operations: earlierChanges + watching.changes, unknown: 0 });
+  checkHistories([...histories.values()], folder, findings);
+}
+
+function createWorker(
+  { client, connect, caller }: ServiceClient,
+  history: History,
+  context: Pick<Worker, 'random' | 'keyPrefix' | 'key'>,
+): Worker {
+  const call: Worker['call'] = (f, work, more) =>
+    history.call(caller, { f, key: context.key, work, ...more });
+  return { client, connect, caller, call, ...context };
+}
+
+/** The error for a call that does not succeed although a majority is healthy. */
+function noProgressError(service: string, key: string): Error {
+  return new Error(
+    `${service} has not answered for ${key} in ${progressTimeoutMs / 1000} s, although a majority is well.`,
+  );
+}
+
+/** Watches all keys of a round. Each change must arrive exactly once, in revision order. */
+interface Watcher {
+  /** The number of changes received. */
+  readonly changes: number;
+  /**
+   * Writes a sentinel key and waits for its event.
+   *
+   * @returns one sentence per problem
+   * @throws if the event does not arrive in time
+   */
+  end(): Promise<readonly string[]>;
+}
+
+export function watchChanges(client: Pick<StoreClient, 'watch' | 'put'>, keyPrefix: string): Watcher {
+  const stop = new AbortController();
+  const problems: string[] = [];
+  const versions = new Map<string, number>();
+  const sentinel = `${keyPrefix}end`;
+  let changes = 0;
+  let lastRevision = 0;
+  const watch = async (): Promise<void> => {
+    for await (const { revision, events } of client.watch({ prefix: keyPrefix }, { signal: stop.signal })) {
+      if (revision <= lastRevision)
+        problems.push(`a watcher was told of revision ${revision} after ${lastRevision}`);
+      lastRevision = revision;
+      for (const { type, kv } of events) {
+        changes += 1;
+        const key = kv.key.toString();
+        const before = versions.get(key);
+        // Changes from before the watch started do not count as missing.
+        if (type === 'put' && before !== undefined && kv.version !== before + 1)
+          problems.push(`a watcher saw version ${kv.version} of ${key} after version ${before}`);
+        versions.set(key, type === 'put' ? kv.version : 0);
+      }
+      if (versions.has(sentinel)) return;
+    }
+  };
+  const watching = watch();
+  // The rejection is handled in `end`.
+  watching.catch(() => {});
+  return {
+    get changes() {
+      return changes;
+    },
+    async end() {
+      // If the write's outcome is unknown, the wait below decides: the event arrives or times out.
+      await client.put(sentinel, '').catch(() => {});
+      const timedOut = await Promise.race([watching, delay(progressTimeoutMs, true, { ref: false })]);
+      stop.abort();
+      if (timedOut === true) throw noProgressError('the store', sentinel);
+      return problems;
+    },
+  };
+}

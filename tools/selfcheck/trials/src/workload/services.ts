@@ -1,0 +1,214 @@
+import { lock, type Model, register, store } from '@synod/linearizable';
+import type { StoreClient, Stored } from '@synod/services';
+import type { Call, Caller } from '../checks/history.js';
+import { pickRandom, type Random } from '../random.js';
+
+/** The context in which a client calls a service on one key and records the calls. */
+export interface Worker {
+  readonly client: StoreClient;
+  /** Connects another client. */
+  readonly connect: () => Promise<StoreClient>;
+  readonly caller: Caller;
+  readonly random: Random;
+  readonly key: string;
+  /** Prefixes all keys of the round. */
+  readonly keyPrefix: string;
+  /**
+   * Makes a call, and records its invocation and its response.
+   *
+   * @returns undefined if the call failed or its outcome is unknown
+   */
+  readonly call: <T>(
+    f: string,
+    work: () => Promise<T>,
+    more?: Partial<Pick<Call<T>, 'key' | 'value' | 'answer'>>,
+  ) => Promise<T | undefined>;
+}
+
+/** The workload of one service. */
+interface ServiceWorkload {
+  /** The sequential model that its history must be linearizable against. */
+  readonly model: Model<never>;
+  readonly keys: readonly [string, ...string[]];
+  /** Performs one random operation. */
+  readonly randomOperation: (worker: Worker) => Promise<unknown>;
+  /**
+   * Reads the final value.
+   *
+   * @returns undefined if the read failed
+   */
+  readonly read: (worker: Worker) => Promise<unknown>;
+}
+
+/** A counter whose `add` returns the new count, so a call that executes twice skips a number. */
+const counter: Model<number> = {
+  name: 'counter',
+  init: 0,
+  reads: (f) => f === 'read',
+  step(count, f, _, answer) {
+    const next = f === 'add' ? count + 1 : count;
+    return answer === undefined || answer === next ? next : undefined;
+  },
+  answer: (count, f) => (f === 'add' ? count + 1 : count),
+};
+
+/** A write-once register: `propose` returns the decided value, whichever client proposed it. */
+const writeOnceRegister: Model = {
+  name: 'decided value',
+  init: null,
+  reads: (f) => f === 'read',
+  step(value, f, proposed, answer) {
+    const next = f === 'propose' ? (value ?? proposed) : value;
+    return answer === undefined || answer === next ? next : undefined;
+  },
+  answer: (value, f, proposed) => (f === 'propose' ? (value ?? proposed) : value),
+};
+
+let valueCount = 0;
+/** Returns a value that no other call writes. */
+const uniqueValue = (): string => {
+  valueCount += 1;
+  return `v${valueCount}`;
+};
+
+/**
+ * Writes a unique value.
+ *
+ * @returns undefined if the write failed or its outcome is unknown
+ */
+export function write({ client, call, keyPrefix, key }: Worker): Promise<unknown> {
+  const value = uniqueValue();
+  return call('put', () => client.put(keyPrefix + key, value), { value });
+}
+
+/** Converts a stored key to its form in a history, with the value as a string. */
+function toHistoryValue({ value, createRevision, modRevision, version }: Stored): object {
+  return { value: value.toString(), createRevision, modRevision, version };
+}
+
+/** Puts, gets, deletes, and transactions that change two keys atomically. */
+const keyValues: ServiceWorkload = {
+  model: store() as Model<never>,
+  keys: ['s1', 's2', 's3'],
+  async randomOperation(worker) {
+    const { client, caller, call, random, keyPrefix, key } = worker;
+    const roll = random();
+    if (roll < 0.45) return keyValues.read(worker);
+    if (roll < 0.7) return write(worker);
+    if (roll < 0.75) return call('delete', () => client.delete(keyPrefix + key));
+    const [value, other] = [uniqueValue(), pickRandom(random, keyValues.keys)];
+    const condition = { target: 'value', result: '=', value: caller.lastRead ?? '' } as const;
+    const changes = [...new Set([key, other])];
+    const work = () =>
+      client.txn({
+        compare: [{ key: keyPrefix + key, ...condition }],
+        success: changes.map((at) => ({ type: 'put', key: keyPrefix + at, value })),
+        failure: [{ type: 'range', keys: keyPrefix + other }],
+      });
+    return call('txn', work, {
+      key: undefined,
+      value: {
+        compare: [{ key, ...condition }],
+        success: changes.map((at) => ({ type: 'put', key: at, value })),
+        failure: [{ type: 'get', key: other }],
+      },
+      answer: ({ revision, succeeded, responses }) => ({
+        revision,
+        succeeded,
+        responses: responses.map((response) =>
+          response.type === 'range' ? { kvs: response.kvs.map(toHistoryValue) } : {},
+        ),
+      }),
+    });
+  },
+  async read({ client, caller, call, keyPrefix, key }) {
+    const found = await call('get', () => client.range(keyPrefix + key), {
+      answer: ({ revision, kvs }) => ({ revision, kvs: kvs.map(toHistoryValue) }),
+    });
+    for (const { value } of found?.kvs ?? []) caller.lastRead = value.toString();
+    return found;
+  },
+};
+
+/** Uses the version of a key as a counter, because each write increments it. */
+const counts: ServiceWorkload = {
+  model: counter as Model<never>,
+  keys: ['c1', 'c2'],
+  randomOperation: ({ client, call, keyPrefix, key }) =>
+    call('add', () => client.put(keyPrefix + key, '+', { prevKv: true }), {
+      answer: ({ prevKv }) => (prevKv?.version ?? 0) + 1,
+    }),
+  read: ({ client, call, keyPrefix, key }) =>
+    call('read', async () => (await client.get(keyPrefix + key))?.version ?? 0),
+};
+
+/** Variables with get, set and compare-and-set. */
+const variables: ServiceWorkload = {
+  model: register() as Model<never>,
+  keys: ['v1', 'v2'],
+  async randomOperation(worker) {
+    const { client, caller, call, random, keyPrefix, key } = worker;
+    const variable = client.variable(keyPrefix + key);
+    const roll = random();
+    if (roll < 0.4) return variables.read(worker);
+    const value = uniqueValue();
+    if (roll < 0.6) return call('set', () => variable.set(value), { value, answer: () => null });
+    const before = caller.lastRead;
+    return call('cas', () => variable.compareAndSet(before, value), { value: [before ?? null, value] });
+  },
+  async read({ client, caller, call, keyPrefix, key }) {
+    const value = await call('read', async () => (await client.variable(keyPrefix + key).get()) ?? null);
+    if (typeof value === 'string') caller.lastRead = value;
+    return value;
+  },
+};
+
+/** Write-once names: one proposal wins, and all clients learn the winner. */
+const names: ServiceWorkload = {
+  model: writeOnceRegister as Model<never>,
+  keys: Array.from({ length: 40 }, (_, at) => `n${at}`) as [string, ...string[]],
+  randomOperation({ client, call, keyPrefix, key }) {
+    const value = uniqueValue();
+    return call('propose', () => client.variable(keyPrefix + key).propose(value), { value });
+  },
+  read: ({ client, call, keyPrefix, key }) =>
+    call('read', async () => (await client.variable(keyPrefix + key).query()) ?? null),
+};
+
+/** Briefly held locks, and writes that only the holder may make. */
+const locks: ServiceWorkload = {
+  model: lock() as Model<never>,
+  keys: ['l1'],
+  async randomOperation({ client, connect, call, random, keyPrefix, key }) {
+    // Occasionally the holder disconnects without releasing. The lock must become free when its lease expires.
+    const doomedClient = random() < 0.05 ? await connect() : undefined;
+    const held = await call(
+      'acquire',
+      () =>
+        (doomedClient ?? client).lock(keyPrefix + key, { ttl: 2000, signal: AbortSignal.timeout(10_000) }),
+      { answer: ({ token }) => token },
+    );
+    if (held === undefined) return doomedClient?.close();
+    const { token: value } = held;
+    const success = [{ type: 'put', key: `${keyPrefix}${key}/held`, value: '' }] as const;
+    for (let times = 3 * random(); times > 0; times -= 1)
+      await call('holds', () => client.txn({ compare: [held.held], success }), {
+        value,
+        answer: ({ succeeded }) => succeeded,
+      });
+    if (doomedClient !== undefined) await doomedClient.close();
+    else await call('release', () => held.release(), { value, answer: () => null });
+    return held;
+  },
+  read: (worker) => locks.randomOperation({ ...worker, random: () => 0.5 }),
+};
+
+export type ServiceName = 'store' | 'counter' | 'variables' | 'names' | 'locks';
+
+export const services: Readonly<Record<ServiceName, ServiceWorkload>> = {
+  store: keyValues,
+  counter: counts,
+  variables,
+  names,
+  locks,
+};
