@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { actionTexts } from './action-texts.mjs';
-import { judgeLog } from './dist/worker/validate-trace.js';
+import { validateTraceFiles } from './dist/worker/validate-trace.js';
 
 const here = import.meta.dirname;
 const workspace = resolve(here, '../..');
@@ -81,7 +81,7 @@ async function bundledFiles() {
     actions: await actionTexts(workspace),
     log: { name, text },
     // Validated at build time, so that the first screen does not wait for the worker.
-    judged: await judgeLog([{ name, bytes: Buffer.from(text) }], source),
+    judged: await validateTraceFiles([{ name, bytes: Buffer.from(text) }], source),
     offered: offered(),
   };
 }
