@@ -7,31 +7,31 @@ import { type TranscriptionName, transcriptions } from '@synod/models/internal';
 import { InputError } from '@synod/tla';
 import { type AnyNode, type Comment, type Program, parse } from 'acorn';
 
-/** A compiled file of a transcription, parsed, and the TypeScript that it was compiled from. */
+/** A parsed compiled file of a transcription, linked to its TypeScript source. */
 export interface SourceFile {
   readonly transcription: TranscriptionName;
-  /** `Phase2b.js`; `MultiPaxos/actions.js` in a package with several modules. */
+  /** For example `Phase2b.js`, or `MultiPaxos/actions.js` in a package with several modules. */
   readonly file: string;
   readonly text: string;
   readonly program: Program;
-  /** A node's text in one line, without comments. */
+  /** A node's source text on one line, without comments. */
   textOf(node: AnyNode): string;
-  /** The line of the TypeScript that an offset of the compiled file comes from, and its trailing comment. */
+  /** Maps an offset in the compiled file to its TypeScript line and that line's trailing comment. */
   origin(offset: number): { readonly line: number; readonly conjunct: string };
 }
 
-/** The folder of a package of this repository. */
+/** The directory of a Synod package. */
 export function packageFolder(name: string): string {
   return dirname(dirname(fileURLToPath(import.meta.resolve(`@synod/${name}`))));
 }
 
-/** Files that define nothing. */
-const nothing = new Set(['index.js', 'state.js']);
+/** Files that contain no definitions. */
+const skippedFiles = new Set(['index.js', 'state.js']);
 
 /**
- * The compiled files of a package's modules, in the order of their names.
+ * Reads the compiled files of a package's modules, sorted by name.
  *
- * @throws InputError if it has not been built
+ * @throws InputError if the package has not been built
  */
 export async function sourceFiles(transcription: TranscriptionName): Promise<readonly SourceFile[]> {
   const folder = packageFolder(transcription);
@@ -44,14 +44,14 @@ export async function sourceFiles(transcription: TranscriptionName): Promise<rea
     );
   });
   const compiled = names
-    .filter((file) => file.endsWith('.js') && !nothing.has(basename(file)))
-    .filter((file) => moduleIn({ transcription, file }) !== undefined)
+    .filter((file) => file.endsWith('.js') && !skippedFiles.has(basename(file)))
+    .filter((file) => findModule({ transcription, file }) !== undefined)
     .toSorted();
   const read = await Promise.all(compiled.map((file) => readSource(transcription, folder, file)));
   return read.filter((source) => source !== undefined);
 }
 
-/** Reads a compiled file; nothing if its TypeScript is gone: an earlier build left it there. */
+/** Returns undefined for a stale build output whose TypeScript source no longer exists. */
 async function readSource(
   transcription: TranscriptionName,
   folder: string,
@@ -82,50 +82,51 @@ async function readSource(
 }
 
 function withoutComments(text: string, comments: readonly Comment[], { start, end }: AnyNode): string {
-  let kept = '';
+  let result = '';
   let from = start;
   for (const comment of comments) {
     if (comment.start < start || comment.end > end) continue;
-    kept += text.slice(from, comment.start);
+    result += text.slice(from, comment.start);
     from = comment.end;
   }
-  return (kept + text.slice(from, end)).replace(/\s+/g, ' ');
+  return (result + text.slice(from, end)).replace(/\s+/g, ' ');
 }
 
-/** Something that a file defines at its top level. */
+/** A top-level definition in a file. */
 export interface Definition {
   readonly name: string;
   readonly node: AnyNode;
-  /** Whether it is an object that puts definitions together for engines to run. */
-  readonly wiring: boolean;
+  /** Whether it is an object that assembles definitions into a specification for the engines. */
+  readonly isWiring: boolean;
 }
 
-/** The definitions in a file. */
 export function* definitions({ program }: SourceFile): Iterable<Definition> {
   for (const statement of program.body) {
     const node = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
-    if (node?.type === 'FunctionDeclaration') yield { name: node.id.name, node, wiring: false };
+    if (node?.type === 'FunctionDeclaration') yield { name: node.id.name, node, isWiring: false };
     if (node?.type !== 'VariableDeclaration') continue;
     for (const declarator of node.declarations) {
       if (declarator.id.type !== 'Identifier') continue;
-      const wiring = declarator.init?.type === 'ObjectExpression';
-      yield { name: declarator.id.name, node: declarator, wiring };
+      const isWiring = declarator.init?.type === 'ObjectExpression';
+      yield { name: declarator.id.name, node: declarator, isWiring };
     }
   }
 }
 
-/** The place of a definition: the package, and the file of its `dist` folder. */
-export type Place = Pick<SourceFile, 'transcription' | 'file'>;
+/** A package and a file in its `dist` directory. */
+export type CompiledFile = Pick<SourceFile, 'transcription' | 'file'>;
 
-/** The module that a file transcribes: `Paxos`. */
-export function moduleOf(place: Place): string {
-  const module = moduleIn(place);
-  if (module === undefined) throw new Error(`${place.transcription}/${place.file} transcribes nothing`);
+/** The name of the module that a file transcribes, such as `Paxos`. */
+export function moduleOf(location: CompiledFile): string {
+  const module = findModule(location);
+  if (module === undefined) throw new Error(`${location.transcription}/${location.file} transcribes nothing`);
   return module;
 }
 
-/** The same; undefined for a file beside the folders of several modules. */
-function moduleIn({ transcription, file }: Place): string | undefined {
+/**
+ * Like `moduleOf`, but returns undefined for a file outside the module directories of a package with several modules.
+ */
+function findModule({ transcription, file }: CompiledFile): string | undefined {
   const modules = transcriptions.filter(({ package: name }) => name === transcription);
   const [only, second] = modules.map(({ specification }) => specification.name);
   if (second === undefined) return only;

@@ -1,9 +1,11 @@
 export type { TranscriptionName } from '@synod/models/internal';
+export { catalogue } from './catalogue.js';
+export type { Catch } from './check-model.js';
+export type { Judgement } from './evaluate.js';
+export type { DamagedModel, Host, HostedModel } from './host.js';
 export type { Change, Mutant } from './mutant.js';
-export { catalogue } from './mutant-catalogue.js';
-export type { HiddenMistake, Mistake, Patch, Place } from './protocol/mistake.js';
-export { hiddenMistakes, mistakes, protocolMarkdown } from './protocol/mistake-catalogue.js';
-export type { GuardsOf } from './protocol/paxos-disagreement.js';
+export type { HiddenMistake, Mistake, Patch, Place } from './protocol/bug.js';
+export { hiddenMistakes, mistakes, protocolMarkdown } from './protocol/catalogue.js';
 export {
   type DeployedResult,
   type ProtocolReport,
@@ -11,9 +13,10 @@ export {
   type ProtocolRunOptions,
   protocolExitCode,
   runProtocolMutants,
-} from './protocol/run-protocol-mutants.js';
+} from './protocol/run.js';
 export type { Scenario } from './protocol/scenario.js';
-export type { Found, Trial } from './protocol/try-protocol.js';
+export type { Found, Trial } from './protocol/simulate.js';
+export type { GuardsOf } from './protocol/validate-paxos.js';
 export {
   exitCode,
   type Outcome,
@@ -21,7 +24,6 @@ export {
   type Result,
   type RunOptions,
   runMutants,
-} from './run-mutants.js';
-export type { Catch, DamagedModel, Host, HostedModel, Judgement } from './try-model.js';
+} from './run.js';
 export { witnesses } from './witnesses/index.js';
-export type { StateWitness, TestWitness, Witness } from './witnesses/mutant-witness.js';
+export type { StateWitness, TestWitness, Witness } from './witnesses/witness.js';

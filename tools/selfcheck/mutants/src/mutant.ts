@@ -1,7 +1,7 @@
 import type { TranscriptionName } from '@synod/models/internal';
-import type { Reach } from './damage-reach.js';
+import type { Reach } from './reach.js';
 
-/** A piece of a compiled file, and what is to stand there instead. Offsets are in characters. */
+/** A text replacement in a compiled file. Offsets are in characters. */
 export interface Change {
   readonly start: number;
   readonly end: number;
@@ -10,25 +10,25 @@ export interface Change {
   readonly text: string;
 }
 
-/** A transcription damaged in one place. */
+/** A transcription with one mutation. */
 export interface Mutant {
-  /** `Paxos!Phase2b:m.bal>=→>`: the same as long as the damaged text is, wherever it stands. */
+  /** For example, `Paxos!Phase2b:m.bal>=→>`. It depends on the mutated text and not on its position. */
   readonly id: string;
-  /** `Paxos!Phase2b`: the module and the definition in it. */
+  /** The mutated definition, such as `Paxos!Phase2b`. */
   readonly definition: string;
-  /** The kind of damage: "a guard dropped". */
+  /** The name of the mutation operator, such as "a guard dropped". */
   readonly damage: string;
-  /** The package, and the file of its `dist` folder that is changed. */
+  /** The mutated package. `file` is relative to its `dist` directory. */
   readonly transcription: TranscriptionName;
   readonly file: string;
   readonly change: Change;
-  /** The expression before and after, without comments. */
+  /** The expression before the mutation, without comments. `mutated` is the expression after it. */
   readonly original: string;
   readonly mutated: string;
-  /** Where it stands in the TypeScript, the file as seen from the repository's root. */
+  /** The location in the TypeScript source, relative to the repository root. */
   readonly source: { readonly file: string; readonly line: number };
-  /** The text of the specification on that line: the conjunct that is damaged. Empty where there is none. */
+  /** The TLA+ conjunct that the mutated line quotes, or an empty string. */
   readonly conjunct: string;
-  /** The things that the damage can change. */
+  /** What the mutation can affect. */
   readonly reach: Reach;
 }

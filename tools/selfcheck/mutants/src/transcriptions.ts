@@ -8,4 +8,4 @@ export {
   transcriptionOf,
   transcriptions,
 } from '@synod/models/internal';
-export { triedModels } from './tried-models.js';
+export { triedModels } from './models.js';

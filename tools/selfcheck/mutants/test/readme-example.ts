@@ -1,7 +1,7 @@
 import { catalogue } from '@synod/mutants';
 
-/** How each definition of a module can be damaged: the definition, and what stands there instead. */
-export async function damages(definition: string): Promise<readonly string[]> {
+/** Lists the mutations of a definition, each as its original and its mutated code. */
+export async function mutations(definition: string): Promise<readonly string[]> {
   const mutants = await catalogue();
   return mutants
     .filter((mutant) => mutant.definition === definition)

@@ -1,34 +1,41 @@
 import type { Send, StoreClient } from '@synod/services';
-import type { Entry, Machine, Parts } from './service-parts.js';
+import type { Entry, Machine, ServiceInternals } from './internals.js';
 
-/** The key-value store with its sessions and clients, without log, network and disk: each entry is executed at once. */
+/**
+ * The key-value store with its sessions and a client, but without a log, a network or a disk. Each entry executes
+ * immediately.
+ */
 export interface MemoryService {
   readonly machine: Machine;
   readonly client: StoreClient;
-  /** The questions that were asked. */
-  readonly questions: readonly { readonly type: string }[];
-  /** Executes an entry. @returns its index, which is the number of a session that it opens */
+  /** The queries that have been made. */
+  readonly queries: readonly { readonly type: string }[];
+  /**
+   * Executes an entry.
+   *
+   * @returns its index, which is also the id of a session that it opens
+   */
   readonly put: (entry: Entry) => number;
-  /** Another member goes on, from a snapshot. */
-  moveOn(): Promise<void>;
+  /** Replaces the member with a new one that is restored from a snapshot. */
+  restoreFromSnapshot(): Promise<void>;
 }
 
 export interface MemoryServiceOptions {
-  /** Whether answers are lost, and entries come a second time, later. */
+  /** Whether to drop some responses and deliver some entries again later. */
   readonly isUnreliable?: boolean;
-  /** The time after which a caller is told that there is no answer, in milliseconds. */
+  /** The request timeout, in milliseconds. */
   readonly timeout?: number;
 }
 
-export function memoryService(
-  parts: Parts,
+export function createMemoryService(
+  parts: ServiceInternals,
   { isUnreliable = false, timeout = 2000 }: MemoryServiceOptions = {},
 ): MemoryService {
   const { createStateMachine, store, openSession, encodeEntry, encodeData, decodeResult, createStoreClient } =
     parts;
   let member = createStateMachine(store());
   let index = 0;
-  const questions: { readonly type: string }[] = [];
+  const queries: { readonly type: string }[] = [];
   const execute = (entry: Uint8Array): number => {
     index += 1;
     member.apply(index, entry);
@@ -47,11 +54,11 @@ export function memoryService(
   const service = {
     execute: async (command: unknown) => (await session).execute(command),
     async read(question: { readonly type: string }) {
-      questions.push(question);
+      queries.push(question);
       return decodeResult(encodeData({ answer: member.query(question) }));
     },
     follow: (question: () => unknown, signal?: AbortSignal) =>
-      changes((hear) => member.follow(question(), hear, () => {}), signal),
+      changes((onEvent) => member.follow(question(), onEvent, () => {}), signal),
     openSession: (ttl: number) => openSession(send, { ttl, timeout }),
     close: async () => (await session).close(),
   };
@@ -60,11 +67,11 @@ export function memoryService(
       return member;
     },
     client: createStoreClient(service),
-    questions,
+    queries,
     put: (entry) => execute(encodeEntry(entry)),
-    async moveOn() {
+    async restoreFromSnapshot() {
       const next = createStateMachine(store());
-      await next.restore(bytesIn(member.snapshot()));
+      await next.restore(toByteChunks(member.snapshot()));
       member = next;
     },
   };
@@ -72,29 +79,29 @@ export function memoryService(
 
 const someCommand: Entry = { type: 'run', session: 0, sequence: 0, forget: 0, command: new Uint8Array() };
 
-export async function* bytesIn(
-  pieces: AsyncIterable<Uint8Array | string>,
+export async function* toByteChunks(
+  chunks: AsyncIterable<Uint8Array | string>,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  for await (const piece of pieces) yield typeof piece === 'string' ? Buffer.from(piece) : piece;
+  for await (const chunk of chunks) yield typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
 }
 
-/** Goes through what is heard. */
+/** Adapts a subscription to an async iterator. */
 async function* changes(
-  follow: (hear: (event: unknown) => boolean) => () => void,
+  follow: (onEvent: (event: unknown) => boolean) => () => void,
   signal?: AbortSignal,
 ): AsyncGenerator<unknown, void, undefined> {
-  const heard: unknown[] = [];
-  let wake = nothing;
+  const pending: unknown[] = [];
+  let wake = noop;
   signal?.addEventListener('abort', () => wake());
   const stop = follow((event) => {
-    heard.push(event);
+    pending.push(event);
     wake();
     return true;
   });
   try {
     for (;;) {
       if (signal?.aborted === true) return;
-      if (heard.length > 0) yield heard.shift();
+      if (pending.length > 0) yield pending.shift();
       else
         await new Promise<void>((resolve) => {
           wake = resolve;
@@ -105,4 +112,4 @@ async function* changes(
   }
 }
 
-function nothing(): void {}
+function noop(): void {}

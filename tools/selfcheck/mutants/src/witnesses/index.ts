@@ -1,18 +1,18 @@
-import { type Witness, withTestFile } from './mutant-witness.js';
-import { assumptions } from './table/assumption-witnesses.js';
-import { consensus } from './table/consensus-witnesses.js';
-import { multiPaxosActions } from './table/multi-paxos-action-witnesses.js';
-import { multiPaxosInvariants } from './table/multi-paxos-invariant-witnesses.js';
-import { multiPaxosTypes } from './table/multi-paxos-type-witnesses.js';
-import { paxosActions } from './table/paxos-action-witnesses.js';
-import { paxosInvariant } from './table/paxos-invariant-witnesses.js';
-import { paxosTypes } from './table/paxos-type-witnesses.js';
-import { replicatedLogActions } from './table/replicated-log-action-witnesses.js';
-import { replicatedLogInvariants } from './table/replicated-log-invariant-witnesses.js';
-import { replicatedLogTypes } from './table/replicated-log-type-witnesses.js';
-import { voting } from './table/voting-witnesses.js';
+import { assumptions } from './table/assumptions.js';
+import { consensus } from './table/consensus.js';
+import { multiPaxosActions } from './table/multi-paxos-actions.js';
+import { multiPaxosInvariants } from './table/multi-paxos-invariants.js';
+import { multiPaxosTypes } from './table/multi-paxos-types.js';
+import { paxosActions } from './table/paxos-actions.js';
+import { paxosInvariant } from './table/paxos-invariant.js';
+import { paxosTypes } from './table/paxos-types.js';
+import { replicatedLogActions } from './table/replicated-log-actions.js';
+import { replicatedLogInvariants } from './table/replicated-log-invariants.js';
+import { replicatedLogTypes } from './table/replicated-log-types.js';
+import { voting } from './table/voting.js';
+import { type Witness, withTestFile } from './witness.js';
 
-/** The witnesses of all mutants that no model tells from the specification. */
+/** The witnesses for all mutants that no bounded model distinguishes from the specification. */
 export const witnesses: readonly Witness[] = [
   ...consensus,
   ...assumptions,

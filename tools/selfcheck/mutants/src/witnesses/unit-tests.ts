@@ -7,39 +7,39 @@ import { inspect, isDeepStrictEqual } from 'node:util';
 import { type TranscriptionName, transcribedPackages } from '@synod/models/internal';
 import { InputError, key, type TlaValue } from '@synod/tla';
 import { packageFolder } from '../compiled-source.js';
-import { importCopy, type Tree, unapplied, withTree } from '../damaged-tree.js';
+import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
 import type { Mutant } from '../mutant.js';
-import { notEvaluated, rethrowUnlessFromMutant } from '../mutant-errors.js';
-import type { Difference } from './mutant-witness.js';
+import { importCopy, type MutatedTree, unapplied, withTree } from '../tree.js';
 import { takeTests } from './vitest-subset.js';
+import type { Difference } from './witness.js';
 
 /**
- * Runs the unit tests of a file with a mutant and without it: the first difference, if there is one.
+ * Runs a file of unit tests with and without a mutant, and returns the first difference, if any.
  *
- * @param file in the `src` of the damaged package: `Inv.test.ts`
- * @param tree has the mutant alone
- * @param beneath is applied both times
+ * @param file relative to the `src` of the mutated package, such as `Inv.test.ts`
+ * @param tree contains only this mutant
+ * @param beneath a second mutant that is applied in both runs
  * @throws InputError if the tests cannot be loaded, as in an installed package
  */
 export type UnitTests = (
   file: string,
   mutant: Mutant,
-  tree: Tree,
+  tree: MutatedTree,
   beneath: Mutant | undefined,
 ) => Promise<Difference | undefined>;
 
-/** The result of a test; of one that fails, the value that it expects and the one that it finds. */
+/** The result of a test, with the expected and actual values if it failed. */
 interface Result {
   readonly title: string;
   readonly failure?: { readonly expected: unknown; readonly actual: unknown };
 }
 
 /**
- * The unit tests of the transcriptions, as they stand in this clone. They are compiled when they are first needed.
+ * Creates a runner for the unit tests of the transcriptions in this checkout. The tests are compiled on first use.
  *
- * @param scratch the folder for copies
+ * @param scratch the directory for copies
  */
-export function unitTests(scratch: string): UnitTests {
+export function createUnitTestRunner(scratch: string): UnitTests {
   let compiled: string | undefined;
   const before = new Map<string, readonly Result[]>();
 
@@ -47,38 +47,41 @@ export function unitTests(scratch: string): UnitTests {
     compiled ??= compile(scratch);
     const tests = { compiled, name: mutant.transcription, file };
     const below = beneath === undefined ? [] : [beneath];
-    const which = [tests.name, file, beneath?.id].join(' ');
-    const without =
-      before.get(which) ??
-      (await withTree([unapplied(mutant), ...below], scratch, (own) => allResults(tests, own)));
-    before.set(which, without);
-    const broken = without.find(({ failure }) => failure !== undefined);
+    const cacheKey = [tests.name, file, beneath?.id].join(' ');
+    const baseline =
+      before.get(cacheKey) ??
+      (await withTree([unapplied(mutant), ...below], scratch, (mutatedTree) =>
+        allResults(tests, mutatedTree),
+      ));
+    before.set(cacheKey, baseline);
+    const broken = baseline.find(({ failure }) => failure !== undefined);
     if (beneath === undefined && broken !== undefined) {
       throw new Error(`the test "${broken.title}" in ${file} fails without any damage`);
     }
-    const compare = (own: Tree): Promise<Difference | undefined> => firstDifference(tests, own, without);
+    const compare = (mutatedTree: MutatedTree): Promise<Difference | undefined> =>
+      firstDifference(tests, mutatedTree, baseline);
     return beneath === undefined ? compare(tree) : withTree([mutant, beneath], scratch, compare);
   };
 }
 
-async function allResults(tests: Tests, tree: Tree): Promise<readonly Result[]> {
+async function allResults(tests: Tests, tree: MutatedTree): Promise<readonly Result[]> {
   const results: Result[] = [];
-  for await (const result of resultsIn(tests, tree)) results.push(result);
+  for await (const result of runTests(tests, tree)) results.push(result);
   return results;
 }
 
-/** The first test whose result is another one in a tree than it was before. */
+/** Finds the first test whose result in a tree differs from the baseline. */
 async function firstDifference(
   tests: Tests,
-  tree: Tree,
+  tree: MutatedTree,
   before: readonly Result[],
 ): Promise<Difference | undefined> {
-  let place = 0;
-  for await (const { title, failure } of resultsIn(tests, tree)) {
-    const earlier = before[place++]?.failure;
+  let index = 0;
+  for await (const { title, failure } of runTests(tests, tree)) {
+    const earlier = before[index++]?.failure;
     const isSame = (failure === undefined) === (earlier === undefined);
     if (isSame && isDeepStrictEqual(failure?.actual, earlier?.actual)) continue;
-    // A test that passes has found what it expects.
+    // For a passing test, the actual value equals the expected one.
     const specified = earlier === undefined ? failure?.expected : earlier.actual;
     const damaged = failure === undefined ? earlier?.expected : failure.actual;
     return { test: title, ...differingText(specified, damaged) };
@@ -93,8 +96,8 @@ interface Tests {
   readonly file: string;
 }
 
-/** Runs tests against the code of a tree, one after the other for as long as somebody wants results. */
-async function* resultsIn({ compiled, name, file }: Tests, tree: Tree): AsyncIterable<Result> {
+/** Runs the tests against the code of a tree, lazily and one at a time. */
+async function* runTests({ compiled, name, file }: Tests, tree: MutatedTree): AsyncIterable<Result> {
   const copy = join(tree.folder, 'node_modules/@synod', name);
   const helpers = join(compiled, name, 'test');
   if (existsSync(helpers)) cpSync(helpers, join(copy, 'test'), { recursive: true });
@@ -108,21 +111,21 @@ async function* resultsIn({ compiled, name, file }: Tests, tree: Tree): AsyncIte
   // Discard any tests that a failed import left behind.
   takeTests();
   await importCopy(pathToFileURL(join(copy, 'dist', script)).href, file);
-  for (const { title, run } of takeTests()) yield await resultOf(title, run);
+  for (const { title, run } of takeTests()) yield await runTest(title, run);
 }
 
-/** Compiles the tests to a new folder. */
+/** Compiles the tests to a new directory. */
 function compile(scratch: string): string {
   const packages = dirname(packageFolder('paxos'));
-  const filesIn = (folder: string, wanted: RegExp): readonly string[] =>
+  const filesIn = (folder: string, pattern: RegExp): readonly string[] =>
     existsSync(join(packages, folder))
       ? readdirSync(join(packages, folder), { recursive: true, encoding: 'utf8' })
-          .filter((name) => wanted.test(name))
+          .filter((name) => pattern.test(name))
           .map((name) => join(packages, folder, name))
       : [];
   const sources = transcribedPackages.flatMap((name) => [
     ...filesIn(`${name}/src`, /\.test\.ts$/),
-    // What the tests import beside the code.
+    // The tests' helper modules.
     ...filesIn(`${name}/test`, /(?<!\.test)\.ts$/),
   ]);
   if (sources.length === 0) {
@@ -142,7 +145,7 @@ function compile(scratch: string): string {
   return folder;
 }
 
-async function resultOf(title: string, run: () => unknown): Promise<Result> {
+async function runTest(title: string, run: () => unknown): Promise<Result> {
   try {
     await run();
     return { title };
@@ -153,17 +156,17 @@ async function resultOf(title: string, run: () => unknown): Promise<Result> {
   }
 }
 
-/** Two values as text; of two lists, the first elements that differ. */
+/** Formats two values. For two arrays, formats the first elements that differ. */
 function differingText(specified: unknown, damaged: unknown): Omit<Difference, 'test'> {
   if (Array.isArray(specified) && Array.isArray(damaged)) {
     const places = specified.length < damaged.length ? damaged : specified;
-    const place = places.findIndex((_, at) => !isDeepStrictEqual(specified[at], damaged[at]));
-    if (place >= 0) return differingText(specified[place], damaged[place]);
+    const index = places.findIndex((_, at) => !isDeepStrictEqual(specified[at], damaged[at]));
+    if (index >= 0) return differingText(specified[index], damaged[index]);
   }
-  return { specified: textOf(specified), damaged: textOf(damaged) };
+  return { specified: formatValue(specified), damaged: formatValue(damaged) };
 }
 
-function textOf(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value === 'string') return value;
   try {

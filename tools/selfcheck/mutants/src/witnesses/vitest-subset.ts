@@ -1,10 +1,10 @@
 import { AssertionError } from 'node:assert';
 import { format, isDeepStrictEqual } from 'node:util';
 
-// The part of vitest that the unit tests of the transcriptions use. Vitest itself starts a process for some seconds, and these tests
-// are run hundreds of times, each time with other code.
+// The subset of vitest that the unit tests of the transcriptions use. Vitest takes seconds to start, and these tests
+// run hundreds of times, each time against different code.
 
-/** A test of the file that was imported last. */
+/** A test in the most recently imported file. */
 export interface UnitTest {
   readonly title: string;
   readonly run: () => unknown;
@@ -15,14 +15,14 @@ type Define = ((title: string, body: Body) => void) & {
   each(rows: readonly unknown[]): (title: string, body: Body) => void;
 };
 
-const found: UnitTest[] = [];
+const definedTests: UnitTest[] = [];
 
-/** The tests that were defined since it was called last. */
+/** Returns and clears the tests that have been defined since the last call. */
 export function takeTests(): readonly UnitTest[] {
-  return found.splice(0);
+  return definedTests.splice(0);
 }
 
-export const it: Define = withEach((title, run) => found.push({ title, run }));
+export const it: Define = withEach((title, run) => definedTests.push({ title, run }));
 
 export const describe: Define = withEach((_, body) => body());
 
@@ -30,8 +30,8 @@ function withEach(define: (title: string, body: () => unknown) => unknown): Defi
   const each = (rows: readonly unknown[]) => (title: string, body: Body) => {
     for (const row of rows) {
       const values = (Array.isArray(row) ? row : [row]) as never[];
-      const places = title.match(/%[sij]/g)?.length ?? 0;
-      define(format(title, ...values.slice(0, places)), () => body(...values));
+      const placeholders = title.match(/%[sij]/g)?.length ?? 0;
+      define(format(title, ...values.slice(0, placeholders)), () => body(...values));
     }
   };
   return Object.assign((title: string, body: Body) => void define(title, body), { each });
@@ -41,12 +41,12 @@ interface Matchers {
   readonly toBe: (expected: unknown) => void;
   readonly toEqual: (expected: unknown) => void;
   readonly toHaveLength: (expected: number) => void;
-  /** Takes the code of an error, and a part of its message. */
+  /** Matches an error's code and a substring of its message. */
   readonly toThrow: (expected: { readonly code: string; readonly message?: string }) => void;
   readonly not: Pick<Matchers, 'toEqual'>;
 }
 
-/** @throws AssertionError with the two values, if the test fails */
+/** @throws AssertionError with the expected and actual values, if the assertion fails */
 export const expect: ((actual: unknown) => Matchers) & {
   objectContaining<T>(fields: T): T;
   stringContaining(text: string): string;
@@ -57,27 +57,31 @@ export const expect: ((actual: unknown) => Matchers) & {
 
 function matchers(actual: unknown): Matchers {
   return {
-    toBe: (expected) => hold(Object.is(actual, expected), expected, actual),
-    toEqual: (expected) => hold(isDeepStrictEqual(actual, expected), expected, actual),
+    toBe: (expected) => check(Object.is(actual, expected), expected, actual),
+    toEqual: (expected) => check(isDeepStrictEqual(actual, expected), expected, actual),
     toHaveLength: (expected) => {
       const { length } = actual as { readonly length: number };
-      hold(length === expected, expected, length);
+      check(length === expected, expected, length);
     },
     toThrow: ({ code, message = '' }) => {
-      const error = errorOf(actual as () => unknown);
+      const error = thrownBy(actual as () => unknown);
       const isExpected = error !== undefined && error.code === code && error.message.includes(message);
-      hold(isExpected, `refused: ${message}`, error === undefined ? 'accepted' : `refused: ${error.message}`);
+      check(
+        isExpected,
+        `refused: ${message}`,
+        error === undefined ? 'accepted' : `refused: ${error.message}`,
+      );
     },
-    not: { toEqual: (expected) => hold(!isDeepStrictEqual(actual, expected), 'another value', actual) },
+    not: { toEqual: (expected) => check(!isDeepStrictEqual(actual, expected), 'another value', actual) },
   };
 }
 
-function hold(isTrue: boolean, expected: unknown, actual: unknown): void {
-  // With a message of its own, it does not look for the difference, which takes long in long lists.
+function check(isTrue: boolean, expected: unknown, actual: unknown): void {
+  // An explicit message stops AssertionError from computing a diff, which is slow for long arrays.
   if (!isTrue) throw new AssertionError({ message: 'the test fails', expected, actual });
 }
 
-function errorOf(call: () => unknown): { readonly code?: unknown; readonly message: string } | undefined {
+function thrownBy(call: () => unknown): { readonly code?: unknown; readonly message: string } | undefined {
   try {
     call();
     return undefined;

@@ -1,22 +1,22 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { catalogue } from '../catalogue.js';
 import { packageFolder } from '../compiled-source.js';
-import { catalogue } from '../mutant-catalogue.js';
 import { witnesses } from './index.js';
 import { expect as small, describe as smallDescribe, it as smallIt, takeTests } from './vitest-subset.js';
 
 const mutants = new Map((await catalogue()).map((mutant) => [mutant.id, mutant]));
 
 describe('the witnesses', () => {
-  it('name each mutant once, and no mutant that there is not', () => {
+  it('name only existing mutants, each at most once', () => {
     const named = witnesses.flatMap((witness) => witness.mutants);
     expect(new Set(named).size).toBe(named.length);
     const beneath = witnesses.flatMap((witness) => (witness.beneath === undefined ? [] : [witness.beneath]));
     expect([...named, ...beneath].filter((id) => !mutants.has(id))).toEqual([]);
   });
 
-  it('name files of tests in the packages of their mutants', () => {
+  it("name existing test files in their mutants' packages", () => {
     const missing = witnesses.flatMap(({ file, mutants: ids }) =>
       ids.filter((id) => !existsSync(join(packageFolder(mutants.get(id)?.transcription ?? ''), 'src', file))),
     );
@@ -26,16 +26,16 @@ describe('the witnesses', () => {
 
   it('name an existing unit test, unless they need a second mutant', () => {
     const root = join(import.meta.dirname, '../../../../..');
-    const wrong = witnesses.filter(({ test, beneath }) =>
+    const invalid = witnesses.filter(({ test, beneath }) =>
       test === undefined
         ? beneath === undefined
         : !readFileSync(join(root, test.file), 'utf8').includes(`'${test.title}'`),
     );
-    expect(wrong.map(({ call, test }) => test?.title ?? call)).toEqual([]);
+    expect(invalid.map(({ call, test }) => test?.title ?? call)).toEqual([]);
   });
 });
 
-describe('the part of vitest that runs them', () => {
+describe('the vitest subset', () => {
   const refuse = (): never => {
     throw Object.assign(new Error('no such ballot'), { code: 'assumption' });
   };
@@ -60,7 +60,7 @@ describe('the part of vitest that runs them', () => {
     expect(fails).toThrow(expect.objectContaining({ code: 'ERR_ASSERTION' }));
   });
 
-  it('gives each row of a table its title and its values', () => {
+  it('passes each row of a table its title and values', () => {
     const seen: unknown[] = [];
     smallDescribe.each([1, 2])('round %i', (round) =>
       smallIt.each([

@@ -1,0 +1,206 @@
+import {
+  type Conjunct,
+  check,
+  compareOperators,
+  type Divergence,
+  evaluateOperators,
+  operatorTable,
+  type Path,
+  type StepDivergence,
+  signatures,
+  stateValues,
+  type TlcExport,
+} from '@synod/conformance/internal';
+import { transcriptionOf } from '@synod/models/internal';
+import { shortestPaths, type TransitionSystem } from '@synod/spec';
+import { key, SynodError } from '@synod/tla';
+import { notEvaluated, rethrowUnlessFromMutant } from './errors.js';
+import { type DamagedModel, type HostedModel } from './host.js';
+import { triedModels } from './models.js';
+import type { Mutant } from './mutant.js';
+import type { Reach } from './reach.js';
+import { loadSpecification, type MutatedTree } from './tree.js';
+
+/** How a model killed a mutant: the first divergence between the mutated code and TLC's results. */
+export interface Catch {
+  readonly model: string;
+  /** The kind of divergence, or `error` if the mutated code throws or violates a rule of TLA+. */
+  readonly kind: Divergence['type'] | 'error';
+  /** The action with its parameters, the operator, the invariant or the refinement. For an error, its message. */
+  readonly what: string;
+  /** For a transition or an initial state, the side that has it. */
+  readonly onlyIn?: 'TLC' | 'the code';
+  /** The distance from an initial state to `state`. Both are absent for an error. */
+  readonly depth?: number;
+  readonly state?: { readonly [variable: string]: string };
+  /** The number of states or transitions that diverge in this way. */
+  readonly count?: number;
+  /** The conjuncts that explain the divergence. */
+  readonly decides: readonly Pick<Conjunct, 'text' | 'file' | 'line'>[];
+}
+
+/**
+ * Compares the mutated code with TLC's results for a model, and returns undefined if they conform. States and
+ * transitions are compared first, because evaluating all operators takes most of the time. Whatever the mutation cannot
+ * affect is skipped.
+ */
+export async function checkModel(
+  model: HostedModel,
+  mutant: Mutant,
+  tree: MutatedTree,
+): Promise<Catch | undefined> {
+  const specification = await loadSpecification(tree, model.module);
+  let mutated: DamagedModel | undefined;
+  let first: Divergence | undefined;
+  try {
+    mutated = await model.open(specification, tree.urlOf(model.module));
+    first = firstDivergence(mutated.system, model, mutant);
+  } catch (error) {
+    rethrowUnlessFromMutant(error);
+    if (mutated === undefined) await checkOpens(model);
+    return { model: model.name, kind: 'error', what: (error as Error).message, decides: [] };
+  }
+  if (first === undefined) return undefined;
+  const decides = await explain(mutated, first);
+  return { model: model.name, ...summarizeDivergence(first), decides: decides.map(toOriginalLocation) };
+}
+
+/** A model that fails to open is evidence against a mutant only if it opens with the original specification. */
+async function checkOpens(model: HostedModel): Promise<void> {
+  const { specification, url } = transcriptionOf(model.module);
+  try {
+    await model.open(specification, url);
+  } catch (error) {
+    throw notEvaluated(`${model.name} cannot be opened even without the mutant`, error);
+  }
+}
+
+/** Finds the first divergence among those that the mutation could cause. */
+function firstDivergence(
+  system: TransitionSystem,
+  { name, expected }: HostedModel,
+  { definition, reach }: Mutant,
+): Divergence | undefined {
+  if (reach.what === 'operators') {
+    const [mutatedModule = ''] = definition.split('!');
+    const isExtended = triedModels.some((tried) => tried.name === name && tried.module === mutatedModule);
+    return firstOperatorDivergence(system, expected, reach, isExtended ? mutatedModule : system.name);
+  }
+  const withoutOperators = restricted(system, () => false);
+  const verdict = check(withoutOperators, restrictedExport(expected, withoutOperators));
+  if (!verdict.conforms || reach.what === 'constants') return verdict.divergences[0];
+  return check(system, expected).divergences[0];
+}
+
+/**
+ * For a mutation that cannot affect transitions, evaluates only the affected operators, in the states that TLC found.
+ *
+ * @param module the mutated module, if the system's module extends it and so inherits its operators
+ */
+function firstOperatorDivergence(
+  system: TransitionSystem,
+  expected: TlcExport,
+  { definitions }: Reach,
+  module: string,
+): Divergence | undefined {
+  const isAffected = (name: string): boolean =>
+    definitions.includes(name) || definitions.includes(name.replace(`${system.name}!`, `${module}!`));
+  const affected = restricted(system, isAffected);
+  const { graph, operators } = restrictedExport(expected, affected);
+  if (operators.signatures.length === 0) return undefined;
+  const numbers = Array.from({ length: graph.size }, (_, state) => state);
+  const states = numbers.map((state) => stateValues(graph, state));
+  const values = evaluateOperators(affected, states);
+  return compareOperators(graph, shortestPaths(graph), Int32Array.from(numbers), operators, values)[0];
+}
+
+/** Returns no conjuncts if the TLA+ source cannot be evaluated, as for a step with ill-typed parameters. */
+async function explain(mutated: DamagedModel, divergence: Divergence): Promise<readonly Conjunct[]> {
+  try {
+    return await mutated.explain(divergence);
+  } catch (error) {
+    if (error instanceof SynodError) return [];
+    throw error;
+  }
+}
+
+function summarizeDivergence(
+  divergence: Divergence,
+): Pick<Catch, 'kind' | 'what' | 'onlyIn' | 'depth' | 'state' | 'count'> {
+  const kind = divergence.type;
+  switch (divergence.type) {
+    case 'initial': {
+      const state = Object.entries(divergence.state).map(([name, value]) => [name, key(value)]);
+      return { kind, what: 'Init', depth: 0, state: Object.fromEntries(state), ...side(divergence) };
+    }
+    case 'step':
+      return { kind, what: divergence.label.key, ...pathSummary(divergence), ...side(divergence) };
+    case 'operator':
+      return { kind, what: divergence.operator, ...pathSummary(divergence) };
+    case 'invariant':
+      return { kind, what: divergence.invariant, ...pathSummary(divergence) };
+    case 'refinement':
+      return {
+        kind,
+        what: `${divergence.refinement} ${divergence.label?.key ?? 'Init'}`,
+        ...pathSummary(divergence),
+      };
+    case 'property':
+      return { kind, what: divergence.property, ...pathSummary(divergence) };
+  }
+}
+
+function side({ onlyIn }: Pick<StepDivergence, 'onlyIn'>): { onlyIn: 'TLC' | 'the code' } {
+  return { onlyIn: onlyIn === 'expected' ? 'TLC' : 'the code' };
+}
+
+function pathSummary({
+  path,
+  count,
+}: {
+  path: Path;
+  count: number;
+}): Pick<Catch, 'depth' | 'state' | 'count'> {
+  const state = path.steps.at(-1)?.state ?? path.initial;
+  const values = Object.entries(state).map(([variable, value]) => [variable, key(value)]);
+  return { depth: path.steps.length, state: Object.fromEntries(values), count };
+}
+
+/** A conjunct in a copy is reported at its original location. In an installed package, source maps lead to `packages`. */
+function toOriginalLocation({ text, file, line }: Conjunct): Catch['decides'][number] {
+  const inTree = /synod-mutant-\w+\/node_modules\/(?:@synod|packages)\/(\w+\/src\/.+)$/.exec(file)?.[1];
+  return { text, file: inTree === undefined ? file : `packages/${inTree}`, line };
+}
+
+/**
+ * Restricts a system and the specifications that it refines to the selected operators. A refinement with no operators
+ * left is dropped.
+ *
+ * @param isSelected receives qualified names, such as `Voting!SafeAt`
+ */
+function restricted<S>(
+  system: TransitionSystem<S>,
+  isSelected: (operator: string) => boolean,
+): TransitionSystem<S> {
+  // `Chosen(1)` belongs to the definition `Chosen`.
+  const keep = (name: string): boolean => isSelected(`${system.name}!${name.replace(/\(.*/, '')}`);
+  return {
+    ...system,
+    operators: system.operators.filter(({ name }) => keep(name)),
+    invariants: system.invariants.filter(keep),
+    refinements: system.refinements
+      .map((refinement) => ({ ...refinement, above: restricted(refinement.above, isSelected) }))
+      .filter(({ above }) => above.operators.length + above.refinements.length > 0),
+  };
+}
+
+/** Restricts TLC's results to the operators of a restricted system. */
+function restrictedExport({ graph, operators }: TlcExport, system: TransitionSystem): TlcExport {
+  const kept = new Set(signatures(system).map(({ name }) => name));
+  const indexes = operators.signatures.flatMap(({ name }, index) => (kept.has(name) ? [index] : []));
+  const at = <T>(list: readonly T[]): readonly T[] => indexes.map((index) => list[index] as T);
+  return {
+    graph,
+    operators: operatorTable(at(operators.signatures), at(operators.arguments), at(operators.columns)),
+  };
+}

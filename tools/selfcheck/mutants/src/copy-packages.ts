@@ -1,0 +1,61 @@
+import { existsSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { packageFolder } from './compiled-source.js';
+
+/**
+ * Copies compiled packages to a new directory, and links their dependencies to the originals.
+ *
+ * @returns the directory, and its `node_modules/@synod` subdirectory that contains the copies
+ */
+export async function copyPackages(
+  names: readonly string[],
+  scratch: string = tmpdir(),
+): Promise<{ readonly folder: string; readonly scope: string }> {
+  const folder = await mkdtemp(join(scratch, 'synod-mutant-'));
+  // Test runners do not transform files in `node_modules`.
+  const modules = join(folder, 'node_modules');
+  const scope = join(modules, '@synod');
+  for (const name of names) {
+    const from = packageFolder(name);
+    // Keep the source maps, which locate a guard in the TypeScript.
+    await cp(join(from, 'dist'), join(scope, name, 'dist'), {
+      recursive: true,
+      filter: (file) => !/\.d\.ts(?:\.map)?$|\.tsbuildinfo$/.test(file),
+    });
+    const manifest = await readFile(join(from, 'package.json'), 'utf8');
+    await writeFile(join(scope, name, 'package.json'), manifest);
+    const { dependencies = {} } = JSON.parse(manifest) as { readonly dependencies?: object };
+    for (const dependency of Object.keys(dependencies)) {
+      const link = join(modules, dependency);
+      if (names.some((copied) => dependency === `@synod/${copied}`) || existsSync(link)) continue;
+      await mkdir(dirname(link), { recursive: true });
+      await symlink(resolvePackageDir(dependency, from), link, 'junction');
+    }
+  }
+  await linkSiblings(names, scope);
+  return { folder, scope };
+}
+
+/**
+ * In the installed `synod` package, the packages are folders of `dist` that import each other by relative path. Their manifests
+ * have no name and do not list these dependencies.
+ */
+async function linkSiblings(copied: readonly string[], scope: string): Promise<void> {
+  const sample = packageFolder('tla');
+  const { name } = JSON.parse(await readFile(join(sample, 'package.json'), 'utf8')) as {
+    readonly name?: string;
+  };
+  if (name !== undefined) return;
+  for (const sibling of await readdir(dirname(sample))) {
+    if (!copied.includes(sibling))
+      await symlink(join(dirname(sample), sibling), join(scope, sibling), 'junction');
+  }
+}
+
+/** Resolves a package's directory as Node would from `from`. */
+function resolvePackageDir(name: string, from: string): string {
+  const folder = join(from, 'node_modules', name);
+  return existsSync(folder) || dirname(from) === from ? folder : resolvePackageDir(name, dirname(from));
+}

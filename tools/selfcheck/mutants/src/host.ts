@@ -1,0 +1,34 @@
+import { type Conjunct, type Divergence, type TlcExport } from '@synod/conformance/internal';
+import { type Specification, type TransitionSystem } from '@synod/spec';
+
+/** A bounded model that mutants are tested on. */
+export interface HostedModel {
+  readonly name: string;
+  /** The module that it instantiates. */
+  readonly module: string;
+  /** TLC's results for the model. */
+  readonly expected: TlcExport;
+  /**
+   * Instantiates a mutated specification with the model's constants.
+   *
+   * @param url the JavaScript module that exports the specification under its TLA+ module's name
+   * @throws SynodError if the specification rejects the constants
+   */
+  open(specification: Specification, url: string): Promise<DamagedModel>;
+}
+
+/** A mutated specification, instantiated for a model. */
+export interface DamagedModel {
+  readonly system: TransitionSystem;
+  /** Returns the conjuncts that explain a divergence. */
+  explain(divergence: Divergence): Promise<readonly Conjunct[]>;
+}
+
+/**
+ * Provides the models. {@link runMutants} takes the URL of a module that exports one as `host`, because each worker
+ * thread must load its own.
+ */
+export interface Host {
+  /** @throws InputError if the project has no such model, or no TLC export of it */
+  model(project: string, name: string): Promise<HostedModel>;
+}

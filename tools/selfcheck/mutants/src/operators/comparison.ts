@@ -1,0 +1,76 @@
+import type { AnyNode } from 'acorn';
+import type { MutationOperator } from './operator.js';
+
+const replacements: { readonly [operator: string]: readonly string[] } = {
+  '>': ['>=', '<'],
+  '>=': ['>', '<='],
+  '<=': ['<', '>='],
+  '<': ['<=', '>'],
+  '===': ['!=='],
+  '!==': ['==='],
+};
+
+/** Changes the strictness or the direction of a comparison, or negates an equality. */
+const comparison: MutationOperator = {
+  name: 'a comparison changed',
+  *mutate({ node, text }) {
+    if (node.type !== 'BinaryExpression') return;
+    const [left, right] = [text(node.left), text(node.right)];
+    for (const operator of replacements[node.operator] ?? []) {
+      yield { node, text: `${left} ${operator} ${right}`, from: left + node.operator, to: operator };
+    }
+  },
+};
+
+/** Off-by-one errors: replaces `b - 1` with `b` and with `b - 2`. */
+const arithmetic: MutationOperator = {
+  name: 'a step too few or too many',
+  *mutate({ node, text }) {
+    if (node.type !== 'BinaryExpression' || !['+', '-'].includes(node.operator)) return;
+    const left = text(node.left);
+    const { right } = node;
+    if (right.type !== 'Literal' || typeof right.value !== 'number') return;
+    yield { node, text: left, from: text(node), to: left };
+    const further = `${left} ${node.operator} ${right.value + 1}`;
+    yield { node, text: further, from: text(node), to: further };
+  },
+};
+
+/** Increments a literal. For an index, selects the other element of a pair instead. */
+const number: MutationOperator = {
+  name: 'another number',
+  *mutate({ node, parent, text }) {
+    const value = integer(node);
+    if (value === undefined || parent === undefined) return;
+    // Skip the operand of a sign, which is handled with the sign, and an offset, which `arithmetic` mutates.
+    if (parent.type === 'UnaryExpression') return;
+    if (parent.type === 'BinaryExpression' && ['+', '-', '**'].includes(parent.operator)) return;
+    const other = parent.type === 'MemberExpression' ? 1 - value : value + 1;
+    yield { node, text: `${other}`, from: text(parent), to: `${other}` };
+  },
+};
+
+function integer(node: AnyNode): number | undefined {
+  if (node.type === 'Literal' && typeof node.value === 'number') return node.value;
+  if (node.type !== 'UnaryExpression' || node.operator !== '-') return undefined;
+  const inner = integer(node.argument);
+  return inner === undefined ? undefined : -inner;
+}
+
+const kinds = ['1a', '1b', '2a', '2b'];
+
+/** Replaces a message type with the next one. */
+const messageKind: MutationOperator = {
+  name: 'another kind of message',
+  *mutate({ node, parent, text }) {
+    if (node.type !== 'Literal' || typeof node.value !== 'string' || parent === undefined) return;
+    const kind = kinds.indexOf(node.value);
+    if (kind < 0) return;
+    const other = `'${kinds[(kind + 1) % kinds.length]}'`;
+    const from = parent.type === 'SwitchCase' ? `case ${text(node)}` : text(parent);
+    yield { node, text: other, from, to: other };
+  },
+};
+
+/** Mutation operators for comparisons, numbers and message types. */
+export const comparisonOperators: readonly MutationOperator[] = [comparison, arithmetic, number, messageKind];

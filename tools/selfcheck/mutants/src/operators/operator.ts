@@ -1,0 +1,41 @@
+import type { AnyNode } from 'acorn';
+
+/** A replacement for one node, as a mutation operator proposes it. */
+export interface Mutation {
+  /** The node to replace, and the text to replace it with. */
+  readonly node: AnyNode;
+  readonly text: string;
+  /** The texts on the left and the right of the arrow in the mutant's id. */
+  readonly from: string;
+  readonly to: string;
+}
+
+/** A node that may be mutated, with its context. */
+export interface Site {
+  /** The module's name, such as `Paxos`. */
+  readonly module: string;
+  readonly node: AnyNode;
+  /** Undefined at the root of the definition. */
+  readonly parent: AnyNode | undefined;
+  /** The enclosing nodes from the outermost inwards, ending with the node itself. */
+  readonly ancestors: readonly AnyNode[];
+  /** Returns a node's source text without comments and line breaks. */
+  readonly text: (node: AnyNode) => string;
+}
+
+/** A mutation operator: it proposes the mutations that apply to a node, usually none. */
+export interface MutationOperator {
+  /** Describes the mutants that it creates, such as "a guard dropped". */
+  readonly name: string;
+  readonly mutate: (site: Site) => Iterable<Mutation>;
+}
+
+/** The name of the called function, if the node is a call of an identifier. */
+export function callee(node: AnyNode | undefined): string | undefined {
+  return node?.type === 'CallExpression' && node.callee.type === 'Identifier' ? node.callee.name : undefined;
+}
+
+/** The arguments of a call. Empty for any other node. */
+export function argumentsOf(node: AnyNode): readonly AnyNode[] {
+  return node.type === 'CallExpression' ? node.arguments : [];
+}

@@ -1,0 +1,24 @@
+import { describe, expect, it } from 'vitest';
+import { definitions, sourceFiles } from '../compiled-source.js';
+import { specificMutationsFor } from './specific.js';
+
+const files = await sourceFiles('paxos');
+const file = files.find((each) => each.file === 'Phase2a.js');
+const special = { definition: 'Paxos!Phase2a', damage: 'damage', by: 'x', to: 'x' };
+
+describe('a definition-specific mutation', () => {
+  it.each([
+    ['k.Quorums', 'k.Quorums stands 0 times in Paxos!Phase2a, and not once'],
+    ['Q1bv', 'Q1bv stands 4 times in Paxos!Phase2a, and not once'],
+  ])('throws unless its text occurs exactly once: %s', (replace, message) => {
+    const [definition] = file === undefined ? [] : definitions(file);
+    if (file === undefined || definition === undefined) throw new Error('there is no Phase2a.js');
+    expect(() => specificMutationsFor(file, 'Paxos!Phase2a', definition, [{ ...special, replace }])).toThrow(
+      message,
+    );
+    const once = specificMutationsFor(file, 'Paxos!Phase2a', definition, [
+      { ...special, replace: 'k.Quorum' },
+    ]);
+    expect(once).toHaveLength(1);
+  });
+});

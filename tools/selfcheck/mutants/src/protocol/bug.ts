@@ -1,0 +1,69 @@
+import { type Scenario, scenarios } from './scenario.js';
+
+/** The target of a patch: a compiled file of the package under test, or one function in it. */
+export interface Place {
+  /** The path relative to `dist`, such as `acceptor.js`. */
+  readonly file: string;
+  /** Restricts the patch to this function, for text that also occurs elsewhere in the file. */
+  readonly in?: string;
+}
+
+/** A text replacement in compiled code. */
+export interface Patch extends Place {
+  /** The text to replace. It must occur exactly once in the file or function. */
+  readonly find: string;
+  readonly replace: string;
+}
+
+/** A seeded bug: a known way to implement the protocol incorrectly. */
+export interface Mistake {
+  /** The component and a name, such as `acceptor/vote-below-promise`. */
+  readonly id: string;
+  /** A one-sentence description of the bug. */
+  readonly mistake: string;
+  readonly patches: readonly Patch[];
+  /** The scenario that exposes it. */
+  readonly scenario: Scenario;
+}
+
+/** An undetectable seeded bug (an equivalent mutant): neither trace validation nor the agreement check can kill it. */
+export interface HiddenMistake extends Mistake {
+  /** The argument for why its executions are still behaviours of the specification. */
+  readonly proof: string;
+}
+
+/**
+ * Parses seeded bugs, which are written like patches and separated by blank lines:
+ *
+ *     acceptor/promise-lower (three nodes): Promises any ballot it is asked for, one below its promise too.
+ *     @ acceptor.js promise
+ *     - bal < state.maxBal
+ *     + false
+ *
+ * The first line has the id, the scenario's name and the description. For an undetectable bug, a `Proof: …` line
+ * follows. `@` names a file and optionally a function. A block that starts with `#` is a heading.
+ */
+export function parseBugs(text: string): readonly (Mistake & Partial<HiddenMistake>)[] {
+  const blocks = text.trim().split(/\n\n+/);
+  return blocks.filter((block) => !block.startsWith('#')).map(parseBug);
+}
+
+function parseBug(block: string): Mistake & Partial<HiddenMistake> {
+  const [head = '', ...patches] = block.split(/^@ /m);
+  const [, id = '', name, mistake = '', proof] =
+    /^(\S+) \((.+?)\): (.*)\n(?:Proof: (.*)\n)?$/.exec(head) ?? [];
+  const scenario = scenarios.find((one) => one.name === name);
+  if (scenario === undefined) throw new Error(`this is no mistake in a known scenario: ${head}`);
+  return { id, mistake, scenario, patches: patches.map(parsePatch), ...(proof !== undefined && { proof }) };
+}
+
+function parsePatch(text: string): Patch {
+  const [target = '', ...lines] = text.split('\n');
+  const [file = '', name] = target.split(' ');
+  const linesMarked = (mark: string): string =>
+    lines
+      .filter((line) => line.startsWith(mark))
+      .map((line) => line.slice(2))
+      .join('\n');
+  return { file, ...(name !== undefined && { in: name }), find: linesMarked('-'), replace: linesMarked('+') };
+}

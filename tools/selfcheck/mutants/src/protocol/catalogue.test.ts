@@ -1,0 +1,84 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { clusterProblems } from '@synod/roles';
+import { parse } from 'acorn';
+import { describe, expect, it } from 'vitest';
+import { packageFolder } from '../compiled-source.js';
+import { parseBugs } from './bug.js';
+import { hiddenMistakes, mistakes } from './catalogue.js';
+import { applyPatch } from './patch.js';
+import { packageUnderTest } from './scenario.js';
+
+const all = [...mistakes, ...hiddenMistakes];
+
+describe('the catalogue of seeded bugs', () => {
+  it('has at least 30 detectable bugs in the roles, 20 in the log and 15 in the services', () => {
+    const of = (name: string): number =>
+      mistakes.filter(({ scenario }) => packageUnderTest(scenario) === name).length;
+    expect(of('roles')).toBeGreaterThanOrEqual(30);
+    expect(of('replica')).toBeGreaterThanOrEqual(20);
+    expect(of('services')).toBeGreaterThanOrEqual(15);
+  });
+
+  it('has unique ids and unique patches', () => {
+    expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
+    expect(new Set(all.map(({ patches }) => JSON.stringify(patches))).size).toBe(all.length);
+  });
+
+  it('describes each bug in a sentence', () => {
+    for (const { id, mistake } of all) expect(mistake, id).toMatch(/^[A-Z].*\.$/);
+    for (const { id, proof } of hiddenMistakes) expect(proof, id).toMatch(/^[A-Z].*\.$/);
+  });
+
+  it.each(all)(
+    '$id applies to the built code and yields valid JavaScript',
+    async ({ id, patches, scenario }) => {
+      const built = join(packageFolder(packageUnderTest(scenario)), 'dist');
+      const texts = new Map<string, string>();
+      for (const patch of patches) {
+        // The compiled file may be left over from an earlier build.
+        expect(existsSync(join(built, '../src', patch.file.replace(/js$/, 'ts')))).toBe(true);
+        const before = texts.get(patch.file) ?? (await readFile(join(built, patch.file), 'utf8'));
+        texts.set(patch.file, applyPatch(before, patch, id));
+      }
+      for (const text of texts.values()) {
+        expect(() => parse(text, { ecmaVersion: 2023, sourceType: 'module' })).not.toThrow();
+      }
+    },
+  );
+
+  it('rejects a bug with an unknown scenario', () => {
+    expect(() => parseBugs('role/wrong (two nodes): Wrong.\n@ role.js\n- a\n+ b')).toThrow(
+      'role/wrong (two nodes)',
+    );
+  });
+
+  it('uses only valid cluster configurations', () => {
+    for (const { id, scenario } of all) expect(clusterProblems(scenario.cluster), id).toEqual([]);
+  });
+});
+
+describe('applyPatch', () => {
+  const patch = { file: 'vote.js', find: 'bal', replace: 'b' };
+
+  it('replaces text that occurs once', () => {
+    expect(applyPatch('if (bal)', patch, 'm')).toBe('if (b)');
+    expect(applyPatch('$&bal', { ...patch, replace: '$&' }, 'm')).toBe('$&$&');
+  });
+
+  it('replaces text only within the named function', () => {
+    const text = 'function a() {\n  bal;\n}\nfunction b() {\n  bal;\n}\n';
+    expect(applyPatch(text, { ...patch, in: 'b' }, 'm')).toBe(
+      'function a() {\n  bal;\n}\nfunction b() {\n  b;\n}\n',
+    );
+    expect(() => applyPatch(text, { ...patch, in: 'c' }, 'm')).toThrow(/"bal" is not there/);
+  });
+
+  it('reports text that is missing or ambiguous', () => {
+    expect(() => applyPatch('if (ballot < 0 || bal)', patch, 'acceptor/m')).toThrow(
+      'the source has changed: "bal" is there 2 times, and the mutant acceptor/m replaces it; write the mutant anew',
+    );
+    expect(() => applyPatch('none', patch, 'acceptor/m')).toThrow(/"bal" is not there/);
+  });
+});

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import type { Mistake } from './bug.js';
+import { serviceBugs } from './bugs/services.js';
+import { mistakes } from './catalogue.js';
+import { evaluateBug } from './evaluate.js';
+
+const bounds = { seeds: 1, agreementRuns: 0 };
+const service = serviceBugs.find(({ id }) => id === 'store/two-revisions') as Mistake;
+
+/** A seeded bug that runs a statement whenever a store is created. */
+function inStore(statement: string): Mistake {
+  const find = 'const registry = createWatchRegistry()';
+  return {
+    ...service,
+    patches: [{ file: 'store/state-machine.js', find, replace: `${statement}; ${find}` }],
+  };
+}
+
+it.each<[string, Mistake, RegExp]>([
+  ['an unknown check', { ...service, scenario: { ...service.scenario, check: 'none' } }, /no such check/],
+  ['an I/O error', inStore("process.chdir('/none')"), /could not run/],
+  ['a crash during set-up', inStore('null.field'), /cannot run the check/],
+  ['an undefined name in the services', inStore('missing()'), /missing is not defined/],
+  [
+    'an undefined name in the roles',
+    {
+      ...(mistakes[0] as Mistake),
+      patches: [{ file: 'acceptor.js', in: 'promise', find: 'bal < state.maxBal', replace: 'missing()' }],
+    },
+    /is invalid: .*missing is not defined/,
+  ],
+])('reports %s as an error, not as a kill', { timeout: 60_000 }, async (_, bug, message) => {
+  await expect(evaluateBug({ bug, bounds })).rejects.toThrow(message);
+});

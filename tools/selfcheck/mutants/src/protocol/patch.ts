@@ -1,0 +1,129 @@
+import { existsSync } from 'node:fs';
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as deployedReplica from '@synod/replica';
+import type * as deployedRoles from '@synod/roles';
+import type { LedgerRecord } from '@synod/roles';
+import type { Protocol } from '@synod/simulator';
+import { InputError } from '@synod/tla';
+import { copyPackages } from '../copy-packages.js';
+import { internalFiles, type ServiceInternals } from '../services/internals.js';
+import type { Mistake, Patch } from './bug.js';
+
+/**
+ * Loads a copy of `@synod/roles` with a seeded bug.
+ *
+ * @param scratch the parent directory of the copy
+ * @throws InputError if a patch does not apply
+ */
+export async function loadRoles(bug: PatchSet, scratch?: string): Promise<Roles> {
+  return (await loadCopy('roles', bug, scratch))[0] as Roles;
+}
+
+/**
+ * Loads a copy of `@synod/replica` with a seeded bug.
+ *
+ * @throws InputError if a patch does not apply
+ */
+export async function loadReplica(bug: PatchSet, scratch?: string): Promise<ReplicaPackage> {
+  return (await loadCopy('replica', bug, scratch))[0] as ReplicaPackage;
+}
+
+/**
+ * Loads a copy of `@synod/services` with a seeded bug, or unmodified if there are no patches.
+ *
+ * @throws InputError if a patch does not apply
+ */
+export async function loadServices(bug: PatchSet, scratch?: string): Promise<ServiceInternals> {
+  return Object.assign({}, ...(await loadCopy('services', bug, scratch, internalFiles))) as ServiceInternals;
+}
+
+/** The exports of `@synod/replica`. */
+export type ReplicaPackage = typeof deployedReplica;
+
+type PatchSet = Pick<Mistake, 'id' | 'patches'>;
+
+/**
+ * Copies a compiled package to a temporary directory, patches it and imports it. The copy is removed once it is loaded.
+ *
+ * @param extraFiles files to import in addition to the index
+ */
+async function loadCopy(
+  name: 'replica' | 'roles' | 'services',
+  { id, patches }: PatchSet,
+  scratch: string | undefined,
+  extraFiles: readonly string[] = [],
+): Promise<readonly unknown[]> {
+  const { folder, scope } = await copyPackages([name], scratch);
+  const copy = join(scope, name, 'dist');
+  try {
+    for (const patch of patches) {
+      const file = join(copy, patch.file);
+      if (!existsSync(file)) {
+        const message = `the source has changed: there is no such file, and the mutant ${id} patches it`;
+        throw new InputError('file-changed', message, { file: `${name}/dist/${patch.file}` });
+      }
+      await writeFile(file, applyPatch(await readFile(file, 'utf8'), patch, id, name));
+    }
+    return await Promise.all(
+      ['index.js', ...extraFiles].map((file) => import(pathToFileURL(join(copy, file)).href)),
+    );
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/**
+ * Applies a patch to the text of a compiled file.
+ *
+ * @throws InputError unless the text to replace occurs exactly once, which means that the source has changed since the
+ * patch was written
+ */
+export function applyPatch(
+  text: string,
+  { file, in: name, find, replace }: Patch,
+  id: string,
+  from: string = 'roles',
+): string {
+  const [start, end] = name === undefined ? [0, text.length] : functionRange(text, name);
+  const [before, after, ...more] = text.slice(start, end).split(find);
+  if (before !== undefined && after !== undefined && more.length === 0) {
+    return text.slice(0, start) + before + replace + after + text.slice(end);
+  }
+  const times = after === undefined ? 'is not there' : `is there ${more.length + 1} times`;
+  const message = `the source has changed: "${find}" ${times}, and the mutant ${id} replaces it; write the mutant anew`;
+  throw new InputError('file-changed', message, { file: `${from}/dist/${file}` });
+}
+
+/** The offsets of a top-level function in a file. The range is empty if there is no such function. */
+function functionRange(text: string, name: string): readonly [start: number, end: number] {
+  const start = text.indexOf(`function ${name}(`);
+  return start === -1 ? [0, 0] : [start, text.indexOf('\n}', start)];
+}
+
+/** The exports of `@synod/roles`, or of a copy with a seeded bug. */
+export type Roles = typeof deployedRoles;
+
+/**
+ * Makes nodes restart from compacted ledgers. Missing trace events are still derived from the full ledger, as they are
+ * written before compaction.
+ */
+export function withCompaction(roles: Roles): Protocol {
+  const fullLedgers = new WeakMap<LedgerRecord, readonly LedgerRecord[]>();
+  return {
+    ...roles,
+    readLedger(bytes) {
+      const reading = roles.readLedger(bytes);
+      const entries = roles.compactEntries(reading.entries);
+      const last = entries.at(-1)?.record;
+      const all = reading.entries.map(({ record }) => record);
+      if (last !== undefined) fullLedgers.set(last, all);
+      return { ...reading, entries };
+    },
+    missingActions(id, records, trace) {
+      const last = [...records].at(-1);
+      return roles.missingActions(id, (last && fullLedgers.get(last)) ?? records, trace);
+    },
+  };
+}

@@ -1,0 +1,185 @@
+import * as roles from '@synod/roles';
+import { deployed, type Move, type Protocol, type Run, replay } from '@synod/simulator';
+import { describe, expect, it } from 'vitest';
+import type { Mistake } from './bug.js';
+import { hiddenMistakes, mistakes } from './catalogue.js';
+import { equivalenceChecks } from './equivalence-checks.js';
+import { evaluateBug } from './evaluate.js';
+import { loadRoles } from './patch.js';
+import { compacted, scenarios, three } from './scenario.js';
+import { isKilled, type Trial, testPaxos } from './simulate.js';
+
+const bounds = { seeds: 2000, agreementRuns: 0 };
+
+function findBug(id: string): Mistake {
+  const found = [...mistakes, ...hiddenMistakes].find((one) => one.id === id);
+  if (found === undefined) throw new Error(`there is no ${id}`);
+  return found;
+}
+
+async function trial(bug: Mistake, seeds: number = bounds.seeds): Promise<Trial> {
+  return (await evaluateBug({ bug, bounds: { ...bounds, seeds } })).trial;
+}
+
+describe('seeded protocol bugs', { timeout: 120_000 }, () => {
+  it.each([
+    ['acceptor/promise-lower', /^(?:action|parameters)$/, /^event \d+, Phase1b\(n\d\): /],
+    ['restart/promise-forgotten', /^(?:action|parameters)$/, /Phase1b\(n\d\)/],
+    ['proposer/no-first-phase', /^action$/, /Phase2a\(\d+, [ABC]\): Phase2a is not possible in this state$/],
+    ['quorum/one-less', /^(?:action|parameters)$/, /Phase2a/],
+    ['learner/one-vote-is-enough', /^observation$/, /learners know of [ABC], and chosen is \{\}$/],
+  ])('trace validation kills %s', async (id, kind, sentence) => {
+    const { validation, runs } = await trial(findBug(id));
+    expect(validation).toMatchObject({
+      kind: expect.stringMatching(kind),
+      seed: runs,
+      sentence: expect.stringMatching(sentence),
+    });
+  });
+
+  it('the agreement check alone kills a minority quorum', async () => {
+    const bug = findBug('quorum/one-less');
+    const { trial: tried } = await evaluateBug({ bug, bounds: { seeds: 200, agreementRuns: 200 } });
+    expect(tried.violations.agreement?.sentence).toMatch(
+      /^n\d knows that [ABC] is chosen, n\d knew [ABC]\.$/,
+    );
+  });
+
+  it('are tested deterministically', async () => {
+    const bug = findBug('acceptor/promise-lower');
+    expect(await trial(bug)).toEqual(await trial(bug));
+  });
+
+  it('a patch that changes nothing survives', async () => {
+    const [patch] = findBug('acceptor/vote-below-promise').patches;
+    if (patch === undefined) throw new Error('it has no patch');
+    const noOp = { ...findBug('acceptor/vote-below-promise'), patches: [{ ...patch, replace: patch.find }] };
+    const tried = await trial(noOp, 40);
+    expect(tried).toEqual({ runs: 40, violations: {} });
+    expect(isKilled(tried)).toBe(false);
+  });
+
+  it('a patch that no longer applies is an error that names the bug', async () => {
+    const gone = {
+      ...findBug('acceptor/vote-below-promise'),
+      patches: [{ file: 'ballot.js', find: 'no such text', replace: '' }],
+    };
+    await expect(trial(gone)).rejects.toMatchObject({
+      code: 'file-changed',
+      message: expect.stringMatching(
+        /the source has changed: "no such text" is not there, .* acceptor\/vote-below-promise/,
+      ),
+      place: { file: 'roles/dist/ballot.js' },
+    });
+    const missing = { ...gone, patches: [{ file: 'none.js', find: 'a', replace: 'b' }] };
+    await expect(trial(missing)).rejects.toMatchObject({
+      code: 'file-changed',
+      place: { file: 'roles/dist/none.js' },
+    });
+  });
+
+  it('a patch affects only the copy', async () => {
+    const patchedRoles = await loadRoles(findBug('ballot/shared-slice'));
+    const cluster = three.cluster;
+    expect(patchedRoles.nextBallot(cluster, 'n2', -1)).toBe(0);
+    expect(roles.nextBallot(cluster, 'n2', -1)).toBe(1);
+  });
+});
+
+describe('n1 and n2 have chosen A, n2 loses its disk, and n3 proposes B', () => {
+  /** Two nodes choose the value that the first proposes. */
+  const choose = (one: string, other: string, value: string, bal: number): readonly Move[] => {
+    const deliver = (type: string, from: string, to: string): Move => ({
+      move: 'deliver',
+      from,
+      to,
+      type,
+      bal,
+    });
+    const sync = [one, other].map((node): Move => ({ move: 'sync', node }));
+    return [
+      { move: 'propose', node: one, value },
+      ...sync,
+      ...[one, other].map((to) => deliver('1a', one, to)),
+      ...sync,
+      ...[one, other].map((from) => deliver('1b', from, one)),
+      ...[one, other].map((to) => deliver('2a', one, to)),
+      ...sync,
+      ...[one, other].map((from) => deliver('2b', from, one)),
+    ];
+  };
+  const greet = (from: string, to: string): Move => ({ move: 'greet', from, to });
+  const moves: readonly Move[] = [
+    ...choose('n1', 'n2', 'A', 0),
+    { move: 'crash', node: 'n2' },
+    { move: 'empty', node: 'n2' },
+    { move: 'restart', node: 'n2' },
+    ...['n1', 'n3'].flatMap((other) => [greet('n2', other), greet(other, 'n2')]),
+    { move: 'crash', node: 'n1' },
+    ...choose('n3', 'n2', 'B', 2),
+  ];
+  const run = (protocol: Protocol): Run => replay({ cluster: three.cluster, moves }, { protocol });
+
+  it('B is not chosen', () => {
+    const { learned, violations } = run(deployed);
+    expect(learned).toEqual([{ node: 'n1', val: 'A', bal: 0 }]);
+    expect(violations).toEqual([]);
+  });
+
+  it.each(['acquaintance/emptied-votes', 'acquaintance/newest-confirmed'])(
+    'B is also chosen with %s',
+    async (id) => {
+      const { violations } = run(await loadRoles(findBug(id)));
+      expect(violations).toContainEqual(
+        expect.objectContaining({
+          type: 'agreement',
+          message: 'n3 knows that B is chosen, n1 knew A.',
+        }),
+      );
+    },
+  );
+});
+
+describe('the unmodified protocol', { timeout: 120_000 }, () => {
+  it.each(scenarios)('is accepted: $name', async (scenario) => {
+    const { trial: tried } = await evaluateBug({
+      bug: { id: 'none', patches: [], scenario },
+      bounds: { seeds: 15, agreementRuns: 0 },
+    });
+    expect(tried).toEqual({ runs: scenario.check === undefined ? 15 : 1, violations: {} });
+  });
+
+  it('fails the test if a role throws', () => {
+    const broken = {
+      ...roles,
+      node: (): never => {
+        throw new Error('no');
+      },
+    };
+    expect(() => testPaxos(broken as never, compacted, bounds)).toThrow('no');
+  });
+});
+
+describe('undetectable bugs', { timeout: 120_000 }, () => {
+  it.each(hiddenMistakes)('$id is accepted', async (bug) => {
+    expect(isKilled(await trial(bug, 10))).toBe(false);
+  });
+
+  it.each([...equivalenceChecks])(
+    '%s equals the production code wherever its proof says so',
+    async (id, witness) => {
+      const { tried, difference } = witness(await loadRoles(findBug(id)), roles);
+      expect(difference).toBeUndefined();
+      expect(tried).toBeGreaterThan(500);
+    },
+  );
+
+  it.each([
+    ['acceptor/votes-twice', 'acceptor/votes-old-value'],
+    ['proposer/last-of-the-highest', 'proposer/last-reported'],
+    ['host/picks-what-is-ready', 'host/does-not-wait'],
+  ])('the witness of %s distinguishes %s from the production code', async (id, other) => {
+    const witness = equivalenceChecks.get(id);
+    expect(witness?.(await loadRoles(findBug(other)), roles).difference).toMatch(/./);
+  });
+});

@@ -1,0 +1,122 @@
+import { type FalseGuard, newWindow, type Problem } from '@synod/multipaxos';
+import { quorumSystem } from '@synod/roles';
+import {
+  allFaults,
+  type FaultName,
+  type LogProtocol,
+  type LogRun,
+  type LogViolation,
+  type Protocol,
+  simulate,
+  simulateLog,
+  type Violation,
+} from '@synod/simulator';
+import type { Scenario } from './scenario.js';
+import { createPaxosValidator, type Disagreement, type GuardsOf } from './validate-paxos.js';
+
+/** The first run in which a check failed. */
+export interface Found {
+  /** The run's seed. Seeds start at 1. */
+  readonly seed: number;
+  /** A one-sentence description of the failure. */
+  readonly sentence: string;
+}
+
+/** The results of simulating a protocol with consecutive seeds. */
+export interface Trial {
+  /** The number of runs. */
+  readonly runs: number;
+  /** Set if a trace is not a behaviour of the specification. */
+  readonly validation?: Found & Omit<Disagreement, 'sentence'>;
+  /** The violations that the simulator's own checks found, by type. */
+  readonly violations: { readonly [type in ViolationType]?: Found };
+}
+
+type ViolationType = Violation['type'] | LogViolation['type'];
+
+/** One run, and a function that validates its trace. */
+export interface SimulatedRun {
+  readonly violations: readonly { readonly type: ViolationType; readonly message: string }[];
+  disagreement(): Disagreement | undefined;
+}
+
+/** Limits on the number of runs. */
+export interface Bounds {
+  /** The maximum number of runs. */
+  readonly seeds: number;
+  /**
+   * Continue to this many runs after only one of trace validation and the simulator's checks has failed, to see whether
+   * the other would too.
+   */
+  readonly agreementRuns: number;
+}
+
+/** Whether a bug is killed: by trace validation, or by a violation that a client or an application could observe. */
+export function isKilled({ validation, violations }: Trial): boolean {
+  return validation !== undefined || violates(violations);
+}
+
+function violates(violations: Trial['violations']): boolean {
+  const { agreement, validity, execution, answer, progress } = violations;
+  return (agreement ?? validity ?? execution ?? answer ?? progress) !== undefined;
+}
+
+/** Simulates single-decree Paxos with the seeds 1, 2, … until a check fails. */
+export function testPaxos(protocol: Protocol, scenario: Scenario, bounds: Bounds, guards?: GuardsOf): Trial {
+  const { cluster, values, faults = allFaults } = scenario;
+  const disagreement = createPaxosValidator(scenario, guards);
+  return runSeeds(bounds, (seed) => {
+    const run = simulate(seed, { cluster, values, faults: new Set<FaultName>(faults), protocol });
+    return { violations: run.violations, disagreement: () => disagreement(run) };
+  });
+}
+
+/** Runs the seeds 1, 2, … until a check fails or the bounds are reached. */
+function runSeeds({ seeds, agreementRuns }: Bounds, simulateSeed: (seed: number) => SimulatedRun): Trial {
+  const violations: { [type in ViolationType]?: Found } = {};
+  let validation: Trial['validation'];
+  let runs = 0;
+  const isDone = (): boolean => {
+    const [byTrace, byAgreement] = [validation !== undefined, violates(violations)];
+    return (byTrace && byAgreement) || ((byTrace || byAgreement) && runs >= agreementRuns);
+  };
+  while (runs < seeds && !isDone()) {
+    const seed = ++runs;
+    const run = simulateSeed(seed);
+    for (const { type, message } of run.violations) violations[type] ??= { seed, sentence: message };
+    if (validation !== undefined) continue;
+    const found = run.disagreement();
+    if (found !== undefined) validation = { seed, ...found };
+  }
+  return { runs, violations, ...(validation === undefined ? {} : { validation }) };
+}
+
+/** Simulates a replicated log with the seeds 1, 2, … until a check fails. */
+export function testLog(protocol: LogProtocol, scenario: Scenario, bounds: Bounds): Trial {
+  const { cluster, faults = allFaults } = scenario;
+  return runSeeds(bounds, (seed) => {
+    const run = simulateLog(seed, { cluster, faults: new Set<FaultName>(faults), protocol });
+    return { violations: run.violations, disagreement: () => validateLogRun(run) };
+  });
+}
+
+/** Validates a run against ReplicatedLog.tla. */
+function validateLogRun({ events, schedule }: LogRun): Disagreement | undefined {
+  const { acceptors, quorums } = schedule.cluster;
+  const window = newWindow({ acceptors, quorums: quorumSystem(quorums, acceptors).smallest() });
+  for (const [at, event] of events.entries()) {
+    const problem = window.take(event);
+    if (problem === undefined) continue;
+    const text = `${event.action}(${Object.values(event.params).join(', ')})`;
+    return { kind: 'action', sentence: `event ${at + 1}, ${text}: ${sentence(problem)}`, decides: [] };
+  }
+  return undefined;
+}
+
+function sentence(problem: Problem): string {
+  if (problem.type === 'refused')
+    return problem.guards.map(({ guard, because }: FalseGuard) => `${guard} is false: ${because}`).join('; ');
+  return problem.type === 'violated'
+    ? `${problem.invariant} is violated: ${problem.because}`
+    : problem.because;
+}

@@ -1,0 +1,47 @@
+import { transcriptions } from '@synod/models/internal';
+import { describe, expect, it } from 'vitest';
+import { sourceFiles } from './compiled-source.js';
+import { analyzeReach } from './reach.js';
+
+const files = await Promise.all(transcriptions.map(({ package: name }) => sourceFiles(name)));
+const reach = analyzeReach(files.flat());
+
+describe('the reach of a mutation', () => {
+  it.each([
+    ['Paxos!Phase2b', 'steps'],
+    ['Paxos!Send', 'steps'],
+    ['Paxos!votes', 'steps'],
+    ['Paxos!Paxos', 'steps'],
+    ['Voting!ShowsSafeAt', 'steps'],
+    ['Voting!DidNotVoteAt', 'steps'],
+    ['Voting!chosen', 'steps'],
+    ['Voting!C', 'steps'],
+    ['Voting!VotedFor', 'steps'],
+    ['Voting!typeCorrect', 'steps'],
+    ['Consensus!Init', 'steps'],
+    ['Voting!QuorumAssumption', 'constants'],
+    ['Paxos!NoneAssumption', 'constants'],
+    ['Voting!SafeAt', 'operators'],
+    ['Paxos!isMessage', 'operators'],
+    ['Paxos!Inv', 'operators'],
+    ['Consensus!TypeOK', 'operators'],
+  ])('%s: %s', (definition, what) => {
+    expect(reach(definition).what).toBe(what);
+  });
+
+  it('includes all transitive users of the definition, across packages', () => {
+    expect(reach('Voting!SafeAt').definitions.toSorted()).toEqual([
+      'MultiPaxos!Inv',
+      'MultiPaxos!NamedSafe',
+      'ReplicatedLog!Inv',
+      'Voting!AllSafeAtZero',
+      'Voting!Inv',
+      'Voting!SafeAt',
+      'Voting!ShowsSafety',
+      'Voting!VotesSafe',
+      'Voting!VotesSafeImpliesConsistency',
+    ]);
+    expect(reach('Voting!ShowsSafeAt').definitions).toContain('Paxos!Inv');
+    expect(reach('Consensus!TypeOK').definitions).toEqual(['Consensus!TypeOK', 'Consensus!Inv']);
+  });
+});

@@ -1,0 +1,87 @@
+import { transcriptions } from '@synod/models/internal';
+import type { AnyNode } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import { definitions, moduleOf, type SourceFile } from './compiled-source.js';
+
+/** What a mutation of a definition can affect. */
+export interface Reach {
+  /**
+   * `steps`: states, transitions and refinement mappings. `constants`: only which constants are accepted. `operators`:
+   * only the values of operators.
+   */
+  readonly what: 'steps' | 'constants' | 'operators';
+  /** The definition itself and all that use it, directly or indirectly, in the form `Voting!SafeAt`. */
+  readonly definitions: readonly string[];
+}
+
+/**
+ * Computes the reach of each definition from the names that definitions mention. A shadowed name can only cause an
+ * overestimate.
+ */
+export function analyzeReach(files: readonly SourceFile[]): (definition: string) => Reach {
+  const essential = new Set<string>();
+  const users = new Map<string, Set<string>>();
+  for (const file of files) {
+    const imported = importedNames(file);
+    const qualified = (name: string): string => imported.get(name) ?? `${moduleOf(file)}!${name}`;
+    for (const { name, node, isWiring } of definitions(file)) {
+      if (isWiring) {
+        essential.add(qualified(name));
+        for (const used of namesIn(node, isOperators)) essential.add(qualified(used));
+        continue;
+      }
+      for (const used of namesIn(node, () => false)) {
+        users.set(qualified(used), (users.get(qualified(used)) ?? new Set()).add(qualified(name)));
+      }
+    }
+  }
+  return (definition) => {
+    const found = new Set([definition]);
+    // Iterating over a Set also visits the elements that are added during the iteration.
+    for (const each of found) for (const user of users.get(each) ?? []) found.add(user);
+    const reached = [...found];
+    const reachedEssential = reached.filter((each) => essential.has(each));
+    const constants = reachedEssential.every((each) => each.endsWith('!constants'));
+    const what = reachedEssential.length === 0 ? 'operators' : constants ? 'constants' : 'steps';
+    return { what, definitions: reached };
+  };
+}
+
+/**
+ * Whether this node is the `operators` list of a specification object. Everything else in that object affects states
+ * and steps.
+ */
+function isOperators(node: AnyNode): boolean {
+  const name = node.type === 'Property' ? node.key : node.type === 'VariableDeclarator' ? node.id : undefined;
+  return name?.type === 'Identifier' && name.name === 'operators';
+}
+
+/** Maps the names imported from other transcriptions, in any package, to their definitions. */
+function importedNames({ program }: SourceFile): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  for (const statement of program.body) {
+    if (statement.type !== 'ImportDeclaration') continue;
+    const source = String(statement.source.value);
+    const [, siblingModule] = /^\.\.\/(\w+)\//.exec(source) ?? [];
+    const from = transcriptions.find(
+      ({ package: name, specification }) =>
+        source === `@synod/${name}` || specification.name === siblingModule,
+    );
+    if (from === undefined) continue;
+    for (const specifier of statement.specifiers) {
+      const named = specifier.type === 'ImportSpecifier' ? specifier.imported : specifier.local;
+      if (named.type === 'Identifier')
+        names.set(specifier.local.name, `${from.specification.name}!${named.name}`);
+    }
+  }
+  return names;
+}
+
+/** The identifiers in a definition, outside the excluded subtrees. */
+function namesIn(definition: AnyNode, isExcluded: (node: AnyNode) => boolean): ReadonlySet<string> {
+  const names = new Set<string>();
+  fullAncestor(definition, (node, _, ancestors) => {
+    if (node.type === 'Identifier' && !ancestors.some(isExcluded)) names.add(node.name);
+  });
+  return names;
+}

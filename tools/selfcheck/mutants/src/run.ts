@@ -1,0 +1,160 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { transcriptions } from '@synod/models/internal';
+import type { Specification } from '@synod/spec';
+import { SynodError } from '@synod/tla';
+import { type JobPool, jobPool } from '@synod/tla/node';
+import { moduleOf } from './compiled-source.js';
+import type { Judgement, Task } from './evaluate.js';
+import { triedModels } from './models.js';
+import type { Mutant } from './mutant.js';
+import { type StateWitness, type TestWitness, type Witness, withTestFile } from './witnesses/witness.js';
+import type { WorkerData } from './worker.js';
+
+/** The verdict on a mutant, or `undecided` if it timed out or could not be evaluated. */
+export type Outcome = Judgement | { readonly type: 'undecided'; readonly reason: string };
+
+/** The result for one mutant. */
+export interface Result {
+  readonly mutant: Mutant;
+  readonly outcome: Outcome;
+  /** The witness that distinguishes the mutant if no model does. */
+  readonly witness?: Witness;
+}
+
+/** The results for all mutants. */
+export interface Report {
+  readonly results: readonly Result[];
+  /** The ids that a witness names but that belong to no mutant. */
+  readonly unknown: readonly string[];
+  readonly seconds: number;
+}
+
+/** The options of {@link runMutants}. */
+export interface RunOptions {
+  /** The mutants to test. They are a subset of `all`, against which the witnesses' ids are resolved. */
+  readonly mutants: readonly Mutant[];
+  readonly all: readonly Mutant[];
+  readonly witnesses: readonly (StateWitness | TestWitness)[];
+  /** The URL of a module whose `host` export provides the models. */
+  readonly host: string;
+  /** The directory of the project that contains the models. */
+  readonly project: string;
+  /** The number of worker threads. Defaults to the number of cores, up to 4. */
+  readonly workers?: number;
+  /** The time limit per mutant, in seconds. Defaults to 120. */
+  readonly timeout?: number;
+  readonly onResult?: (result: Result, done: number) => void;
+}
+
+/**
+ * Tests mutants, each in its own temporary copy of the transcriptions. The originals are not modified.
+ *
+ * @throws InputError if a model cannot be read
+ */
+export async function runMutants(options: RunOptions): Promise<Report> {
+  const start = performance.now();
+  const witnessOf = new Map(
+    options.witnesses.flatMap((witness) => witness.mutants.map((id) => [id, witness] as const)),
+  );
+  const byId = new Map(options.all.map((mutant) => [mutant.id, mutant]));
+  const beneathOf = ({ beneath }: StateWitness | TestWitness): Mutant | undefined =>
+    beneath === undefined ? undefined : byId.get(beneath);
+  const tasks = options.mutants.map((mutant): Task => {
+    const witness = witnessOf.get(mutant.id);
+    return { mutant, models: modelsFor(mutant), witness, beneath: witness && beneathOf(witness) };
+  });
+
+  // Remove the whole directory at the end, because a terminated worker leaves its copies behind.
+  const scratch = await mkdtemp(join(tmpdir(), 'synod-mutants-'));
+  const data: WorkerData = { host: options.host, project: options.project, scratch };
+  const pool = jobPool<Task, Judgement>({
+    worker: new URL('./worker.js', import.meta.url),
+    data,
+    most: options.workers ?? Math.min(4, availableParallelism()),
+    // A mutant that does not terminate would block its worker.
+    timeout: options.timeout ?? 120,
+  });
+  let done = 0;
+  const evaluate = async (task: Task): Promise<Result> => {
+    const { mutant, witness } = task;
+    const outcome = await outcomeOf(task, pool);
+    const result = {
+      mutant,
+      outcome,
+      ...(witness && { witness: completeWitness(witness, mutant, outcome) }),
+    };
+    options.onResult?.(result, ++done);
+    return result;
+  };
+  const results = await Promise.all(tasks.map(evaluate)).finally(async () => {
+    await pool.end();
+    await rm(scratch, { recursive: true, force: true });
+  });
+  const referencedIds = options.witnesses.flatMap(({ mutants, beneath }) => [
+    ...mutants,
+    ...(beneath ? [beneath] : []),
+  ]);
+  return {
+    results,
+    unknown: referencedIds.filter((id) => !byId.has(id)),
+    seconds: (performance.now() - start) / 1000,
+  };
+}
+
+/** Fills in the fields that a caller's witness lacks. */
+function completeWitness(witness: StateWitness | TestWitness, mutant: Mutant, outcome: Outcome): Witness {
+  if ('call' in witness) return withTestFile(witness);
+  const [module = '', call = ''] = mutant.definition.split('!');
+  const file = `packages/${mutant.transcription}/src/${witness.file}`;
+  return {
+    ...witness,
+    module,
+    call,
+    constants: {},
+    ...(outcome.type === 'equivalent' && { test: { file, title: outcome.test } }),
+  };
+}
+
+const undecidedCodes: ReadonlySet<string> = new Set(['job-timeout', 'needs-clone', 'not-evaluated']);
+
+async function outcomeOf(task: Task, pool: JobPool<Task, Judgement>): Promise<Outcome> {
+  try {
+    return await pool.run(task);
+  } catch (error) {
+    if (!(error instanceof SynodError && undecidedCodes.has(error.code))) throw error;
+    return { type: 'undecided', reason: error.message };
+  }
+}
+
+/** The verdicts that count as a pass. */
+const passingOutcomes: ReadonlySet<Outcome['type']> = new Set<Judgement['type']>(['caught', 'equivalent']);
+
+/** Returns 1 if a mutant survived or a witness is stale, otherwise 2 if a mutant is undecided, otherwise 0. */
+export function exitCode({ results, unknown }: Report): 0 | 1 | 2 {
+  const failing = results.filter(({ outcome }) => !passingOutcomes.has(outcome.type));
+  if (unknown.length > 0 || failing.some(({ outcome }) => outcome.type !== 'undecided')) return 1;
+  return failing.length > 0 ? 2 : 0;
+}
+
+/** The only model whose initial states are enumerated by a separate file. */
+const inductiveModel = { file: 'type-correct.js', model: 'MCVotingInductive' };
+
+/** The models that can kill a mutant: those of its module and of the modules that refine it. */
+function modelsFor(mutant: Pick<Mutant, 'transcription' | 'file'>): readonly string[] {
+  if (mutant.file === inductiveModel.file) return [inductiveModel.model];
+  const mutatedModule = moduleOf(mutant);
+  const refining = transcriptions.filter(({ specification }) => refines(specification, mutatedModule));
+  const modules = new Set(refining.map(({ specification }) => specification.name));
+  return triedModels.filter(({ module }) => modules.has(module)).map(({ name }) => name);
+}
+
+/**
+ * Whether a specification is the given module, or refines it and compares its operators. A refinement that compares
+ * only steps kills no more than the module's own models do.
+ */
+function refines({ name, refinements }: Specification, module: string): boolean {
+  if (name === module) return true;
+  return refinements.some(({ above }) => Object.keys(above.operators).length > 0 && refines(above, module));
+}

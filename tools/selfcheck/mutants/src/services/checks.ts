@@ -1,0 +1,254 @@
+import { setTimeout as delay, setImmediate as turn } from 'node:timers/promises';
+import type { Lock } from '@synod/services';
+import { type ServiceCheck, verify } from './internals.js';
+import { memberChecks } from './member-checks.js';
+import { createMemoryService, toByteChunks } from './memory-service.js';
+
+/** The time within which a released lock must be acquired. */
+const lockTimeoutMs = 500;
+
+/** Checks of the services from a client's point of view. Each throws `CheckFailure` if it observes a violation. */
+export const checks: Readonly<Record<string, ServiceCheck>> = {
+  /** Each command must execute exactly once and get its response, despite lost responses and duplicate entries. */
+  async 'retried commands'(parts) {
+    const service = createMemoryService(parts, { isUnreliable: true });
+    const { client } = service;
+    let count = 0;
+    for (const batchSize of [6, 6, 6]) {
+      const added = await Promise.all(
+        Array.from({ length: batchSize }, () => client.put('n', '+', { prevKv: true })),
+      );
+      for (const { prevKv } of added) {
+        count += 1;
+        const reported = (prevKv?.version ?? 0) + 1;
+        verify(
+          reported === count,
+          `a counter that was at ${count - 1} was told to be at ${reported} after one more`,
+        );
+      }
+      await service.restoreFromSnapshot();
+    }
+  },
+
+  /** A keep-alive must keep a session open, and an expired session must execute no more commands. */
+  async 'ended sessions'({ encodeData, ...parts }) {
+    const { machine, client, put } = createMemoryService({ encodeData, ...parts });
+    const session = put({ type: 'open', ttl: 1000 });
+    await client.put('leased', 'v', { lease: session });
+    const early = machine.sessions.get(session)?.activity ?? 0;
+    put({ type: 'renew', sessions: [session] });
+    put({ type: 'expire', sessions: [{ session, activity: early }] });
+    verify(
+      (await client.get('leased')) !== undefined,
+      'a lease ended although a sign of life had come before',
+    );
+    put({ type: 'expire', sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }] });
+    verify((await client.get('leased')) === undefined, 'a lease without a sign of life did not end');
+    const command = encodeData({ type: 'put', key: Buffer.from('late'), value: Buffer.from('v') });
+    put({ type: 'run', session, sequence: 1, forget: 0, command });
+    verify((await client.get('late')) === undefined, 'a command of an ended session was executed');
+  },
+
+  /** Only the leader tracks session TTLs, and a new leader must restart them. */
+  'times of sessions'({ createLeaseExpiry }) {
+    const member = { isLeading: true, ends: 0 };
+    const times = createLeaseExpiry({
+      sessions: new Map([[7, { ttl: 1000, activity: 3 }]]),
+      isLeading: () => member.isLeading,
+      propose: async () => {
+        member.ends += 1;
+      },
+      tickMs: 100,
+    });
+    /**
+     * Advances the clock.
+     *
+     * @returns the total number of expiries proposed
+     */
+    const expiriesAfter = (ticks: number): number => {
+      for (let at = 0; at < ticks; at += 1) times.tick();
+      return member.ends;
+    };
+    expiriesAfter(8);
+    member.isLeading = false;
+    verify(expiriesAfter(20) === 0, 'a member that does not lead has ended a session');
+    member.isLeading = true;
+    verify(expiriesAfter(8) === 0, 'a new leader ended a session without giving it its time');
+    verify(expiriesAfter(8) > 0, 'nobody ended a session that gave no sign of life');
+  },
+
+  /** A read must wait until its member has applied everything that was acknowledged before the read started. */
+  async 'waiting reads'({ createService }) {
+    let acknowledged = 5;
+    let applied = 4;
+    const answers: (() => void)[] = [];
+    /** Resolves later with the current value. */
+    const later = <T>(now: T): Promise<T> =>
+      new Promise((resolve) => {
+        answers.push(() => resolve(now));
+      });
+    const log = {
+      barrier: (): Promise<number> => later(acknowledged),
+      async applied(index: number): Promise<void> {
+        await later(undefined);
+        applied = Math.max(applied, index);
+      },
+    };
+    const service = createService(undefined, log, { members: [] });
+    const read = async (): Promise<void> => {
+      const known = acknowledged;
+      await service.readBarrier();
+      verify(
+        applied >= known,
+        `a read was answered after ${applied} commands, when ${known} had been acknowledged`,
+      );
+    };
+    const first = read();
+    // The first read's barrier is in flight when the next command is acknowledged and the second read starts.
+    for (let turns = 0; turns < 3; turns += 1) await turn();
+    acknowledged += 1;
+    const second = read();
+    const all = Promise.all([first, second]);
+    all.catch(() => {});
+    for (let turns = 0; turns < 20; turns += 1) {
+      await turn();
+      answers.shift()?.();
+    }
+    await all;
+  },
+
+  ...memberChecks,
+
+  /** A transaction must be one revision, and be observed atomically. */
+  async transactions(parts) {
+    const { client } = createMemoryService(parts);
+    const { revision: before } = await client.put('a', '1');
+    const signal = AbortSignal.timeout(1000);
+    const changes = client.watch({ prefix: '' }, { revision: before + 1, signal });
+    const success = ['a', 'b'].map((key) => ({ type: 'put', key, value: '2' }) as const);
+    const { revision } = await client.txn({
+      compare: [{ key: 'a', target: 'value', result: '=', value: '1' }],
+      success,
+    });
+    verify(revision === before + 1, `a transaction made ${revision - before} revisions`);
+    const next = await changes.next();
+    const { events = [] } = next.value ?? {};
+    verify(events.length === 2, `a watcher saw ${events.length} of the 2 changes of a transaction`);
+    await changes.return?.();
+  },
+
+  /** A watcher must receive every revision from the one that it asked for. */
+  async watches(parts) {
+    const { client } = createMemoryService(parts);
+    const { revision: first } = await client.put('k', '1');
+    await client.put('k', '2');
+    const signal = AbortSignal.timeout(1000);
+    const changes = client.watch('k', { revision: first, signal });
+    const seen: string[] = [];
+    for await (const { events } of changes) {
+      seen.push(...events.map(({ kv }) => kv.value.toString()));
+      if (seen.at(-1) === '2') await client.put('k', '3');
+      if (seen.at(-1) === '3') break;
+    }
+    verify(seen.join() === '1,2,3', `a watcher of three changes saw ${seen.join(', ') || 'nothing'}`);
+  },
+
+  /** Compaction must discard the older revisions and nothing else. */
+  async compaction(parts) {
+    const { client } = createMemoryService(parts);
+    const { revision: old } = await client.put('k', '1');
+    const { revision } = await client.put('k', '2');
+    await client.put('other', '1');
+    await client.compact(revision);
+    const kept = await client.get('k', { revision }).catch(() => undefined);
+    verify(kept?.value.toString() === '2', `compaction at revision ${revision} forgot that revision`);
+    const signal = AbortSignal.timeout(1000);
+    for await (const { revision: seen } of client.watch({ prefix: '' }, { revision, signal })) {
+      verify(
+        seen === revision,
+        `a watcher from revision ${revision} on began with ${seen}, after a compaction`,
+      );
+      break;
+    }
+    const forgotten = await client.get('k', { revision: old }).catch(() => undefined);
+    verify(forgotten === undefined, 'a revision could be read that was forgotten');
+  },
+
+  /** A snapshot must capture one point in time, although commands continue to execute. */
+  async snapshots(parts) {
+    const service = createMemoryService(parts);
+    const { client, machine } = service;
+    await client.put('k', 'before');
+    await client.put('gone', 'v');
+    // Compact, so that some keys have no history.
+    const { revision } = await client.put('last', 'v');
+    await client.compact(revision);
+    const chunks = machine.snapshot();
+    await client.put('k', 'after');
+    await client.delete('gone');
+    await client.put('new', 'v');
+    const other = parts.createStateMachine(parts.store());
+    await other.restore(toByteChunks(chunks));
+    const all = { type: 'range', key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
+    const { kvs } = other.query(all) as {
+      readonly kvs: readonly { readonly key: Uint8Array; readonly value: Uint8Array }[];
+    };
+    const found = kvs
+      .map(({ key, value }) => [key, value].map((bytes) => Buffer.from(bytes).toString()).join('='))
+      .join(', ');
+    const expected = 'gone=v, k=before, last=v';
+    verify(found === expected, `a snapshot of "${expected}" holds "${found}"`);
+  },
+
+  /** Locks must be granted in arrival order with increasing fencing tokens, and a release must wake only one waiter. */
+  async locks(parts) {
+    const { client, queries } = createMemoryService(parts);
+    const held: Lock[] = [];
+    for (let at = 0; at < 4; at += 1) {
+      // After a failed check, the remaining waiters are eventually rejected because their sessions expire.
+      void client.lock('l').then(
+        (lock) => held.push(lock),
+        () => undefined,
+      );
+      await delay(1);
+    }
+    for (let at = 0; at < 4; at += 1) {
+      const until = performance.now() + lockTimeoutMs;
+      while (held.length <= at && performance.now() < until) await delay(1);
+      verify(held.length > at, 'nobody got a lock that was released');
+      verify(held.length === at + 1, 'two had a lock at once');
+      const [before, now] = [held[at - 1], held[at]] as const;
+      const isHigher = before === undefined || (now?.token ?? 0) > before.token;
+      verify(isHigher, `a lock had the token ${before?.token}, and then ${now?.token}`);
+      const queriesBefore = queries.length;
+      await now?.release();
+      await delay(5);
+      const woken = queries.slice(queriesBefore).filter(({ type }) => type === 'range').length;
+      verify(woken <= 1, `a release woke ${woken} of those who waited`);
+    }
+  },
+
+  /** A waiter whose session has expired must not believe that it holds the lock. */
+  async 'lost places in a queue'(parts) {
+    const { client, machine, put } = createMemoryService(parts);
+    const first = await client.lock('l');
+    const known = new Set(machine.sessions.keys());
+    const second = client.lock('l').then(
+      () => 'held',
+      () => 'lost',
+    );
+    await delay(5);
+    const session = [...machine.sessions.keys()].find((id) => !known.has(id)) ?? 0;
+    put({ type: 'expire', sessions: [{ session, activity: machine.sessions.get(session)?.activity ?? 0 }] });
+    await first.release();
+    const outcome = await Promise.race([second, delay(lockTimeoutMs, 'nothing')]);
+    verify(outcome === 'lost', 'one whose session had ended believed that it held a lock');
+  },
+
+  /** If two clients propose a value for a name, one must win and both must learn the winner. */
+  async 'decided names'(parts) {
+    const { client } = createMemoryService(parts);
+    const [one, other] = await Promise.all(['ann', 'bob'].map((who) => client.variable('name').propose(who)));
+    verify(one === other, `two people were told that a name is theirs: ${one} and ${other}`);
+  },
+};

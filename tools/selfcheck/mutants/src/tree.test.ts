@@ -1,0 +1,70 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Specification } from '@synod/spec';
+import { InputError, parseValue } from '@synod/tla';
+import { describe, expect, it } from 'vitest';
+import { catalogue } from './catalogue.js';
+import { packageFolder } from './compiled-source.js';
+import type { Mutant } from './mutant.js';
+import { applyMutation, createMutatedTree } from './tree.js';
+
+const mutants = await catalogue();
+
+function mutant(id: string): Mutant {
+  const found = mutants.find((each) => each.id === id);
+  if (found === undefined) throw new Error(`there is no ${id}`);
+  return found;
+}
+
+const votedFor = mutant('Voting!VotedFor:return at(s.votes,a).has([b,v])→TRUE');
+
+/** Evaluates `VotedFor` for an acceptor that has not voted, in the Voting that this copy of Paxos refines. */
+async function seesVote(url: string): Promise<unknown> {
+  const { Paxos } = (await import(/* @vite-ignore */ url)) as { Paxos: Specification };
+  const operator = Paxos.refinements.at(0)?.above.operators['VotedFor'];
+  const state = { votes: parseValue('(a1 :> {} @@ a2 :> {})'), maxBal: parseValue('(a1 :> 0 @@ a2 :> 0)') };
+  return operator?.value({}, state, Symbol.for('a1'), 0, Symbol.for('v1'));
+}
+
+describe('createMutatedTree', () => {
+  it('applies a mutation to every copy that imports it, and leaves the originals unchanged', async () => {
+    const before = readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8');
+    const tree = await createMutatedTree([votedFor]);
+    try {
+      expect(await seesVote(tree.urlOf('Paxos'))).toBe(true);
+      expect(await seesVote(import.meta.resolve('@synod/paxos'))).toBe(false);
+      expect(readFileSync(join(packageFolder('voting'), 'dist', votedFor.file), 'utf8')).toBe(before);
+    } finally {
+      await tree.remove();
+    }
+    expect(existsSync(tree.folder)).toBe(false);
+  });
+
+  it('applies several mutations to one file', async () => {
+    const ids = [
+      'Voting!BallotAssumption:forAll(range(0,b))→exists',
+      'Voting!BallotAssumption:range(0,b)→without its last',
+    ];
+    const tree = await createMutatedTree(ids.map(mutant));
+    try {
+      const file = join(tree.folder, 'node_modules/@synod/voting/dist/assumptions.js');
+      expect(readFileSync(file, 'utf8')).toContain('$exists(range(0, b - 1), (c) =>');
+    } finally {
+      await tree.remove();
+    }
+  });
+});
+
+describe('applyMutation', () => {
+  it('appends the imports that the mutation needs', () => {
+    const quantifier = mutant('Paxos!Phase2a:forAll(Q)→exists');
+    const text = readFileSync(join(packageFolder('paxos'), 'dist', quantifier.file), 'utf8');
+    expect(applyMutation(text, quantifier)).toMatch(
+      /import \{ exists as \$exists \} from 'file:.+\/tla\/dist\/index.js';\n\/\/# sourceMappingURL/,
+    );
+  });
+
+  it('rejects a file that has changed since the mutant was created', () => {
+    expect(() => applyMutation('export {};', votedFor)).toThrow(InputError);
+  });
+});

@@ -1,0 +1,76 @@
+import { type Constants, instantiate, type Specification, type TransitionSystem } from '@synod/spec';
+import { InputError, isTuple, key, parseValue, set, type TlaValue } from '@synod/tla';
+import { notEvaluated, rethrowUnlessFromMutant } from '../errors.js';
+import type { Mutant } from '../mutant.js';
+import { loadSpecification, type MutatedTree, unapplied, withTree } from '../tree.js';
+import type { Difference, StateWitness } from './witness.js';
+
+/**
+ * Evaluates a witness's call with and without a mutant.
+ *
+ * @param beneath is applied both times
+ * @returns the two results, if they differ
+ * @throws InputError `not-evaluated` if the code cannot be loaded, or the call fails even without the mutant
+ */
+export async function witnessDifference(
+  witness: StateWitness,
+  mutant: Mutant,
+  beneath: Mutant | undefined,
+  scratch: string | undefined,
+): Promise<Difference | undefined> {
+  const below = beneath === undefined ? [] : [beneath];
+  const before = await withTree(beneath === undefined ? [unapplied(mutant)] : below, scratch, (tree) =>
+    evaluate(witness, tree),
+  );
+  if (before.failed) throw notEvaluated(`the witness ${witness.call} fails without the mutant`, before.text);
+  const after = await withTree([...below, mutant], scratch, (tree) => evaluate(witness, tree));
+  if (before.text === after.text) return undefined;
+  return { test: witness.test?.title ?? witness.call, specified: before.text, damaged: after.text };
+}
+
+/** The result of a witness's call: a value in canonical form, or an error message. */
+async function evaluate(
+  witness: StateWitness,
+  tree: MutatedTree,
+): Promise<{ readonly text: string; readonly failed: boolean }> {
+  const specification = await loadSpecification(tree, witness.module, witness.exported);
+  const constants = values(witness.constants);
+  try {
+    const text =
+      witness.call === 'constants'
+        ? accepted(specification, constants)
+        : valueOf(witness, specification, constants);
+    return { text, failed: false };
+  } catch (error) {
+    rethrowUnlessFromMutant(error);
+    return { text: `an error: ${(error as Error).message}`, failed: true };
+  }
+}
+
+function accepted(specification: Specification, constants: Constants): string {
+  try {
+    specification.constants(constants);
+    return 'accepted';
+  } catch (error) {
+    if (error instanceof InputError) return `refused: ${error.message}`;
+    throw error;
+  }
+}
+
+function valueOf(witness: StateWitness, specification: Specification, constants: Constants): string {
+  // A witness may violate the module's assumptions, which have witnesses of their own.
+  const unchecked = { ...specification, constants: (given: Constants) => given };
+  const system: TransitionSystem = instantiate(unchecked, constants);
+  const state = values(witness.state ?? {});
+  const [, name = '', text = ''] = /^(\w+)(?:\((.*)\))?$/.exec(witness.call) ?? [];
+  const read = text === '' ? [] : parseValue(`<<${text}>>`);
+  const parameters = isTuple(read) ? read : [];
+  const operator = system.operators.find((candidate) => candidate.name === name);
+  if (operator !== undefined) return key(operator.value(state, parameters));
+  const next = Array.from(system.perform(state, name, parameters), (after) => system.decode(after));
+  return key(set(next));
+}
+
+function values(texts: { readonly [name: string]: string }): { readonly [name: string]: TlaValue } {
+  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, parseValue(text)]));
+}

@@ -1,0 +1,102 @@
+import type { StateWitness } from '../witness.js';
+import { logWitnesses } from './log-defaults.js';
+import { assumed, twoBallots } from './reasons.js';
+
+const oneQuorum = 'The models of the module have one quorum, or two slots.';
+
+/** Witnesses for mutants of the actions and assumptions of ReplicatedLog. */
+export const replicatedLogActions: readonly StateWitness[] = [
+  ...logWitnesses(twoBallots, [
+    {
+      title: 'the command of the highest vote is allowed',
+      module: 'ReplicatedLog',
+      call: 'Allows(2, {a1, a2}, 1, v2)',
+      state: {
+        msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, votes |-> <<[bal |-> 0, val |-> v1], [bal |-> -1, val |-> None]>>, base |-> 0], [type |-> "1b", acc |-> a2, bal |-> 2, votes |-> <<[bal |-> 1, val |-> v2], [bal |-> -1, val |-> None]>>, base |-> 0]}',
+      },
+      mutants: [
+        'ReplicatedLog!Allows:exists(R)→forAll',
+        'ReplicatedLog!Allows:exists(R)→the first only',
+        'ReplicatedLog!Allows:r.bal>=→<=',
+      ],
+    },
+    {
+      title: 'the command of a lower vote is not',
+      module: 'ReplicatedLog',
+      call: 'Allows(2, {a1, a2}, 1, v1)',
+      state: {
+        msgs: '{[type |-> "1b", acc |-> a1, bal |-> 2, votes |-> <<[bal |-> 0, val |-> v1], [bal |-> -1, val |-> None]>>, base |-> 0], [type |-> "1b", acc |-> a2, bal |-> 2, votes |-> <<[bal |-> 1, val |-> v2], [bal |-> -1, val |-> None]>>, base |-> 0]}',
+      },
+      mutants: [
+        'ReplicatedLog!Allows:forAll(R)→exists',
+        'ReplicatedLog!Allows:forAll(R)→the first only',
+        'ReplicatedLog!Allows:forAll(R,(q)=>r.bal>=q.bal)→dropped',
+      ],
+    },
+  ]),
+  ...logWitnesses(oneQuorum, [
+    {
+      title: 'Phase2a: the second of two earlier slots has no proposal',
+      module: 'ReplicatedLog',
+      call: 'Phase2a(1, 3, v1)',
+      file: 'guards',
+      constants: { Slot: '{1, 2, 3}' },
+      state: {
+        msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, votes |-> <<[bal |-> -1, val |-> None], [bal |-> -1, val |-> None], [bal |-> -1, val |-> None]>>, base |-> 0], [type |-> "1b", acc |-> a2, bal |-> 1, votes |-> <<[bal |-> -1, val |-> None], [bal |-> -1, val |-> None], [bal |-> -1, val |-> None]>>, base |-> 0], [type |-> "2a", bal |-> 1, slot |-> 1, val |-> v1]}',
+      },
+      mutants: ['ReplicatedLog!Allows:forAll(range(1,s-1))→the first only'],
+    },
+    {
+      title: 'Phase2a: only one of two quorums has promised',
+      module: 'ReplicatedLog',
+      call: 'Phase2a(1, 1, v1)',
+      file: 'guards',
+      constants: { Quorum: '{{a1}, {a1, a2}}' },
+      state: {
+        msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, votes |-> <<[bal |-> -1, val |-> None], [bal |-> -1, val |-> None]>>, base |-> 0]}',
+      },
+      mutants: ['ReplicatedLog!Phase2a:exists(k.Quorum)→forAll'],
+    },
+  ]),
+  ...logWitnesses(
+    'Where the small models have two promises, the first has forgotten as much as the second.',
+    [
+      {
+        title: 'Forgotten is true if only the second member of a quorum has compacted the slot',
+        module: 'ReplicatedLog',
+        call: 'Forgotten(1, {a1, a2}, 1)',
+        state: {
+          msgs: '{[type |-> "1b", acc |-> a1, bal |-> 1, votes |-> <<[bal |-> -1, val |-> None], [bal |-> -1, val |-> None]>>, base |-> 0], [type |-> "1b", acc |-> a2, bal |-> 1, votes |-> <<[bal |-> -1, val |-> None], [bal |-> -1, val |-> None]>>, base |-> 1]}',
+        },
+        mutants: ['ReplicatedLog!Forgotten:exists(Promises(state,b,Q))→the first only'],
+      },
+    ],
+  ),
+  ...logWitnesses(assumed, [
+    {
+      title: 'None is a command',
+      module: 'ReplicatedLog',
+      call: 'constants',
+      constants: { None: 'v1' },
+      mutants: [
+        'ReplicatedLog!CommandAssumption:!k.Command.has(k.None)→dropped',
+        'ReplicatedLog!CommandAssumption:return k.Command.has(k.Noop)&&!k.Command.has(k.None)→TRUE',
+        "ReplicatedLog!constants:assume('ReplicatedLog','CommandAssum…ssumption(k),advice)→left out",
+      ],
+    },
+    {
+      title: 'Noop is not a command',
+      module: 'ReplicatedLog',
+      call: 'constants',
+      constants: { Noop: 'idle' },
+      mutants: ['ReplicatedLog!CommandAssumption:k.Command.has(k.Noop)→dropped'],
+    },
+    {
+      title: 'two disjoint quorums',
+      module: 'ReplicatedLog',
+      call: 'constants',
+      constants: { Quorum: '{{a1}, {a2}}' },
+      mutants: ["ReplicatedLog!constants:assumeSlots('ReplicatedLog',k)→left out"],
+    },
+  ]),
+];

@@ -1,0 +1,37 @@
+import { workerData } from 'node:worker_threads';
+import { InputError } from '@synod/tla';
+import { serveJobs } from '@synod/tla/node';
+import { evaluateMutant, type Judgement, type Task } from './evaluate.js';
+import type { Host, HostedModel } from './host.js';
+import { createUnitTestRunner } from './witnesses/unit-tests.js';
+
+/** The startup data of a worker thread. */
+export interface WorkerData {
+  /** The URL of the module whose export `host` is the {@link Host}. */
+  readonly host: string;
+  readonly project: string;
+  /** The directory for mutated copies. The parent thread removes it. */
+  readonly scratch: string;
+}
+
+const { host: url, project, scratch } = workerData as WorkerData;
+const { host } = (await import(url)) as { host: Host };
+const tests = createUnitTestRunner(scratch);
+const opened = new Map<string, Promise<HostedModel>>();
+
+/** Loads each model once, and only when a mutant needs it. */
+function loadModel(name: string): Promise<HostedModel> {
+  const model = opened.get(name) ?? host.model(project, name);
+  opened.set(name, model);
+  return model;
+}
+
+serveJobs<Task, Judgement>(async (task) => {
+  try {
+    return await evaluateMutant(task, loadModel, tests, scratch);
+  } catch (error) {
+    // Never let an internal error pass for a verdict.
+    if (error instanceof InputError) throw error;
+    throw new Error(`${task.mutant.id} cannot be judged`, { cause: error });
+  }
+});
