@@ -33,15 +33,15 @@ describe('this repository', () => {
       cell?.replaceAll(/`(\w+)` \[[^\]]*\]\([^)]*\)/g, '$1'),
     ]);
     expect(deployed).toEqual([
-      ['Phase1a', 'begin, lift'],
+      ['Phase1a', 'startBallot, raiseAcceptorBallot'],
       ['Phase1b', 'promise'],
       ['Phase2a', 'propose'],
       ['Phase2b', 'vote'],
       // The same for ReplicatedLog.
-      ['Phase1a', 'begin, rejected'],
-      ['Phase1b', 'promise, begin'],
-      ['Phase2a', 'name'],
-      ['Phase2b', 'vote, name'],
+      ['Phase1a', 'startPhase1, handleRejection'],
+      ['Phase1b', 'promise, startPhase1'],
+      ['Phase2a', 'propose'],
+      ['Phase2b', 'vote, propose'],
     ]);
   });
 });
