@@ -108,17 +108,22 @@ function useScenarios(): ScenarioControls {
   };
 }
 
+function updateUrl(view: ViewName, route: readonly string[]): void {
+  history.replaceState(null, '', `#${[view, ...route].map(encodeURIComponent).join('/')}`);
+}
+
+function counterexampleSearch(root: string): SpecificationPlace {
+  return { source: bundled.source(root), path: [], find: true };
+}
+
 function Page(): JSX.Element {
   const [[view, route], setRoute] = useState(() => parseRoute(location.hash));
   const scenarios = useScenarios();
   const [specification, setSpecification] = useState(() => initialSpecification(view, route));
   const [traces, setTraces] = useState(initialTraces);
   const [openError, setOpenError] = useState<string>();
-  const updateUrl = (next: readonly string[]): void => {
-    history.replaceState(null, '', `#${[view, ...next].map(encodeURIComponent).join('/')}`);
-  };
   const go = (next: readonly string[]): void => {
-    updateUrl(next);
+    updateUrl(view, next);
     setRoute([view, next]);
   };
   const openScenario = (next: Scenario): void => {
@@ -149,8 +154,7 @@ function Page(): JSX.Element {
     setRoute(next);
     if (next[0] === 'specification') setSpecification((current) => applyRoute(current, next[1]));
   }, open);
-  const showCounterexample = (root: string): void =>
-    openSpecification({ source: bundled.source(root), path: [], find: true });
+  const showCounterexample = (root: string): void => openSpecification(counterexampleSearch(root));
   return (
     <>
       <NavigationBar view={view} open={open} />
@@ -165,7 +169,7 @@ function Page(): JSX.Element {
           <SpecificationView
             {...{ bundled }}
             place={specification}
-            onPathChange={({ source, path }) => updateUrl([source.root, ...path])}
+            onPathChange={({ source, path }) => updateUrl(view, [source.root, ...path])}
             go={setSpecification}
           />
         )}

@@ -1,7 +1,7 @@
 import { type DiskLedger, type LedgerEntry, type MemoryDisk, openLedger } from '@synod/runtime';
 import type { StorageUnderTest, Written } from './recovery.js';
 
-export const folder = 'data';
+const folder = 'data';
 
 /** Opens a node's ledger as on startup. */
 function openLedgerOn(disk: MemoryDisk): Promise<DiskLedger> {

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type LogStorage, openLogStorage } from '@synod/log';
 import { clusterOf } from '@synod/roles';
-import { type MemoryDisk } from '@synod/runtime';
-import { folder, ledger } from './ledger.js';
+import type { MemoryDisk } from '@synod/runtime';
 import type { StorageUnderTest, Written } from './recovery.js';
 
 type LogRecord = LogStorage['recovered']['records'][number];
