@@ -4,7 +4,7 @@ import { emitProgram } from './code/program-code.js';
 import { constant } from './formula/formula.js';
 import { lower } from './formula/lower.js';
 import type { Lowered } from './formula/lower-specification.js';
-import { readsFigure, refuseChangingConstants } from './formula/search-figures.js';
+import { readsTlcGet, rejectChangingConstants } from './formula/search-figures.js';
 import type { Modules } from './resolve/load-modules.js';
 import type { AskedOperator, Engine } from './run/engine.js';
 import type { ThreadOptions } from './run/explore/exploration.js';
@@ -14,25 +14,31 @@ import { symmetryOfConstants } from './values/symmetry.js';
 
 /** The model to compile, and options for compiling it. */
 export interface CompileOptions {
-  /** The modules that `loadModules` has returned. */
+  /** The result of `loadModules`. */
   readonly modules: Modules;
   /** The module that the cfg file belongs to. */
   readonly root: string;
   readonly config: Config;
-  /** @deprecated There is one way to hold states now: this changes nothing. */
+  /** @deprecated Has no effect. */
   readonly tier?: 'best' | 'packed' | 'values' | undefined;
-  /** @deprecated This changes nothing. */
+  /** @deprecated Has no effect. */
   readonly packingTime?: number | undefined;
-  /** Whether steps are labelled with their actions and their parameters. That costs time, and fewer steps are one. */
+  /**
+   * Whether to label steps with their action and its parameters. This is slower, because fewer duplicate successors can
+   * be merged.
+   */
   readonly labels?: boolean | undefined;
-  /** @deprecated Every operator can be asked for: this changes nothing. */
+  /** @deprecated Has no effect: `Engine.operator` finds every operator. */
   readonly operators?: readonly AskedOperator[] | undefined;
   /**
-   * Has `askFor` find single steps, those with known parameters without going through the sets that these are taken from: the names of
-   * the parameters of all actions.
+   * Enables goal-directed successor generation with `askFor`, which uses known parameter values instead of enumerating
+   * their sets. Maps each action to the names of its parameters.
    */
   readonly asked?: ReadonlyMap<string, readonly string[]> | undefined;
-  /** Takes states for one that differ in which model value is which, as far as the constants allow it. */
+  /**
+   * Infers a SYMMETRY from the constants: states are equivalent under any permutation of model values that preserves
+   * all constants.
+   */
   readonly constantsSymmetry?: boolean | undefined;
   /**
    * False selects the plain evaluator, which evaluates every action and check in every state, in one thread. It is slower and must give
@@ -41,24 +47,24 @@ export interface CompileOptions {
   readonly memo?: boolean | undefined;
 }
 
-/** A model, compiled. */
+/** A compiled model. */
 export interface CompiledModel extends Pick<Lowered, 'ignored' | 'warnings' | 'unchecked'> {
   readonly engine: Engine;
   readonly lowered: Lowered;
   readonly programs: ModelPrograms;
   /**
-   * For {@link exploreEngine}: so many threads, which load the same program. One, if the order matters in which states are met: with
-   * VIEW, SYMMETRY, and what TLC remembers.
+   * Returns the `threads` option of {@link exploreEngine} for this many threads. It uses a single thread if the order
+   * in which states are visited matters: with VIEW, SYMMETRY or side effects such as `TLCSet`.
    */
   readonly threads: (count: number) => ThreadOptions;
-  /** @deprecated Nothing is refused here. */
+  /** @deprecated Always undefined. */
   readonly refusal: string | undefined;
 }
 
 /**
  * Compiles a specification and its cfg file to a transition system.
  *
- * @throws InputError `tla-unsupported` with the feature and its place for what is not supported; what `lower` throws
+ * @throws InputError `tla-unsupported`, with the construct and its location, and the errors of `lower`
  */
 export function compileModel({
   modules,
@@ -70,28 +76,28 @@ export function compileModel({
   memo,
 }: CompileOptions): CompiledModel {
   const plain = lower(modules, root, config);
-  refuseChangingConstants(plain, modules, config);
-  const whole = constantsSymmetry ? symmetric(plain) : plain;
-  const lowered = asked === undefined ? whole : askable(whole, asked);
+  rejectChangingConstants(plain, modules, config);
+  const withSymmetry = constantsSymmetry ? inferSymmetry(plain) : plain;
+  const lowered = asked === undefined ? withSymmetry : askable(withSymmetry, asked);
   const { ignored, unchecked, view, symmetry, warnings } = lowered;
   const values = emitProgram(lowered, { labels, memo });
-  // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
+  // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
   const programs: ModelPrograms = { values, packed: undefined };
   const engine = Object.assign(load(programs), { queueProperties: queueProperties(lowered) });
-  const unlikeTlc = `VIEW ${view?.name} with SYMMETRY: TLC may find other numbers of states, as it compares the variables in an order of its own`;
+  const viewWarning = `VIEW ${view?.name} with SYMMETRY: TLC may find other numbers of states, as it compares the variables in an order of its own`;
   return {
     engine,
     lowered,
     programs,
     threads: (count) => ({
       count: engine.forSearch === undefined ? 1 : count,
-      module: loader(),
+      module: loaderUrl(),
       from: programs,
     }),
-    // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     refusal: undefined,
     ignored,
-    warnings: [...(config.warnings ?? []), ...warnings, ...(view && symmetry ? [unlikeTlc] : [])],
+    warnings: [...(config.warnings ?? []), ...warnings, ...(view && symmetry ? [viewWarning] : [])],
     unchecked,
   };
 }
@@ -99,15 +105,15 @@ export function compileModel({
 /** The properties that read `TLCGet("queue")`, directly or through definitions. */
 function queueProperties({ properties }: Lowered): readonly string[] {
   return properties
-    .filter(({ temporal }) => temporal.some((part) => readsFigure(part, 'queue')))
+    .filter(({ temporal }) => temporal.some((part) => readsTlcGet(part, 'queue')))
     .map(({ name }) => name);
 }
 
-/** The module that loads a program in a thread. It is named late: a bundle for a browser may have no URL. */
-const loader = (): string => new URL('./code/load-program.js', import.meta.url).href;
+/** The module that loads a program in a worker thread. Computed on demand, because a browser bundle may have no URL. */
+const loaderUrl = (): string => new URL('./code/load-program.js', import.meta.url).href;
 
-/** @throws InputError `symmetry` if there is none */
-function symmetric(lowered: Lowered): Lowered {
+/** Adds the symmetry of the constants. @throws InputError `symmetry` if they have none */
+function inferSymmetry(lowered: Lowered): Lowered {
   const value = symmetryOfConstants(lowered.constants);
   if (value === undefined) {
     const message = `${lowered.name} has no constant that is a small set of model values which could stand for each other; leave --symmetry out`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { compiledUnits } from '../test/support.js';
 
-it('definitions still tell whether they are recursive, and their level', async () => {
+it('definitions still have the members `recursive` and `level`', async () => {
   const { lowered } = await compiledUnits(
     'RECURSIVE Sum(_)\nSum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)\nBoth == x + y',
   );

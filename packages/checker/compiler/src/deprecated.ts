@@ -1,8 +1,8 @@
 import { key } from '@synod/tla';
 import type { Definition, Formula, FormulaBound } from './formula/formula.js';
-import { type ActionName, labelsAround, type Plan, partsOf, subplans } from './steps/step-plan.js';
+import { type ActionName, enclosingLabels, type Plan, subformulas, subplans } from './steps/step-plan.js';
 
-// Names that were published before there was one form of formulas, and one way to run them. `index.ts` says what replaces them.
+// Exports that are kept for compatibility. `index.ts` names their replacements.
 
 export { loadProgram as loadValues } from './code/load-program.js';
 export { emitProgram as emitValues } from './code/program-code.js';
@@ -16,12 +16,12 @@ export type LoweredAction = ActionName;
 export type { EngineTable, TableColumn } from './run/engine.js';
 
 export function printIr(formula: Formula, variables: readonly string[] = []): string {
-  const parts = partsOf(formula).map((part) => printIr(part, variables));
-  const word = wordOf(formula, variables);
+  const parts = subformulas(formula).map((part) => printIr(part, variables));
+  const word = nodeName(formula, variables);
   return parts.length === 0 ? word : `${word}(${parts.join(', ')})`;
 }
 
-function wordOf(formula: Formula, variables: readonly string[]): string {
+function nodeName(formula: Formula, variables: readonly string[]): string {
   if (formula.op === 'constant') return key(formula.value);
   if (formula.op === 'variable') return variables[formula.index] ?? `v${formula.index}`;
   if (formula.op === 'local' || formula.op === 'operator') return formula.local.name;
@@ -36,9 +36,9 @@ export function printDefinition(definition: Definition, variables: readonly stri
 }
 
 export function printPlan(plan: Plan, variables: readonly string[] = []): string {
-  const label = 'label' in plan ? labelsAround(plan.label)[0]?.action : undefined;
+  const label = 'label' in plan ? enclosingLabels(plan.label)[0]?.action : undefined;
   const variable = 'variable' in plan ? variables[plan.variable] : undefined;
-  const formulas = partsOf(plan).map((formula) => printIr(formula, variables));
+  const formulas = subformulas(plan).map((formula) => printIr(formula, variables));
   const line = [plan.step, variable, label, formulas.join(', ')].filter(Boolean).join(' ');
   const parts = subplans(plan).map((part) => printPlan(part, variables));
   const inner = parts.length === 1 ? parts : parts.map((part) => part.replaceAll(/^/gm, '  '));

@@ -1,7 +1,4 @@
-/**
- * The exports that are needed to explore a specification, and little else, so that a process for exploring
- * loads less.
- */
+/** A smaller entry point with only the exports that model checking needs, so that it loads faster. */
 
 export type { ModelPrograms } from './code/load-program.js';
 export type { Program } from './code/program-code.js';

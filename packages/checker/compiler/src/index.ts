@@ -1,13 +1,13 @@
 export { load as loadEngine } from './code/load-program.js';
 export type { EmitOptions } from './code/program-code.js';
 export {
-  /** @deprecated Use `asked` of `compileModel`. */
+  /** @deprecated Use the `asked` option of `compileModel`. */
   askable,
-  /** @deprecated No engine has one: `Engine.operator` finds every operator. */
+  /** @deprecated No engine has a table. Use `Engine.operator`. */
   type EngineTable,
-  /** @deprecated Use `compileModel`, whose `programs` has it. */
+  /** @deprecated Use `programs` of the result of `compileModel`. */
   emitValues,
-  /** @deprecated It is called `Formula`. */
+  /** @deprecated Use `Formula`. */
   type Ir,
   /** @deprecated Use the `bounds` of a `Formula`. */
   type IrBound,
@@ -15,15 +15,15 @@ export {
   type IrDefinition,
   /** @deprecated Use the `actions` of an `Engine`. */
   type LoweredAction,
-  /** @deprecated Use `compileModel`, whose `engine` is ready to use. */
+  /** @deprecated Use `engine` of the result of `compileModel`. */
   loadValues,
-  /** @deprecated Use `definition.body.span.text`, the text as it was written. */
+  /** @deprecated Use the source text, `definition.body.span.text`. */
   printDefinition,
-  /** @deprecated Use `formula.span.text`, the text as it was written. */
+  /** @deprecated Use the source text, `formula.span.text`. */
   printIr,
   /** @deprecated Use the `code` of a `Program`, in which a plan is nested loops. */
   printPlan,
-  /** @deprecated No engine has one: `Engine.operator` finds every operator. */
+  /** @deprecated No engine has a table. Use `Engine.operator`. */
   type TableColumn,
 } from './deprecated.js';
 export * from './explain/evaluator.js';

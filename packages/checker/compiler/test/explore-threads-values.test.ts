@@ -2,7 +2,7 @@ import { compileModel, type Engine, exploreEngine, loadModules } from '@synod/co
 import { parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { load } from '../src/code/load-program.js';
-import type { Joined } from '../src/remember/state-words.js';
+import type { SharedEncoding } from '../src/remember/state-words.js';
 
 // States have strings, sets, records, sequences and large integers that are met for the first time by either thread.
 const text = `---- MODULE Values ----
@@ -43,7 +43,7 @@ it('a constraint is asked of values that another thread has met', async () => {
   const config = parseConfig('INIT Init NEXT Next CONSTRAINT Some ACTION_CONSTRAINT Longer', 'Values.cfg');
   const { engine, programs } = compileModel({ modules, root: 'Values', config });
   const own = engine.forSearch?.() as Engine;
-  const other = load({ ...programs, joined: own.share?.() as Joined });
+  const other = load({ ...programs, joined: own.share?.() as SharedEncoding });
   let state = new Int32Array();
   own.init(() => void (state = own.successor.slice()));
   const found: boolean[] = [];

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parseModule } from '../src/index.js';
 import { operations } from '../src/values/builtins.js';
 import { concrete, elementsOf } from '../src/values/set.js';
-import { enter, Store } from '../src/values/store.js';
+import { enterTable, InternTable } from '../src/values/store.js';
 import { compiledUnits } from './support.js';
 
 // What takes a specification of a size that nobody writes by hand.
@@ -27,7 +27,7 @@ it('what doubles each time is refused where it is given more than values', async
 });
 
 it('SUBSET S is exempt from the limit of a million elements, as in TLC', () => {
-  const previous = enter(new Store([]));
+  const previous = enterTable(new InternTable([]));
   const run = (name: string, ...values: unknown[]): never =>
     (operations.get(name) as unknown as { run: (...all: unknown[]) => never }).run(...values);
   const span = { file: 'M.tla', line: 3, column: 5, endLine: 3, endColumn: 9, text: 'here' };
@@ -35,5 +35,5 @@ it('SUBSET S is exempt from the limit of a million elements, as in TLC', () => {
   expect(elementsOf(subsets, span)).toHaveLength(2 ** 20);
   expect(concrete(subsets, span)).toHaveProperty('items.length', 2 ** 20);
   expect(() => concrete(run('..', 1, 2 ** 20, span), span)).toThrow(/more than 1000000 elements/);
-  enter(previous);
+  enterTable(previous);
 });

@@ -1,252 +1,266 @@
 import { definitionsIn, reachable } from '../formula/facts.js';
 import type { Definition, Formula, Local } from '../formula/formula.js';
 import { call, localUse, newLocal } from '../formula/formula.js';
-import { readsFigure } from '../formula/search-figures.js';
+import { readsTlcGet } from '../formula/search-figures.js';
 import { unsupportedAt } from '../parse/syntax.js';
-import { partsOf } from '../steps/step-plan.js';
-import { rows } from '../values/builtins.js';
+import { subformulas } from '../steps/step-plan.js';
+import { cacheSlots } from '../values/builtins.js';
 import {
-  type Ask,
-  type InnerText,
-  itself,
+  asConcrete,
+  type CodeWriter,
+  type LetDefinition,
   type Lines,
-  type LocalText,
-  storedOf,
-  type Writer,
+  type LocalVariable,
+  type Render,
+  topLevelStates,
 } from './writer.js';
 
-export function writeLocal(w: Writer, { local }: Formula<'local'>): string {
-  const { text, later } = textOf(w, local);
-  return later ? `(typeof ${text} === 'function' ? ${text}() : ${text})` : text;
+export function writeLocal(w: CodeWriter, { local }: Formula<'local'>): string {
+  const { name, mayBeThunk } = localCode(w, local);
+  return mayBeThunk ? `(typeof ${name} === 'function' ? ${name}() : ${name})` : name;
 }
 
-function textOf(w: Writer, local: Local): LocalText {
-  const { text, later, primed } = w.locals.get(local) as LocalText;
-  return { text: primed?.now === w.at.now ? primed.text : text, later };
+function localCode(w: CodeWriter, local: Local): LocalVariable {
+  const { name, mayBeThunk, primed } = w.locals.get(local) as LocalVariable;
+  return { name: primed?.now === w.states.now ? primed.name : name, mayBeThunk };
 }
 
-/** `F(a)` where F is a parameter: it is a function of JavaScript. */
-export function writeOperatorUse(w: Writer, { local, arguments: operands }: Formula<'operator'>): string {
-  return `${textOf(w, local).text}(${operands.map((operand) => argumentText(w, operand)).join(', ')})`;
+/** `F(a)`, where the parameter F is a JavaScript function. */
+export function writeOperatorUse(w: CodeWriter, { local, arguments: operands }: Formula<'operator'>): string {
+  return `${localCode(w, local).name}(${operands.map((operand) => lazyArgumentCode(w, operand)).join(', ')})`;
 }
 
-export function writeCall(w: Writer, { definition, arguments: operands }: Formula<'call'>): string {
+export function writeCall(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>): string {
   const { body, parameters, inner } = definition;
   if (inner) {
-    const text = innerText(w, definition);
-    return parameters.length === 0 ? text : `${text}(${argumentsOf(w, definition, operands).join(', ')})`;
+    const text = letDefinitionCode(w, definition);
+    return parameters.length === 0 ? text : `${text}(${argumentsCode(w, definition, operands).join(', ')})`;
   }
   if (parameters.length === 0 && (body.op === 'constant' || body.op === 'variable')) return w.value(body);
-  // Only behind this is it known which parameters stand under a prime.
-  const variables = variablesOf(w, definition);
-  const texts = argumentsOf(w, definition, operands);
-  return `${functionOf(w, definition)}(${[...texts, ...variables].join(', ')})`;
+  // This runs the analysis that finds the primed parameters, so it must come first.
+  const variables = variableArguments(w, definition);
+  const codes = argumentsCode(w, definition, operands);
+  return `${definitionFunction(w, definition)}(${[...codes, ...variables].join(', ')})`;
 }
 
-function variablesOf(w: Writer, definition: Definition): readonly string[] {
+function variableArguments(w: CodeWriter, definition: Definition): readonly string[] {
   const { now, next } = w.facts.readsOf(definition);
   return [
-    ...Array.from(now, (index) => w.at.now + index),
-    ...Array.from(next, (index) => `${w.at.next}${index}`),
+    ...Array.from(now, (index) => w.states.now + index),
+    ...Array.from(next, (index) => `${w.states.next}${index}`),
   ];
 }
 
-/** A use of a definition for which a list `v` has the arguments. */
-export function useOfValues(w: Writer, definition: Definition): Formula<'call'> {
+/** A call of a definition that takes its arguments from the array `v` of the generated code. */
+export function callWithArrayArguments(w: CodeWriter, definition: Definition): Formula<'call'> {
   const { span } = definition.body;
   const operands = definition.parameters.map((parameter, index) => {
     const local = newLocal(w.lowering, parameter.name);
-    w.locals.set(local, { text: `v[${index}]`, later: false });
+    w.locals.set(local, { name: `v[${index}]`, mayBeThunk: false });
     return localUse(local, span);
   });
   return call(definition, span, operands);
 }
 
-/** The texts of arguments. One whose parameter stands under a prime is passed twice. */
-export function argumentsOf(
-  w: Writer,
+/** The code of a call's arguments. An argument whose parameter is primed is passed twice, once for each state. */
+export function argumentsCode(
+  w: CodeWriter,
   definition: Definition,
   operands: readonly Formula[],
 ): readonly string[] {
   return operands.flatMap((operand, index) => {
     const parameter = definition.parameters[index] as Local;
     if (operand.op === 'lambda') return [writeLambda(w, operand)];
-    const text = w.facts.isStrict(definition, parameter) ? w.value(operand) : argumentText(w, operand);
+    const text = w.facts.isStrict(definition, parameter) ? w.value(operand) : lazyArgumentCode(w, operand);
     if (!w.facts.isPrimed(parameter)) return [text];
-    if (w.at.next === undefined) return [text, text];
-    if (!readsLevel(w, operand)) return [text, argumentText(w.primed(), operand)];
-    return [text, argumentText(w, { op: 'prime', of: operand, span: operand.span })];
+    if (w.states.next === undefined) return [text, text];
+    if (!readsLevel(w, operand)) return [text, lazyArgumentCode(w.primed(), operand)];
+    return [text, lazyArgumentCode(w, { op: 'prime', of: operand, span: operand.span })];
   });
 }
 
-/** Writes `formula'`. The level is not a variable, so a formula that reads it is told at run time that it is primed. */
-export function writePrimed(w: Writer, formula: Formula, ask: Ask): string {
-  if (!readsLevel(w, formula)) return ask(w.primed(), formula);
-  return w.run('atNextLevel', w.primed().later(formula, ask), formula.span);
+/** Writes `formula'`. `TLCGet("level")` is not a variable, so a run-time flag marks it as primed. */
+export function writePrimed(w: CodeWriter, formula: Formula, render: Render): string {
+  if (!readsLevel(w, formula)) return render(w.primed(), formula);
+  return w.call('atNextLevel', w.primed().thunk(formula, render), formula.span);
 }
 
-function readsLevel({ facts }: Writer, formula: Formula): boolean {
-  return facts.hasEffects(formula) && readsFigure(formula, 'level');
+function readsLevel({ facts }: CodeWriter, formula: Formula): boolean {
+  return facts.hasEffects(formula) && readsTlcGet(formula, 'level');
 }
 
-/** An argument that may not be evaluated: what costs nothing and cannot fail is, of the rest a function is passed. */
-export function argumentText(w: Writer, formula: Formula): string {
-  if (formula.op === 'local') return textOf(w, formula.local).text;
-  if (isHarmless(formula)) return w.value(formula);
-  return w.run('lazily', w.later(formula));
+/**
+ * An argument passed by name. It is evaluated eagerly if that is free and cannot fail, and passed as a thunk otherwise.
+ */
+export function lazyArgumentCode(w: CodeWriter, formula: Formula): string {
+  if (formula.op === 'local') return localCode(w, formula.local).name;
+  if (isTrivial(formula)) return w.value(formula);
+  return w.call('lazily', w.thunk(formula));
 }
 
-function isHarmless(formula: Formula): boolean {
-  if (formula.op === 'tuple') return formula.elements.every(isHarmless);
+function isTrivial(formula: Formula): boolean {
+  if (formula.op === 'tuple') return formula.elements.every(isTrivial);
   return formula.op === 'constant' || formula.op === 'variable';
 }
 
-/** An operator that is passed to another one. @param ask what it must give */
-export function writeLambda(w: Writer, lambda: Formula<'lambda'>, ask: Ask = storedOf): string {
+/** An operator passed as an argument. @param render the form of its result */
+export function writeLambda(w: CodeWriter, lambda: Formula<'lambda'>, render: Render = asConcrete): string {
   const { parameters, body, span } = lambda;
   if (parameters.some((local) => w.facts.isPrimed(local)))
     throw unsupportedAt('an operator as an argument that primes its parameter', span);
-  const names = parameters.map((local) => bind(w, local, true));
-  return w.function(names, (inner) => ask(inner, body));
+  const names = parameters.map((local) => declareLocal(w, local, true));
+  return w.function(names, (inner) => render(inner, body));
 }
 
-/** Gives a local a name of JavaScript. */
-export function bind(w: Writer, local: Local, later: boolean = false): string {
+/** Allocates a JavaScript variable for a local. */
+export function declareLocal(w: CodeWriter, local: Local, mayBeThunk: boolean = false): string {
   const text = w.fresh(local.name);
-  w.locals.set(local, { text, later });
+  w.locals.set(local, { name: text, mayBeThunk });
   return text;
 }
 
-/** The parameters of a definition's function, in the order in which they are passed, and whether they may be functions. */
-export function bindParameters(w: Writer, definition: Definition): readonly LocalText[] {
+/** Allocates the parameters of a definition's function, in calling order. */
+export function bindParameters(w: CodeWriter, definition: Definition): readonly LocalVariable[] {
   return definition.parameters.flatMap((local) => {
-    const later = local.arity === 0 && !w.facts.isStrict(definition, local);
-    const text = bind(w, local, later);
-    if (local.arity > 0 || !w.facts.isPrimed(local)) return [{ text, later }];
+    const mayBeThunk = local.arity === 0 && !w.facts.isStrict(definition, local);
+    const name = declareLocal(w, local, mayBeThunk);
+    if (local.arity > 0 || !w.facts.isPrimed(local)) return [{ name, mayBeThunk }];
     const primed = w.fresh(`${local.name}_next`);
-    w.locals.set(local, { text, later: true, primed: { text: primed, now: w.at.next ?? '' } });
-    return [text, primed].map((each) => ({ text: each, later: true }));
+    w.locals.set(local, { name, mayBeThunk: true, primed: { name: primed, now: w.states.next ?? '' } });
+    return [name, primed].map((variable) => ({ name: variable, mayBeThunk: true }));
   });
 }
 
-/** The function of a definition at the top of a module, written where it is first used. */
-function functionOf(outer: Writer, definition: Definition): string {
-  const known = outer.known.get(definition);
+/** The name of the function for a module-level definition, which is generated on first use. */
+function definitionFunction(outer: CodeWriter, definition: Definition): string {
+  const known = outer.emitted.get(definition);
   if (known !== undefined) return known;
-  const w = outer.with({ at: itself });
+  const w = outer.with({ states: topLevelStates });
   const name = w.fresh(definition.name);
-  w.known.set(definition, name);
+  w.emitted.set(definition, name);
   if (w.facts.isRecursive(definition)) w.recursions.set(name, definition.body.span);
-  const variables = variablesOf(w, definition);
-  const parameters = [...bindParameters(w, definition), ...variables.map((text) => ({ text, later: false }))];
-  const write = (inner: Writer): string => inner.value(definition.body);
-  const body = w.body(isKept(w, definition, parameters.length) ? kept(w, w.top, parameters, write) : write);
-  w.top.push(`function ${name}(${parameters.map(({ text }) => text).join(', ')}) {`, ...body, '}');
+  const variables = variableArguments(w, definition);
+  const parameters = [
+    ...bindParameters(w, definition),
+    ...variables.map((variable) => ({ name: variable, mayBeThunk: false })),
+  ];
+  const write = (inner: CodeWriter): string => inner.value(definition.body);
+  const body = w.body(
+    shouldCache(w, definition, parameters.length) ? cached(w, w.top, parameters, write) : write,
+  );
+  w.top.push(`function ${name}(${parameters.map((parameter) => parameter.name).join(', ')}) {`, ...body, '}');
   return name;
 }
 
-export function writeLet(w: Writer, { definitions, body }: Formula<'let'>, ask: Ask): string {
-  return withDefinitions(w, definitions, (inner) => ask(inner, body));
+export function writeLet(w: CodeWriter, { definitions, body }: Formula<'let'>, render: Render): string {
+  return withDefinitions(w, definitions, (inner) => render(inner, body));
 }
 
-/** Brings definitions into scope of what is written. @param assigned the beginning of the names of variables that get their values there */
+/**
+ * Writes code with LET definitions in scope. @param assigned the prefix of the state whose variables that code assigns
+ */
 export function withDefinitions<Result>(
-  w: Writer,
+  w: CodeWriter,
   definitions: readonly Definition[],
-  write: (inner: Writer) => Result,
+  write: (inner: CodeWriter) => Result,
   assigned?: string,
 ): Result {
   const start: Lines = [];
-  for (const definition of definitions) w.inner.set(definition, { forms: new Map(), start, assigned });
+  for (const definition of definitions)
+    w.inner.set(definition, { variants: new Map(), declarations: start, assigned });
   const inner = w.with({});
   const result = write(inner);
   w.push(...start, ...inner.out);
   return result;
 }
 
-/** The text by which a definition of a LET is used in some states: a value, or a function if it has parameters. */
-function innerText(w: Writer, definition: Definition): string {
-  const place = w.inner.get(definition) as InnerText;
-  const { forms, start } = place;
+/** The code that refers to a LET definition in the writer's states: a value, or a function if it has parameters. */
+function letDefinitionCode(w: CodeWriter, definition: Definition): string {
+  const entry = w.inner.get(definition) as LetDefinition;
+  const { variants, declarations } = entry;
   const { body, parameters } = definition;
-  const key = `${w.at.now} ${w.at.next}`;
-  const known = forms.get(key);
+  const key = `${w.states.now} ${w.states.next}`;
+  const known = variants.get(key);
   if (known !== undefined) return known;
   const isValue = parameters.length === 0;
   if (isValue && ['constant', 'variable', 'local'].includes(body.op)) return w.value(body);
   const name = w.fresh(definition.name);
   const use = isValue ? `${name}()` : name;
-  // One that uses itself calls this function.
-  forms.set(key, use);
+  // Registered before the body is written, so that recursive calls find it.
+  variants.set(key, use);
   if (w.facts.isRecursive(definition)) w.recursions.set(name, body.span);
-  const write = (inner: Writer): string => inner.value(body);
-  const names = bindParameters(w, definition).map(({ text }) => text);
-  const isSettled = isValue && !mayChange(w, definition, place);
-  start.push(`const ${name} = ${w.function(names, isSettled ? kept(w, start, [], write) : write)};`);
+  const write = (inner: CodeWriter): string => inner.value(body);
+  const names = bindParameters(w, definition).map((parameter) => parameter.name);
+  const isStable = isValue && !mayChange(w, definition, entry);
+  declarations.push(
+    `const ${name} = ${w.function(names, isStable ? cached(w, declarations, [], write) : write)};`,
+  );
   return use;
 }
 
-/** Whether a definition of a LET reads variables that get other values while it is in scope. */
-function mayChange(w: Writer, definition: Definition, { assigned }: InnerText): boolean {
+/** Whether a LET definition reads variables that are reassigned while it is in scope. */
+function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefinition): boolean {
   const { now, next } = w.facts.readsOf(definition);
-  // So do those between the two steps of `A \cdot B`.
-  const isPassing = (state: string | undefined): boolean =>
+  // The intermediate state of `A \cdot B` is reassigned too.
+  const isReassigned = (state: string | undefined): boolean =>
     state !== undefined && (state === assigned || state.startsWith('between'));
-  return (isPassing(w.at.now) && now.size > 0) || (isPassing(w.at.next) && next.size > 0);
+  return (isReassigned(w.states.now) && now.size > 0) || (isReassigned(w.states.next) && next.size > 0);
 }
 
-/** As many values as a result may depend on that is kept. */
-const most = 6;
+/** A definition is cached only if its arguments and the variables that it reads are no more than this. */
+const maxCacheKeys = 6;
 const loops: ReadonlySet<string> = new Set('forall exists filter map choose function'.split(' '));
 
-/** Whether the results of a definition are kept: it costs something to find them again, and they depend on few values. */
-function isKept({ facts, memo }: Writer, definition: Definition, values: number): boolean {
+/** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
+function shouldCache({ facts, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
   const { parameters, body } = definition;
   if (facts.isOnce(definition)) return true;
-  if (!memo || facts.hasEffects(body) || values > most || parameters.some(({ arity }) => arity > 0))
+  if (!memo || facts.hasEffects(body) || keyCount > maxCacheKeys || parameters.some(({ arity }) => arity > 0))
     return false;
   return (
     parameters.length === 0 ||
-    [definition, ...reachable(definitionsIn(body))].some((one) => hasLoop(one.body))
+    [definition, ...reachable(definitionsIn(body))].some((used) => hasLoop(used.body))
   );
 }
 
 function hasLoop(formula: Formula): boolean {
-  return loops.has(formula.op) || partsOf(formula).some(hasLoop);
+  return loops.has(formula.op) || subformulas(formula).some(hasLoop);
 }
 
 /**
- * Writes the body of a function that keeps its value: for ever, or beside those that it depends on.
+ * Wraps a function body in a cache: a single value if there are no parameters, and a direct-mapped table otherwise.
  *
- * @param around the lines in which stands what is kept
- * @param parameters with one that is a function, not evaluated yet, nothing is kept
+ * @param declarations receives the declaration of the cache
+ * @param parameters a call that passes an unevaluated thunk bypasses the cache
  */
-export function kept(
-  w: Writer,
-  around: Lines,
-  parameters: readonly LocalText[],
-  write: (inner: Writer) => string,
-): (inner: Writer) => string {
-  const known = w.fresh('known');
+export function cached(
+  w: CodeWriter,
+  declarations: Lines,
+  parameters: readonly LocalVariable[],
+  write: (inner: CodeWriter) => string,
+): (inner: CodeWriter) => string {
+  const cache = w.fresh('known');
   if (parameters.length === 0) {
-    around.push(`let ${known};`);
+    declarations.push(`let ${cache};`);
     return (inner) => {
-      inner.push(`if (${known} !== undefined) return ${known};`);
-      return `${known} = ${write(inner)}`;
+      inner.push(`if (${cache} !== undefined) return ${cache};`);
+      return `${cache} = ${write(inner)}`;
     };
   }
-  const names = parameters.map(({ text }) => text);
+  const names = parameters.map(({ name }) => name);
   const width = names.length + 1;
-  around.push(`const ${known} = new Array(${rows * width}).fill(null);`);
-  const same = names.map((name, index) => `${known}[slot + ${index}] === ${name}`);
-  const open = parameters.filter(({ later }) => later).map(({ text }) => `typeof ${text} === 'function'`);
+  declarations.push(`const ${cache} = new Array(${cacheSlots * width}).fill(null);`);
+  const matches = names.map((name, index) => `${cache}[slot + ${index}] === ${name}`);
+  const isThunk = parameters
+    .filter(({ mayBeThunk }) => mayBeThunk)
+    .map(({ name }) => `typeof ${name} === 'function'`);
   return (inner) => {
-    const row = `${inner.run('rowOf', ...names)} * ${width}`;
-    inner.push(`const slot = ${open.length === 0 ? row : `${open.join(' || ')} ? -1 : ${row}`};`);
-    inner.push(`if (${same.join(' && ')}) return ${known}[slot + ${names.length}];`);
+    const row = `${inner.call('cacheSlot', ...names)} * ${width}`;
+    inner.push(`const slot = ${isThunk.length === 0 ? row : `${isThunk.join(' || ')} ? -1 : ${row}`};`);
+    inner.push(`if (${matches.join(' && ')}) return ${cache}[slot + ${names.length}];`);
     inner.push(`const value = ${write(inner)};`);
-    if (open.length > 0) inner.push('if (slot < 0) return value;');
-    inner.push(...[...names, 'value'].map((name, index) => `${known}[slot + ${index}] = ${name};`));
+    if (isThunk.length > 0) inner.push('if (slot < 0) return value;');
+    inner.push(...[...names, 'value'].map((name, index) => `${cache}[slot + ${index}] = ${name};`));
     return 'value';
   };
 }

@@ -1,49 +1,52 @@
-import { type Definition, type Formula, memo } from '../formula/formula.js';
+import { type Definition, type Formula, getOrCompute } from '../formula/formula.js';
 import { bindInstanceVariables, contains } from '../formula/instance-variables.js';
-import { copyWith } from '../formula/place.js';
+import { substitute } from '../formula/place.js';
 import { unsupportedAt } from '../parse/syntax.js';
 import { namedArguments } from '../steps/planning.js';
 import { writeEnabled } from './plan-code.js';
-import type { Writer } from './writer.js';
+import type { CodeWriter } from './writer.js';
 
-/** `ENABLED A`, with the variables of the instances around it added to those of the model. */
-export function writeModuleEnabled(w: Writer, formula: Formula<'enabled'>): string {
+/** `ENABLED A`, with the variables of the enclosing instances added to those of the model. */
+export function writeModuleEnabled(w: CodeWriter, formula: Formula<'enabled'>): string {
   const first = w.variables.length;
   const { action, variables } = bindInstanceVariables(formula.action, first, w.lowering);
-  for (const index of variables.keys()) w.known.set(`substituted in ${first + index}`, w.at.now);
+  for (const index of variables.keys()) w.emitted.set(`substituted in ${first + index}`, w.states.now);
   const names = [...w.variables, ...variables.map(({ name }) => name)];
   return writeEnabled(w.with({ variables: names, out: w.out }), { ...formula, action });
 }
 
 /** The variable has the substituted value in the state where ENABLED is evaluated, and its own value in the states that ENABLED tries. */
-export function writeInstanceVariable(w: Writer, { index, value }: Formula<'instanceVariable'>): string {
-  return w.known.get(`substituted in ${index}`) === w.at.now ? w.value(value) : `${w.at.now}${index}`;
+export function writeInstanceVariable(w: CodeWriter, { index, value }: Formula<'instanceVariable'>): string {
+  return w.emitted.get(`substituted in ${index}`) === w.states.now
+    ? w.value(value)
+    : `${w.states.now}${index}`;
 }
 
 const hasEnabled = (formula: Formula): boolean => contains(formula, ({ op }) => op === 'enabled');
 
-const capturing = new WeakMap<Definition, boolean>();
+const containsEnabled = new WeakMap<Definition, boolean>();
 
 /**
- * ENABLED evaluates its operand in states of its own, so it cannot be given an argument as a value.
+ * Inlines a call whose arguments reach an ENABLED. ENABLED evaluates its operand in states that it generates, so it
+ * cannot take an argument by value.
  *
- * @returns the body with the arguments substituted, or undefined if the call can stay a call
- * @throws InputError `tla-unsupported` for a recursive operator that would need this
+ * @returns the body with the arguments substituted, or undefined if the call need not be inlined
+ * @throws InputError `tla-unsupported` for a recursive operator that would need inlining
  */
 export function inlinedForEnabled(
-  { facts, lowering }: Writer,
+  { facts, lowering }: CodeWriter,
   formula: Formula<'call'>,
 ): Formula | undefined {
   const { definition, arguments: operands, span } = formula;
   const { name, parameters, body } = definition;
   if (parameters.length === 0) return undefined;
   const isNeeded =
-    memo(capturing, definition, () => hasEnabled(body)) ||
+    getOrCompute(containsEnabled, definition, () => hasEnabled(body)) ||
     operands.some((operand) => operand.op === 'lambda' && hasEnabled(operand));
   if (!isNeeded) return undefined;
   if (!facts.isRecursive(definition)) {
     const { values, definitions } = namedArguments(parameters, operands, lowering);
-    return { op: 'let', definitions, body: copyWith(body, values, lowering), span };
+    return { op: 'let', definitions, body: substitute(body, values, lowering), span };
   }
   facts.readsOf(definition);
   const isByName = parameters.some((parameter, index) => {

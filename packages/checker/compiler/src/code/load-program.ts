@@ -1,11 +1,11 @@
 import { labelKey } from '@synod/spec';
 import { EvaluationError, parseValue, type TlaValue } from '@synod/tla';
 import type { LoweredOperator } from '../formula/lower-specification.js';
-import { OtherRooms, type SearchLayout } from '../remember/layout.js';
-import type { Reads } from '../remember/parts.js';
-import { Parts, rememberedWords } from '../remember/parts.js';
-import { type Rememberable, rememberedChecks, searchEngine } from '../remember/search-engine.js';
-import type { Joined } from '../remember/state-words.js';
+import { LayoutOverflow, type StateLayout } from '../remember/layout.js';
+import type { ReadSet } from '../remember/parts.js';
+import { Memoizer, memoizeWords } from '../remember/parts.js';
+import { createSearchEngine, type MemoizableProgram, memoizeChecks } from '../remember/search-engine.js';
+import type { SharedEncoding } from '../remember/state-words.js';
 import type { Leaf } from '../remember/successors.js';
 import type {
   Behaviour,
@@ -16,77 +16,85 @@ import type {
   StepPredicate,
 } from '../run/engine.js';
 import { runtime } from '../values/builtins.js';
-import { lazily, type Stored, type Value } from '../values/item.js';
+import { type ConcreteValue, lazily, type Value } from '../values/item.js';
 import { concrete, fromTla, toTla } from '../values/set.js';
 import { nowhere } from '../values/show.js';
-import { enter, Store, store, valueOf, wordOf } from '../values/store.js';
-import { representatives } from '../values/symmetry.js';
+import { enterTable, InternTable, internTable, valueOf, wordOf } from '../values/store.js';
+import { createCanonicalizer } from '../values/symmetry.js';
 import type { Program, ProgramData } from './program-code.js';
 import type { CodeData } from './writer.js';
 
-/** The program that a model was compiled to: plain data, which can be sent to another thread. */
+/** A compiled model as plain data, which can be sent to another thread. */
 export interface ModelPrograms {
   readonly values: Program;
-  /** @deprecated There is one program. */
+  /** @deprecated Always undefined. Use `values`. */
   readonly packed: Program | undefined;
-  /** For a thread that takes part in a search: what it shares with the others. */
-  readonly joined?: Joined;
+  /** For a worker thread: the state layout and the values that it shares with the other threads of the search. */
+  readonly joined?: SharedEncoding;
 }
 
-/** The engine of a compiled model, in whatever thread. */
+/** Creates the engine of a compiled model, in any thread. */
 export function load({ values, joined }: ModelPrograms): Engine {
   return loadProgram(values, joined);
 }
 
-type Within = <T>(act: () => T) => T;
+type WithTable = <T>(action: () => T) => T;
 
-/** The result of the generated code: parts of the engine, and of what these are made. */
-interface Code
-  extends Omit<Rememberable, 'leaves'>,
+/** The object that the generated code returns. Its property names appear as strings in the code generator. */
+interface GeneratedEngine
+  extends Omit<MemoizableProgram, 'leaves'>,
     Pick<Engine, 'init' | 'constraints' | 'actionConstraints' | 'view' | 'hasEffects'>,
     Required<Pick<Engine, 'assumptions'>> {
-  readonly leaves?: (add: (run: Leaf['run'], reads: Reads) => void) => void;
-  readonly invariants: readonly (StatePredicate & Rememberable['invariants'][number])[];
-  readonly properties: readonly (EngineProperty & Rememberable['properties'][number])[];
+  readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet) => void) => void;
+  readonly invariants: readonly (StatePredicate & MemoizableProgram['invariants'][number])[];
+  readonly properties: readonly (EngineProperty & MemoizableProgram['properties'][number])[];
   readonly symmetry?: () => Value;
   readonly behaviour: (
     atom: (test: StepPredicate['holds'], enabled?: StepPredicate['holds']) => number,
   ) => Omit<Behaviour, 'atoms'>;
 }
 
-/** An operator in generated code: its value in a state, and what that depends on. */
+/** A generated operator: its value in a state, and its read set. */
 interface OperatorCode extends Pick<LoweredOperator, 'name' | 'formals'> {
   readonly value: (states: Int32Array, at: number, values: readonly Value[]) => Value;
-  /** Missing where nothing is remembered. */
-  readonly reads?: (values: readonly Stored[]) => Reads;
+  /** Absent if memoization is off. */
+  readonly reads?: (values: readonly ConcreteValue[]) => ReadSet;
 }
 
 /**
- * The engine of a program. Its values are its own, and are kept as long as it is.
+ * Creates the engine of a program. The engine owns its interned values, which live as long as it does.
  *
- * @param joined for an engine that has the states of a search in another thread
- * @throws EvaluationError from any of its functions where a rule of TLA+ is broken
+ * @param shared makes the engine use the same state encoding as a search in another thread
+ * @throws EvaluationError from any of the engine's functions, if an expression cannot be evaluated
  */
-export function loadProgram(program: Program, joined?: Joined): Engine {
+export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
   const data = program.data as ProgramData;
-  const within = withinStore(new Store(data.texts));
-  const engineWith = (layout: Parts['layout'], held: () => Parts): ReturnType<typeof engineOf> =>
-    engineOf(program.code, data, within, layout, held);
-  const layout = wordForEach(data.engine.variables.length);
-  const plain = lazily(() => new Parts(layout));
-  const { engine, parts } = engineWith(layout, plain);
+  const withTable = tableRunner(new InternTable(data.texts));
+  const engineWith = (
+    layout: Memoizer['layout'],
+    getMemoizer: () => Memoizer,
+  ): ReturnType<typeof createEngine> => createEngine(program.code, data, withTable, layout, getMemoizer);
+  const layout = unpackedLayout(data.engine.variables.length);
+  const plainMemoizer = lazily(() => new Memoizer(layout));
+  const { engine, parts } = engineWith(layout, plainMemoizer);
   if (!data.isMemoized) return engine;
   const search = (): Engine => {
     const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));
     const packable = { sets: data.sets, functions: [...data.functions, ...applied] };
-    return searchEngine(engine, packable, within, (held) => engineWith(held.layout, () => held), joined);
+    return createSearchEngine(
+      engine,
+      packable,
+      withTable,
+      (getMemoizer) => engineWith(getMemoizer.layout, () => getMemoizer),
+      shared,
+    );
   };
-  if (joined !== undefined) return search();
-  const checks = within(() => rememberedChecks(engine, parts, plain(), within));
+  if (shared !== undefined) return search();
+  const checks = withTable(() => memoizeChecks(engine, parts, plainMemoizer(), withTable));
   return { ...engine, ...checks, forSearch: search };
 }
 
-function wordForEach(width: number): Parts['layout'] {
+function unpackedLayout(width: number): Memoizer['layout'] {
   const out = new Int32Array(width);
   const indices = Array.from({ length: width }, (_, index) => index);
   return {
@@ -101,64 +109,64 @@ function wordForEach(width: number): Parts['layout'] {
   };
 }
 
-function engineOf(
-  text: string,
+function createEngine(
+  source: string,
   data: ProgramData,
-  within: Within,
-  layout: Parts['layout'],
-  held: () => Parts,
-): { readonly engine: Engine; readonly parts: Rememberable } {
+  withTable: WithTable,
+  layout: Memoizer['layout'],
+  getMemoizer: () => Memoizer,
+): { readonly engine: Engine; readonly parts: MemoizableProgram } {
   const { width, out, read, write } = layout;
-  const bound =
+  const bindToTable =
     <Result>(run: (...states: [Int32Array, number, Int32Array, number]) => Result): typeof run =>
     (from, at, to, toAt) =>
-      within(() => run(from, at, to, toAt));
-  const run = (code: string, used: CodeData): unknown =>
-    within(() => runCode(code, used, { ...runtime, toTla, within: bound }, { read, write }));
-  const code = run(text, data) as Code;
+      withTable(() => run(from, at, to, toAt));
+  const run = (code: string, codeData: CodeData): unknown =>
+    withTable(() => runCode(code, codeData, { ...runtime, toTla, withTable: bindToTable }, { read, write }));
+  const code = run(source, data) as GeneratedEngine;
   let leaves: readonly Leaf[] | undefined;
-  const parts: Rememberable = {
+  const parts: MemoizableProgram = {
     ...code,
     get leaves() {
-      return (leaves ??= within(() => leavesOf(code)));
+      return (leaves ??= withTable(() => splitNext(code)));
     },
   };
   let operators: readonly OperatorCode[] | undefined;
   const engine: Engine = {
     ...data.engine,
     ...code,
-    // oxlint-disable-next-line typescript/no-deprecated -- for those who read it
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
     tier: 'values',
     width,
     successor: out,
     next: (states, at, emit) =>
-      within(() => {
+      withTable(() => {
         for (const leaf of parts.leaves) leaf.run(states, at, emit);
       }),
     label: (number) => {
-      // It is the word of a tuple: the action's index and its parameters.
-      const tuple = number < 0 ? [] : (within(() => toTla(valueOf(number))) as readonly TlaValue[]);
+      // A label is encoded as the word of a tuple: the action's index, then its parameters.
+      const tuple = number < 0 ? [] : (withTable(() => toTla(valueOf(number))) as readonly TlaValue[]);
       const [index, ...parameters] = tuple;
       const action = data.engine.actions[index as number]?.name;
       if (action === undefined) throw new RangeError(`${number} is the number of no label`);
       return { action, parameters, key: labelKey(action, parameters) };
     },
-    behaviour: () => behaviourOf(code, within),
-    representative: code.symmetry && representatives(code.symmetry, width, within),
+    behaviour: () => createBehaviour(code, withTable),
+    representative: code.symmetry && createCanonicalizer(code.symmetry, width, withTable),
     hasBehaviour: code.leaves !== undefined,
-    decode: (states, at) => within(() => read.map((one) => toTla(one(states, at)))),
-    encode: (values) => within(() => encode(values, write)),
-    operator: (wanted) => {
+    decode: (states, at) => withTable(() => read.map((readVariable) => toTla(readVariable(states, at)))),
+    encode: (values) => withTable(() => encode(values, write)),
+    operator: (operatorName) => {
       operators ??= run(data.operators.code, data.operators.data) as readonly OperatorCode[];
-      const found = operators.find(({ name }) => name === wanted);
-      return found && operatorOf(found, held, within);
+      const found = operators.find(({ name }) => name === operatorName);
+      return found && createOperator(found, getMemoizer, withTable);
     },
   };
   return { engine, parts };
 }
 
 /** Splitting Next evaluates its constant guards and bounds. An error in one is thrown after the successors of the disjuncts before it. */
-function leavesOf(code: Code): readonly Leaf[] {
+function splitNext(code: GeneratedEngine): readonly Leaf[] {
   const leaves: Leaf[] = [];
   try {
     code.leaves?.((run, reads) => leaves.push({ run, reads }));
@@ -171,9 +179,9 @@ function leavesOf(code: Code): readonly Leaf[] {
   return leaves;
 }
 
-function behaviourOf(code: Code, within: Within): Behaviour {
-  const tests: Parameters<Parameters<Code['behaviour']>[0]>[] = [];
-  const formulas = within(() => code.behaviour((...test) => tests.push(test) - 1));
+function createBehaviour(code: GeneratedEngine, withTable: WithTable): Behaviour {
+  const tests: Parameters<Parameters<GeneratedEngine['behaviour']>[0]>[] = [];
+  const formulas = withTable(() => code.behaviour((...test) => tests.push(test) - 1));
   const none = new Int32Array(0);
   return {
     ...formulas,
@@ -185,90 +193,93 @@ function behaviourOf(code: Code, within: Within): Behaviour {
   };
 }
 
-/** Writes the words of values; false if TLC has no such value: an integer of more than 32 bits, a set of different kinds. */
-function encode(values: readonly TlaValue[], write: SearchLayout['write']): boolean {
+/**
+ * Encodes a state. Returns false for a value that TLC does not have, such as an integer beyond 32 bits or a set of
+ * mixed kinds.
+ */
+function encode(values: readonly TlaValue[], write: StateLayout['write']): boolean {
   try {
     for (const [index, value] of values.entries()) write[index]?.(fromTla(value));
     return true;
   } catch (error) {
-    if (error instanceof EvaluationError || error instanceof OtherRooms) return false;
+    if (error instanceof EvaluationError || error instanceof LayoutOverflow) return false;
     throw error;
   }
 }
 
-function given(parameters: readonly TlaValue[]): readonly Stored[] {
-  return parameters.map((each) => fromTla(each));
+function internAll(parameters: readonly TlaValue[]): readonly ConcreteValue[] {
+  return parameters.map((parameter) => fromTla(parameter));
 }
 
-function operatorOf(
+function createOperator(
   { formals, value, reads }: OperatorCode,
-  held: () => Parts,
-  within: Within,
+  getMemoizer: () => Memoizer,
+  withTable: WithTable,
 ): EngineOperator {
   const operator: EngineOperator = {
     formals,
-    value: (states, at, parameters) => within(() => toTla(value(states, at, given(parameters)))),
+    value: (states, at, parameters) => withTable(() => toTla(value(states, at, internAll(parameters)))),
   };
   if (reads === undefined) return operator;
   return {
     ...operator,
     bind: (parameters) => {
-      const find = within(() => {
-        const asked = parameters.map(given).map((tuple) => ({
+      const find = withTable(() => {
+        const requests = parameters.map(internAll).map((tuple) => ({
           reads: reads(tuple),
           word: (states: Int32Array, at: number) => wordOf(concrete(value(states, at, tuple), nowhere)),
         }));
-        return rememberedWords(held(), asked);
+        return memoizeWords(getMemoizer(), requests);
       });
       return {
-        evaluate: (states, at, target, targetAt) => within(() => find(states, at, target, targetAt)),
-        value: (number) => within(() => toTla(valueOf(number))),
+        evaluate: (states, at, target, targetAt) => withTable(() => find(states, at, target, targetAt)),
+        value: (number) => withTable(() => toTla(valueOf(number))),
       };
     },
   };
 }
 
-/** The recursive operators of the code that works on a store. */
-const recursions = new WeakMap<Store, CodeData['recursions'][number][]>();
+/** For each intern table, the recursive operators of the code that uses it. */
+const recursions = new WeakMap<InternTable, CodeData['recursions'][number][]>();
 
-/** Runs generated code. @param others what it uses beside its spans and constants, by name */
+/** Runs generated code. @param globals other names that the code refers to, besides its spans and constants */
 export function runCode(
   code: string,
-  { spans, constants, recursions: own }: CodeData,
+  { spans, constants, recursions: ownRecursions }: CodeData,
   functions: Readonly<Record<string, unknown>>,
-  others: Readonly<Record<string, unknown>>,
+  globals: Readonly<Record<string, unknown>>,
 ): unknown {
-  recursions.set(store, [...(recursions.get(store) ?? []), ...own]);
+  recursions.set(internTable, [...(recursions.get(internTable) ?? []), ...ownRecursions]);
   const values = constants.map((text) => fromTla(parseValue(text)));
-  // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- The code was written by this package.
-  const make = new Function('R', 'S', 'K', ...Object.keys(others), `'use strict';\n${code}`) as (
+  // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- The code was generated by this package.
+  const make = new Function('R', 'S', 'K', ...Object.keys(globals), `'use strict';\n${code}`) as (
     ...parts: unknown[]
   ) => unknown;
-  return make(functions, spans, values, ...Object.values(others));
+  return make(functions, spans, values, ...Object.values(globals));
 }
 
-/** Makes a function that runs code with the values of a store. */
-export function withinStore(own: Store): <T>(act: () => T) => T {
-  return (act) => {
-    const previous = store;
-    if (previous === own) return act();
-    enter(own);
+/** Returns a function that runs code with this intern table as the current one. */
+export function tableRunner(table: InternTable): <T>(action: () => T) => T {
+  return (action) => {
+    const previous = internTable;
+    if (previous === table) return action();
+    enterTable(table);
     try {
-      return act();
+      return action();
     } catch (error) {
-      throw tooDeep(error);
+      throw translateStackOverflow(error);
     } finally {
-      enter(previous);
+      enterTable(previous);
     }
   };
 }
 
-/** Recursion that is too deep for JavaScript's stack is a mistake of the specification: of what the stack ends with. */
-function tooDeep(error: unknown): unknown {
+/** Converts a stack overflow to an evaluation error, located at the recursive operator on top of the stack. */
+function translateStackOverflow(error: unknown): unknown {
   if (!(error instanceof RangeError) || !/call stack/i.test(error.message)) return error;
   const called = new Set(error.stack?.match(/(?<=^\s+at )\w+(?= \()/gm));
-  // Of several that call each other, the stack ends with any: the first that was written is told.
-  const place = recursions.get(store)?.find(([name]) => called.has(name))?.[1];
+  // With mutual recursion any of the operators may be on top, so report the one that was generated first.
+  const place = recursions.get(internTable)?.find(([name]) => called.has(name))?.[1];
   const message = 'the recursion is too deep: an operator or a function that calls itself may have no end';
   return new EvaluationError(message, place);
 }

@@ -2,10 +2,10 @@ import type { Formula, Local } from '../formula/formula.js';
 import { builtin, constant, localUse, newLocal } from '../formula/formula.js';
 import type { Property } from '../formula/lower-specification.js';
 import type { Plan } from '../steps/step-plan.js';
-import { readsOf, termsOf } from '../steps/step-reads.js';
-import { bind } from './definition-code.js';
+import { actionTerms, computeReadSet } from '../steps/step-reads.js';
+import { declareLocal } from './definition-code.js';
 import { type Constants } from './plan-code.js';
-import { listOf, objectOf, type Writer } from './writer.js';
+import { arrayCode, type CodeWriter, objectCode } from './writer.js';
 
 const none: Constants = new Set();
 
@@ -15,27 +15,32 @@ const none: Constants = new Set();
  *
  * @param constants the names that are bound to constants
  */
-export function readsText(w: Writer, of: Formula | Plan, constants: Constants = none): string {
-  const { whole, parts, applied } = readsOf(of, w, constants);
+export function readSetCode(w: CodeWriter, of: Formula | Plan, constants: Constants = none): string {
+  const { whole, parts, applied } = computeReadSet(of, w, constants);
   const filters = parts.map(({ variable, ignores }) => {
-    const parameters = ignores.parameters.map((element) => bind(w, element));
-    const name = w.named(
-      w.function(parameters, (inner) => inner.truth(ignores.body)),
+    const parameters = ignores.parameters.map((element) => declareLocal(w, element));
+    const name = w.temporary(
+      w.function(parameters, (inner) => inner.boolean(ignores.body)),
       'ignores',
     );
-    const bound = Array.from(w.facts.free(ignores), (local) => w.locals.get(local as Local)?.text);
-    return objectOf({ variable, ignores: name, key: listOf([JSON.stringify(name), ...bound]) });
+    const bound = Array.from(w.facts.free(ignores), (local) => w.locals.get(local as Local)?.name);
+    return objectCode({ variable, ignores: name, key: arrayCode([JSON.stringify(name), ...bound]) });
   });
-  const to = applied.map(({ variable, to: set }) => objectOf({ variable, to: w.later(set) }));
-  return objectOf({ whole: listOf(Array.from(whole, String)), parts: listOf(filters), applied: listOf(to) });
+  const to = applied.map(({ variable, to: set }) => objectCode({ variable, to: w.thunk(set) }));
+  return objectCode({
+    whole: arrayCode(Array.from(whole, String)),
+    parts: arrayCode(filters),
+    applied: arrayCode(to),
+  });
 }
 
 /**
- * Writes a formula as tests that can be remembered one by one: `add` is given each with what it reads and the name of its place in the
- * text; `each` is given those of every element of a set.
+ * Splits a formula into checks that are memoized separately. The generated code passes each check to `add`, with its
+ * read set and an identifier of its site in the source. It passes checks that apply to every element of a growing set
+ * to `each`.
  */
-export function writeTests(w: Writer, formula: Formula, constants: Constants = none): void {
-  const inner = (next: Formula): void => writeTests(w, next, constants);
+export function writeChecks(w: CodeWriter, formula: Formula, constants: Constants = none): void {
+  const inner = (next: Formula): void => writeChecks(w, next, constants);
   if (formula.op === 'and') return formula.items.forEach(inner);
   if (formula.op === 'call' && formula.arguments.length === 0 && !formula.definition.inner) {
     if (!w.facts.isRecursive(formula.definition)) return inner(formula.definition.body);
@@ -44,7 +49,7 @@ export function writeTests(w: Writer, formula: Formula, constants: Constants = n
     const { name, span } = formula;
     const [left, right] = formula.arguments as [Formula, Formula];
     if (name === '=>' && w.facts.isFixed(left, constants))
-      return w.block(`if (${w.truth(left)})`, () => inner(right));
+      return w.block(`if (${w.boolean(left)})`, () => inner(right));
     if (name === '\\subseteq' && isGrowing(w, left) && constants.size === 0) {
       // `S \subseteq T` is `\A element \in S : element \in T`, but T is evaluated even if S is empty.
       inner(builtin(name, [{ op: 'set', elements: [], span }, right], span));
@@ -61,32 +66,32 @@ export function writeTests(w: Writer, formula: Formula, constants: Constants = n
       // The other sets are evaluated even if the first one is empty.
       for (const other of others) inner({ ...formula, bounds: [other], body: constant(true, formula.span) });
       const rest = others.length === 0 ? formula.body : { ...formula, bounds: others };
-      const tests = w.function([bind(w, local), 'add'], (own) => {
-        writeTests(own, rest, new Set([local]));
+      const tests = w.function([declareLocal(w, local), 'add'], (out) => {
+        writeChecks(out, rest, new Set([local]));
       });
       return w.push(`each(${bound.set.index}, ${tests});`);
     }
   }
-  const test = w.ofStates((own) => own.truth(formula));
-  w.push(`add(${test}, ${readsText(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))});`);
+  const test = w.stateFunction((out) => out.boolean(formula));
+  w.push(`add(${test}, ${readSetCode(w, formula, constants)}, ${JSON.stringify(w.fresh('test'))});`);
 }
 
-/** Whether a formula is a variable that is a set to which something is added. */
-function isGrowing({ sets }: Writer, formula: Formula): formula is Formula & { readonly op: 'variable' } {
+/** Whether a formula is a variable that holds a growing set. */
+function isGrowing({ sets }: CodeWriter, formula: Formula): formula is Formula & { readonly op: 'variable' } {
   return formula.op === 'variable' && sets.has(formula.index);
 }
 
 /** The code of the terms that the actions of a property depend on; undefined if they are not known. */
-export function termsText(w: Writer, steps: Property['steps']): string | undefined {
+export function termsCode(w: CodeWriter, steps: Property['steps']): string | undefined {
   const actions = steps.flatMap(({ action, unchanged }) => [action, unchanged]);
-  const terms = termsOf(actions, w.lowering);
+  const terms = actionTerms(actions, w.lowering);
   if (terms === undefined) return undefined;
   return w.function([], (inner) => {
-    const texts = terms.map(({ formula, now, next }) => {
+    const codes = terms.map(({ formula, now, next }) => {
       const variable = formula.op === 'variable' ? formula.index : undefined;
-      const value = inner.ofStates((own) => own.stored(formula));
-      return objectOf({ variable, value, reads: readsText(inner, formula), now, next });
+      const value = inner.stateFunction((out) => out.concrete(formula));
+      return objectCode({ variable, value, reads: readSetCode(inner, formula), now, next });
     });
-    return listOf(texts);
+    return arrayCode(codes);
   });
 }

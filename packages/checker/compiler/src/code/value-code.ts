@@ -1,22 +1,22 @@
 import type { Formula } from '../formula/formula.js';
 import { builtin } from '../formula/formula.js';
 import { checkComposition } from '../formula/instance-variables.js';
-import { sameComponents } from '../formula/place.js';
+import { expandUnchanged } from '../formula/place.js';
 import { unsupportedAt } from '../parse/syntax.js';
 import { operations } from '../values/builtins.js';
 import {
   writeApply,
   writeChoose,
+  writeEnumeration,
   writeExcept,
   writeFilter,
   writeFunction,
-  writeListing,
-  writeParts,
+  writeMembers,
   writeQuantifier,
   writeRecord,
 } from './collections.js';
 import {
-  kept,
+  cached,
   writeCall,
   writeLambda,
   writeLet,
@@ -26,24 +26,35 @@ import {
 } from './definition-code.js';
 import { inlinedForEnabled, writeInstanceVariable, writeModuleEnabled } from './enabled-code.js';
 import { writeCompose } from './plan-code.js';
-import { type Ask, itself, type Specification, storedOf, truthOf, valueOf, Writer } from './writer.js';
+import {
+  asBoolean,
+  asConcrete,
+  asValue,
+  type CodegenInput,
+  CodeWriter,
+  type Render,
+  topLevelStates,
+} from './writer.js';
 
-export function newWriter(specification: Specification): Writer {
-  return new Writer(specification, (w, formula, ask) =>
-    ask === valueOf && isWorthHoisting(w, formula) ? hoist(w, formula) : write(w, formula, ask),
+export function createWriter(specification: CodegenInput): CodeWriter {
+  return new CodeWriter(specification, (w, formula, render) =>
+    render === asValue && isWorthHoisting(w, formula) ? hoist(w, formula) : write(w, formula, render),
   );
 }
 
-type Write<Kind> = (w: Writer, formula: Kind, ask: Ask) => string;
+type Write<Kind> = (w: CodeWriter, formula: Kind, render: Render) => string;
 
-const refuse: Write<Formula> = (_, { span }) => {
+const unsupported: Write<Formula> = (_, { span }) => {
   throw unsupportedAt(`\`${span.text}\` in this place`, span);
 };
 
-/** How each kind of formula is written: IF, CASE, LET and a prime as it is asked for, all else as a value. */
+/**
+ * The code generator for each kind of formula. IF, CASE, LET and prime pass `render` on to their operands; the others
+ * yield a value.
+ */
 const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   constant: (w, { value }) => w.constant(value),
-  variable: (w, { index }) => `${w.at.now}${index}`,
+  variable: (w, { index }) => `${w.states.now}${index}`,
   instanceVariable: writeInstanceVariable,
   local: writeLocal,
   operator: writeOperatorUse,
@@ -58,12 +69,12 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   exists: writeQuantifier,
   choose: writeChoose,
   filter: writeFilter,
-  map: (w, formula) => w.run('setOf', writeParts(w, formula, storedOf), formula.span),
+  map: (w, formula) => w.call('setOf', writeMembers(w, formula, asConcrete), formula.span),
   function: writeFunction,
-  set: writeListing,
-  tuple: writeListing,
-  product: writeListing,
-  functionSet: (w, { domain, range, span }) => w.run('functionSet', w.value(domain), w.value(range), span),
+  set: writeEnumeration,
+  tuple: writeEnumeration,
+  product: writeEnumeration,
+  functionSet: (w, { domain, range, span }) => w.call('functionSet', w.value(domain), w.value(range), span),
   record: writeRecord,
   recordSet: writeRecord,
   apply: writeApply,
@@ -71,143 +82,160 @@ const writers: { readonly [Op in Formula['op']]: Write<Formula<Op>> } = {
   if: writeIf,
   case: writeCase,
   let: writeLet,
-  prime: (w, { of }, ask) => writePrimed(w, of, ask),
-  unchanged: (w, formula) => writeJunction(w, sameComponents(formula, w.lowering)),
+  prime: (w, { of }, render) => writePrimed(w, of, render),
+  unchanged: (w, formula) => writeJunction(w, expandUnchanged(formula, w.lowering)),
   enabled: writeModuleEnabled,
   compose: (w, formula) => {
     checkComposition(formula, w.lowering);
     return writeCompose(w, formula);
   },
-  lambda: refuse,
-  always: refuse,
-  eventually: refuse,
-  fair: refuse,
+  lambda: unsupported,
+  always: unsupported,
+  eventually: unsupported,
+  fair: unsupported,
 };
 
-function write(w: Writer, formula: Formula, ask: Ask): string {
-  return (writers[formula.op] as Write<Formula>)(w, formula, ask);
+function write(w: CodeWriter, formula: Formula, render: Render): string {
+  return (writers[formula.op] as Write<Formula>)(w, formula, render);
 }
 
 const simple: ReadonlySet<string> = new Set('constant variable local and or if apply lambda'.split(' '));
 const cheap: ReadonlySet<string> = new Set('= # < > <= >= + - -. ~ => <=>'.split(' '));
 
-/** Whether a formula has the same value always, and is not as quickly evaluated as that is looked up. */
-function isWorthHoisting({ facts }: Writer, formula: Formula): boolean {
+/** Whether a formula is constant, and more expensive to evaluate than to look up. */
+function isWorthHoisting({ facts }: CodeWriter, formula: Formula): boolean {
   if (simple.has(formula.op) || (formula.op === 'builtin' && cheap.has(formula.name))) return false;
-  // A definition without parameters keeps its value itself.
+  // A definition without parameters has its own cache.
   if (formula.op === 'call' && (formula.arguments.length === 0 || formula.definition.inner)) return false;
   return facts.isFixed(formula);
 }
 
-/** Evaluated where it is first needed, and never again. */
-function hoist(w: Writer, formula: Formula): string {
-  const known = w.known.get(formula) ?? w.fresh('constant');
-  if (!w.known.has(formula)) {
-    w.known.set(formula, known);
-    const body = w.with({ at: itself }).body(kept(w, w.top, [], (inner) => write(inner, formula, valueOf)));
-    w.top.push(`function ${known}() {`, ...body, '}');
+/** Moves a constant formula to a top-level function that evaluates it once, on first use. */
+function hoist(w: CodeWriter, formula: Formula): string {
+  const name = w.emitted.get(formula) ?? w.fresh('constant');
+  if (!w.emitted.has(formula)) {
+    w.emitted.set(formula, name);
+    const body = w
+      .with({ states: topLevelStates })
+      .body(cached(w, w.top, [], (inner) => write(inner, formula, asValue)));
+    w.top.push(`function ${name}() {`, ...body, '}');
   }
-  return `${known}()`;
+  return `${name}()`;
 }
 
-/** `/\` and `\/`: goes from left to right, until it is decided. */
-function writeJunction(w: Writer, { op, items }: Formula<'and' | 'or'>): string {
+/** `/\` and `\/`, with short-circuit evaluation from left to right. */
+function writeJunction(w: CodeWriter, { op, items }: Formula<'and' | 'or'>): string {
   const isAnd = op === 'and';
   const [first, ...others] = items;
   if (first === undefined) return String(isAnd);
-  let texts = [w.truth(first)];
-  const together = (): string =>
-    texts.length === 1 ? texts.join() : `(${texts.join(isAnd ? ' && ' : ' || ')})`;
+  let codes = [w.boolean(first)];
+  const combined = (): string =>
+    codes.length === 1 ? codes.join() : `(${codes.join(isAnd ? ' && ' : ' || ')})`;
   for (const item of others) {
     const inner = w.with({});
-    const text = inner.truth(item);
-    if (inner.out.length === 0) texts.push(text);
+    const text = inner.boolean(item);
+    if (inner.out.length === 0) codes.push(text);
     else {
       const result = w.fresh('b');
-      w.push(`let ${result} = ${together()};`);
+      w.push(`let ${result} = ${combined()};`);
       w.push(`if (${isAnd ? '' : '!'}${result}) {`, ...inner.out, `${result} = ${text};`, '}');
-      texts = [result];
+      codes = [result];
     }
   }
-  return together();
+  return combined();
 }
 
-/** IF, giving what is asked of its branches. The statements of a branch are executed only if it is taken. */
-export function writeIf(w: Writer, { condition, consequent, alternative }: Formula<'if'>, ask: Ask): string {
-  const test = w.truth(condition);
-  const [before, after] = [w.with({}), w.with({})];
-  const [first, second] = [ask(before, consequent), ask(after, alternative)];
-  if (before.out.length + after.out.length === 0) return `(${test} ? ${first} : ${second})`;
+/** IF, with `render` applied to both branches. The statements of a branch run only if it is taken. */
+export function writeIf(
+  w: CodeWriter,
+  { condition, consequent, alternative }: Formula<'if'>,
+  render: Render,
+): string {
+  const test = w.boolean(condition);
+  const [thenWriter, elseWriter] = [w.with({}), w.with({})];
+  const [first, second] = [render(thenWriter, consequent), render(elseWriter, alternative)];
+  if (thenWriter.out.length + elseWriter.out.length === 0) return `(${test} ? ${first} : ${second})`;
   const result = w.fresh('t');
-  w.push(`let ${result};`, `if (${test}) {`, ...before.out, `${result} = ${first};`);
-  w.push('} else {', ...after.out, `${result} = ${second};`, '}');
+  w.push(`let ${result};`, `if (${test}) {`, ...thenWriter.out, `${result} = ${first};`);
+  w.push('} else {', ...elseWriter.out, `${result} = ${second};`, '}');
   return result;
 }
 
-/** CASE is IF with another CASE as its alternative. */
-export function writeCase(w: Writer, formula: Formula<'case'>, ask: Ask): string {
+/** CASE, as a chain of IFs. */
+export function writeCase(w: CodeWriter, formula: Formula<'case'>, render: Render): string {
   const { span, other } = formula;
   const [arm, ...arms] = formula.arms;
   if (arm === undefined)
-    return w.run('fail', span, `'no condition of the CASE is TRUE, and it has no OTHER'`);
+    return w.call('fail', span, `'no condition of the CASE is TRUE, and it has no OTHER'`);
   const alternative = arms.length === 0 && other !== undefined ? other : { ...formula, arms };
-  return writeIf(w, { op: 'if', condition: arm.condition, consequent: arm.value, alternative, span }, ask);
+  return writeIf(w, { op: 'if', condition: arm.condition, consequent: arm.value, alternative, span }, render);
 }
 
-function writeBuiltin(w: Writer, formula: Formula<'builtin'>): string {
+function writeBuiltin(w: CodeWriter, formula: Formula<'builtin'>): string {
   const { name, span } = formula;
   const [first, second] = formula.arguments as [Formula, Formula];
   switch (name) {
     case '~':
-      return `!${w.truth(first)}`;
+      return `!${w.boolean(first)}`;
     case '=>':
       return writeJunction(w, { op: 'or', items: [builtin('~', [first], span), second], span });
     case '<=>':
-      return `(${w.truth(first)} === ${w.truth(second)})`;
+      return `(${w.boolean(first)} === ${w.boolean(second)})`;
     case '=':
-      return w.run('equal', w.value(first), w.value(second), span);
+      return w.call('equal', w.value(first), w.value(second), span);
     case '#':
-      return `!${w.run('equal', w.value(first), w.value(second), span)}`;
+      return `!${w.call('equal', w.value(first), w.value(second), span)}`;
     case '\\in':
       return writeIn(w, formula, first, second);
     case '\\notin':
       return `!${writeIn(w, formula, first, second)}`;
     case '\\cup':
       if (second.op !== 'set' || second.elements.length !== 1) break;
-      return w.run('include', w.value(first), w.stored(second.elements[0] as Formula), span);
+      return w.call('addElement', w.value(first), w.concrete(second.elements[0] as Formula), span);
     case 'UNION':
       if (first.op !== 'set' && first.op !== 'map') break;
-      return w.run('unionOfParts', writeParts(w, first), span);
+      return w.call('unionOfParts', writeMembers(w, first), span);
     default:
   }
   const operands = formula.arguments.map((argument) => {
     if (argument.op === 'lambda')
-      return writeLambda(w, argument, operations.get(name)?.tests === true ? truthOf : storedOf);
-    return writing.has(name) ? asWritten(w, argument) : w.value(argument);
+      return writeLambda(
+        w,
+        argument,
+        operations.get(name)?.takesPredicates === true ? asBoolean : asConcrete,
+      );
+    return printingOperators.has(name) ? printableCode(w, argument) : w.value(argument);
   });
-  return w.run(`run[${JSON.stringify(name)}]`, ...operands, span);
+  return w.call(`run[${JSON.stringify(name)}]`, ...operands, span);
 }
 
-/** The operators that write their arguments: TLC writes an interval as one, also by the name of a definition. */
-const writing: ReadonlySet<string> = new Set(['ToString', 'PrintT', 'Print']);
+/**
+ * The operators that format their arguments. TLC prints an interval as `a..b`, even if it is reached through a
+ * definition.
+ */
+const printingOperators: ReadonlySet<string> = new Set(['ToString', 'PrintT', 'Print']);
 
-function asWritten(w: Writer, formula: Formula): string {
-  let what = formula;
-  while (what.op === 'call' && what.arguments.length === 0 && !w.facts.isRecursive(what.definition))
-    what = what.definition.body;
-  if (what.op !== 'builtin' || what.name !== '..') return w.value(formula);
-  return w.run('interval', ...what.arguments.map((end) => w.value(end)), formula.span, '0');
+function printableCode(w: CodeWriter, formula: Formula): string {
+  let resolved = formula;
+  while (
+    resolved.op === 'call' &&
+    resolved.arguments.length === 0 &&
+    !w.facts.isRecursive(resolved.definition)
+  )
+    resolved = resolved.definition.body;
+  if (resolved.op !== 'builtin' || resolved.name !== '..') return w.value(formula);
+  return w.call('interval', ...resolved.arguments.map((end) => w.value(end)), formula.span, '0');
 }
 
-/** `x \in S`, without making the set where it is written out. */
-function writeIn(w: Writer, { span }: Formula<'builtin'>, element: Formula, set: Formula): string {
+/** `x \in S`, without constructing S if it is a literal set or an interval. */
+function writeIn(w: CodeWriter, { span }: Formula<'builtin'>, element: Formula, set: Formula): string {
   const value = w.value(element);
   const isShort = set.op === 'set' && set.elements.length <= 4;
   if (set.op === 'set' && set.elements.length > 0 && (isShort || !w.facts.isFixed(set))) {
-    const name = w.named(value, 'x');
-    return `(${set.elements.map((each) => w.run('equal', name, w.value(each), span)).join(' || ')})`;
+    const name = w.temporary(value, 'x');
+    return `(${set.elements.map((member) => w.call('equal', name, w.value(member), span)).join(' || ')})`;
   }
   if (set.op === 'builtin' && set.name === '..')
-    return w.run('isBetween', value, ...set.arguments.map((end) => w.value(end)), span);
-  return w.run('isIn', value, w.value(set), span);
+    return w.call('isBetween', value, ...set.arguments.map((end) => w.value(end)), span);
+  return w.call('isIn', value, w.value(set), span);
 }

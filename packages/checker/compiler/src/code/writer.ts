@@ -1,125 +1,139 @@
 import { key, type Place, type TlaValue } from '@synod/tla';
-import type { Facts } from '../formula/facts.js';
+import type { StaticAnalysis } from '../formula/facts.js';
 import type { Definition, Formula, Local } from '../formula/formula.js';
 import type { Lowered } from '../formula/lower-specification.js';
 import type { Lowering } from '../formula/place.js';
 import { placeOf, type Span } from '../parse/syntax.js';
-import { textOrder } from '../values/store.js';
+import { stringOrder } from '../values/store.js';
 
-/** Statements of JavaScript; a block's first line ends with `{` and its last one begins with `}`. */
+/** Lines of JavaScript. The first line of a block ends with `{`, and its last line starts with `}`. */
 export type Lines = string[];
 
-/** In which states a formula is evaluated: what the names of JavaScript variables begin with that hold their values. */
-export interface At {
+/**
+ * The states in which a formula is evaluated. Each is a prefix: with `x`, the variables are held in `x0`, `x1` and so
+ * on.
+ */
+export interface StatePrefixes {
   readonly now: string;
-  /** Undefined where there is no next state. */
+  /** Undefined if there is no next state. */
   readonly next: string | undefined;
 }
 
-/** A definition by itself: the values of the variables that it reads are its parameters. */
-export const itself: At = { now: 'x', next: 'p' };
+/** The states inside a top-level function, which takes the variables that it reads as parameters. */
+export const topLevelStates: StatePrefixes = { now: 'x', next: 'p' };
 
-/** How generated code reads a name that is bound. */
-export interface LocalText {
-  readonly text: string;
-  /** It may be a function without arguments, which gives the value. */
-  readonly later: boolean;
-  /** The same in the next state, and the state there; without it, the value does not depend on the state. */
-  readonly primed?: { readonly text: string; readonly now: string } | undefined;
+/** How generated code refers to a local. */
+export interface LocalVariable {
+  readonly name: string;
+  /** Whether it may hold a thunk instead of a value. */
+  readonly mayBeThunk: boolean;
+  /**
+   * The variable that holds its value in the next state, and that state's prefix. Absent if the value does not depend
+   * on the state.
+   */
+  readonly primed?: { readonly name: string; readonly now: string } | undefined;
 }
 
-/** A definition of a LET where it is in scope. Its text is written where it is first used, for each pair of states by itself. */
-export interface InnerText {
-  readonly forms: Map<string, string>;
-  /** The lines before those that it is in scope of. */
-  readonly start: Lines;
-  /** The beginning of the names of variables that get their values behind `start`. */
+/** A LET definition in scope. Its code is generated on first use, separately for each pair of states. */
+export interface LetDefinition {
+  readonly variants: Map<string, string>;
+  /** The lines that precede the body of the LET. */
+  readonly declarations: Lines;
+  /** The prefix of the state that the body of the LET assigns. */
   readonly assigned: string | undefined;
 }
 
-/** Writes what is asked of a formula: statements that must come before its text are appended to those of the writer. */
-export type Ask = (w: Writer, formula: Formula) => string;
+/**
+ * Returns an expression for a formula, in a particular form. Statements that must run before it are appended to the
+ * writer.
+ */
+export type Render = (w: CodeWriter, formula: Formula) => string;
 
-export const valueOf: Ask = (w, formula) => w.value(formula);
-export const truthOf: Ask = (w, formula) => w.truth(formula);
-export const storedOf: Ask = (w, formula) => w.stored(formula);
+export const asValue: Render = (w, formula) => w.value(formula);
+export const asBoolean: Render = (w, formula) => w.boolean(formula);
+export const asConcrete: Render = (w, formula) => w.concrete(formula);
 
-/** Writes the body of a function, and gives the text of its result, unless it writes `return` itself. */
-export type Body = (inner: Writer) => string | undefined;
+/** Writes a function body. Returns the expression of the result, or undefined if it writes its own `return`. */
+export type Body = (inner: CodeWriter) => string | undefined;
 
-/** A specification that code is written for. */
-export interface Specification extends Pick<Lowered, 'lowering' | 'variables' | 'texts'> {
-  /** The variables that are sets to which something is added. */
+/** What the code generator needs to know about a specification. */
+export interface CodegenInput extends Pick<Lowered, 'lowering' | 'variables' | 'texts'> {
+  /** The variables that hold growing sets. */
   readonly sets: ReadonlySet<number>;
   /** False disables the caches of definitions that take arguments or read variables. */
   readonly memo?: boolean;
 }
 
-/** Writes formulas as JavaScript: in some states, behind some statements. Everything else is shared by the writers of one program. */
-export class Writer {
+/**
+ * Generates JavaScript for formulas. Each writer has its own states and output; the writers of a program share
+ * everything else.
+ */
+export class CodeWriter {
   readonly lowering: Lowering;
   readonly variables: readonly string[];
   readonly sets: ReadonlySet<number>;
   readonly memo: boolean;
-  readonly order: ReturnType<typeof textOrder>;
-  /** Writes a formula of whatever kind; IF, CASE and LET ask the same of their branches. */
-  readonly write: (w: Writer, formula: Formula, ask: Ask) => string;
-  readonly at: At = itself;
+  readonly order: ReturnType<typeof stringOrder>;
+  /** Dispatches on the kind of formula. It is injected to avoid an import cycle. */
+  readonly write: (w: CodeWriter, formula: Formula, render: Render) => string;
+  readonly states: StatePrefixes = topLevelStates;
   readonly out: Lines = [];
-  readonly facts: Facts;
-  readonly locals: Map<Local, LocalText> = new Map();
-  readonly inner: Map<Definition, InnerText> = new Map();
-  /** Functions and variables of the whole program. */
+  readonly facts: StaticAnalysis;
+  readonly locals: Map<Local, LocalVariable> = new Map();
+  readonly inner: Map<Definition, LetDefinition> = new Map();
+  /** The program's top-level functions and variables. */
   readonly top: Lines = [];
-  /** The functions of recursive operators, and where these are defined. */
+  /** The functions of recursive operators, with the locations of their definitions. */
   readonly recursions: Map<string, Span> = new Map();
-  /** Names for what is written once: constant formulas, the functions of definitions, the shapes of records, where plans go on. */
-  readonly known: Map<Formula | Definition | string, string> = new Map();
-  /** The formulas that the code refers to, for those who explain it. */
+  /**
+   * The names of things that are generated only once: hoisted constants, definitions, record shapes and jump targets.
+   */
+  readonly emitted: Map<Formula | Definition | string, string> = new Map();
+  /** The formulas that the code refers to by index, for explanations. */
   readonly formulas: Formula[] = [];
-  /** All names that were made up. */
+  /** All generated names. */
   readonly names: string[] = [];
-  readonly uses: Set<string> = new Set();
+  readonly runtimeImports: Set<string> = new Set();
   readonly spans: Map<Span, number> = new Map();
-  /** In canonical form. */
+  /** The index of each constant, by its canonical text. */
   readonly constants: Map<string, number> = new Map();
 
-  constructor({ lowering, variables, sets, texts, memo = true }: Specification, write: Writer['write']) {
+  constructor({ lowering, variables, sets, texts, memo = true }: CodegenInput, write: CodeWriter['write']) {
     this.lowering = lowering;
     this.facts = lowering.facts;
     this.variables = variables;
     this.sets = sets;
     this.memo = memo;
-    this.order = textOrder(texts);
+    this.order = stringOrder(texts);
     this.write = write;
   }
 
-  /** The same writer in another place, behind no statements unless they are given. */
-  with(place: Partial<Pick<Writer, 'at' | 'out' | 'variables'>>): Writer {
-    return Object.assign(Object.create(Writer.prototype) as Writer, this, { out: [] }, place);
+  /** A copy of this writer with some fields replaced. Its output starts empty unless `out` is given. */
+  with(overrides: Partial<Pick<CodeWriter, 'states' | 'out' | 'variables'>>): CodeWriter {
+    return Object.assign(Object.create(CodeWriter.prototype) as CodeWriter, this, { out: [] }, overrides);
   }
 
   value(formula: Formula): string {
-    return this.write(this, formula, valueOf);
+    return this.write(this, formula, asValue);
   }
 
-  /** The text of what must be TRUE or FALSE. */
-  truth(formula: Formula): string {
+  /** A Boolean expression. It fails at run time if the value is not TRUE or FALSE. */
+  boolean(formula: Formula): string {
     if (this.facts.isTruth(formula)) return this.value(formula);
-    // The branch itself is asked whether its value is a boolean: only one of the branches may have one.
-    if (['if', 'case', 'let', 'prime'].includes(formula.op)) return this.write(this, formula, truthOf);
-    return this.run('truth', this.value(formula), formula.span);
+    // Check each branch separately, because some may be known to be Boolean.
+    if (['if', 'case', 'let', 'prime'].includes(formula.op)) return this.write(this, formula, asBoolean);
+    return this.call('truth', this.value(formula), formula.span);
   }
 
-  /** The text of a value that can be an element: with nothing in it that is not evaluated. */
-  stored(formula: Formula): string {
+  /** An expression for a concrete value, which contains nothing lazy and can be stored in a set, function or state. */
+  concrete(formula: Formula): string {
     const text = this.value(formula);
-    const isStored = formula.op === 'constant' || formula.op === 'variable' || this.facts.isTruth(formula);
-    return isStored ? text : this.run('concrete', text, formula.span);
+    const isConcrete = formula.op === 'constant' || formula.op === 'variable' || this.facts.isTruth(formula);
+    return isConcrete ? text : this.call('concrete', text, formula.span);
   }
 
-  primed(): Writer {
-    return this.with({ at: { now: this.at.next as string, next: undefined }, out: this.out });
+  primed(): CodeWriter {
+    return this.with({ states: { now: this.states.next as string, next: undefined }, out: this.out });
   }
 
   push(...lines: Lines): void {
@@ -143,13 +157,13 @@ export class Writer {
     return [`(${parameters.join(', ')}) => {`, ...this.body(write), '}'].join('\n');
   }
 
-  /** A function without parameters that gives what is asked of a formula. */
-  later(formula: Formula, ask: Ask = valueOf): string {
-    return this.function([], (inner) => ask(inner, formula));
+  /** A function without parameters that evaluates a formula. */
+  thunk(formula: Formula, render: Render = asValue): string {
+    return this.function([], (inner) => render(inner, formula));
   }
 
-  /** A function of a state, or of a step: the variables that it mentions are read first. */
-  ofStates(write: Body, parameters: readonly string[] = ['from', 'at', 'to', 'toAt']): string {
+  /** A function of a state or a step. It first decodes the variables that its body mentions. */
+  stateFunction(write: Body, parameters: readonly string[] = ['from', 'at', 'to', 'toAt']): string {
     const text = this.function(parameters, write);
     const names = [...new Set(text.match(/\b[xp]\d+\b/g))].filter((name) => this.variables[+name.slice(1)]);
     const reads = names.map((name) => {
@@ -163,14 +177,14 @@ export class Writer {
     return this.variables.map((_, index) => `${prefix}${index}`);
   }
 
-  /** A function for the engine that tells whether a formula is TRUE. */
+  /** A predicate that the engine can call. */
   predicate(formula: Formula): string {
-    const holds = this.ofStates((inner) => inner.truth(formula));
-    return this.run('within', holds);
+    const holds = this.stateFunction((inner) => inner.boolean(formula));
+    return this.call('withTable', holds);
   }
 
-  /** The text of an expression as a name that is evaluated once. */
-  named(text: string, name = 't'): string {
+  /** Evaluates an expression once, into a temporary variable, and returns the variable's name. */
+  temporary(text: string, name = 't'): string {
     if (/^[\w$]+$/.test(text)) return text;
     const variable = this.fresh(name);
     this.push(`const ${variable} = ${text};`);
@@ -178,14 +192,14 @@ export class Writer {
   }
 
   fresh(name: string): string {
-    // A name of TLA+ may begin with a digit, and be a word of JavaScript.
+    // A TLA+ name may start with a digit, or be a JavaScript keyword.
     return `${name.replace(/[^A-Za-z0-9_]+/g, '_').replace(/^(?=\d)/, '_')}_${this.names.push(name)}`;
   }
 
-  /** The text of a call of a function of the runtime, or of one in a table there. */
-  run(name: string, ...operands: readonly (string | Span)[]): string {
-    this.uses.add(name.replace(/\[.*/, ''));
-    return `${name}(${operands.map((one) => (typeof one === 'string' ? one : this.span(one))).join(', ')})`;
+  /** A call of a runtime function, or of an entry of a runtime table such as `run["+"]`. */
+  call(name: string, ...operands: readonly (string | Span)[]): string {
+    this.runtimeImports.add(name.replace(/\[.*/, ''));
+    return `${name}(${operands.map((operand) => (typeof operand === 'string' ? operand : this.span(operand))).join(', ')})`;
   }
 
   span(span: Span): string {
@@ -198,52 +212,55 @@ export class Writer {
   }
 }
 
-/** Declares variables of JavaScript. */
-export function declaring(names: readonly string[]): Lines {
+/** A declaration of JavaScript variables. */
+export function declarationCode(names: readonly string[]): Lines {
   return names.length === 0 ? [] : [`let ${names.join(', ')};`];
 }
 
-export function listOf(texts: readonly (string | undefined)[]): string {
+export function arrayCode(texts: readonly (string | undefined)[]): string {
   return `[${texts.join(', ')}]`;
 }
 
-/** An object of JavaScript with these texts. */
-export function objectOf(fields: Readonly<Record<string, string | number | boolean | undefined>>): string {
+/** An object literal. */
+export function objectCode(fields: Readonly<Record<string, string | number | boolean | undefined>>): string {
   return `{ ${Object.entries(fields)
     .map(([name, text]) => `${name}: ${text}`)
     .join(', ')} }`;
 }
 
-/** The number of something in the order in which it was first met. */
+/** Numbers items in order of first use. */
 function numberIn<Item>(numbers: Map<Item, number>, item: Item): number {
   const number = numbers.get(item) ?? numbers.size;
   numbers.set(item, number);
   return number;
 }
 
-/** The data that generated code refers to. It can be sent to a worker thread, as the code can. */
+/** The data that generated code refers to. Like the code, it can be sent to a worker thread. */
 export interface CodeData {
   readonly spans: readonly Span[];
-  /** In canonical form. */
+  /** In canonical text form. */
   readonly constants: readonly string[];
-  /** The functions of recursive operators, and where these are defined. */
+  /** The functions of recursive operators, with the locations of their definitions. */
   readonly recursions: readonly (readonly [name: string, place: Place])[];
 }
 
-/** Generated JavaScript, and what it refers to. */
+/** Generated JavaScript and its data. */
 export interface Code {
   readonly code: string;
   readonly data: CodeData;
 }
 
-/** The code that ends with some lines, and all that it refers to. @param lists what else it takes elements of, by their number */
-export function codeOf(w: Writer, main: Lines, lists: Readonly<Record<string, number>> = {}): Code {
-  const all = { ...lists, S: w.spans.size, K: w.constants.size };
+/**
+ * Assembles a program: its preamble, then `main`. @param arrays the lengths of other arrays whose elements it uses, as
+ * in `read0`
+ */
+export function assemble(w: CodeWriter, main: Lines, arrays: Readonly<Record<string, number>> = {}): Code {
+  const all = { ...arrays, S: w.spans.size, K: w.constants.size };
   const numbered = Object.entries(all).flatMap(([name, size]) =>
     Array.from({ length: size }, (_, index) => `const ${name}${index} = ${name}[${index}];`),
   );
   return {
-    code: indented([`const { ${[...w.uses].join(', ')} } = R;`, ...numbered, ...w.top, ...main]),
+    code: indented([`const { ${[...w.runtimeImports].join(', ')} } = R;`, ...numbered, ...w.top, ...main]),
     data: {
       spans: Array.from(w.spans.keys(), (span) => ({ ...span, text: span.text.slice(0, 200) })),
       constants: [...w.constants.keys()],

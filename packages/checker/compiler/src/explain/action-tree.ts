@@ -1,6 +1,6 @@
-import { setsText, withElements } from '../code/collections.js';
-import { useOfValues } from '../code/definition-code.js';
-import { listOf, objectOf, valueOf, type Writer } from '../code/writer.js';
+import { boundSetsCode, elementFunction } from '../code/collections.js';
+import { callWithArrayArguments } from '../code/definition-code.js';
+import { arrayCode, asValue, type CodeWriter, objectCode } from '../code/writer.js';
 import {
   call,
   constant,
@@ -12,18 +12,18 @@ import {
   newDefinition,
   newLocal,
 } from '../formula/formula.js';
-import { componentsOf, copyWith } from '../formula/place.js';
+import { componentsOf, substitute } from '../formula/place.js';
 import type { Span } from '../parse/syntax.js';
 import { variableIn } from '../steps/planning.js';
 import type { ActionTree, Node } from './nearest-step.js';
-import { type Asked, type Binding, loadQuestion, sceneText } from './question.js';
+import { type Binding, boundExplainerCode, loadQueryCode, type QueryContext } from './question.js';
 
 /** An action, and the constraints that restrict its steps. */
 export interface ConstrainedAction {
   readonly action: Definition;
   readonly actionConstraints?: readonly Definition[];
   readonly constraints?: readonly Definition[];
-  /** How the specification finds the current event of its log: by the variable with this index, or by `TLCGet("level")`. */
+  /** How a trace specification finds its current event: by the variable with this index, or by `TLCGet("level")`. */
   readonly position?: number | 'level';
 }
 
@@ -33,64 +33,64 @@ const maxNodes = 20_000;
 class TooLarge extends Error {}
 
 /** Compiles an action for `nearestPath`. Undefined if it is too large. */
-export function actionTree(source: ConstrainedAction, asked: Asked): ActionTree | undefined {
+export function compileActionTree(source: ConstrainedAction, context: QueryContext): ActionTree | undefined {
   const { action, actionConstraints = [], constraints = [], position } = source;
-  const write = (w: Writer): string => {
-    const parts = new PartWriter(position);
-    const top: Scope = { bindings: [], definitions: [] };
-    const part = (inner: Writer, definition: Definition): string =>
-      parts.inline(inner, useOfValues(inner, definition), top);
+  const write = (w: CodeWriter): string => {
+    const tree = new TreeWriter(position);
+    const top: NodeScope = { bindings: [], definitions: [] };
+    const part = (inner: CodeWriter, definition: Definition): string =>
+      tree.inline(inner, callWithArrayArguments(inner, definition), top);
     const root = w.function(['v'], (inner) => {
       const after = constraints.map((definition) =>
         node(inner, 'constraint', () => ({
-          readsLog: parts.readsLog(inner, definition.body),
+          readsTrace: tree.readsTrace(inner, definition.body),
           body: part(inner, definition),
         })),
       );
       const steps = [action, ...actionConstraints].map((definition) => part(inner, definition));
-      return node(inner, 'and', () => ({ items: listOf([...steps, ...after]) }));
+      return node(inner, 'and', () => ({ items: arrayCode([...steps, ...after]) }));
     });
     const enter = w.function(['now', 'next'], (inner) => {
-      for (const index of asked.variables.keys())
+      for (const index of context.variables.keys())
         inner.push(`x${index} = now[${index}] ?? N[${index}];`, `p${index} = next[${index}] ?? N[${index}];`);
       return undefined;
     });
-    return objectOf({ variables: JSON.stringify(asked.variables), enter, root });
+    return objectCode({ variables: JSON.stringify(context.variables), enter, root });
   };
   try {
-    return loadQuestion(asked, write) as ActionTree;
+    return loadQueryCode(context, write) as ActionTree;
   } catch (error) {
     if (error instanceof TooLarge) return undefined;
     throw error;
   }
 }
 
-interface Scope {
+interface NodeScope {
   /** The names that are shown with a false condition. */
   readonly bindings: readonly Binding[];
   /** The LET definitions and operator arguments in scope. */
   readonly definitions: readonly Definition[];
 }
 
-type Fields = Parameters<typeof objectOf>[0];
+type Fields = Parameters<typeof objectCode>[0];
 
-/** The code of a `Part`. */
-function node(w: Writer, type: Node['type'], fields: (inner: Writer) => Fields): string {
-  return w.function([], (inner) => objectOf({ type: JSON.stringify(type), ...fields(inner) }));
+/** The code of a `LazyNode`. */
+function node(w: CodeWriter, type: Node['type'], fields: (inner: CodeWriter) => Fields): string {
+  return w.function([], (inner) => objectCode({ type: JSON.stringify(type), ...fields(inner) }));
 }
 
 /** Each formula gets its own copy of the definitions in scope: a cached value would be stale after backtracking. */
-function closed(body: Formula, { definitions }: Scope): Formula {
+function withDefinitionsInScope(body: Formula, { definitions }: NodeScope): Formula {
   return { op: 'let', definitions, body, span: body.span };
 }
 
-function reading({ facts }: Writer, formulas: readonly Formula[]): Fields {
+function variableReads({ facts }: CodeWriter, formulas: readonly Formula[]): Fields {
   const indices = (state: 'now' | 'next'): string =>
     JSON.stringify([...new Set(formulas.flatMap((formula) => [...facts.reads(formula)[state]]))]);
   return { now: indices('now'), next: indices('next') };
 }
 
-class PartWriter {
+class TreeWriter {
   readonly #position: ConstrainedAction['position'];
   /** The bindings that are in scope where a LET definition or an argument is written. */
   readonly #bindings = new Map<Definition, readonly Binding[]>();
@@ -100,14 +100,14 @@ class PartWriter {
     this.#position = position;
   }
 
-  readsLog({ facts }: Writer, formula: Formula): boolean {
+  readsTrace({ facts }: CodeWriter, formula: Formula): boolean {
     const position = this.#position;
     if (position === undefined) return false;
     return position === 'level' ? facts.hasEffects(formula) : facts.reads(formula).now.has(position);
   }
 
   /** The body of a definition. Arguments are passed by name, so they can be actions, or variables that the body assigns. */
-  inline(w: Writer, { definition, arguments: operands }: Formula<'call'>, scope: Scope): string {
+  inline(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>, scope: NodeScope): string {
     const { parameters, body } = definition;
     const values = new Map<Local, Formula>();
     const definitions = [...scope.definitions];
@@ -120,10 +120,10 @@ class PartWriter {
       values.set(parameter, use);
       if (parameter.arity === 0) bindings.push([parameter.name, use]);
     }
-    return this.#part(w, copyWith(body, values, w.lowering), { bindings, definitions });
+    return this.#part(w, substitute(body, values, w.lowering), { bindings, definitions });
   }
 
-  #part(w: Writer, formula: Formula, scope: Scope): string {
+  #part(w: CodeWriter, formula: Formula, scope: NodeScope): string {
     if (++this.#nodes > maxNodes) throw new TooLarge();
     if (formula.op === 'and') return this.#junction(w, formula, scope);
     if (formula.op === 'let') {
@@ -132,14 +132,14 @@ class PartWriter {
       return this.#part(w, formula.body, { ...scope, definitions });
     }
     const isAction = w.facts.reads(formula).next.size > 0;
-    const isOpened = isAction || this.readsLog(w, formula);
+    const shouldExpand = isAction || this.readsTrace(w, formula);
     return (
-      (isOpened ? this.#opened(w, formula, scope, isAction) : undefined) ?? this.#test(w, formula, scope)
+      (shouldExpand ? this.#expand(w, formula, scope, isAction) : undefined) ?? this.#test(w, formula, scope)
     );
   }
 
-  /** Undefined for a formula that has no parts to search. */
-  #opened(w: Writer, formula: Formula, scope: Scope, isAction: boolean): string | undefined {
+  /** The code of a node with children. Undefined if the formula has no parts to search. */
+  #expand(w: CodeWriter, formula: Formula, scope: NodeScope, isAction: boolean): string | undefined {
     const { span } = formula;
     switch (formula.op) {
       case 'or':
@@ -155,8 +155,8 @@ class PartWriter {
       }
       case 'call': {
         const { definition } = formula;
-        const isOwn = definition.inner || definition.action !== undefined;
-        return isOwn && !w.facts.isRecursive(definition) ? this.inline(w, formula, scope) : undefined;
+        const isUserDefined = definition.inner || definition.action !== undefined;
+        return isUserDefined && !w.facts.isRecursive(definition) ? this.inline(w, formula, scope) : undefined;
       }
       case 'compose':
         return node(w, 'compose', (inner) => ({
@@ -177,60 +177,69 @@ class PartWriter {
     }
   }
 
-  #test(w: Writer, formula: Formula, scope: Scope): string {
+  #test(w: CodeWriter, formula: Formula, scope: NodeScope): string {
     const { now, next } = w.facts.reads(formula);
-    const bindings = scope.bindings.map(([name, value]): Binding => [name, closed(value, scope)]);
+    const bindings = scope.bindings.map(
+      ([name, value]): Binding => [name, withDefinitionsInScope(value, scope)],
+    );
     return node(w, 'test', (inner) => ({
-      ...reading(inner, [formula]),
-      isSelector: this.readsLog(inner, formula) && [...now, ...next].every((one) => one === this.#position),
-      holds: inner.function([], (own) => own.truth(closed(formula, scope))),
-      why: sceneText(inner, bindings, closed(formula, scope)),
+      ...variableReads(inner, [formula]),
+      isSelector:
+        this.readsTrace(inner, formula) && [...now, ...next].every((item) => item === this.#position),
+      holds: inner.function([], (out) => out.boolean(withDefinitionsInScope(formula, scope))),
+      why: boundExplainerCode(inner, bindings, withDefinitionsInScope(formula, scope)),
     }));
   }
 
-  #junction(w: Writer, formula: Formula<'and' | 'or'>, scope: Scope): string {
+  #junction(w: CodeWriter, formula: Formula<'and' | 'or'>, scope: NodeScope): string {
     return node(w, formula.op, (inner) => ({
-      ...(formula.op === 'or' ? reading(inner, [formula]) : {}),
-      items: listOf(formula.items.map((item) => this.#part(inner, item, scope))),
+      ...(formula.op === 'or' ? variableReads(inner, [formula]) : {}),
+      items: arrayCode(formula.items.map((item) => this.#part(inner, item, scope))),
     }));
   }
 
-  #if(w: Writer, condition: Formula, consequent: Formula, alternative: Formula, scope: Scope): string {
+  #if(
+    w: CodeWriter,
+    condition: Formula,
+    consequent: Formula,
+    alternative: Formula,
+    scope: NodeScope,
+  ): string {
     return node(w, 'if', (inner) => ({
-      ...reading(inner, [condition]),
-      branch: inner.function([], (own) => {
-        const holds = own.truth(closed(condition, scope));
-        return `${holds} ? ${this.#part(own, consequent, scope)} : ${this.#part(own, alternative, scope)}`;
+      ...variableReads(inner, [condition]),
+      branch: inner.function([], (out) => {
+        const holds = out.boolean(withDefinitionsInScope(condition, scope));
+        return `${holds} ? ${this.#part(out, consequent, scope)} : ${this.#part(out, alternative, scope)}`;
       }),
     }));
   }
 
-  #exists(w: Writer, formula: Formula<'forall' | 'exists'>, scope: Scope): string {
+  #exists(w: CodeWriter, formula: Formula<'forall' | 'exists'>, scope: NodeScope): string {
     const { bounds, body, span } = formula;
     const bound = bounds.flatMap(({ locals }) =>
-      locals.map((one): Binding => [one.name, localUse(one, span)]),
+      locals.map((item): Binding => [item.name, localUse(item, span)]),
     );
     const bindings = [...scope.bindings, ...bound];
     return node(w, 'exists', (inner) => ({
-      ...reading(inner, [formula]),
+      ...variableReads(inner, [formula]),
       domain: this.#domain(inner, bounds, span, scope),
-      body: withElements(inner, bounds, (own) => this.#part(own, body, { ...scope, bindings })),
+      body: elementFunction(inner, bounds, (out) => this.#part(out, body, { ...scope, bindings })),
     }));
   }
 
-  #domain(w: Writer, bounds: readonly FormulaBound[], span: Span, scope: Scope): string {
-    const closedBounds = bounds.map((bound) => ({ ...bound, set: closed(bound.set, scope) }));
+  #domain(w: CodeWriter, bounds: readonly FormulaBound[], span: Span, scope: NodeScope): string {
+    const closedBounds = bounds.map((bound) => ({ ...bound, set: withDefinitionsInScope(bound.set, scope) }));
     const sets = bounds.map(({ set }) => set);
-    return objectOf({
-      ...reading(w, sets),
+    return objectCode({
+      ...variableReads(w, sets),
       span: w.span(span),
-      sets: w.function([], (inner) => listOf(setsText(inner, closedBounds, valueOf))),
+      sets: w.function([], (inner) => arrayCode(boundSetsCode(inner, closedBounds, asValue))),
       nonEmpty: this.#test(w, { op: 'exists', bounds, body: constant(true, span), span }, scope),
     });
   }
 
   /** Undefined unless the target is a primed variable. */
-  #assign(w: Writer, test: Formula, target: Formula, set: Formula, scope: Scope): string | undefined {
+  #assign(w: CodeWriter, test: Formula, target: Formula, set: Formula, scope: NodeScope): string | undefined {
     const variable = variableIn(target, true);
     if (typeof variable !== 'number') return undefined;
     const { span } = test;
@@ -242,9 +251,9 @@ class PartWriter {
     }));
   }
 
-  /** One part for each component, since some may be assigned already and others not. */
-  #unchanged(w: Writer, { of: whole, span }: Formula<'unchanged'>, scope: Scope): string {
-    const component = (inner: Writer, of: Formula): string => {
+  /** One node for each component, because some may already be assigned and others not. */
+  #unchanged(w: CodeWriter, { of: operand, span }: Formula<'unchanged'>, scope: NodeScope): string {
+    const component = (inner: CodeWriter, of: Formula): string => {
       const text = `UNCHANGED ${/^\w+$/.test(of.span.text) ? of.span.text : `(${of.span.text})`}`;
       const test: Formula = { op: 'unchanged', of, span: { ...span, text } };
       const same: Formula = { op: 'set', elements: [of], span };
@@ -253,19 +262,19 @@ class PartWriter {
       );
     };
     return node(w, 'and', (inner) => ({
-      items: listOf(componentsOf(whole, inner.lowering).map((of) => component(inner, of))),
+      items: arrayCode(componentsOf(operand, inner.lowering).map((of) => component(inner, of))),
     }));
   }
 }
 
 /** A definition for an argument, and the formula that replaces its parameter. The formula keeps the parameter's name as its text. */
 function namedArgument(
-  { lowering }: Writer,
+  { lowering }: CodeWriter,
   parameter: Local,
   operand: Formula,
-  within: Span,
+  bodySpan: Span,
 ): { readonly argument: Definition; readonly use: Formula } {
-  const span = { ...within, text: parameter.name };
+  const span = { ...bodySpan, text: parameter.name };
   if (operand.op !== 'lambda') {
     const argument = newDefinition(lowering, parameter.name, operand);
     return { argument, use: call(argument, span) };

@@ -2,7 +2,7 @@ import { EvaluationError, InputError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { moduleOf, valuesOf } from '../../test/support.js';
 
-/** The error that a promise ends with. */
+/** The error that a promise rejects with. */
 async function errorOf(promise: Promise<unknown>): Promise<unknown> {
   try {
     await promise;
@@ -12,8 +12,8 @@ async function errorOf(promise: Promise<unknown>): Promise<unknown> {
   throw new Error('there was no error');
 }
 
-// Each of these stops TLC 2.18 too.
-const broken = [
+// TLC 2.18 also fails on each of these.
+const failing = [
   'y[3]',
   '[a |-> 1].b',
   '1 + TRUE',
@@ -53,30 +53,30 @@ const broken = [
   '{a \\in Nat : a < 3} = {0, 1, 2}',
 ];
 
-describe('a broken rule of TLA+', () => {
-  it('is an error with its place', async () => {
-    const errors = await valuesOf(broken);
-    const told = errors.map((error, index) => [
-      broken[index],
+describe('an evaluation error', () => {
+  it('has a source location', async () => {
+    const errors = await valuesOf(failing);
+    const locations = errors.map((error, index) => [
+      failing[index],
       error instanceof EvaluationError && error.place.file === 'T.tla' && error.place.line,
     ]);
-    // Each stands on a line of its own, behind its name.
-    expect(told).toEqual(broken.map((expression, index) => [expression, 7 + 2 * index]));
+    // Each expression is on the line after its name.
+    expect(locations).toEqual(failing.map((expression, index) => [expression, 7 + 2 * index]));
   });
 
-  it('is told with the place of the part that has no value', async () => {
+  it('points to the subexpression that failed', async () => {
     expect(await valuesOf(['x + Len(y[5])'])).toMatchObject([
       { message: '5 is outside the domain of <<2, 3>>', place: { file: 'T.tla', line: 7, column: 11 } },
     ]);
   });
 
-  it('may be a recursion without end', async () => {
+  it('is reported for infinite recursion', async () => {
     const errors = await valuesOf(['Down(1)'], undefined, 'RECURSIVE Down(_)\nDown(a) == Down(a - 1) + 1');
     expect(errors).toMatchObject([{ code: 'evaluation', place: { line: 6 } }]);
   });
 });
 
-const refused: readonly (readonly [string, string, string])[] = [
+const rejected: readonly (readonly [string, string, string])[] = [
   ['D == 1 +', 'tla-syntax', ''],
   ['D == a = b = c', 'tla-precedence', '`=` and `=` side by side'],
   ['D == TRUE /\\ FALSE \\/ TRUE', 'tla-precedence', '`/\\` and `\\/` side by side'],
@@ -94,8 +94,8 @@ const refused: readonly (readonly [string, string, string])[] = [
   ['D == 1\nD == 2', 'tla-duplicate', '`D` is declared or defined twice'],
 ];
 
-describe('what cannot be read', () => {
-  it.each(refused)('%s', async (units, code, message) => {
+describe('invalid or unsupported input', () => {
+  it.each(rejected)('%s', async (units, code, message) => {
     const error = await errorOf(moduleOf(units));
     expect(error).toBeInstanceOf(InputError);
     expect(error).toMatchObject({ code, message: expect.stringContaining(message) });
@@ -106,7 +106,7 @@ describe('what cannot be read', () => {
     });
   });
 
-  it('is refused only where it is evaluated, if it is TLA+', async () => {
+  it('is rejected only when it is evaluated, if it is valid TLA+', async () => {
     const constructs = [
       ['[]TRUE', '`[]TRUE`'],
       ['WF_x(TRUE)', '`WF_x(TRUE)`'],
@@ -131,7 +131,7 @@ describe('what cannot be read', () => {
     );
   });
 
-  it('has nothing of real numbers', async () => {
+  it('includes real numbers', async () => {
     const [sum, ...errors] = await valuesOf(['-1 + 2', '1 / 2', 'Infinity'], 'Reals, TLC');
     expect(sum).toBe('1');
     expect(errors).toMatchObject(
@@ -139,7 +139,7 @@ describe('what cannot be read', () => {
     );
   });
 
-  it('makes what uses it refused too, and nothing else', async () => {
+  it('causes only the definitions that use it to be rejected', async () => {
     const units =
       'Bad == CHOOSE a : a = 1\nRECURSIVE Even(_), Odd(_)\nEven(n) == n = 0 \\/ Odd(n - 1)\nOdd(n) == n # 0 /\\ (Even(n - 1) \\/ Bad)';
     const [bad, ...others] = await valuesOf(['Bad = FALSE', 'Odd(1)', 'Even(1)', 'x'], undefined, units);

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { loadSpec, moduleOf, onePaxos } from '../../test/support.js';
 import { evaluator, loadModules } from '../index.js';
 
-describe('what is asked', () => {
-  it('must fit the module', async () => {
+describe('a query', () => {
+  it("must match the module's operators and variables", async () => {
     const spec = await moduleOf('D(a) == a = x');
     expect(() => spec.evaluate('Nothing', { x: 1, y: 1 })).toThrow(
       '`Nothing` is neither declared nor defined',
@@ -16,7 +16,7 @@ describe('what is asked', () => {
 });
 
 describe('ASSUME', () => {
-  it('is checked for the constants given', async () => {
+  it('is checked for the given constants', async () => {
     const modules = await loadSpec('MCPaxosOne');
     const good = evaluator(modules, 'MCPaxosOne', onePaxos).assumptions();
     expect(good.map(({ name, holds }) => [name, holds])).toEqual([
@@ -33,7 +33,7 @@ describe('ASSUME', () => {
     ]);
   });
 
-  it('needs every constant, and no other', async () => {
+  it('requires a value for every constant, and rejects unknown constants', async () => {
     const modules = await loadSpec('Consensus');
     expect(() => evaluator(modules, 'Consensus', {})).toThrow('the constant Value has no value');
     expect(() => evaluator(modules, 'Consensus', onePaxos)).toThrow(
@@ -43,7 +43,7 @@ describe('ASSUME', () => {
 });
 
 describe('POSTCONDITION', () => {
-  it('is told what a run came to, and keeps what it puts into registers', async () => {
+  it('reads the statistics of the run, and keeps its registers between evaluations', async () => {
     const text = `---- MODULE T ----
 EXTENDS Integers, TLC
 VARIABLE x

@@ -1,29 +1,29 @@
 import { type Config, EvaluationError, InputError, key, type Place, type TlaValue } from '@synod/tla';
-import { withinStore } from '../code/load-program.js';
-import { definitionOf, lowerExpression } from '../formula/expression.js';
-import { type Definition, type Formula, memo } from '../formula/formula.js';
-import { prepared } from '../formula/lower.js';
-import { nextOf, propertyOf } from '../formula/lower-specification.js';
-import { topOf } from '../formula/place.js';
-import { placeOf, type Span, startOf, unsupportedAt, withinStack } from '../parse/syntax.js';
+import { tableRunner } from '../code/load-program.js';
+import { lowerDefinition, lowerExpression } from '../formula/expression.js';
+import { type Definition, type Formula, getOrCompute } from '../formula/formula.js';
+import { prepareLowering } from '../formula/lower.js';
+import { nextStateRelation, splitProperty } from '../formula/lower-specification.js';
+import { moduleEnvironment } from '../formula/place.js';
+import { catchStackOverflow, placeOf, type Span, startOf, unsupportedAt } from '../parse/syntax.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { lookUp } from '../resolve/look-up.js';
 import type { Overrides } from '../resolve/override.js';
 import { callOf, type Scope, unknownName } from '../resolve/scope.js';
 import type { EngineExploration } from '../run/explore/exploration.js';
-import { answersOf } from '../run/explore/moment.js';
+import { tlcGetValues } from '../run/explore/moment.js';
 import { truth } from '../values/builtins.js';
-import type { Stored } from '../values/item.js';
+import type { ConcreteValue } from '../values/item.js';
 import { fromTla, toTla } from '../values/set.js';
-import { surroundedBy } from '../values/show.js';
-import { Store } from '../values/store.js';
-import { actionTree } from './action-tree.js';
+import { withContext } from '../values/show.js';
+import { InternTable } from '../values/store.js';
+import { compileActionTree } from './action-tree.js';
 import {
   type Conjunct,
   type EventExplanation,
   explain,
   type GuardExplanation,
-  NoState,
+  MissingStateError,
   type StepExplanation,
   type ValueExplanation,
 } from './explain.js';
@@ -32,26 +32,32 @@ import {
   byNearness,
   falseConditions,
   nearestPath,
-  type Start,
+  type SearchStart,
   satisfiedOn,
 } from './nearest-step.js';
-import { type Asked, asDefinition, type Moment, type Question, questionOf } from './question.js';
+import {
+  asDefinition,
+  type CompiledQuery,
+  compileQuery,
+  type QueryContext,
+  type QueryInputs,
+} from './question.js';
 
 /** A state: the value of each variable of the root module. */
 export type State = { readonly [variable: string]: TlaValue };
 
-/** An exploration that has ended, as `TLCGet` tells of it to a POSTCONDITION. */
+/** The results of a finished search, which a POSTCONDITION can read with `TLCGet`. */
 export interface EndedRun extends Pick<EngineExploration, 'distinct' | 'depth'> {
-  /** Undefined where it is not known. */
+  /** Undefined if the number of generated states is unknown. */
   readonly generated: number | undefined;
   readonly seconds: number;
-  /** The values that `TLCSet` has put somewhere meanwhile. */
+  /** The registers that `TLCSet` wrote during the search. */
   readonly registers?: ReadonlyMap<string, TlaValue> | undefined;
-  /** Is given each text that `Print` and `PrintT` print. */
+  /** Receives the output of `Print` and `PrintT`. */
   readonly print: (text: string) => void;
 }
 
-/** A specification that reads a log, by the names in its cfg file. */
+/** A trace specification (one that reads a recorded trace), described by the names in its cfg file. */
 export interface LogReader extends Pick<Config, 'constraints' | 'actionConstraints'> {
   /** The name after NEXT or SPECIFICATION. */
   readonly next: string;
@@ -59,9 +65,9 @@ export interface LogReader extends Pick<Config, 'constraints' | 'actionConstrain
   readonly position: string | undefined;
 }
 
-/** Why no step consumes the next event of a log. */
+/** Why no step consumes the next event of a trace. */
 export interface UnmatchedExplanation {
-  /** The index of the state that comes nearest to consuming it. */
+  /** The index of the state that comes closest to consuming it. */
   readonly index: number;
   /** The conditions that are false in that state. */
   readonly conjuncts: readonly Conjunct[];
@@ -74,14 +80,17 @@ export interface Assumption {
   readonly place: Place;
   readonly holds: boolean;
 }
-/** A module with its constants, ready to be asked. Rules of TLA+ that are broken on the way are EvaluationErrors. */
+/**
+ * Evaluates the operators of a module with given constants. Its methods throw `EvaluationError` if an expression has no
+ * value.
+ */
 export interface Evaluator {
-  /** The variables, in the order of their declaration. */
+  /** The variables, in declaration order. */
   readonly variables: readonly string[];
   /**
-   * The value of an operator, such as `SafeAt`, `V!chosen` or `V!C!Inv`, in a state; one of constants needs none.
+   * Evaluates an operator, such as `SafeAt`, `V!chosen` or `V!C!Inv`, in a state. A constant operator needs no state.
    *
-   * @param after the next state, for what has primes
+   * @param after the next state, if the operator contains primes
    */
   evaluate(
     operator: string,
@@ -89,18 +98,18 @@ export interface Evaluator {
     parameters?: readonly TlaValue[],
     after?: State,
   ): TlaValue;
-  /** Whether a step is one of an action. */
+  /** Whether a step satisfies an action. */
   holds(action: string, parameters: readonly TlaValue[], before: State, after: State): boolean;
-  /** Why a step is not one of an action: the conjuncts that are false, for the witnesses that come nearest. */
+  /** Why a step does not satisfy an action: the false conjuncts, for the closest witnesses. */
   explainStep(action: string, parameters: readonly TlaValue[], before: State, after: State): StepExplanation;
-  /** Why an action is not possible in a state: its false conjuncts, as far as no next state is needed to see them. */
+  /** Why an action is not enabled in a state: the false conjuncts among those that do not mention the next state. */
   explainGuards(action: string, parameters: readonly TlaValue[], before: State): GuardExplanation;
   /**
-   * Why an action cannot take a logged step. Unlike `explainGuards`, it evaluates assignments, and chooses the witnesses that best fit
-   * the logged state.
+   * Why an action cannot take a recorded step. Unlike `explainGuards`, it evaluates assignments, and chooses the
+   * witnesses that best fit the recorded state.
    *
-   * @param mismatches counts the differences between the logged state and a next state, given in the order of `variables`, with undefined
-   *   for a variable that was not assigned
+   * @param mismatches counts the differences between the recorded state and a next state, whose values are in the order
+   * of `variables` and undefined where unassigned
    */
   explainEvent(
     action: string,
@@ -108,32 +117,36 @@ export interface Evaluator {
     before: State,
     mismatches: (next: readonly (TlaValue | undefined)[]) => number,
   ): EventExplanation;
-  /** Why none of these states has a step that consumes the next event of the log. Undefined if no false condition was found. */
+  /**
+   * Why none of these states has a step that consumes the next event of the trace. Undefined if no false condition was
+   * found.
+   */
   explainUnmatched(
     reader: LogReader,
     states: readonly { readonly state: State; readonly level: number }[],
   ): UnmatchedExplanation | undefined;
-  /** Why a boolean operator is TRUE or FALSE in a state. */
+  /** Why a Boolean operator is TRUE or FALSE in a state. */
   explainValue(
     operator: string,
     state: State | undefined,
     parameters?: readonly TlaValue[],
   ): ValueExplanation;
-  /** Every ASSUME of the module and of those that it extends. */
+  /** Evaluates every ASSUME of the module and of the modules that it extends. */
   assumptions(): readonly Assumption[];
 }
 
 /**
- * Makes a module ready to be evaluated: names are resolved once, here.
+ * Creates an evaluator for a module. Names are resolved once, by this call.
  *
- * @param modules what {@link loadModules} gave
- * @param root the module whose variables the states are of
- * @param constants a value for each constant of the root and of what it extends, unless it is replaced; a definition that
- *   is given one is replaced by it
- * @param overrides what a cfg file puts in the place of constants and definitions, and its texts, by which CHOOSE takes what it takes in
- *   TLC; its `Config` will do
- * @param ended the exploration that POSTCONDITION is asked about: without it, `TLCGet` is refused and nothing is printed
- * @throws InputError for names that are unknown or declared twice, wrong numbers of arguments, constants without a value
+ * @param modules the result of {@link loadModules}
+ * @param root the module whose variables make up a state
+ * @param constants a value for each constant of the root and of the modules that it extends, unless the constant is
+ * overridden. A value for a definition replaces that definition.
+ * @param overrides the substitutions of a cfg file, and its strings, which make CHOOSE agree with TLC. A `Config` can
+ * be passed.
+ * @param ended the finished search, for evaluating a POSTCONDITION. Without it, `TLCGet` is rejected and nothing is
+ * printed.
+ * @throws InputError for unknown or duplicate names, wrong numbers of arguments, and constants without a value
  */
 export function evaluator(
   modules: Modules,
@@ -142,141 +155,155 @@ export function evaluator(
   overrides: Pick<Overrides, 'substitutions'> & Pick<Config, 'texts'> = {},
   ended?: EndedRun,
 ): Evaluator {
-  const config = { ...overrides, constants, texts: overrides.texts ?? textsIn(constants) };
+  const config = { ...overrides, constants, texts: overrides.texts ?? stringsIn(constants) };
   const { file } = modules.get(root) ?? { file: `${root}.tla` };
-  const { linked, lowering, texts } = withinStack({ file }, () => prepared(modules, root, config));
+  const { linked, lowering, texts } = catchStackOverflow({ file }, () =>
+    prepareLowering(modules, root, config),
+  );
   const { scope, variables } = linked;
-  const other = Object.keys(constants).find((name) => !lowering.constants.has(name));
-  if (other !== undefined) {
-    const message = `${other} is not a constant of module ${root} that can have a value`;
+  const unknown = Object.keys(constants).find((name) => !lowering.constants.has(name));
+  if (unknown !== undefined) {
+    const message = `${unknown} is not a constant of module ${root} that can have a value`;
     throw new InputError('tla-constant', message);
   }
-  const [noState, noNext] = [variables.map(noValue), variables.map((name) => noValue(`${name}'`))];
-  const asked: Asked = { lowering, variables, texts, noNext };
-  const known = new Map<string, Question>();
-  const find = (name: string, { length }: readonly TlaValue[]): Question => {
-    const question = memo(known, name, () => questionOf(definitionNamed(name, scope, asked), asked));
-    if (question.arity === length) return question;
-    throw new InputError('tla-arity', `${name} takes ${question.arity} arguments, not ${length}`);
+  const [noState, noNext] = [variables.map(missingValue), variables.map((name) => missingValue(`${name}'`))];
+  const context: QueryContext = { lowering, variables, texts, noNext };
+  const queries = new Map<string, CompiledQuery>();
+  const find = (name: string, { length }: readonly TlaValue[]): CompiledQuery => {
+    const query = getOrCompute(queries, name, () =>
+      compileQuery(definitionNamed(name, scope, context), context),
+    );
+    if (query.arity === length) return query;
+    throw new InputError('tla-arity', `${name} takes ${query.arity} arguments, not ${length}`);
   };
   const read = stateReader(variables);
-  const within = withinStore(new Store(texts));
-  const told = tellingOf(ended);
+  const withTable = tableRunner(new InternTable(texts));
+  const withRun = finishedRunContext(ended);
 
-  /** Asks an operator of that name, or another question, for something in a state and the next one. */
-  const ask =
-    <Answer>(answer: (question: Question, ...at: Moment) => Answer) =>
+  /**
+   * Lifts a function of a compiled query to one that takes an operator name or a query, with states and parameters as
+   * `@synod/tla` values.
+   */
+  const lift =
+    <Output>(evaluateQuery: (query: CompiledQuery, ...at: QueryInputs) => Output) =>
     (
-      asking: string | Question,
+      target: string | CompiledQuery,
       before?: State,
       parameters: readonly TlaValue[] = [],
       after?: State,
-    ): Answer => {
-      const question = typeof asking === 'string' ? find(asking, parameters) : asking;
-      return within(() => {
-        const operands = parameters.map((one) => fromTla(one));
+    ): Output => {
+      const query = typeof target === 'string' ? find(target, parameters) : target;
+      return withTable(() => {
+        const operands = parameters.map((item) => fromTla(item));
         const [now, next] = [before ? read(before) : noState, after ? read(after) : noNext];
-        return placed(question.span, () => told(() => answer(question, operands, now, next)));
+        return withLocation(query.span, () => withRun(() => evaluateQuery(query, operands, now, next)));
       });
     };
-  const holds = ask(({ value, span }, ...at) => truth(value(...at), span));
-  const explained = ask(({ why }, ...at) => explain(why(...at), { bindings: {}, guardsOnly: false }));
-  const explainGuards = ask(({ why }, ...at) => explain(why(...at), { bindings: {}, guardsOnly: true }));
-  const guards: Evaluator['explainGuards'] = (name, given, before) => explainGuards(name, before, given);
+  const holds = lift(({ value, span }, ...at) => truth(value(...at), span));
+  const explained = lift(({ explainer }, ...at) =>
+    explain(explainer(...at), { bindings: {}, guardsOnly: false }),
+  );
+  const explainGuards = lift(({ explainer }, ...at) =>
+    explain(explainer(...at), { bindings: {}, guardsOnly: true }),
+  );
+  const guards: Evaluator['explainGuards'] = (name, actuals, before) => explainGuards(name, before, actuals);
   return {
     variables,
-    evaluate: ask(({ value, span }, ...at) => toTla(value(...at), span)),
-    holds: (name, given, before, after) => holds(name, before, given, after),
-    explainStep: (name, given, before, after) => {
-      const found = explained(name, before, given, after);
+    evaluate: lift(({ value, span }, ...at) => toTla(value(...at), span)),
+    holds: (name, actuals, before, after) => holds(name, before, actuals, after),
+    explainStep: (name, actuals, before, after) => {
+      const found = explained(name, before, actuals, after);
       return found.holds ? { holds: true } : { holds: false, conjuncts: found.conjuncts };
     },
     explainGuards: guards,
-    ...eventExplainers(scope, asked, read, (act) => within(() => told(act)), guards),
-    explainValue: (...asking) => {
-      const found = explained(...asking);
+    ...eventExplainers(scope, context, read, (work) => withTable(() => withRun(work)), guards),
+    explainValue: (...target) => {
+      const found = explained(...target);
       return { holds: found.holds, conjuncts: found.conjuncts };
     },
     assumptions: () =>
-      linked.assumptions.map(({ scope: own, statement: { name, body } }) => {
-        const question = questionOf(lowerExpression(body, topOf(lowering, own)), asked);
-        return { name, text: body.span.text, place: placeOf(body.span), holds: holds(question) };
+      linked.assumptions.map(({ scope: assumptionScope, statement: { name, body } }) => {
+        const query = compileQuery(
+          lowerExpression(body, moduleEnvironment(lowering, assumptionScope)),
+          context,
+        );
+        return { name, text: body.span.text, place: placeOf(body.span), holds: holds(query) };
       }),
   };
 }
 
 /** Finds an operator by a name such as `Phase1b` or `V!C!Inv`. @throws InputError `tla-unknown-name` */
-function definitionNamed(name: string, scope: Scope, { lowering }: Asked): Definition | Formula {
+function definitionNamed(name: string, scope: Scope, { lowering }: QueryContext): Definition | Formula {
   const path = name.split('!');
   const last = path.pop() ?? name;
   const span = startOf(scope.module.file, name);
   const use = { ...callOf(last, [], span), path };
   const entity = lookUp(use, scope, true)?.entity;
   if (entity === undefined) throw unknownName(name, span);
-  if (entity.type !== 'definition') return lowerExpression(use, topOf(lowering, scope));
+  if (entity.type !== 'definition') return lowerExpression(use, moduleEnvironment(lowering, scope));
   const { parameters, body } = entity.definition;
   if (parameters.some(({ arity }) => arity > 0))
     throw unsupportedAt(`${name}, which takes an operator,`, body.span);
-  return definitionOf(entity, lowering);
+  return lowerDefinition(entity, lowering);
 }
 
 /** @param guards the fallback for an action that is too large to search */
 function eventExplainers(
   scope: Scope,
-  asked: Asked,
-  read: (state: State) => readonly Stored[],
-  within: <Result>(act: () => Result) => Result,
+  context: QueryContext,
+  read: (state: State) => readonly ConcreteValue[],
+  withTable: <Result>(work: () => Result) => Result,
   guards: Evaluator['explainGuards'],
 ): Pick<Evaluator, 'explainEvent' | 'explainUnmatched'> {
-  const { variables } = asked;
+  const { variables } = context;
   const trees = new Map<string, ActionTree | null>();
   return {
-    explainEvent: (name, given, before, mismatches) => {
-      const found = within(() => {
-        const action = asDefinition(definitionNamed(name, scope, asked), asked);
-        // Too many or too few parameters are an error, which `guards` reports.
-        if (action.parameters.length !== given.length) return undefined;
-        const tree = memo(trees, name, () => actionTree({ action }, asked) ?? null);
-        const start = { state: read(before), parameters: given.map((one) => fromTla(one)), mismatches };
+    explainEvent: (name, actuals, before, mismatches) => {
+      const found = withTable(() => {
+        const action = asDefinition(definitionNamed(name, scope, context), context);
+        // A wrong number of parameters is an error, which `guards` reports.
+        if (action.parameters.length !== actuals.length) return undefined;
+        const tree = getOrCompute(trees, name, () => compileActionTree({ action }, context) ?? null);
+        const start = { state: read(before), parameters: actuals.map((item) => fromTla(item)), mismatches };
         return tree === null ? undefined : explainEvent(tree, start);
       });
-      return found ?? { ...guards(name, given, before), mismatches: mismatches([]) };
+      return found ?? { ...guards(name, actuals, before), mismatches: mismatches([]) };
     },
     explainUnmatched: (reader, states) =>
-      within(() => {
+      withTable(() => {
         const position = reader.position === undefined ? undefined : variables.indexOf(reader.position);
-        const tree = readerTree(reader, position, scope, asked);
+        const tree = traceSpecTree(reader, position, scope, context);
         const starts = states.map(({ state, level }) => ({
           state: read(state),
           parameters: [],
-          log: { level, position },
+          trace: { level, position },
         }));
         return tree && explainUnmatched(tree, starts);
       }),
   };
 }
 
-function readerTree(
+function traceSpecTree(
   reader: LogReader,
   position: number | undefined,
   scope: Scope,
-  asked: Asked,
+  context: QueryContext,
 ): ActionTree | undefined {
-  const { lowering } = asked;
-  const named = (name: string): Definition => asDefinition(definitionNamed(name, scope, asked), asked);
+  const { lowering } = context;
+  const named = (name: string): Definition => asDefinition(definitionNamed(name, scope, context), context);
   const { body } = named(reader.next);
   const next = lowering.facts.isTemporal(body)
-    ? nextOf(propertyOf({ name: reader.next, body }, lowering)).action
+    ? nextStateRelation(splitProperty({ name: reader.next, body }, lowering)).action
     : body;
   const source = {
-    action: asDefinition(next, asked),
+    action: asDefinition(next, context),
     actionConstraints: reader.actionConstraints.map(named),
     constraints: reader.constraints.map(named),
   };
-  return actionTree({ ...source, position: position ?? 'level' }, asked);
+  return compileActionTree({ ...source, position: position ?? 'level' }, context);
 }
 
-function explainEvent(tree: ActionTree, start: Start): EventExplanation | undefined {
+function explainEvent(tree: ActionTree, start: SearchStart): EventExplanation | undefined {
   const path = nearestPath(tree, start);
   if (path === undefined) return undefined;
   const conjuncts = falseConditions(tree, start, path);
@@ -284,64 +311,67 @@ function explainEvent(tree: ActionTree, start: Start): EventExplanation | undefi
   return { holds: failed.length === 0, conjuncts, satisfied: satisfiedOn(tree, path), mismatches };
 }
 
-function explainUnmatched(tree: ActionTree, starts: readonly Start[]): UnmatchedExplanation | undefined {
+function explainUnmatched(
+  tree: ActionTree,
+  starts: readonly SearchStart[],
+): UnmatchedExplanation | undefined {
   const found = starts.flatMap((start, index) => {
     const path = nearestPath(tree, start);
     return path === undefined || path.failed.length === 0 ? [] : [{ start, index, path }];
   });
-  const [best] = found.toSorted((one, other) => byNearness(one.path, other.path));
+  const [best] = found.toSorted((item, rival) => byNearness(item.path, rival.path));
   return best && { index: best.index, conjuncts: falseConditions(tree, best.start, best.path) };
 }
 
-/** Names and strings as a cfg file with these constants would have them. */
-function textsIn(constants: { readonly [name: string]: TlaValue }): readonly string[] {
+/** The names and strings that a cfg file with these constants would contain, in order. */
+function stringsIn(constants: { readonly [name: string]: TlaValue }): readonly string[] {
   return Object.entries(constants).flatMap(([name, value]) => [name, ...(key(value).match(/\w+/gu) ?? [])]);
 }
 
-/** Says where it was that a state was needed and there was none. */
-function placed<Result>(span: Span, evaluate: () => Result): Result {
+/** Adds a source location to the error for reading a variable of a missing state. */
+function withLocation<Result>(span: Span, evaluate: () => Result): Result {
   try {
     return evaluate();
   } catch (error) {
-    if (!(error instanceof NoState)) throw error;
+    if (!(error instanceof MissingStateError)) throw error;
     if (error.variable.endsWith("'")) throw new EvaluationError(error.message, placeOf(span));
     throw unsupportedAt(`the variable \`${error.variable}\` where there is no state`, span);
   }
 }
 
-/** Has `TLCGet`, `Print` and `PrintT` do what they do when a run has ended; without one, nothing. */
-function tellingOf(run?: EndedRun): <Result>(act: () => Result) => Result {
+/** Returns a function that evaluates with the `TLCGet` values and the output of a finished search, if there is one. */
+function finishedRunContext(run?: EndedRun): <Result>(work: () => Result) => Result {
   const { generated, distinct = 0, depth = 0, seconds = 0 } = run ?? {};
-  const known = generated === undefined ? {} : { generated };
-  const figures = { distinct, ...known, diameter: depth, queue: 0, duration: Math.floor(seconds) };
-  const answers = run && answersOf(figures, 0, true);
+  const counted = generated === undefined ? {} : { generated };
+  const stats = { distinct, ...counted, diameter: depth, queue: 0, duration: Math.floor(seconds) };
+  const tlcGet = run && tlcGetValues(stats, 0, true);
   const registers = new Map(run?.registers);
-  return (act) => surroundedBy({ print: run?.print, figure: answers, registers }, act);
+  return (work) => withContext({ print: run?.print, tlcGet, registers }, work);
 }
 
-/** Stands for the value of `x` or `x'` where there is none: it can be passed on, but not looked at. */
-function noValue(variable: string): Stored {
-  // Thrown for nearly every guard that is explained: made once, since that takes its time.
-  const error = new NoState(variable);
-  const refuse = (): never => {
+/** A placeholder for `x` or `x'` in a missing state. It can be passed around, but throws when it is inspected. */
+function missingValue(variable: string): ConcreteValue {
+  // Created once, because capturing a stack is slow and this is thrown for nearly every guard that is explained.
+  const error = new MissingStateError(variable);
+  const throwError = (): never => {
     throw error;
   };
-  return new Proxy({}, { get: refuse, getPrototypeOf: refuse }) as Stored;
+  return new Proxy({}, { get: throwError, getPrototypeOf: throwError }) as ConcreteValue;
 }
 
 /**
- * Reads states into the order of the variables. Values that were read before need not be converted again.
+ * Returns a function that converts a state to values in declaration order. It caches the conversions.
  *
- * @throws InputError `tla-variable` for a state with other variables
+ * @throws InputError `tla-variable` if the state has missing or unknown variables
  */
-function stateReader(variables: readonly string[]): (state: State) => readonly Stored[] {
-  const known = new WeakMap<object, Stored>();
-  const read = (value: TlaValue): Stored =>
-    typeof value === 'object' ? memo(known, value, () => fromTla(value)) : fromTla(value);
+function stateReader(variables: readonly string[]): (state: State) => readonly ConcreteValue[] {
+  const cache = new WeakMap<object, ConcreteValue>();
+  const read = (value: TlaValue): ConcreteValue =>
+    typeof value === 'object' ? getOrCompute(cache, value, () => fromTla(value)) : fromTla(value);
   return (state) => {
-    const other = Object.keys(state).find((name) => !variables.includes(name));
-    if (other !== undefined)
-      throw new InputError('tla-variable', `${other} is not a variable of this module`);
+    const unknown = Object.keys(state).find((name) => !variables.includes(name));
+    if (unknown !== undefined)
+      throw new InputError('tla-variable', `${unknown} is not a variable of this module`);
     return variables.map((name) => {
       if (Object.hasOwn(state, name)) return read(state[name] as TlaValue);
       throw new InputError('tla-variable', `the state has no value for ${name}`);

@@ -15,7 +15,7 @@ function paxosState(maxBal: number, maxVBal: number, maxVal: TlaValue, msgs: rea
   };
 }
 
-/** `line: text {bindings} (note)`, and indented below what it is because of. */
+/** Formats conjuncts as `line: text {bindings} (note)`, with their causes indented below them. */
 function lines(conjuncts: readonly Conjunct[], indent = ''): string[] {
   return conjuncts.flatMap(({ place, text, bindings, note, because }) => [
     `${indent}${place.line}: ${text} {${Object.entries(bindings)
@@ -44,13 +44,13 @@ const vote: readonly [State, State] = [
   paxosState(0, 0, v1, [m1a, m2a, m2b]),
 ];
 
-describe('a step of Paxos', () => {
-  it('is one', async () => {
+describe('explaining a step of Paxos', () => {
+  it('accepts a valid step', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     expect(whyNot(spec, 'Phase2b', [a1], ...vote)).toEqual(['holds']);
   });
 
-  it('is none with a guard changed: exactly that conjunct is named', async () => {
+  it('names exactly the guard that was changed', async () => {
     const modules = await loadSpec('Paxos', (_, text) =>
       text.replace('m.bal >= maxBal[a]\n      /\\ maxBal', 'm.bal > maxBal[a]\n      /\\ maxBal'),
     );
@@ -74,7 +74,7 @@ describe('a step of Paxos', () => {
     ['maxVBal EXCEPT ![a] = m.bal', 'maxVBal EXCEPT ![a] = -1', 119],
     ['m.type = "2a"\n      /\\ m.bal >=', 'm.type = "2b"\n      /\\ m.bal >=', 116],
     ['acc |-> a, bal |-> m.bal, val |-> m.val])', 'acc |-> a, bal |-> 1, val |-> m.val])', 121],
-  ])('is none with %s changed to %s', async (from, to, line) => {
+  ])('names the conjunct in which %s was changed to %s', async (from, to, line) => {
     const modules = await loadSpec('Paxos', (_, text) => text.replace(from, to));
     const explanation = evaluator(modules, 'Paxos', onePaxos).explainStep('Phase2b', [a1], ...vote);
     expect(explanation).toMatchObject({ holds: false, conjuncts: [{ place: { line } }] });
@@ -89,7 +89,7 @@ describe('a step of Paxos', () => {
     ]);
   });
 
-  it('names the call of an operator, and below it what fails there', async () => {
+  it('names an operator call, with the failing conjunct of its body below it', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const start = paxosState(-1, -1, None, []);
     expect(whyNot(spec, 'Phase1a', [0], start, start)).toEqual([
@@ -98,7 +98,7 @@ describe('a step of Paxos', () => {
     ]);
   });
 
-  it('names the variables that UNCHANGED forbids to change, and the witness that ~ \\E forbids', async () => {
+  it('names the variables that violate UNCHANGED, and the witness that violates ~ \\E', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const [before, after] = vote;
     expect(whyNot(spec, 'Phase2a', [0, v1], before, { ...after, msgs: before['msgs'] ?? [] })).toEqual([
@@ -108,7 +108,7 @@ describe('a step of Paxos', () => {
     ]);
   });
 
-  it('is looked for in every branch of Next', async () => {
+  it('covers every disjunct of Next', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const [before] = vote;
     const explanation = spec.explainStep('Next', [], before, { ...before, msgs: set([]) });
@@ -117,7 +117,7 @@ describe('a step of Paxos', () => {
   });
 });
 
-describe('a formula', () => {
+describe('explaining a formula', () => {
   const state = { x: 1, y: [2, 3] };
   const why = async (formula: string, units = ''): Promise<string[]> => {
     const spec = await moduleOf(`${units}${units === '' ? '' : '\n'}D ==\n  ${formula}`);
@@ -141,7 +141,7 @@ describe('a formula', () => {
     ['\\E a \\in 1..3 : a > 0 /\\ a > 2 /\\ a < 0', ['false', '6: a < 0 {a = 3}']],
     ['\\E a \\in 1..3 : a > 1 /\\ a > 0', ['true', '6: a > 1 {a = 2}', '6: a > 0 {a = 2}']],
     ['\\E a \\in 1..20000 : a = 15000', ['true', '6: a = 15000 {a = 15000}']],
-    // Half a formula for all elements is no nearer to TRUE than none of it.
+    // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
     [
       '\\E a \\in 1..2 : IF a = 2 THEN x = 1 /\\ a = 5 ELSE \\A b \\in {3} : x = 1 /\\ b = 4',
       ['false', '6: a = 5 {a = 2} (left is 2, right is 5)'],
@@ -157,7 +157,7 @@ describe('a formula', () => {
     expect(await why(formula)).toEqual(expected);
   });
 
-  it('is followed into definitions', async () => {
+  it('descends into definitions', async () => {
     expect(await why('Op(x) /\\ Zero', 'Op(a) == a > 0 /\\ a > 1\nZero == x = 0')).toEqual([
       'false',
       '8: Op(x) {}',
@@ -167,12 +167,12 @@ describe('a formula', () => {
     ]);
   });
 
-  it('is not followed into the library', async () => {
+  it('does not descend into library modules', async () => {
     const spec = await moduleOf('D == (1 :> 2) \\sqsubseteq (1 :> 1)', {}, 'Integers, TLC, Bags');
     expect(lines(spec.explainValue('D', state).conjuncts)).toEqual(['5: (1 :> 2) \\sqsubseteq (1 :> 1) {}']);
   });
 
-  it('of several witnesses takes the one that fails last', async () => {
+  it('prefers the witness that fails last', async () => {
     const spec = await moduleOf('D == \\E a \\in 1..2 : (a = 2) /\\ (a = 3) /\\ (a # 2)');
     expect(lines(spec.explainValue('D', state).conjuncts)).toEqual([
       '5: (a = 3) {a = 2} (left is 2, right is 3)',
@@ -181,7 +181,7 @@ describe('a formula', () => {
   });
 });
 
-describe('what stands in other places', () => {
+describe('instances, operator arguments, ENABLED and recursion', () => {
   const counter = `---- MODULE Counter ----
 EXTENDS Naturals
 CONSTANT Step
@@ -234,19 +234,19 @@ Then == (x' = x + 1 /\\ UNCHANGED y) \\cdot (x' = x * 2 /\\ UNCHANGED y)`;
     expect(lines(spec.explainValue(name, before).conjuncts)).toEqual(expected);
   });
 
-  it('a step may be made of two', async () => {
+  it('evaluates action composition over a step', async () => {
     const spec = await moduleOf(units, { Counter: counter });
     expect([3, 4].map((x) => spec.holds('Then', [], before, { x, y: 2 }))).toEqual([false, true]);
   });
 });
 
 describe('the guards of an action', () => {
-  it('hold where the action is possible', async () => {
+  it('hold if the action is enabled', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     expect(spec.explainGuards('Phase1b', [a1], paxosState(-1, -1, None, [m1a])).holds).toBe(true);
   });
 
-  it('that are false are named, with the witness that comes nearest', async () => {
+  it('are named if false, with the closest witness', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const { holds, conjuncts } = spec.explainGuards('Phase1b', [a1], paxosState(0, -1, None, [m1a]));
     expect(holds).toBe(false);
@@ -255,7 +255,7 @@ describe('the guards of an action', () => {
     ]);
   });
 
-  it('say when there is nothing to choose from', async () => {
+  it('report an empty quantifier domain', async () => {
     const spec = evaluator(await loadSpec('Paxos'), 'Paxos', onePaxos);
     const { conjuncts } = spec.explainGuards('Phase1b', [a1], paxosState(-1, -1, None, []));
     expect(conjuncts.map(({ text, note }) => [text, note])).toEqual([
@@ -263,7 +263,7 @@ describe('the guards of an action', () => {
     ]);
   });
 
-  it('are the only thing asked: what is said of the next state counts as true, also below ~ and =>', async () => {
+  it('treat conditions on the next state as true, even under ~ and =>', async () => {
     const text = "A == /\\ x > 1\n     /\\ ~ (x' = 5)\n     /\\ x' > 7 => x = 2\n     /\\ UNCHANGED x\n";
     const spec = await moduleOf(text);
     expect(spec.explainGuards('A', [], { x: 2, y: 0 }).holds).toBe(true);

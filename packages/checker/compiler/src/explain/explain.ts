@@ -1,35 +1,35 @@
 import { EvaluationError, key, type Place, product, set, type TlaValue } from '@synod/tla';
 import type { Formula } from '../formula/formula.js';
-import { memo } from '../formula/formula.js';
+import { getOrCompute } from '../formula/formula.js';
 import { placeOf, type Span } from '../parse/syntax.js';
-import { LazyFunction, LazySet, type Stored, type Value } from '../values/item.js';
+import { type ConcreteValue, LazyFunction, LazySet, type Value } from '../values/item.js';
 import { fromTla, toTla } from '../values/set.js';
 import { show } from '../values/show.js';
 
-/** A conjunct, or another part of a formula, whose value decides that of the whole. */
+/** A conjunct, or another subformula, that determines the value of a formula. */
 export interface Conjunct {
-  /** As the module has it, on one line and without comments. For `\E` and `\A`: up to the colon. */
+  /** Its source text, on one line and without comments. For `\E` and `\A`, the text up to the colon. */
   readonly text: string;
   readonly place: Place;
-  /** Its place with the end, and its text as it stands in the file. */
+  /** Its full source range and original text. */
   readonly span: Span;
-  /** The variables bound around it: by quantifiers, with the values looked at, and the parameters of its operator. */
+  /** The values of the bound variables and operator parameters in scope. */
   readonly bindings: { readonly [name: string]: TlaValue };
-  /** A remark in a few words: `no element of msgs`, `maxBal changes`, `left is 1, right is 2`. */
+  /** A short remark, such as `no element of msgs`, `maxBal changes` or `left is 1, right is 2`. */
   readonly note?: string;
-  /** For a comparison, the beginning of each side's value. */
+  /** For a comparison, its two operands. */
   readonly sides?: readonly Side[];
-  /** For an operator that the module defines: what decides within its definition. Empty if nothing more can be said. */
+  /** For a call of a user-defined operator, the conjuncts of its body that determine its value. Otherwise empty. */
   readonly because: readonly Conjunct[];
 }
 
-/** A side of a comparison, as the module has it, and its value. */
+/** An operand of a comparison: its source text, and its value truncated to 200 characters. */
 export interface Side {
   readonly text: string;
   readonly value: string;
 }
 
-/** Whether a step is one of an action; if not, the conjuncts that are false, for the witnesses that come nearest. */
+/** Whether a step satisfies an action and, if not, the false conjuncts for the closest witnesses. */
 export type StepExplanation =
   | { readonly holds: true }
   | { readonly holds: false; readonly conjuncts: readonly Conjunct[] };
@@ -40,39 +40,44 @@ export interface ValueExplanation {
   readonly conjuncts: readonly Conjunct[];
 }
 
-/** Whether the guards of an action hold in a state; if not, those that do not, for the witnesses that come nearest. */
+/** Whether the guards of an action hold in a state and, if not, the false guards for the closest witnesses. */
 export interface GuardExplanation extends ValueExplanation {
-  /** How many conjuncts hold: of several explanations, the one with most comes nearest. */
+  /** The number of conjuncts that hold. Of several explanations, the one with the highest number is the closest. */
   readonly satisfied: number;
 }
 
-/** Why an action cannot take a logged step: the false conditions, for the witnesses that best fit the logged state. */
+/**
+ * Why an action cannot take a recorded step: the false conditions, for the witnesses that best fit the recorded state.
+ */
 export interface EventExplanation extends GuardExplanation {
-  /** The number of differences between the logged state and the state that these witnesses would lead to. */
+  /** The number of differences between the recorded state and the state that these witnesses would lead to. */
   readonly mismatches: number;
 }
 
-/** How near a formula is to TRUE. */
+/** An explanation, with a measure of how close the formula is to TRUE. */
 export interface Verdict extends GuardExplanation {
-  /** How many of its conjuncts stand before the first that does not hold. */
+  /** The number of conjuncts before the first false one. */
   readonly reached: number;
 }
 
-interface Context {
+interface ExplainContext {
   readonly bindings: Conjunct['bindings'];
-  /** Whether only guards decide: what is said of the next state, which there is not, counts as true. */
+  /** Whether there is no next state, so that conditions on it count as true. */
   readonly guardsOnly: boolean;
 }
 
-/** Tells why a formula is TRUE or FALSE where it stands. Generated code has one for each part of a formula, made of the functions here. */
-export type Why = (context: Context) => Verdict;
+/**
+ * Explains the value of a subformula. Generated code builds one for each subformula, by calling the functions of this
+ * file by name.
+ */
+export type Explainer = (context: ExplainContext) => Verdict;
 
-/** How many elements of a domain are tried, one by one, for the one that comes nearest. */
-const mostWitnesses = 10_000;
+/** The maximum number of elements that are explained in the search for the closest witness. */
+const maxWitnesses = 10_000;
 
-/** Thrown by whatever looks at a variable where there is no such state. */
-export class NoState extends EvaluationError {
-  /** `x`, or `x'` */
+/** Thrown when a formula reads a variable of a state that was not given. */
+export class MissingStateError extends EvaluationError {
+  /** `x` or `x'`. */
   readonly variable: string;
 
   constructor(variable: string) {
@@ -81,39 +86,39 @@ export class NoState extends EvaluationError {
   }
 }
 
-/** Why a boolean formula has its value: which of its conjuncts decide it. */
-export function explain(why: Why, context: Context): Verdict {
+/** Runs an explainer. If only guards are checked, a formula that reads the next state counts as true. */
+export function explain(explainer: Explainer, context: ExplainContext): Verdict {
   try {
-    return why(context);
+    return explainer(context);
   } catch (error) {
-    if (!context.guardsOnly || !(error instanceof NoState)) throw error;
+    if (!context.guardsOnly || !(error instanceof MissingStateError)) throw error;
     return { holds: true, conjuncts: [], satisfied: 0, reached: 0 };
   }
 }
 
-/** The same of a formula with names that are bound for it: these, and in the context too where it stands within that. @public */
-export function explainScene(
-  context: Context,
+/** Runs an explainer with additional bindings to show. @public */
+export function explainWithBindings(
+  context: ExplainContext,
   names: readonly (readonly [name: string, value: () => Value])[],
-  why: Why,
+  explainer: Explainer,
 ): Verdict {
   const bindings = { ...context.bindings };
   for (const [name, value] of names) {
     try {
       bindings[name] = toTla(value());
     } catch (error) {
-      // An argument that has no value, or none that can be written out, is not shown.
+      // Omit an argument that cannot be evaluated or enumerated.
       if (!(error instanceof EvaluationError)) throw error;
     }
   }
-  return explain(why, { ...context, bindings });
+  return explain(explainer, { ...context, bindings });
 }
 
 type Detail = readonly [of: Formula, value: () => Value];
 
-/** A formula that is looked at as a whole. @public */
-export function explainWhole(
-  context: Context,
+/** Explains a formula that is not split into parts. @public */
+export function explainAtomic(
+  context: ExplainContext,
   of: Formula,
   holds: boolean,
   ...details: readonly Detail[]
@@ -125,7 +130,7 @@ export function explainWhole(
 }
 
 function sideOf([{ span }, value]: Detail): Side {
-  return { text: oneLine(span.text), value: textOf(value()) };
+  return { text: oneLine(span.text), value: formatValue(value()) };
 }
 
 function verdict(holds: boolean, conjunct: Conjunct): Verdict {
@@ -135,7 +140,7 @@ function verdict(holds: boolean, conjunct: Conjunct): Verdict {
 
 function conjunctOf(
   { span }: Formula,
-  { bindings }: Context,
+  { bindings }: ExplainContext,
   note?: string,
   because: readonly Conjunct[] = [],
 ): Conjunct {
@@ -143,111 +148,124 @@ function conjunctOf(
   return { text: oneLine(span.text), place: placeOf(span), span, bindings, ...rest };
 }
 
-/** Without comments, and with one blank for each run of blanks and line ends outside of strings. */
+/** Removes comments, and collapses whitespace outside strings. */
 function oneLine(text: string): string {
   return text
     .replace(/("(?:[^"\\\n]|\\.)*")|(?:\\\*.*|\(\*[\s\S]*?\*\)|\s)+/g, (_, quoted?: string) => quoted ?? ' ')
     .trim();
 }
 
-/** Why a formula that has no parts is false, if a few words can say it. */
+/** A short note on why an equation or an UNCHANGED is false. */
 function noteOn(of: Formula, details: readonly Detail[], [left, right]: readonly Side[]): string | undefined {
   if (of.op === 'unchanged') {
     const changed = details.filter(([, isSame]) => isSame() === false);
-    return changed.map(([one]) => `${oneLine(one.span.text)} changes`).join(', ');
+    return changed.map(([component]) => `${oneLine(component.span.text)} changes`).join(', ');
   }
   const isEquation = of.op === 'builtin' && of.name === '=';
   return isEquation && left && right ? `left is ${left.value}, right is ${right.value}` : undefined;
 }
 
-/** The beginning of a value's text. */
-function textOf(value: Value): string {
+/** The text of a value, truncated. */
+function formatValue(value: Value): string {
   if (value instanceof LazySet || value instanceof LazyFunction) return show(value);
   const text = key(toTla(value));
   return text.length > 200 ? `${text.slice(0, 200)}...` : text;
 }
 
 /**
- * All false items of a conjunction are given, not only the first. After a false one, an item that cannot be evaluated is
- * passed over: the first one guards it. @public
+ * Reports all false conjuncts, not only the first. After a false conjunct, one that cannot be evaluated is skipped,
+ * because the false one may be its guard. @public
  */
-export function explainConjunction(context: Context, _: Formula, ...items: readonly Why[]): Verdict {
+export function explainConjunction(
+  context: ExplainContext,
+  _: Formula,
+  ...items: readonly Explainer[]
+): Verdict {
   const verdicts: Verdict[] = [];
   let reached = 0;
   let holds = true;
   for (const item of items) {
     try {
-      const one = explain(item, context);
-      verdicts.push(one);
-      if (holds) reached += one.reached;
-      holds &&= one.holds;
+      const result = explain(item, context);
+      verdicts.push(result);
+      if (holds) reached += result.reached;
+      holds &&= result.holds;
     } catch (error) {
       if (holds || !(error instanceof EvaluationError)) throw error;
     }
   }
   return {
     holds,
-    conjuncts: verdicts.flatMap((one) => (one.holds === holds ? one.conjuncts : [])),
+    conjuncts: verdicts.flatMap((result) => (result.holds === holds ? result.conjuncts : [])),
     satisfied: verdicts.reduce((sum, { satisfied }) => sum + satisfied, 0),
     reached,
   };
 }
 
-/** If one branch holds, that one; otherwise what fails in each of them. @public */
-export function explainDisjunction(context: Context, _: Formula, ...items: readonly Why[]): Verdict {
+/** Reports the first true disjunct, or else what fails in each disjunct. @public */
+export function explainDisjunction(
+  context: ExplainContext,
+  _: Formula,
+  ...items: readonly Explainer[]
+): Verdict {
   const verdicts: Verdict[] = [];
   for (const item of items) {
-    const one = explain(item, context);
-    if (one.holds) return one;
-    verdicts.push(one);
+    const result = explain(item, context);
+    if (result.holds) return result;
+    verdicts.push(result);
   }
-  return { ...verdicts.reduce(nearest), conjuncts: verdicts.flatMap((one) => one.conjuncts) };
+  return { ...verdicts.reduce(closer), conjuncts: verdicts.flatMap((result) => result.conjuncts) };
 }
 
-/** The verdict that is nearest to TRUE: more conjuncts hold, or as many, and the first that fails comes later. */
-function nearest(one: Verdict, other: Verdict): Verdict {
-  return (other.satisfied - one.satisfied || other.reached - one.reached) > 0 ? other : one;
+/** The verdict that is closer to TRUE: it has more true conjuncts or, in a tie, fails later. */
+function closer(a: Verdict, b: Verdict): Verdict {
+  return (b.satisfied - a.satisfied || b.reached - a.reached) > 0 ? b : a;
 }
 
 /**
- * For `\E`, the element that makes it TRUE or comes nearest to that; for `\A`, the first one that makes it FALSE.
+ * For `\E`, reports the witness, or the element that comes closest to being one. For `\A`, reports the first
+ * counterexample.
  *
- * @param sets the elements that each name, or tuple of names, is taken from
+ * @param sets the elements for each bound name or tuple pattern
  * @public
  */
 export function explainQuantifier(
-  context: Context,
+  context: ExplainContext,
   of: Formula<'forall' | 'exists'>,
-  sets: readonly (readonly Stored[])[],
-  holds: (...elements: readonly Stored[]) => boolean,
-  enter: (...elements: readonly Stored[]) => Why,
+  sets: readonly (readonly ConcreteValue[])[],
+  holds: (...elements: readonly ConcreteValue[]) => boolean,
+  enter: (...elements: readonly ConcreteValue[]) => Explainer,
 ): Verdict {
   const isForAll = of.op === 'forall';
   let best: Verdict | undefined;
   let tried = 0;
-  for (const elements of product(sets.map(inOrder))) {
+  for (const elements of product(sets.map(inPrintOrder))) {
     tried += 1;
-    if ((isForAll || tried > mostWitnesses) && holds(...elements) === isForAll) continue;
-    const one = enter(...elements)(context);
-    // Half a formula for all elements is no nearer to TRUE than none of it.
-    if (isForAll) return { ...one, satisfied: 0, reached: 0 };
-    if (one.holds) return one;
-    best = best === undefined ? one : nearest(best, one);
+    if ((isForAll || tried > maxWitnesses) && holds(...elements) === isForAll) continue;
+    const result = enter(...elements)(context);
+    // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
+    if (isForAll) return { ...result, satisfied: 0, reached: 0 };
+    if (result.holds) return result;
+    best = best === undefined ? result : closer(best, result);
   }
-  return best ?? verdict(isForAll, headOf(of, context, tried === 0));
+  return best ?? verdict(isForAll, quantifierHead(of, context, tried === 0));
 }
 
-const ordered = new WeakMap<readonly Stored[], readonly Stored[]>();
+const ordered = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();
 
-/** The elements in the order in which texts have them: of witnesses that are equally near, the first one is told. */
-export function inOrder(elements: readonly Stored[]): readonly Stored[] {
-  return memo(ordered, elements, () =>
+/** Sorts elements in the order in which they are printed. Of equally close witnesses, the first is reported. */
+export function inPrintOrder(elements: readonly ConcreteValue[]): readonly ConcreteValue[] {
+  return getOrCompute(ordered, elements, () =>
     set(elements.map((element) => toTla(element))).elements.map((value) => fromTla(value)),
   );
 }
 
 /** The quantifier itself, without its body. */
-function headOf(of: Formula<'forall' | 'exists'>, context: Context, isEmpty: boolean): Conjunct {
+function quantifierHead(
+  of: Formula<'forall' | 'exists'>,
+  context: ExplainContext,
+  isEmpty: boolean,
+): Conjunct {
   const { bounds, span } = of;
   const last = bounds.at(-1)?.span as Span;
   const head = span.text.slice(0, span.text.indexOf(last.text) + last.text.length);
@@ -256,49 +274,54 @@ function headOf(of: Formula<'forall' | 'exists'>, context: Context, isEmpty: boo
   return { ...conjunctOf(of, context, note), text: oneLine(head) };
 }
 
-/** Formulas that have conjuncts of their own. */
-const split: ReadonlySet<string> = new Set('and or forall exists if case let =>'.split(' '));
+/** The kinds of formulas that are explained by their parts. */
+const compoundKinds: ReadonlySet<string> = new Set('and or forall exists if case let =>'.split(' '));
 
 /** @public */
 export function explainImplication(
-  context: Context,
+  context: ExplainContext,
   of: Formula<'builtin'>,
   premise: boolean,
-  conclusion: Why,
+  conclusion: Explainer,
 ): Verdict {
   if (!premise) return verdict(true, conjunctOf(of, context));
   const right = explain(conclusion, context);
   const [only, second] = right.conjuncts;
   const inner = of.arguments[1] as Formula;
-  // A formula with conjuncts of its own has these named instead of it.
-  const isSplit = split.has(inner.op === 'builtin' ? inner.name : inner.op);
-  if (isSplit || only === undefined || second !== undefined) return right;
+  // A compound conclusion is reported by its own conjuncts.
+  const isCompound = compoundKinds.has(inner.op === 'builtin' ? inner.name : inner.op);
+  if (isCompound || only === undefined || second !== undefined) return right;
   const { bindings, note, because } = only;
   return { ...right, conjuncts: [conjunctOf(of, { ...context, bindings }, note, because)] };
 }
 
 /** @public */
-export function explainCall(context: Context, of: Formula<'call'>, definition: Why): Verdict {
+export function explainCall(context: ExplainContext, of: Formula<'call'>, definition: Explainer): Verdict {
   // The body of a LET definition can refer to the names that are bound around it.
   const inner = definition(of.definition.inner ? context : { ...context, bindings: {} });
   const [only, second] = inner.conjuncts;
-  // An operator that calls itself, or one of the same name in an instance, need not be named again.
+  // Do not repeat the name of an operator that calls itself, or its namesake in an instance.
   const isSame = second === undefined && only?.text === oneLine(of.span.text);
   const because = isSame ? only.because : inner.conjuncts;
   return { ...inner, conjuncts: [conjunctOf(of, context, undefined, because)] };
 }
 
-/** `~ P` is reported whole, with the bindings for which P is what it should not be. @public */
-export function explainNegation(context: Context, of: Formula, operand: Why): Verdict {
-  // A part that cannot be evaluated counts as true. Under this negation it would count as false, so the
-  // question for guards is not passed on.
+/** Reports `~ P` as a whole, with the bindings that make P true. @public */
+export function explainNegation(context: ExplainContext, of: Formula, operand: Explainer): Verdict {
+  // A condition on the next state counts as true, which the negation would turn into false. So `guardsOnly` is not
+  // passed down.
   const inner = explain(operand, { ...context, guardsOnly: false });
   const bindings = inner.holds ? (inner.conjuncts[0]?.bindings ?? context.bindings) : context.bindings;
   return verdict(!inner.holds, conjunctOf(of, { ...context, bindings }));
 }
 
-/** ENABLED is false because of the guards that are. @public */
-export function explainEnabled(context: Context, of: Formula, holds: boolean, action: Why): Verdict {
+/** Explains a false ENABLED by the false guards of its action. @public */
+export function explainEnabled(
+  context: ExplainContext,
+  of: Formula,
+  holds: boolean,
+  action: Explainer,
+): Verdict {
   if (holds) return verdict(true, conjunctOf(of, context));
   const guards = explain(action, { ...context, guardsOnly: true });
   return verdict(false, conjunctOf(of, context, undefined, guards.holds ? [] : guards.conjuncts));

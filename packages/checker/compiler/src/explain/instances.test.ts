@@ -16,7 +16,7 @@ Plus(n) == count + n
 const state = (x: number, y = 0): { x: number; y: number } => ({ x, y });
 
 describe('INSTANCE', () => {
-  it('puts what WITH says in the place of constants and variables, in this state and the next', async () => {
+  it('applies the WITH substitutions in the current and the next state', async () => {
     const spec = await moduleOf('I == INSTANCE Counter WITH count <- x * 10, Step <- 10\nD == I!Plus(1)', {
       Counter: counter,
     });
@@ -28,18 +28,18 @@ describe('INSTANCE', () => {
     expect(spec.holds('I!Same', [], state(2), state(3))).toBe(false);
   });
 
-  it('takes what has the same name where WITH says nothing', async () => {
+  it('substitutes the symbol of the same name if WITH omits a parameter', async () => {
     const spec = await moduleOf('Step == 5\ncount == y + 1\nI == INSTANCE Counter', { Counter: counter });
     expect(key(spec.evaluate('I!Seen', state(0, 7)))).toBe('<<8, 5>>');
     expect(spec.holds('I!Up', [], state(0, 1), state(0, 6))).toBe(true);
   });
 
-  it('without a name takes the definitions over', async () => {
+  it('imports the definitions if it has no name', async () => {
     const spec = await moduleOf('INSTANCE Counter WITH count <- x, Step <- 1', { Counter: counter });
     expect(spec.evaluate('Plus', state(2), [3])).toBe(5);
   });
 
-  it('goes through more than one module', async () => {
+  it('works through nested instances', async () => {
     const middle =
       '---- MODULE Middle ----\nVARIABLE z\nC == INSTANCE Counter WITH count <- z, Step <- 2\n====';
     const spec = await moduleOf('M == INSTANCE Middle WITH z <- x\nD == M!C!Plus(1)', {
@@ -58,13 +58,13 @@ describe('INSTANCE', () => {
     ['I == INSTANCE Counter WITH count <- x, Step <- 1, other <- 2', '`other`'],
     ['I == INSTANCE Counter WITH count <- x, Step <- 1\nD == I!Hidden', '`Hidden`'],
     ['I == INSTANCE Nowhere', 'there is no module Nowhere'],
-  ])('%s is refused', async (units, message) => {
+  ])('rejects %s', async (units, message) => {
     await expect(moduleOf(units, { Counter: counter })).rejects.toThrow(message);
   });
 });
 
 describe('prime', () => {
-  it('reaches through parameters, LET and definitions', async () => {
+  it('applies through parameters, LET and definitions', async () => {
     const spec = await moduleOf(`
 Next(v) == v' = v + 1
 Up == Next(x)
@@ -86,7 +86,7 @@ Recursive == f[1] = 2 /\\ f'[1] = 18`);
     expect(spec.holds('Recursive', [], state(1), state(9))).toBe(true);
   });
 
-  it('is not remembered from another step', async () => {
+  it('does not reuse a cached value from another step', async () => {
     const spec = await moduleOf("Value == x + 1\nStep == Value' = Value + 1");
     for (const [from, to] of [
       [1, 2],
@@ -100,14 +100,14 @@ Recursive == f[1] = 2 /\\ f'[1] = 18`);
     }
   });
 
-  it('nor is a definition whose parts were already known from another state', async () => {
+  it('does not reuse a definition that was cached in another state', async () => {
     const spec = await moduleOf('Part == x + 1\nWhole == Part * 10');
     expect(spec.evaluate('Part', state(1))).toBe(2);
     expect(spec.evaluate('Whole', state(1))).toBe(20);
     expect(spec.evaluate('Whole', state(2))).toBe(30);
   });
 
-  it('[A]_v also allows v to stay as it is, and <<A>>_v forbids it', async () => {
+  it('[A]_v allows v to stay unchanged, and <<A>>_v does not', async () => {
     const spec = await moduleOf("A == y' = y + 1\nBox == [A]_y\nAngle == <<A>>_x");
     expect(spec.holds('Box', [], state(1, 1), state(2, 1))).toBe(true);
     expect(spec.holds('Box', [], state(1, 1), state(1, 2))).toBe(true);
@@ -145,8 +145,8 @@ D(n) == Two(1)!Plus(n) + Own
 
 const others = { Large: large, Middle: middle };
 
-/** The expressions with the values that they have where x is 2. */
-async function found(
+/** Pairs each expression with its value in the state where x is 2. */
+async function evaluateAll(
   expressions: readonly (readonly string[])[],
   units: string = '',
 ): Promise<readonly (readonly string[])[]> {
@@ -177,13 +177,13 @@ describe('an INSTANCE with parameters', () => {
     ['\\E s \\in {1, 8} : M(s)!Two(s)!Sum(2) = 32', 'TRUE'],
   ];
 
-  it('has operators', async () => {
+  it('evaluates operators', async () => {
     const units = `I(s) == INSTANCE Large WITH count <- x, Step <- s, F <- Times
 M(b) == INSTANCE Middle WITH z <- x, Base <- b`;
-    expect(await found(values, units)).toEqual(values);
+    expect(await evaluateAll(values, units)).toEqual(values);
   });
 
-  it('has actions, and what WITH says of a parameter is primed with it', async () => {
+  it('evaluates actions, and primes the expression that is substituted for a variable', async () => {
     const spec = await moduleOf(
       `Times(a) == a * 100
 I(s) == INSTANCE Large WITH count <- x, Step <- s, F <- Times
@@ -205,7 +205,7 @@ B == J(x * 10)!Up`,
     ['D == I(1)!Hidden(2)', '`Hidden` is neither declared nor defined', 'tla-unknown-name'],
     ['D == I(1)', '`I` is neither declared nor defined by itself', 'tla-unknown-name'],
     ['K == INSTANCE Large WITH Step <- 1, count <- x, F <- 1', 'WITH needs an operator for it', 'tla-arity'],
-  ])('%s is refused', async (units, message, code) => {
+  ])('rejects %s', async (units, message, code) => {
     const spec = moduleOf(
       `Times(a) == a * 100\nI(s) == INSTANCE Large WITH count <- x, Step <- s, F <- Times\n${units}`,
       others,
@@ -231,11 +231,11 @@ describe('INSTANCE in a LET', () => {
     ['LET b == 4 IN LET J == INSTANCE Middle WITH z <- x, Base <- b IN J!Two(1)!Plus(0)', '7'],
   ];
 
-  it('has operators', async () => {
-    expect(await found(values)).toEqual(values);
+  it('evaluates operators', async () => {
+    expect(await evaluateAll(values)).toEqual(values);
   });
 
-  it('has actions', async () => {
+  it('evaluates actions', async () => {
     const spec = await moduleOf(
       "A(n) == LET I == INSTANCE Large WITH Step <- n, count <- x, F <- LAMBDA a : a IN I!Up /\\ y' = n",
       others,
@@ -245,7 +245,7 @@ describe('INSTANCE in a LET', () => {
   });
 });
 
-describe('a module within a module', () => {
+describe('a nested module', () => {
   const inner = `Outer == x + 1
 ---- MODULE Inner ----
 EXTENDS Naturals
@@ -261,14 +261,14 @@ Deeper(d) == INSTANCE Deep
 Two == INSTANCE Inner WITH c <- 2
 Some(c) == INSTANCE Inner`;
 
-  it('uses the names of that one, and can be instantiated in it', async () => {
+  it('sees the names of the outer module, and can be instantiated there', async () => {
     const spec = await moduleOf(`${inner}
 D == <<Two!Sum, Some(5)!Sum, Some(4)!Deeper(9)!All, Two!Deeper(8)!All>>`);
     expect(key(spec.evaluate('D', state(2)))).toBe('<<5, 8, <<9, 4, 3, 7>>, <<8, 2, 3, 5>>>>');
     expect(spec.holds('Two!Up', [], state(2), state(4))).toBe(true);
   });
 
-  it('is not to be had elsewhere, and passes on nothing that is not its own', async () => {
+  it('is visible only below its definition, and does not export outer names', async () => {
     await expect(moduleOf(`${inner}\nD == Two!Outer`)).rejects.toThrow('`Outer` is neither');
     await expect(moduleOf('I == INSTANCE Inner')).rejects.toThrow('there is no module Inner');
     await expect(moduleOf(`I == INSTANCE Inner WITH c <- 1\n${inner}`)).rejects.toThrow(

@@ -1,77 +1,87 @@
 /**
- * Finds the step that comes nearest to a logged event, and the conditions that rule it out.
+ * Finds the step that comes closest to a recorded event, and the conditions that rule it out.
  *
- * An action is evaluated as TLC evaluates it: left to right, assigning primed variables and backtracking over `\/` and `\E`. Unlike TLC,
- * the search continues past a false condition, because the rest of the path shows whether it is the step that the event describes.
+ * An action is evaluated as TLC evaluates it: left to right, assigning primed variables and backtracking over `\/` and
+ * `\E`. Unlike TLC, the search continues past a false condition, because the rest of the path shows whether it is the
+ * step that the event describes.
  */
 import { EvaluationError, InputError, product, type TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
-import { LazySet, type Stored, type Value } from '../values/item.js';
+import { type ConcreteValue, LazySet, type Value } from '../values/item.js';
 import { elementsOf, sizeOf, toTla } from '../values/set.js';
-import { surroundedBy, surroundings } from '../values/show.js';
-import { type Conjunct, explain, inOrder, type Verdict, type Why } from './explain.js';
+import { evaluationContext, withContext } from '../values/show.js';
+import { type Conjunct, type Explainer, explain, inPrintOrder, type Verdict } from './explain.js';
 
 /** The variables that a formula reads in the current and in the next state, by index. */
-export interface Reading {
+export interface VariableReads {
   readonly now: readonly number[];
   readonly next: readonly number[];
 }
 
-/** A condition that the search does not take apart. */
-export interface Test extends Reading {
+/** An atomic condition. */
+export interface Test extends VariableReads {
   readonly type: 'test';
-  /** Whether it reads the log and no other state, as `Log[l].event = "open"` does. Selectors decide which step an event describes. */
+  /**
+   * Whether it reads the trace and no other state, as `Log[l].event = "open"` does. Selectors decide which step an
+   * event describes.
+   */
   readonly isSelector: boolean;
   readonly holds: () => boolean;
-  readonly why: Why;
+  readonly why: Explainer;
 }
 
 /** The sets that witnesses are drawn from. */
-interface Domain extends Reading {
+interface Domain extends VariableReads {
   readonly span: Span;
   readonly sets: () => readonly Value[];
   /** Reported if there is no witness. */
-  readonly nonEmpty: Part;
+  readonly nonEmpty: LazyNode;
 }
 
-/** A node of an action's syntax tree, created on demand by generated code. */
-export type Part = () => Node;
+/**
+ * A node of an action's syntax tree, created on demand by generated code. The code generator spells out the property
+ * names of nodes.
+ */
+export type LazyNode = () => Node;
 
 export type Node =
   | Test
-  | { readonly type: 'and'; readonly items: readonly Part[] }
-  | ({ readonly type: 'or'; readonly items: readonly Part[] } & Reading)
+  | { readonly type: 'and'; readonly items: readonly LazyNode[] }
+  | ({ readonly type: 'or'; readonly items: readonly LazyNode[] } & VariableReads)
   | ({
       readonly type: 'exists';
       readonly domain: Domain;
-      readonly body: (...witness: Stored[]) => Part;
-    } & Reading)
-  | ({ readonly type: 'if'; readonly branch: () => Part } & Reading)
+      readonly body: (...witness: ConcreteValue[]) => LazyNode;
+    } & VariableReads)
+  | ({ readonly type: 'if'; readonly branch: () => LazyNode } & VariableReads)
   /** `x' = e` or `x' \in S`, which is only a test once `x'` has a value. */
-  | { readonly type: 'assign'; readonly variable: number; readonly domain: Domain; readonly test: Part }
-  | { readonly type: 'compose'; readonly left: Part; readonly right: Part }
+  | { readonly type: 'assign'; readonly variable: number; readonly domain: Domain; readonly test: LazyNode }
+  | { readonly type: 'compose'; readonly left: LazyNode; readonly right: LazyNode }
   /** A state constraint, evaluated in the next state. */
-  | { readonly type: 'constraint'; readonly readsLog: boolean; readonly body: Part };
+  | { readonly type: 'constraint'; readonly readsTrace: boolean; readonly body: LazyNode };
 
 /** A state in which some variables may have no value. */
-type PartialState = readonly (Stored | undefined)[];
+type PartialState = readonly (ConcreteValue | undefined)[];
 
 /** A compiled action. */
 export interface ActionTree {
   readonly variables: readonly string[];
   /** Sets the states that the closures of the tree read. */
   readonly enter: (now: PartialState, next: PartialState) => void;
-  readonly root: (parameters: readonly Value[]) => Part;
+  readonly root: (parameters: readonly Value[]) => LazyNode;
 }
 
 /** A state to search from, and what is known about the event. */
-export interface Start {
-  readonly state: readonly Stored[];
+export interface SearchStart {
+  readonly state: readonly ConcreteValue[];
   readonly parameters: readonly Value[];
-  /** Counts the differences between the logged state and a next state, in which variables may be unassigned. */
+  /** Counts the differences between the recorded state and a next state, in which variables may be unassigned. */
   readonly mismatches?: (next: readonly (TlaValue | undefined)[]) => number;
-  /** For a specification that reads a log: the value of `TLCGet("level")`, and the index of the variable that points into the log. */
-  readonly log?: { readonly level: number; readonly position: number | undefined };
+  /**
+   * For a trace specification: the value of `TLCGet("level")`, and the index of the variable that points into the
+   * trace.
+   */
+  readonly trace?: { readonly level: number; readonly position: number | undefined };
 }
 
 interface Frame {
@@ -80,16 +90,16 @@ interface Frame {
   readonly level: number;
 }
 
-interface Evaluated {
+interface EvaluatedTest {
   readonly test: Test;
   readonly frame: Frame;
 }
 
-/** One way through an action, up to some point. */
+/** A partial path through an action. */
 export interface Path {
   readonly frame: Frame;
-  readonly passed: readonly Evaluated[];
-  readonly failed: readonly Evaluated[];
+  readonly passed: readonly EvaluatedTest[];
+  readonly failed: readonly EvaluatedTest[];
   /** The number of conditions that are false, or cannot be evaluated after a false one. */
   readonly misses: number;
   readonly selectorMisses: number;
@@ -101,22 +111,22 @@ export interface Path {
 }
 
 /** Continues a path to its end. Undefined if the path is of no interest. */
-type Then = (path: Path) => Path | undefined;
+type Continuation = (path: Path) => Path | undefined;
 
 /** Negative if the first path is nearer to the event. */
-type Order = (one: Path, other: Path) => number;
+type Order = (a: Path, b: Path) => number;
 
 /** The number of nodes that one search may visit. */
 const maxVisits = 50_000;
 
-/** Larger sets are not listed only for an explanation. */
-const maxListedSize = 10_000;
+/** Larger sets are not enumerated just for an explanation. */
+const maxEnumeratedSize = 10_000;
 
 /** How many false conditions a path may have and still branch. A search that takes too long is repeated with the next value. */
 const tolerances: readonly number[] = [Number.POSITIVE_INFINITY, 1, 0];
 
-/** The path that comes nearest to the event. Undefined if the action branches too much to tell. */
-export function nearestPath(tree: ActionTree, start: Start): Path | undefined {
+/** The path that comes closest to the event. Undefined if the action has too many branches to search. */
+export function nearestPath(tree: ActionTree, start: SearchStart): Path | undefined {
   for (const tolerance of tolerances) {
     const search = new PathSearch(tree, start, tolerance);
     const path = search.run();
@@ -126,38 +136,33 @@ export function nearestPath(tree: ActionTree, start: Start): Path | undefined {
 }
 
 /** Orders paths by how well they fit the event, then by how near they are to being enabled. */
-export function byNearness(one: Path, other: Path): number {
-  return (
-    byFit(one, other) ||
-    one.selectorMisses - other.selectorMisses ||
-    one.misses - other.misses ||
-    other.reached - one.reached
-  );
+export function byNearness(a: Path, b: Path): number {
+  return byFit(a, b) || a.selectorMisses - b.selectorMisses || a.misses - b.misses || b.reached - a.reached;
 }
 
-function byFit(one: Path, other: Path): number {
+function byFit(a: Path, b: Path): number {
   // Counting false selectors would favour short actions that have nothing to do with the event.
-  const isContradicted = one.selectorMisses + other.selectorMisses > 0;
+  const isContradicted = a.selectorMisses + b.selectorMisses > 0;
   return (
-    one.mismatches - other.mismatches ||
-    (isContradicted ? other.selected - one.selected : 0) ||
-    Math.sign(one.selectorMisses) - Math.sign(other.selectorMisses)
+    a.mismatches - b.mismatches ||
+    (isContradicted ? b.selected - a.selected : 0) ||
+    Math.sign(a.selectorMisses) - Math.sign(b.selectorMisses)
   );
 }
 
 /** Among messages, the best witness is the one that differs from the event in the fewest fields. */
-function byFalseSelectors(one: Path, other: Path): number {
-  return one.selectorMisses - other.selectorMisses || byNearness(one, other);
+function byFalseSelectors(a: Path, b: Path): number {
+  return a.selectorMisses - b.selectorMisses || byNearness(a, b);
 }
 
 class PathSearch {
   readonly #tree: ActionTree;
-  readonly #start: Start;
+  readonly #start: SearchStart;
   readonly #tolerance: number;
   readonly #unassigned: PartialState;
   #visits = 0;
 
-  constructor(tree: ActionTree, start: Start, tolerance: number) {
+  constructor(tree: ActionTree, start: SearchStart, tolerance: number) {
     this.#tree = tree;
     this.#start = start;
     this.#tolerance = tolerance;
@@ -169,18 +174,18 @@ class PathSearch {
   }
 
   run(): Path | undefined {
-    const { state, parameters, log } = this.#start;
-    const frame = { now: state, next: this.#unassigned, level: log?.level ?? 0 };
+    const { state, parameters, trace } = this.#start;
+    const frame = { now: state, next: this.#unassigned, level: trace?.level ?? 0 };
     const counts = { misses: 0, selectorMisses: 0, reached: 0, selected: 0, mismatches: 0 };
     const empty: Path = { frame, passed: [], failed: [], ...counts };
     return this.#visit(this.#tree.root(parameters), empty, (path) => this.#end(path));
   }
 
   #end(path: Path): Path | undefined {
-    const { state, log, mismatches } = this.#start;
+    const { state, trace, mismatches } = this.#start;
     const { next } = path.frame;
     // An enabled step that does not consume the event says nothing about it.
-    const position = log?.position;
+    const position = trace?.position;
     if (position !== undefined && path.failed.length === 0 && next[position] === state[position])
       return undefined;
     if (mismatches === undefined) return path;
@@ -190,14 +195,14 @@ class PathSearch {
     };
   }
 
-  #visit(part: Part, path: Path, then: Then): Path | undefined {
+  #visit(part: LazyNode, path: Path, then: Continuation): Path | undefined {
     if (++this.#visits > maxVisits) return undefined;
     const node = part();
     switch (node.type) {
       case 'test':
         return then(this.#test(node, path));
       case 'and':
-        return node.items.reduceRight<Then>(
+        return node.items.reduceRight<Continuation>(
           (rest, item) => (here) => this.#visit(item, here, rest),
           then,
         )(path);
@@ -208,7 +213,7 @@ class PathSearch {
         return this.#withWitnesses(node.domain, path, then, (witnesses) => {
           const bodies = mapped(
             witnesses,
-            (witness): Part =>
+            (witness): LazyNode =>
               () =>
                 node.body(...witness)(),
           );
@@ -225,7 +230,7 @@ class PathSearch {
         return this.#compose(node, path, then);
       case 'constraint': {
         // A state that the action cannot reach may violate any constraint.
-        if (path.failed.length > 0 && !node.readsLog) return then(path);
+        if (path.failed.length > 0 && !node.readsTrace) return then(path);
         const { frame } = path;
         const after = { now: frame.next, next: this.#unassigned, level: frame.level + 1 };
         return this.#visit(node.body, { ...path, frame: after }, (end) => then({ ...end, frame }));
@@ -253,34 +258,34 @@ class PathSearch {
   #withWitnesses(
     domain: Domain,
     path: Path,
-    then: Then,
-    use: (witnesses: Iterable<readonly Stored[]>) => Path | undefined,
+    then: Continuation,
+    use: (witnesses: Iterable<readonly ConcreteValue[]>) => Path | undefined,
   ): Path | undefined {
     const lists = evaluate(this.#tree, domain, path.frame, () => {
       const sets = domain.sets();
-      if (sets.some((set) => set instanceof LazySet && !(sizeOf(set) <= maxListedSize))) return undefined;
+      if (sets.some((set) => set instanceof LazySet && !(sizeOf(set) <= maxEnumeratedSize))) return undefined;
       return sets.map((set) => elementsOf(set, domain.span));
     });
     if (lists === undefined) return then(skipped(path));
     // Without a witness the body cannot hold either, so this is further from the event than a witness with one false condition.
     if (lists.some((list) => list.length === 0))
       return this.#visit(domain.nonEmpty, path, (end) => then(skipped(end)));
-    return use(product(lists.map((list) => (list.length === 1 ? list : inOrder(list)))));
+    return use(product(lists.map((list) => (list.length === 1 ? list : inPrintOrder(list)))));
   }
 
   /** Follows the alternatives of `\/` or `\E`, and returns the nearest path. */
   #choose(
-    node: Reading & Pick<Node, 'type'>,
-    alternatives: Iterable<Part>,
+    node: VariableReads & Pick<Node, 'type'>,
+    alternatives: Iterable<LazyNode>,
     order: Order,
     path: Path,
-    then: Then,
+    then: Continuation,
   ): Path | undefined {
     const mayAssign = node.next.some((variable) => path.frame.next[variable] === undefined);
     if (mayAssign && this.#isHopeless(path)) return this.#end(path);
     const ends: Path[] = [];
     for (const alternative of alternatives) {
-      // Alternatives that assign nothing all continue alike, so only the best one has to.
+      // Alternatives that assign nothing share their continuation, so only the best one is continued.
       const end = this.#visit(alternative, path, mayAssign ? then : (here) => here);
       if (this.isExhausted) return undefined;
       if (end === undefined) continue;
@@ -290,13 +295,13 @@ class PathSearch {
     }
     const [best] = ends.toSorted(order);
     if (best === undefined) return undefined;
-    // The disjuncts of a specification that reads a log are mostly other actions, which would only distract.
-    const reportsAll = node.type === 'or' && !(mayAssign && this.#start.log !== undefined);
+    // The disjuncts of a trace specification are mostly other actions, which would only distract.
+    const reportsAll = node.type === 'or' && !(mayAssign && this.#start.trace !== undefined);
     const result = reportsAll ? withFailuresOf(best, ends) : best;
     return mayAssign ? result : then(result);
   }
 
-  #assign(node: Extract<Node, { type: 'assign' }>, path: Path, then: Then): Path | undefined {
+  #assign(node: Extract<Node, { type: 'assign' }>, path: Path, then: Continuation): Path | undefined {
     const { frame } = path;
     if (frame.next[node.variable] !== undefined) return this.#visit(node.test, path, then);
     if (path.selectorMisses > 0) return this.#end(path);
@@ -313,7 +318,11 @@ class PathSearch {
   }
 
   /** `A \cdot B`: B starts from the state that A leads to. */
-  #compose({ left, right }: Extract<Node, { type: 'compose' }>, path: Path, then: Then): Path | undefined {
+  #compose(
+    { left, right }: Extract<Node, { type: 'compose' }>,
+    path: Path,
+    then: Continuation,
+  ): Path | undefined {
     const { frame } = path;
     return this.#visit(left, { ...path, frame: { ...frame, next: this.#unassigned } }, (middle) => {
       // A variable that was assigned before the composition, and that A does not mention, changes only after B.
@@ -349,46 +358,53 @@ function withFailuresOf(best: Path, disjuncts: readonly Path[]): Path {
 }
 
 /** Undefined if the formula reads a variable that has no value, or raises an error. */
-function evaluate<T>(tree: ActionTree, reading: Reading, frame: Frame, compute: () => T): T | undefined {
+function evaluate<T>(tree: ActionTree, reads: VariableReads, frame: Frame, compute: () => T): T | undefined {
   const { now, next, level } = frame;
-  if (reading.now.some((index) => now[index] === undefined)) return undefined;
-  if (reading.next.some((index) => next[index] === undefined)) return undefined;
+  if (reads.now.some((index) => now[index] === undefined)) return undefined;
+  if (reads.next.some((index) => next[index] === undefined)) return undefined;
   tree.enter(now, next);
-  const { figure } = surroundings;
+  const { tlcGet } = evaluationContext;
   try {
-    if (figure === undefined) return compute();
-    return surroundedBy({ figure: (name) => (name === 'level' ? level : figure(name)) }, compute);
+    if (tlcGet === undefined) return compute();
+    return withContext({ tlcGet: (name) => (name === 'level' ? level : tlcGet(name)) }, compute);
   } catch (error) {
     if (error instanceof EvaluationError || error instanceof InputError) return undefined;
     throw error;
   }
 }
 
-/** The false conditions of a path. If it contradicts the event, the rest of its conditions are beside the point. */
-export function falseConditions(tree: ActionTree, { state }: Start, { failed }: Path): readonly Conjunct[] {
+/** The false conditions of a path. If a selector contradicts the event, the other conditions are irrelevant. */
+export function falseConditions(
+  tree: ActionTree,
+  { state }: SearchStart,
+  { failed }: Path,
+): readonly Conjunct[] {
   const selectors = failed.filter(({ test }) => test.isSelector);
-  return (selectors.length > 0 ? selectors : failed).flatMap((one) => {
-    const verdict = verdictOf(tree, one);
+  return (selectors.length > 0 ? selectors : failed).flatMap((failure) => {
+    const verdict = verdictOf(tree, failure);
     if (verdict?.holds !== false) return [];
     // A report shows only the state before the step, so values from any other state are shown as bindings.
-    const { now, next } = one.frame;
+    const { now, next } = failure.frame;
     const values = [
-      ...one.test.now.flatMap((i) =>
+      ...failure.test.now.flatMap((i) =>
         now[i] === state[i] ? [] : [[`${tree.variables[i]}`, now[i]] as const],
       ),
-      ...one.test.next.map((i) => [`${tree.variables[i]}'`, next[i]] as const),
+      ...failure.test.next.map((i) => [`${tree.variables[i]}'`, next[i]] as const),
     ];
-    const bindings = Object.fromEntries(values.map(([name, value]) => [name, toTla(value as Stored)]));
+    const bindings = Object.fromEntries(values.map(([name, value]) => [name, toTla(value as ConcreteValue)]));
     return verdict.conjuncts.map((conjunct) => withBindings(conjunct, bindings));
   });
 }
 
 /** The number of conjuncts that hold on a path, including those within its conditions. */
 export function satisfiedOn(tree: ActionTree, { passed, failed }: Path): number {
-  return [...passed, ...failed].reduce((sum, one) => sum + (verdictOf(tree, one)?.satisfied ?? 0), 0);
+  return [...passed, ...failed].reduce(
+    (sum, evaluated) => sum + (verdictOf(tree, evaluated)?.satisfied ?? 0),
+    0,
+  );
 }
 
-function verdictOf(tree: ActionTree, { test, frame }: Evaluated): Verdict | undefined {
+function verdictOf(tree: ActionTree, { test, frame }: EvaluatedTest): Verdict | undefined {
   return evaluate(tree, test, frame, () => explain(test.why, { bindings: {}, guardsOnly: false }));
 }
 

@@ -1,142 +1,178 @@
-import { elementsText, setsText, withElements } from '../code/collections.js';
-import { argumentsOf, bindParameters, useOfValues, writeLet } from '../code/definition-code.js';
+import { boundSetsCode, elementFunction, elementsCode } from '../code/collections.js';
+import { argumentsCode, bindParameters, callWithArrayArguments, writeLet } from '../code/definition-code.js';
 import { runCode } from '../code/load-program.js';
-import { newWriter, writeCase, writeIf } from '../code/value-code.js';
-import { codeOf, declaring, listOf, type Specification, valueOf, type Writer } from '../code/writer.js';
+import { createWriter, writeCase, writeIf } from '../code/value-code.js';
+import {
+  arrayCode,
+  assemble,
+  asValue,
+  type CodegenInput,
+  type CodeWriter,
+  declarationCode,
+} from '../code/writer.js';
 import type { Definition, Formula, Local } from '../formula/formula.js';
 import { localUse, newDefinition } from '../formula/formula.js';
 import { componentsOf } from '../formula/place.js';
 import type { Span } from '../parse/syntax.js';
 import { runtime } from '../values/builtins.js';
-import type { Stored, Value } from '../values/item.js';
+import type { ConcreteValue, Value } from '../values/item.js';
 import * as explainers from './explain.js';
 
-/** Shared by all questions about one specification. */
-export interface Asked extends Omit<Specification, 'sets'> {
-  /** Stand for the variables of the next state where there is none. */
-  readonly noNext: readonly Stored[];
+/** Shared by all queries on one specification. */
+export interface QueryContext extends Omit<CodegenInput, 'sets'> {
+  /** Placeholders for the variables of a missing next state. */
+  readonly noNext: readonly ConcreteValue[];
 }
 
-/** The values of a formula's locals, and those of the variables in a state and the next one. */
-export type Moment = [given: readonly Value[], now: readonly Stored[], next: readonly Stored[]];
+/** The arguments of a query, and the values of the variables in the current and the next state. */
+export type QueryInputs = [
+  given: readonly Value[],
+  now: readonly ConcreteValue[],
+  next: readonly ConcreteValue[],
+];
 
-/** A formula that is asked for its value, or why it has it. The code for either is made when it is first asked for. */
-export interface Question {
-  /** How many values it takes. */
+/** A formula compiled for evaluation and for explanation. The code for each is generated on first use. */
+export interface CompiledQuery {
+  /** The number of arguments. */
   readonly arity: number;
-  /** Of the formula, for errors about its value as a whole. */
+  /** The location of the formula, for errors about its result. */
   readonly span: Span;
-  readonly value: (...moment: Moment) => Value;
-  readonly why: (...moment: Moment) => explainers.Why;
+  readonly value: (...inputs: QueryInputs) => Value;
+  readonly explainer: (...inputs: QueryInputs) => explainers.Explainer;
 }
 
 /** Generates and runs code that may read both states. @param write returns the code of the result */
-export function loadQuestion({ noNext, ...specification }: Asked, write: (w: Writer) => string): unknown {
-  const w = newWriter({ ...specification, sets: new Set() });
+export function loadQueryCode(
+  { noNext, ...specification }: QueryContext,
+  write: (w: CodeWriter) => string,
+): unknown {
+  const w = createWriter({ ...specification, sets: new Set() });
   const result = write(w);
-  const { code, data } = codeOf(w, [...declaring([...w.state('x'), ...w.state('p')]), `return ${result};`]);
+  const { code, data } = assemble(w, [
+    ...declarationCode([...w.state('x'), ...w.state('p')]),
+    `return ${result};`,
+  ]);
   return runCode(code, data, { ...runtime, ...explainers }, { F: w.formulas, N: noNext });
 }
 
 /** A formula as a definition without parameters. */
-export function asDefinition(of: Definition | Formula, { lowering }: Asked): Definition {
+export function asDefinition(of: Definition | Formula, { lowering }: QueryContext): Definition {
   return 'op' in of ? { ...newDefinition(lowering, '', of), inner: false } : of;
 }
 
-export function questionOf(of: Definition | Formula, asked: Asked): Question {
-  const definition = asDefinition(of, asked);
-  /** Writes and loads a function that gives what is written of a use of the definition. */
-  const load = (write: (w: Writer, use: Formula<'call'>) => string): unknown =>
-    loadQuestion(asked, (w) =>
+export function compileQuery(of: Definition | Formula, context: QueryContext): CompiledQuery {
+  const definition = asDefinition(of, context);
+  /**
+   * Generates and loads a function of the query's inputs. @param write returns the code of its result, given a call of
+   * the definition
+   */
+  const load = (write: (w: CodeWriter, use: Formula<'call'>) => string): unknown =>
+    loadQueryCode(context, (w) =>
       w.function(['v', 'now', 'next'], (inner) => {
-        inner.push(`${listOf(w.state('x'))} = now;`, `${listOf(w.state('p'))} = next;`);
-        return write(inner, useOfValues(inner, definition));
+        inner.push(`${arrayCode(w.state('x'))} = now;`, `${arrayCode(w.state('p'))} = next;`);
+        return write(inner, callWithArrayArguments(inner, definition));
       }),
     );
-  const whenAsked = (write: Parameters<typeof load>[0]): ((...moment: Moment) => never) => {
-    let made: ((...moment: Moment) => never) | undefined;
-    return (...moment) => (made ??= load(write) as NonNullable<typeof made>)(...moment);
+  const loadLazily = (write: Parameters<typeof load>[0]): ((...inputs: QueryInputs) => never) => {
+    let loaded: ((...inputs: QueryInputs) => never) | undefined;
+    return (...inputs) => (loaded ??= load(write) as NonNullable<typeof loaded>)(...inputs);
   };
   const { parameters, body } = definition;
   return {
     arity: parameters.length,
     span: body.span,
-    value: whenAsked(valueOf),
-    // It is told what decides within the definition, not that it is used.
-    why: whenAsked((w, use) => (isOpen(use) ? sceneOf(w, use) : whyText(w, use))),
+    value: loadLazily(asValue),
+    // Explain the body of the definition, not the call.
+    explainer: loadLazily((w, use) =>
+      isExplainable(use) ? callExplainerCode(w, use) : explainerCode(w, use),
+    ),
   };
 }
 
-function whyText(w: Writer, formula: Formula): string {
-  const numbered = (one: Formula): string => `F[${w.formulas.push(one) - 1}]`;
-  const why = (write: (inner: Writer) => string): string => w.function(['context'], write);
-  const same = (write: (inner: Writer) => string): string =>
-    why((inner) => inner.run('explain', write(inner), 'context'));
-  const because = (name: keyof typeof explainers, write: (inner: Writer) => readonly string[]): string =>
-    why((inner) => inner.run(name, 'context', numbered(formula), ...write(inner)));
+function explainerCode(w: CodeWriter, formula: Formula): string {
+  const numbered = (part: Formula): string => `F[${w.formulas.push(part) - 1}]`;
+  const explainerFunction = (write: (inner: CodeWriter) => string): string => w.function(['context'], write);
+  const delegate = (write: (inner: CodeWriter) => string): string =>
+    explainerFunction((inner) => inner.call('explain', write(inner), 'context'));
+  const callExplainer = (
+    name: keyof typeof explainers,
+    write: (inner: CodeWriter) => readonly string[],
+  ): string => explainerFunction((inner) => inner.call(name, 'context', numbered(formula), ...write(inner)));
   switch (formula.op) {
     case 'and':
     case 'or':
-      return because(formula.op === 'and' ? 'explainConjunction' : 'explainDisjunction', (inner) =>
-        formula.items.map((item) => whyText(inner, item)),
+      return callExplainer(formula.op === 'and' ? 'explainConjunction' : 'explainDisjunction', (inner) =>
+        formula.items.map((item) => explainerCode(inner, item)),
       );
     case 'forall':
     case 'exists': {
       const { bounds, body } = formula;
       const locals = bounds.flatMap((bound) => bound.locals);
-      return because('explainQuantifier', (inner) => [
-        listOf(setsText(inner, bounds, elementsText)),
-        withElements(inner, bounds, (own) => own.truth(body)),
-        withElements(inner, bounds, (own) => sceneText(own, bindingsOf(locals, body), body)),
+      return callExplainer('explainQuantifier', (inner) => [
+        arrayCode(boundSetsCode(inner, bounds, elementsCode)),
+        elementFunction(inner, bounds, (out) => out.boolean(body)),
+        elementFunction(inner, bounds, (out) => boundExplainerCode(out, bindingsOf(locals, body), body)),
       ]);
     }
     case 'if':
-      return same((inner) => writeIf(inner, formula, whyText));
+      return delegate((inner) => writeIf(inner, formula, explainerCode));
     case 'case':
-      return same((inner) => writeCase(inner, formula, whyText));
+      return delegate((inner) => writeCase(inner, formula, explainerCode));
     case 'let':
-      return same((inner) => writeLet(inner, formula, whyText));
+      return delegate((inner) => writeLet(inner, formula, explainerCode));
     case 'enabled':
-      return because('explainEnabled', (inner) => [inner.value(formula), guardsText(inner, formula.action)]);
+      return callExplainer('explainEnabled', (inner) => [
+        inner.value(formula),
+        guardsCode(inner, formula.action),
+      ]);
     case 'call':
-      if (!isOpen(formula)) break;
-      return because('explainCall', (inner) => [sceneOf(inner, formula)]);
+      if (!isExplainable(formula)) break;
+      return callExplainer('explainCall', (inner) => [callExplainerCode(inner, formula)]);
     case 'builtin': {
       const [left, right] = formula.arguments as [Formula, Formula];
-      if (formula.name === '~') return because('explainNegation', (inner) => [whyText(inner, left)]);
+      if (formula.name === '~')
+        return callExplainer('explainNegation', (inner) => [explainerCode(inner, left)]);
       if (formula.name !== '=>') break;
-      return because('explainImplication', (inner) => [inner.truth(left), whyText(inner, right)]);
+      return callExplainer('explainImplication', (inner) => [
+        inner.boolean(left),
+        explainerCode(inner, right),
+      ]);
     }
     default:
   }
-  return because('explainWhole', (inner) => [
-    inner.truth(formula),
-    ...detailsOf(inner, formula).map((each) => listOf([numbered(each), inner.later(each)])),
+  return callExplainer('explainAtomic', (inner) => [
+    inner.boolean(formula),
+    ...detailsOf(inner, formula).map((detail) => arrayCode([numbered(detail), inner.thunk(detail)])),
   ]);
 }
 
-/** Whether what decides within a definition can be told: not within one that stands for a value. */
-function isOpen(formula: Formula): formula is Formula<'call'> {
+/**
+ * Whether an explanation descends into a call. It does not for library operators, or for arguments and LET definitions
+ * without parameters.
+ */
+function isExplainable(formula: Formula): formula is Formula<'call'> {
   if (formula.op !== 'call') return false;
   const { inner, action, parameters } = formula.definition;
   return inner ? parameters.length > 0 : action !== undefined;
 }
 
-/** The text of why a definition holds for some arguments. Its function is written where it is first used. */
-function sceneOf(w: Writer, { definition, arguments: operands }: Formula<'call'>): string {
-  const { forms, start } = w.inner.get(definition) ?? { forms: w.known, start: w.top };
+/** The code of the explainer for a call. The definition's function is generated on first use. */
+function callExplainerCode(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>): string {
+  const { variants, declarations } = w.inner.get(definition) ?? { variants: w.emitted, declarations: w.top };
   const key = `why ${definition.id}`;
-  const name = forms.get(key) ?? w.fresh(`why_${definition.name}`);
-  if (!forms.has(key)) {
-    forms.set(key, name);
-    // Only behind this is it known which parameters stand under a prime.
+  const name = variants.get(key) ?? w.fresh(`why_${definition.name}`);
+  if (!variants.has(key)) {
+    variants.set(key, name);
+    // This runs the analysis that finds the primed parameters, so it must come first.
     w.facts.readsOf(definition);
-    const parameters = bindParameters(w, definition).map(({ text }) => text);
+    const parameters = bindParameters(w, definition).map((parameter) => parameter.name);
     const values = definition.parameters.filter(({ arity }) => arity === 0);
-    const body = w.body((inner) => sceneText(inner, bindingsOf(values, definition.body), definition.body));
-    start.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
+    const body = w.body((inner) =>
+      boundExplainerCode(inner, bindingsOf(values, definition.body), definition.body),
+    );
+    declarations.push(`function ${name}(${parameters.join(', ')}) {`, ...body, '}');
   }
-  return `${name}(${argumentsOf(w, definition, operands).join(', ')})`;
+  return `${name}(${argumentsCode(w, definition, operands).join(', ')})`;
 }
 
 /** A bound name that is shown with a conjunct, and the formula for its value. */
@@ -146,28 +182,28 @@ function bindingsOf(locals: readonly Local[], { span }: Formula): readonly Bindi
   return locals.map((local) => [local.name, localUse(local, span)]);
 }
 
-/** The same as {@link whyText}, with names that are bound for the formula. */
-export function sceneText(w: Writer, bindings: readonly Binding[], body: Formula): string {
-  const names = bindings.map(([name, value]) => listOf([JSON.stringify(name), w.later(value)]));
+/** Like {@link explainerCode}, with additional bindings to show. */
+export function boundExplainerCode(w: CodeWriter, bindings: readonly Binding[], body: Formula): string {
+  const names = bindings.map(([name, value]) => arrayCode([JSON.stringify(name), w.thunk(value)]));
   return w.function(['context'], (inner) =>
-    inner.run('explainScene', 'context', listOf(names), whyText(inner, body)),
+    inner.call('explainWithBindings', 'context', arrayCode(names), explainerCode(inner, body)),
   );
 }
 
-/** Looks at an action with nothing in the place of the next state. */
-function guardsText(w: Writer, action: Formula): string {
-  const next = listOf(w.state('p'));
+/** The code of an explainer for an action's guards, which runs with placeholders for the next state. */
+function guardsCode(w: CodeWriter, action: Formula): string {
+  const next = arrayCode(w.state('p'));
   return w.function(['context'], (inner) => {
     inner.push(`const after = ${next};`, `${next} = N;`);
     inner.block('try', () =>
-      inner.push(`return ${inner.run('explain', whyText(inner, action), 'context')};`),
+      inner.push(`return ${inner.call('explain', explainerCode(inner, action), 'context')};`),
     );
     inner.block('finally', () => inner.push(`${next} = after;`));
     return undefined;
   });
 }
 
-/** Comparisons, whose sides tell why they are false. */
+/** The operators whose operands are shown when they are false. */
 const comparisons: ReadonlySet<string> = new Set([
   '=',
   '#',
@@ -180,8 +216,8 @@ const comparisons: ReadonlySet<string> = new Set([
   '\\subseteq',
 ]);
 
-/** The sides of a comparison, and for UNCHANGED whether each component is so. */
-function detailsOf({ lowering }: Writer, formula: Formula): readonly Formula[] {
+/** The operands of a comparison, or one UNCHANGED for each component of an UNCHANGED. */
+function detailsOf({ lowering }: CodeWriter, formula: Formula): readonly Formula[] {
   if (formula.op === 'builtin' && comparisons.has(formula.name)) return formula.arguments;
   if (formula.op !== 'unchanged') return [];
   return componentsOf(formula.of, lowering).map((of) => ({ op: 'unchanged', of, span: of.span }));

@@ -56,11 +56,11 @@ const values: Readonly<Record<string, readonly (readonly [string, string])[]>> =
     ['{1, 2} # {1}', 'TRUE'],
     ['{1, 2} /= {1, 2}', 'FALSE'],
     ['{1, 2} \\cup {2, 3} \\union {4}', '{1, 2, 3, 4}'],
-    // TLC asks the set that is listed first, and has strings in the order in which it met them.
+    // TLC tests the enumerated set first, and orders strings by first occurrence.
     ['-1 \\in [a : 0..1] \\union {-1}', 'TRUE'],
     ['<<0, 2>> \\in [0..1 -> 0..1] \\ {TRUE}', 'FALSE'],
     ['CHOOSE s \\in {"zeta", "alpha"} : TRUE', '"zeta"'],
-    // Naturals names a before b, and Sequences names Head: TLC has read both by then.
+    // Naturals mentions a before b, and Sequences mentions Head. TLC has read both modules by then.
     ['CHOOSE s \\in {"b", "a"} : TRUE', '"a"'],
     ['CHOOSE s \\in {"zeta", "Head"} : TRUE', '"Head"'],
     ['CHOOSE s \\in SUBSET {"zeta", "alpha"} : s # {}', '{"zeta"}'],
@@ -155,7 +155,7 @@ const definitions: readonly (readonly [string, string, string])[] = [
   ['f[a \\in 0..3] == LET b == a * 2 IN IF a = 0 THEN 0 ELSE f[a - 1] + b', 'f[3]', '12'],
 ];
 
-describe('the values that TLC has', () => {
+describe('expressions have the same values as in TLC', () => {
   it.each(Object.entries(values))('%s', async (_, table) => {
     const found = await valuesOf(table.map(([expression]) => expression));
     expect(table.map(([expression], index) => [expression, found[index]])).toEqual(table);

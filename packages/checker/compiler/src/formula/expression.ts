@@ -1,16 +1,16 @@
 import {
   type Application,
+  catchStackOverflow,
   type Definition as DefinitionSyntax,
   type Except,
   type Expression,
+  errorAt,
   type Opaque,
   placeOf,
   type StepFormula,
   unsupportedAt,
-  withinStack,
-  wrongAt,
 } from '../parse/syntax.js';
-import { language } from '../resolve/load-modules.js';
+import { languageOperators } from '../resolve/load-modules.js';
 import { asLambda, lookUp } from '../resolve/look-up.js';
 import {
   type Context,
@@ -21,36 +21,36 @@ import {
 } from '../resolve/scope.js';
 import { operations } from '../values/builtins.js';
 import {
+  angleAction,
+  applyToConstant,
   builtin,
   call,
-  changingStep,
   constant,
-  constructs,
   type Definition,
-  entry,
   type Formula,
   type FormulaBound,
   type Local,
   localUse,
   newDefinition,
   newLocal,
+  specialForms,
 } from './formula.js';
-import { type Lowering, type Place, topOf, withLocals, withNames } from './place.js';
+import { type Environment, type Lowering, moduleEnvironment, withLocals, withNames } from './place.js';
 
 /**
- * Resolves the names of an expression.
+ * Lowers an expression to the IR, resolving its names.
  *
- * @throws InputError for unknown names, wrong numbers of arguments, and what is not supported
+ * @throws InputError for unknown names, wrong numbers of arguments, and unsupported constructs
  */
-export function lowerExpression(expression: Expression, place: Place): Formula {
-  const lower = (inner: Expression): Formula => place.lowering.lower(inner, place);
+export function lowerExpression(expression: Expression, env: Environment): Formula {
+  const lower = (inner: Expression): Formula => env.lowering.lower(inner, env);
   const { type, span } = expression;
-  place.lowering.count(expression);
+  env.lowering.count(expression);
   switch (type) {
     case 'literal':
       return constant(expression.value, span);
     case 'apply':
-      return lowerApplied(expression, place);
+      return lowerApplication(expression, env);
     case 'conjunction':
       return { op: 'and', items: expression.items.map(lower), span };
     case 'disjunction':
@@ -61,46 +61,46 @@ export function lowerExpression(expression: Expression, place: Place): Formula {
     case 'exists':
     case 'map':
     case 'function':
-      return lowerBinding(expression, place);
+      return lowerBinding(expression, env);
     case 'let': {
-      const { inner, used } = withDefinitions(expression.definitions, place);
-      const body = place.lowering.lower(expression.body, inner);
+      const { inner, used } = enterLet(expression.definitions, env);
+      const body = env.lowering.lower(expression.body, inner);
       return used.length === 0 ? body : { op: 'let', definitions: used, body, span };
     }
     case 'field':
-      return entry(lower(expression.record), expression.name, span);
+      return applyToConstant(lower(expression.record), expression.name, span);
     case 'except':
-      return lowerExcept(expression, place);
+      return lowerExcept(expression, env);
     case 'old':
-      return localUse(place.names.get('@') as Local, span);
+      return localUse(env.names.get('@') as Local, span);
     case 'lambda':
       throw unsupportedAt('LAMBDA other than as an argument', span);
     case 'box':
     case 'angle':
     case 'opaque':
-      return lowerSteps(expression, lower);
+      return lowerSubscripted(expression, lower);
     default: {
-      // Their formulas are made of the same parts.
+      // The remaining kinds have the same fields in the syntax tree and in the IR.
       const { type: _, label: __, ...parts } = expression;
       return { op: type === 'index' ? 'apply' : type, ...(lowerParts(parts, lower) as object) } as Formula;
     }
   }
 }
 
-/** Something that an expression is made of, with formulas in the place of expressions. */
+/** Copies a fragment of the syntax tree, with each expression in it lowered. */
 function lowerParts(part: unknown, lower: (inner: Expression) => Formula): unknown {
   if (typeof part !== 'object' || part === null || 'endLine' in part) return part;
   if ('type' in part) return lower(part as Expression);
-  if (Array.isArray(part)) return part.map((one) => lowerParts(one, lower));
-  return Object.fromEntries(Object.entries(part).map(([name, one]) => [name, lowerParts(one, lower)]));
+  if (Array.isArray(part)) return part.map((item) => lowerParts(item, lower));
+  return Object.fromEntries(Object.entries(part).map(([name, item]) => [name, lowerParts(item, lower)]));
 }
 
-function lowerSteps(expression: StepFormula | Opaque, lower: (inner: Expression) => Formula): Formula {
+function lowerSubscripted(expression: StepFormula | Opaque, lower: (inner: Expression) => Formula): Formula {
   const { span } = expression;
   const parts = expression.type === 'opaque' ? expression.fairness : expression;
   if (parts === undefined) throw unsupportedAt((expression as Opaque).construct, span);
   const [action, subscript] = [lower(parts.action), lower(parts.subscript)];
-  if (expression.type === 'angle') return changingStep(action, subscript, span);
+  if (expression.type === 'angle') return angleAction(action, subscript, span);
   if (expression.type === 'opaque') {
     return { op: 'fair', kind: span.text.startsWith('SF') ? 'strong' : 'weak', subscript, action, span };
   }
@@ -108,69 +108,69 @@ function lowerSteps(expression: StepFormula | Opaque, lower: (inner: Expression)
   return { op: 'or', items: [action, unchanged], span };
 }
 
-type Binding = Extract<
+type Binder = Extract<
   Expression,
   { readonly type: 'choose' | 'filter' | 'all' | 'exists' | 'map' | 'function' }
 >;
 
-/** Lowers an expression that binds names to elements of sets. The sets do not see the names. */
-function lowerBinding(expression: Binding, place: Place): Formula {
+/** Lowers an expression that binds names to the elements of sets. The names are not in scope in the sets. */
+function lowerBinding(expression: Binder, env: Environment): Formula {
   const { type, span } = expression;
-  const written = 'bounds' in expression ? expression.bounds : [expression.bound ?? []].flat();
-  if (written.length === 0) {
+  const syntaxBounds = 'bounds' in expression ? expression.bounds : [expression.bound ?? []].flat();
+  if (syntaxBounds.length === 0) {
     const what = type === 'choose' ? 'CHOOSE without a set' : `\`${span.text}\`, without a set,`;
     throw unsupportedAt(what, span);
   }
-  const bounds = written.map(({ names, tuple, set, span: at }): FormulaBound => {
-    const locals = names.map((name) => newLocal(place.lowering, name));
-    return { locals, tuple, set: place.lowering.lower(set, place), span: at };
+  const bounds = syntaxBounds.map(({ names, tuple, set, span: boundSpan }): FormulaBound => {
+    const locals = names.map((name) => newLocal(env.lowering, name));
+    return { locals, tuple, set: env.lowering.lower(set, env), span: boundSpan };
   });
   const names = bounds.flatMap(({ locals }) => locals);
-  const body = place.lowering.lower(expression.body, withLocals(place, names));
+  const body = env.lowering.lower(expression.body, withLocals(env, names));
   if (type === 'choose' || type === 'filter')
     return { op: type, bound: bounds[0] as FormulaBound, body, span };
   if (type === 'function') return { op: 'function', bounds, body, self: undefined, span };
   return { op: type === 'all' ? 'forall' : type, bounds, body, span };
 }
 
-function lowerExcept({ function: f, updates, span }: Except, place: Place): Formula {
+function lowerExcept({ function: f, updates, span }: Except, env: Environment): Formula {
   const lowered = updates.map(({ path, value }) => {
-    const old = newLocal(place.lowering, '@');
-    const changed = place.lowering.lower(value, withLocals(place, [old]));
-    return { path: path.map((step) => place.lowering.lower(step, place)), old, value: changed };
+    const old = newLocal(env.lowering, '@');
+    const changed = env.lowering.lower(value, withLocals(env, [old]));
+    return { path: path.map((step) => env.lowering.lower(step, env)), old, value: changed };
   });
-  return { op: 'except', function: place.lowering.lower(f, place), updates: lowered, span };
+  return { op: 'except', function: env.lowering.lower(f, env), updates: lowered, span };
 }
 
-/** An operator with its arguments: a local, what the module's scope has under the name, or a word of the language. */
-function lowerApplied(expression: Application, place: Place): Formula {
+/** Lowers an application of a local, of a name in the module's scope, or of a built-in operator. */
+function lowerApplication(expression: Application, env: Environment): Formula {
   const { path, name, span } = expression;
-  const meaning = path.length === 0 ? place.names.get(name) : undefined;
-  if (typeof meaning === 'function') return callOf(meaning(), expression, place);
-  if (meaning !== undefined) {
-    const operands = operandsOf(expression, place);
-    return meaning.arity === 0
-      ? localUse(meaning, span)
-      : { op: 'operator', local: meaning, arguments: operands, span };
+  const binding = path.length === 0 ? env.names.get(name) : undefined;
+  if (typeof binding === 'function') return lowerCall(binding(), expression, env);
+  if (binding !== undefined) {
+    const operands = lowerOperands(expression, env);
+    return binding.arity === 0
+      ? localUse(binding, span)
+      : { op: 'operator', local: binding, arguments: operands, span };
   }
-  const found = lookUp(expression, place.scope);
-  if (found !== undefined) return lowerEntity(found.entity, found.call, place);
-  if (language.has(name)) return lowerBuiltin(name, expression, place);
+  const found = lookUp(expression, env.scope);
+  if (found !== undefined) return lowerEntity(found.entity, found.call, env);
+  if (languageOperators.has(name)) return lowerBuiltin(name, expression, env);
   throw unknownName(name, span);
 }
 
-function lowerBuiltin(name: string, expression: Application, place: Place): Formula {
+function lowerBuiltin(name: string, expression: Application, env: Environment): Formula {
   const { span } = expression;
-  const construct = constructs.get(name);
+  const construct = specialForms.get(name);
   if (construct !== undefined) {
-    const [first, second] = operandsOf(expression, place);
+    const [first, second] = lowerOperands(expression, env);
     return construct(span, first as Formula, second as Formula);
   }
   const operation = operations.get(name);
   if (operation === undefined) {
     throw unsupportedAt(name === 'Real' ? 'the set of real numbers' : `\`${name}\``, span);
   }
-  const operands = operandsOf(expression, place, operation.takes);
+  const operands = lowerOperands(expression, env, operation.arities);
   const [only] = operands;
   if (
     name === '-.' &&
@@ -183,14 +183,14 @@ function lowerBuiltin(name: string, expression: Application, place: Place): Form
   return builtin(name, operands, span);
 }
 
-function lowerEntity(entity: Entity, expression: Application, place: Place): Formula {
+function lowerEntity(entity: Entity, expression: Application, env: Environment): Formula {
   const { span } = expression;
-  const { lowering } = place;
+  const { lowering } = env;
   switch (entity.type) {
     case 'standard':
-      return lowerBuiltin(entity.name, expression, place);
+      return lowerBuiltin(entity.name, expression, env);
     case 'unsupported':
-      // It matters only where it is evaluated: `Inv \\/ JsonSerialize("trace.json", Trace)` mostly is not.
+      // It fails only if it is evaluated, which in `Inv \/ JsonSerialize("trace.json", Trace)` it usually is not.
       return builtin('unsupported', [constant(entity.construct, span)], span);
     case 'instance':
       throw unknownName(entity.name, span, ' by itself: it is an INSTANCE');
@@ -198,39 +198,41 @@ function lowerEntity(entity: Entity, expression: Application, place: Place): For
       return { op: 'variable', index: entity.index, span };
     case 'constant': {
       const named = lowering.known.get(entity);
-      if (named !== undefined) return callOf(named, expression, place);
+      if (named !== undefined) return lowerCall(named, expression, env);
       const value = lowering.constants.get(entity.name);
       if (value === undefined) {
-        // All others have got their values from the cfg.
+        // Only a constant operator can lack a value at this point.
         const what = `the constant operator \`${entity.name}\` needs a definition`;
         const message = `${what}: give it one in the cfg, ${entity.name} <- Operator`;
-        throw wrongAt(entity.span, message, 'tla-constant');
+        throw errorAt(entity.span, message, 'tla-constant');
       }
       return constant(value, span);
     }
     case 'substituted':
     case 'definition': {
-      const definition = definitionOf(entity, lowering);
+      const definition = lowerDefinition(entity, lowering);
       const { body } = definition;
-      const isShort = entity.type === 'substituted' && (body.op === 'constant' || body.op === 'variable');
-      const use = isShort ? { ...body, span } : callOf(definition, expression, place);
-      if (entity.standsFor === 'variable') return asSubstitute(use, entity, place);
-      const around = instancesAround(place.scope.context);
-      const enters = instancesAround(entity.scope.context).filter((instance) => !around.includes(instance));
+      const isInlined = entity.type === 'substituted' && (body.op === 'constant' || body.op === 'variable');
+      const use = isInlined ? { ...body, span } : lowerCall(definition, expression, env);
+      if (entity.standsFor === 'variable') return asSubstitute(use, entity, env);
+      const enclosing = enclosingInstances(env.scope.context);
+      const enters = enclosingInstances(entity.scope.context).filter(
+        (instance) => !enclosing.includes(instance),
+      );
       return use.op === 'call' && enters.length > 0 ? { ...use, enters } : use;
     }
   }
 }
 
-/** The numbers of the instances that a context is inside of. */
-function instancesAround(context: Context): readonly number[] {
-  const own = context as InstanceContext;
-  const instance = context.instances.indexOf(own);
-  return instance < 0 ? [] : [...instancesAround(own.around.context), instance];
+/** The indices of the instances that enclose a context. */
+function enclosingInstances(context: Context): readonly number[] {
+  const instanceContext = context as InstanceContext;
+  const instance = context.instances.indexOf(instanceContext);
+  return instance < 0 ? [] : [...enclosingInstances(instanceContext.around.context), instance];
 }
 
 /** Records which variable of which instance a formula is substituted for. */
-function asSubstitute(use: Formula, entity: DefinitionEntity, { scope }: Place): Formula {
+function asSubstitute(use: Formula, entity: DefinitionEntity, { scope }: Environment): Formula {
   const { name, body } = entity.definition;
   // As in TLC, a variable that is mapped to a model variable of the same name is that variable.
   const isSame =
@@ -240,67 +242,74 @@ function asSubstitute(use: Formula, entity: DefinitionEntity, { scope }: Place):
   return { ...use, replaces: [{ instance, name }, ...(use.replaces ?? [])] };
 }
 
-/** A definition of a module, or what WITH puts in the place of a constant or a variable, lowered where it is first used. */
-export function definitionOf(entity: DefinitionEntity, lowering: Lowering): Definition {
+/** Lowers a module-level definition or a WITH substitution, on first use. */
+export function lowerDefinition(entity: DefinitionEntity, lowering: Lowering): Definition {
   const { type, definition, scope } = entity;
   const { known, names } = lowering;
   const name = names.get(entity) ?? definition.name;
-  // Those of the library are words of the language: they name no steps, and nobody asks what is within them.
+  // Library definitions are treated like built-in operators: they do not label steps, and explanations do not descend
+  // into them.
   const action = scope.module.isBuiltIn === true ? {} : { action: scope.context.path + definition.name };
-  const more = type === 'definition' ? action : {};
+  const extra = type === 'definition' ? action : {};
   try {
-    return lowerOnce(known, entity, definition, topOf(lowering, scope), { name, inner: false, ...more });
+    return lowerOnce(known, entity, definition, moduleEnvironment(lowering, scope), {
+      name,
+      inner: false,
+      ...extra,
+    });
   } catch (error) {
-    // It has no body, and what was lowered since then may use it.
+    // This definition has no body, so discard it and everything lowered after it, which may refer to it.
     const since = [...known.keys()];
     for (const unfinished of since.slice(since.indexOf(entity))) known.delete(unfinished);
     throw error;
   }
 }
 
-/** The place within a LET, and where the definitions that are used there are gathered, each behind those that it uses. */
-function withDefinitions(
+/**
+ * Returns the environment inside a LET, and a list that collects the definitions in use, each after its dependencies.
+ */
+function enterLet(
   definitions: readonly DefinitionSyntax[],
-  place: Place,
-): { readonly inner: Place; readonly used: readonly Definition[] } {
-  const known = new Map<DefinitionSyntax, Definition>();
+  env: Environment,
+): { readonly inner: Environment; readonly used: readonly Definition[] } {
+  const cache = new Map<DefinitionSyntax, Definition>();
   const used: Definition[] = [];
   const uses = definitions.map((definition) => {
     const use = (): Definition => {
-      const isFirst = !known.has(definition);
-      const made = lowerOnce(known, definition, definition, inner);
-      if (isFirst) used.push(made);
-      return made;
+      const isFirst = !cache.has(definition);
+      const result = lowerOnce(cache, definition, definition, inner);
+      if (isFirst) used.push(result);
+      return result;
     };
     return [definition.name, use] as const;
   });
-  const inner: Place = withNames(place, uses);
+  const inner: Environment = withNames(env, uses);
   return { inner, used };
 }
 
-/** Lowers a definition where it is first used. It is known before it has a body, in which it may be used. */
+/** Lowers a definition on first use. It is registered before its body is lowered, so that it can be recursive. */
 function lowerOnce<Key>(
-  known: Map<Key, Definition>,
+  cache: Map<Key, Definition>,
   key: Key,
   { name, body, parameters, recursive, span }: DefinitionSyntax,
-  around: Place,
-  more: Partial<Definition> = {},
+  enclosing: Environment,
+  extra: Partial<Definition> = {},
 ): Definition {
-  const found = known.get(key);
+  const found = cache.get(key);
   if (found !== undefined) return found;
-  const { lowering } = around;
-  const locals = parameters.map((one) => newLocal(lowering, one.name, one.arity));
-  const made = { ...newDefinition(lowering, name, constant(false, span)), parameters: locals, ...more };
-  addDeprecatedMembers(made, lowering);
-  known.set(key, made);
-  const inner = withLocals(around, locals);
-  withinStack(placeOf(span), () => {
+  const { lowering } = enclosing;
+  const locals = parameters.map((item) => newLocal(lowering, item.name, item.arity));
+  const result = { ...newDefinition(lowering, name, constant(false, span)), parameters: locals, ...extra };
+  addDeprecatedMembers(result, lowering);
+  cache.set(key, result);
+  const inner = withLocals(enclosing, locals);
+  catchStackOverflow(placeOf(span), () => {
     const self = newLocal(lowering, name);
     const isFunction = recursive && body.type === 'function';
     const lowered = lowering.lower(body, isFunction ? withLocals(inner, [self]) : inner);
-    made.body = isFunction && lowered.op === 'function' ? { ...lowered, self } : lowered;
+    result.body = isFunction && lowered.op === 'function' ? { ...lowered, self } : lowered;
   });
-  return made;
+  return result;
 }
 
 /** They are computed on demand and are not enumerable, so that copying a definition does not compute them before it has a body. */
@@ -315,26 +324,30 @@ function addDeprecatedMembers(definition: Definition, lowering: Lowering): void 
   });
 }
 
-function callOf(definition: Definition, expression: Application, place: Place): Formula {
+function lowerCall(definition: Definition, expression: Application, env: Environment): Formula {
   const arities = definition.parameters.map(({ arity }) => arity);
-  return call(definition, expression.span, operandsOf(expression, place, arities));
+  return call(definition, expression.span, lowerOperands(expression, env, arities));
 }
 
-/** @param arities of each operand, how many parameters it has as an operator: 0 if nothing is said */
-function operandsOf(use: Application, place: Place, arities: readonly number[] = []): readonly Formula[] {
+/** @param arities the arity of each operand, which defaults to 0 */
+function lowerOperands(
+  use: Application,
+  env: Environment,
+  arities: readonly number[] = [],
+): readonly Formula[] {
   return use.arguments.map((operand, index) => {
     const arity = arities[index] ?? 0;
-    return arity === 0 ? place.lowering.lower(operand, place) : lambdaOf(operand, arity, place);
+    return arity === 0 ? env.lowering.lower(operand, env) : lowerOperatorArgument(operand, arity, env);
   });
 }
 
 /** An operator as an argument: `Fold(+, s)`, `Fold(LAMBDA x, y : x + y, s)`, `Fold(Add, s)`. */
-function lambdaOf(operand: Expression, arity: number, place: Place): Formula {
+function lowerOperatorArgument(operand: Expression, arity: number, env: Environment): Formula {
   const { span } = operand;
-  const { lowering } = place;
+  const { lowering } = env;
   const lambda = asLambda(operand, arity);
   if (lambda === undefined) throw unsupportedAt(`\`${span.text}\` as an operator`, span);
   const parameters = lambda.parameters.map(({ name }) => newLocal(lowering, name));
-  const body = lowering.lower(lambda.body, withLocals(place, parameters));
+  const body = lowering.lower(lambda.body, withLocals(env, parameters));
   return { op: 'lambda', parameters, body, span };
 }

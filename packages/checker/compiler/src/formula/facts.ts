@@ -1,180 +1,195 @@
-import { boundBy, type Name, partsOf } from '../steps/step-plan.js';
+import { boundBy, type Name, subformulas } from '../steps/step-plan.js';
 import { operations } from '../values/builtins.js';
 import type { Definition, Formula, Local } from './formula.js';
-import { memo } from './formula.js';
+import { getOrCompute } from './formula.js';
 
-/** The variables that something reads, by their index: in this state, and in the next one. */
+/** The indices of the variables that a formula reads in the current and in the next state. */
 export interface Reads {
   readonly now: ReadonlySet<number>;
   readonly next: ReadonlySet<number>;
 }
 
 /**
- * All that evaluating something depends on: names from around it; variables, `x3` of this state and `p3` of the next one; and whether it has
- * `effects`, `asserts` something, `asks` TLC something that changes meanwhile, or is `temporal`.
+ * Everything that a formula depends on: its free names, its variables (`x3` in the current state, `p3` in the next),
+ * and these flags: `effects`, `asserts`, `asks` (it calls `TLCGet`) and `temporal`.
  */
-export type Needs = ReadonlySet<Name | string>;
+export type Dependencies = ReadonlySet<Name | string>;
 
-const none: Needs = new Set();
-const logical: ReadonlySet<string> = new Set('and or forall exists unchanged enabled compose'.split(' '));
+const none: Dependencies = new Set();
+const booleanKinds: ReadonlySet<string> = new Set(
+  'and or forall exists unchanged enabled compose'.split(' '),
+);
 
-/** Facts about formulas that are known without evaluating them. */
-export class Facts {
-  readonly #known = new WeakMap<Formula, Needs>();
-  readonly #definitions = new Map<Definition, Needs>();
-  readonly #exposed = new Map<Definition, Needs>();
+/** Static analysis of formulas. Results are cached. */
+export class StaticAnalysis {
+  readonly #formulas = new WeakMap<Formula, Dependencies>();
+  readonly #definitions = new Map<Definition, Dependencies>();
+  readonly #exposed = new Map<Definition, Dependencies>();
   readonly #primed = new Set<Local>();
   readonly #recursive = new Map<Definition, boolean>();
-  readonly #truths = new Map<Definition, boolean>();
-  readonly #sure = new WeakMap<Formula, Needs>();
+  readonly #booleans = new Map<Definition, boolean>();
+  readonly #strict = new WeakMap<Formula, Dependencies>();
 
   reads(formula: Formula): Reads {
-    return readsIn(this.#needs(formula));
+    return readsIn(this.#dependencies(formula));
   }
 
   readsOf(definition: Definition): Reads {
-    return readsIn(this.#needsOf(definition));
+    return readsIn(this.#definitionDependencies(definition));
   }
 
-  /** Whether it matters how often something is evaluated: it prints, or gives another value each time. */
+  /** Whether it has side effects: it prints, or its value varies between evaluations. */
   hasEffects(formula: Formula): boolean {
-    return this.#needs(formula).has('effects');
+    return this.#dependencies(formula).has('effects');
   }
 
-  /** Whether the argument for a parameter is needed in the next state too: `Op(v) == v' = 1`. */
+  /** Whether a parameter is also evaluated in the next state, as in `Op(v) == v' = 1`. */
   isPrimed(parameter: Local): boolean {
     return this.#primed.has(parameter);
   }
 
   isRecursive(definition: Definition): boolean {
     const find = (): boolean => reachable(definitionsIn(definition.body)).has(definition);
-    return memo(this.#recursive, definition, find);
+    return getOrCompute(this.#recursive, definition, find);
   }
 
-  /** The locals, and the definitions of LETs, that a formula takes from around it. */
+  /** The free names of a formula: locals and LET definitions. */
   free(formula: Formula): ReadonlySet<Name> {
-    return new Set([...this.#needs(formula)].filter((need) => typeof need !== 'string'));
+    return new Set([...this.#dependencies(formula)].filter((dependency) => typeof dependency !== 'string'));
   }
 
-  /** Whether a formula has the same value always, once some names are bound. */
+  /** Whether a formula is constant, given that the names in `constants` are. */
   isFixed(formula: Formula, constants: ReadonlySet<Name> = none as ReadonlySet<Name>): boolean {
-    return [...this.#needs(formula)].every((need) =>
-      typeof need === 'string' ? !/^[xp]|^effects/.test(need) : constants.has(need),
+    return [...this.#dependencies(formula)].every((dependency) =>
+      typeof dependency === 'string' ? !/^[xp]|^effects/.test(dependency) : constants.has(dependency),
     );
   }
 
-  /** Whether it is TRUE or FALSE if it has a value. */
+  /** Whether a formula is known to be Boolean. */
   isTruth(formula: Formula): boolean {
     if (formula.op === 'constant') return typeof formula.value === 'boolean';
-    if (formula.op === 'builtin') return operations.get(formula.name)?.truth === true;
+    if (formula.op === 'builtin') return operations.get(formula.name)?.isBoolean === true;
     if (formula.op === 'if') return this.isTruth(formula.consequent) && this.isTruth(formula.alternative);
     if (formula.op === 'let') return this.isTruth(formula.body);
     if (formula.op === 'prime') return this.isTruth(formula.of);
-    if (formula.op !== 'call') return logical.has(formula.op);
+    if (formula.op !== 'call') return booleanKinds.has(formula.op);
     const { definition } = formula;
-    // One that calls itself is not looked into again.
-    return memo(this.#truths, definition, () => this.isTruth(definition.body), false);
+    // A recursive call counts as unknown.
+    return getOrCompute(this.#booleans, definition, () => this.isTruth(definition.body), false);
   }
 
-  /** Whether it speaks of whole behaviours, itself or by a definition that it uses. */
+  /** Whether it contains a temporal operator, directly or through definitions. */
   isTemporal(formula: Formula): boolean {
-    return this.#needs(formula).has('temporal');
+    return this.#dependencies(formula).has('temporal');
   }
 
-  /** Whether a definition is evaluated once for ever, by TLC too. */
+  /** Whether a definition is a constant that is evaluated only once, as it is in TLC. */
   isOnce(definition: Definition): boolean {
-    const needs = this.#needsOf(definition);
-    const isConstant = ![...needs].some((need) => typeof need === 'string' && /^[xp]|^asks/.test(need));
+    const dependencies = this.#definitionDependencies(definition);
+    const isConstant = ![...dependencies].some(
+      (dependency) => typeof dependency === 'string' && /^[xp]|^asks/.test(dependency),
+    );
     return definition.parameters.length === 0 && !definition.inner && isConstant;
   }
 
-  #needs(formula: Formula): Needs {
-    return memo(this.#known, formula, () => this.#find(formula, (part) => this.#needs(part)));
+  #dependencies(formula: Formula): Dependencies {
+    return getOrCompute(this.#formulas, formula, () =>
+      this.#find(formula, (part) => this.#dependencies(part)),
+    );
   }
 
-  /** With recursion, what a definition needs is found again until nothing is added. */
-  #needsOf(definition: Definition): Needs {
+  /** Iterates to a fixed point, because definitions may be recursive. */
+  #definitionDependencies(definition: Definition): Dependencies {
     const known = this.#definitions.get(definition);
     if (known !== undefined) return known;
-    const open = [...reachable([definition])].filter((one) => !this.#definitions.has(one)).toReversed();
-    for (const one of open) this.#definitions.set(one, none);
-    const find = (formula: Formula): Needs => this.#find(formula, find);
-    const size = (): number => open.reduce((sum, one) => sum + this.#needsOf(one).size, this.#primed.size);
+    const pending = [...reachable([definition])]
+      .filter((member) => !this.#definitions.has(member))
+      .toReversed();
+    for (const member of pending) this.#definitions.set(member, none);
+    const find = (formula: Formula): Dependencies => this.#find(formula, find);
+    const size = (): number =>
+      pending.reduce((sum, member) => sum + this.#definitionDependencies(member).size, this.#primed.size);
     let before: number;
     do {
       before = size();
-      for (const one of open) this.#definitions.set(one, find(one.body));
+      for (const member of pending) this.#definitions.set(member, find(member.body));
     } while (size() > before);
-    return this.#needsOf(definition);
+    return this.#definitionDependencies(definition);
   }
 
-  #find(formula: Formula, of: (part: Formula) => Needs): Needs {
-    const needs = new Set(partsOf(formula).flatMap((part) => [...of(part)]));
-    for (const name of boundBy(formula)) needs.delete(name);
+  #find(formula: Formula, of: (part: Formula) => Dependencies): Dependencies {
+    const dependencies = new Set(subformulas(formula).flatMap((part) => [...of(part)]));
+    for (const name of boundBy(formula)) dependencies.delete(name);
     switch (formula.op) {
       case 'variable':
-        return needs.add(`x${formula.index}`);
+        return dependencies.add(`x${formula.index}`);
       case 'instanceVariable':
         // Under a prime the substituted expression is not evaluated.
-        return new Set([...needs].filter((need) => typeof need !== 'string' || !need.startsWith('x'))).add(
-          `x${formula.index}`,
-        );
+        return new Set(
+          [...dependencies].filter(
+            (dependency) => typeof dependency !== 'string' || !dependency.startsWith('x'),
+          ),
+        ).add(`x${formula.index}`);
       case 'local':
       case 'operator':
-        return needs.add(formula.local);
+        return dependencies.add(formula.local);
       case 'prime':
-        return this.#inNextState(needs);
+        return this.#inNextState(dependencies);
       case 'unchanged':
-        return new Set([...needs, ...this.#inNextState(needs)]);
+        return new Set([...dependencies, ...this.#inNextState(dependencies)]);
       case 'enabled':
-        return withoutNext(needs);
+        return withoutNext(dependencies);
       case 'compose':
         return new Set([...withoutNext(of(formula.left)), ...of(formula.right)]);
       case 'always':
       case 'eventually':
       case 'fair':
-        return needs.add('temporal');
+        return dependencies.add('temporal');
       case 'builtin':
-        if (operations.get(formula.name)?.hasEffects === true) needs.add('effects');
-        if (formula.name === 'Assert') needs.add('asserts');
-        return formula.name.startsWith('TLCGet') ? needs.add('asks') : needs;
+        if (operations.get(formula.name)?.hasEffects === true) dependencies.add('effects');
+        if (formula.name === 'Assert') dependencies.add('asserts');
+        return formula.name.startsWith('TLCGet') ? dependencies.add('asks') : dependencies;
       case 'call':
         return this.#findCall(formula, of);
       default:
-        return needs;
+        return dependencies;
     }
   }
 
-  #findCall({ definition, arguments: operands }: Formula<'call'>, of: (part: Formula) => Needs): Needs {
+  #findCall(
+    { definition, arguments: operands }: Formula<'call'>,
+    of: (part: Formula) => Dependencies,
+  ): Dependencies {
     const { inner, parameters } = definition;
-    const needs = new Set(this.#needsOf(definition));
-    const given = new Set<Name | string>();
-    if (this.isOnce(definition)) needs.delete('effects');
+    const dependencies = new Set(this.#definitionDependencies(definition));
+    const fromArguments = new Set<Name | string>();
+    if (this.isOnce(definition)) dependencies.delete('effects');
     for (const [index, parameter] of parameters.entries()) {
-      needs.delete(parameter);
+      dependencies.delete(parameter);
       const operand = of(operands[index] as Formula);
       const exposed = this.#outsideEnabled(definition);
-      for (const need of exposed.has(parameter) ? operand : withoutNext(operand)) given.add(need);
+      for (const dependency of exposed.has(parameter) ? operand : withoutNext(operand))
+        fromArguments.add(dependency);
       if (!this.#primed.has(parameter)) continue;
       const primed = this.#inNextState(operand);
-      if (exposed.has('prime')) for (const need of primed) given.add(need);
+      if (exposed.has('prime')) for (const dependency of primed) fromArguments.add(dependency);
     }
-    for (const need of given) needs.add(need);
-    if (isCache(definition) && of(operands[1] as Formula).size === 0) needs.delete('asks');
-    return inner ? needs.add(definition) : needs;
+    for (const dependency of fromArguments) dependencies.add(dependency);
+    if (isCache(definition) && of(operands[1] as Formula).size === 0) dependencies.delete('asks');
+    return inner ? dependencies.add(definition) : dependencies;
   }
 
   /** The locals that a definition uses outside ENABLED, and `prime` if it has a prime there. Only these can reach the caller's next state. */
-  #outsideEnabled(definition: Definition): Needs {
-    const look = (formula: Formula): readonly (Name | string)[] => {
+  #outsideEnabled(definition: Definition): Dependencies {
+    const visit = (formula: Formula): readonly (Name | string)[] => {
       if (formula.op === 'enabled') return [];
-      if (formula.op === 'let') return look(formula.body);
+      if (formula.op === 'let') return visit(formula.body);
       if (formula.op === 'call') {
         const inner = this.#outsideEnabled(formula.definition);
         const { parameters } = formula.definition;
         return [
           ...inner,
-          ...formula.arguments.filter((_, index) => inner.has(parameters[index] as Local)).flatMap(look),
+          ...formula.arguments.filter((_, index) => inner.has(parameters[index] as Local)).flatMap(visit),
         ];
       }
       const own =
@@ -183,28 +198,29 @@ export class Facts {
           : ['prime', 'unchanged', 'fair'].includes(formula.op)
             ? ['prime']
             : [];
-      return [...own, ...partsOf(formula).flatMap(look)];
+      return [...own, ...subformulas(formula).flatMap(visit)];
     };
-    return memo(this.#exposed, definition, () => {
-      if (!this.isRecursive(definition)) return new Set(look(definition.body));
+    return getOrCompute(this.#exposed, definition, () => {
+      if (!this.isRecursive(definition)) return new Set(visit(definition.body));
       const bodies = Array.from(reachable([definition]), ({ body }) => body);
       return new Set<Name | string>(['prime', ...definition.parameters, ...bodies.flatMap(localsIn)]);
     });
   }
 
   /** Under a prime, arguments are evaluated in the next state too. */
-  #inNextState(needs: Needs): Needs {
-    for (const need of needs) if (typeof need === 'object' && 'arity' in need) this.#primed.add(need);
-    return nextOf(needs);
+  #inNextState(dependencies: Dependencies): Dependencies {
+    for (const dependency of dependencies)
+      if (typeof dependency === 'object' && 'arity' in dependency) this.#primed.add(dependency);
+    return toNextState(dependencies);
   }
 
   /**
-   * The names, and variables as `x3` and `p3`, that are evaluated whenever a formula is. An argument or a definition of a LET can then be
-   * evaluated at once, though it is passed by name.
+   * The names and variables (`x3`, `p3`) that every evaluation of a formula evaluates: its strictness. An argument or
+   * LET definition among them can be evaluated eagerly, although it is passed by name.
    */
-  surely(formula: Formula): Needs {
-    // What calls itself is not looked into again.
-    return memo(this.#sure, formula, () => this.#findSure(formula), none);
+  surely(formula: Formula): Dependencies {
+    // A recursive call adds nothing.
+    return getOrCompute(this.#strict, formula, () => this.#findStrict(formula), none);
   }
 
   /**
@@ -212,14 +228,18 @@ export class Facts {
    * definition may have to come first.
    */
   isStrict(definition: Definition, parameter: Local): boolean {
-    const needs = this.#needsOf(definition);
-    return !needs.has('effects') && !needs.has('asserts') && this.surely(definition.body).has(parameter);
+    const dependencies = this.#definitionDependencies(definition);
+    return (
+      !dependencies.has('effects') &&
+      !dependencies.has('asserts') &&
+      this.surely(definition.body).has(parameter)
+    );
   }
 
-  #findSure(formula: Formula): Needs {
-    const sureIn = (parts: readonly Formula[]): (Name | string)[] =>
+  #findStrict(formula: Formula): Dependencies {
+    const strictIn = (parts: readonly Formula[]): (Name | string)[] =>
       parts.flatMap((part) => [...this.surely(part)]);
-    const names = new Set(sureIn(firstIn(formula)));
+    const names = new Set(strictIn(strictOperands(formula)));
     switch (formula.op) {
       case 'variable':
         return names.add(`x${formula.index}`);
@@ -227,20 +247,20 @@ export class Facts {
         return names.add(formula.local);
       case 'prime':
       case 'unchanged': {
-        // Names are evaluated in the next state.
+        // Names are evaluated in the next state, so only the variables carry over.
         const variables = new Set([...names].filter((name) => typeof name === 'string'));
-        return new Set([...(formula.op === 'prime' ? [] : names), ...nextOf(variables)]);
+        return new Set([...(formula.op === 'prime' ? [] : names), ...toNextState(variables)]);
       }
       case 'if': {
         const either = this.surely(formula.alternative);
-        const both = sureIn([formula.consequent]).filter((name) => either.has(name));
+        const both = strictIn([formula.consequent]).filter((name) => either.has(name));
         return new Set([...names, ...both]);
       }
       case 'call': {
         const { definition, arguments: operands } = formula;
         const inner = this.surely(definition.body);
         const strict = operands.filter((_, index) => inner.has(definition.parameters[index] as Local));
-        return new Set([definition, ...inner, ...sureIn(strict)]);
+        return new Set([definition, ...inner, ...strictIn(strict)]);
       }
       default:
         return names;
@@ -254,56 +274,62 @@ function isCache({ name, action, inner }: Definition): boolean {
 }
 
 function localsIn(formula: Formula): readonly Local[] {
-  return [...('local' in formula ? [formula.local] : []), ...partsOf(formula).flatMap(localsIn)];
+  return [...('local' in formula ? [formula.local] : []), ...subformulas(formula).flatMap(localsIn)];
 }
 
-function nextOf(needs: Needs): Needs {
-  return new Set([...needs].map((need) => (typeof need === 'string' ? need.replace(/^x/, 'p') : need)));
+function toNextState(dependencies: Dependencies): Dependencies {
+  return new Set(
+    [...dependencies].map((dependency) =>
+      typeof dependency === 'string' ? dependency.replace(/^x/, 'p') : dependency,
+    ),
+  );
 }
 
-/** Of a next state that only the formula itself speaks of, nothing counts. */
-function withoutNext(needs: Needs): Needs {
-  return new Set([...needs].filter((need) => typeof need !== 'string' || !need.startsWith('p')));
+/** Removes the next-state variables, for a formula that quantifies over the next state. */
+function withoutNext(dependencies: Dependencies): Dependencies {
+  return new Set(
+    [...dependencies].filter((dependency) => typeof dependency !== 'string' || !dependency.startsWith('p')),
+  );
 }
 
-function readsIn(needs: Needs): Reads {
-  const texts = [...needs].filter((need) => typeof need === 'string');
+function readsIn(dependencies: Dependencies): Reads {
+  const texts = [...dependencies].filter((dependency) => typeof dependency === 'string');
   const variables = (letter: string): ReadonlySet<number> =>
     new Set(texts.filter((text) => text.startsWith(letter)).map((text) => Number(text.slice(1))));
   return { now: variables('x'), next: variables('p') };
 }
 
-const used = new WeakMap<Formula, ReadonlySet<Definition>>();
+const calledDefinitions = new WeakMap<Formula, ReadonlySet<Definition>>();
 
-/** The definitions that a formula uses, its own LETs' included; not those that these use in turn. */
+/** The definitions that a formula calls directly, including from its own LET definitions. */
 export function definitionsIn(formula: Formula): ReadonlySet<Definition> {
-  return memo(used, formula, () => {
-    const found = new Set(partsOf(formula).flatMap((part) => [...definitionsIn(part)]));
+  return getOrCompute(calledDefinitions, formula, () => {
+    const found = new Set(subformulas(formula).flatMap((part) => [...definitionsIn(part)]));
     return formula.op === 'call' ? found.add(formula.definition) : found;
   });
 }
 
-/** Some definitions, and all that they use in turn. */
+/** The transitive closure of the call graph from some definitions. */
 export function reachable(from: Iterable<Definition>): ReadonlySet<Definition> {
   const found = new Set(from);
   for (const definition of found) for (const next of definitionsIn(definition.body)) found.add(next);
   return found;
 }
 
-/** Formulas that evaluate all that they are made of. */
-const whole: ReadonlySet<string> = new Set(
+/** The kinds of formulas that evaluate all their operands. */
+const strictKinds: ReadonlySet<string> = new Set(
   'set tuple product functionSet record recordSet apply prime unchanged'.split(' '),
 );
-/** Formulas that evaluate first, and perhaps only, the first formula within them. */
-const oneByOne: ReadonlySet<string> = new Set('and or choose filter except if case'.split(' '));
+/** The kinds of formulas that are only certain to evaluate their first operand. */
+const shortCircuitKinds: ReadonlySet<string> = new Set('and or choose filter except if case'.split(' '));
 
-/** The formulas directly within one that are evaluated whenever it is. */
-export function firstIn(formula: Formula): readonly Formula[] {
-  if (whole.has(formula.op)) return partsOf(formula);
-  if (oneByOne.has(formula.op)) return partsOf(formula).slice(0, 1);
+/** The direct subformulas that every evaluation of a formula evaluates. */
+export function strictOperands(formula: Formula): readonly Formula[] {
+  if (strictKinds.has(formula.op)) return subformulas(formula);
+  if (shortCircuitKinds.has(formula.op)) return subformulas(formula).slice(0, 1);
   if ('bounds' in formula) return formula.bounds.map(({ set }) => set);
   if (formula.op === 'let') return [formula.body];
   if (formula.op !== 'builtin') return [];
-  const takes = formula.name === '=>' ? [0] : operations.get(formula.name)?.takes;
+  const takes = formula.name === '=>' ? [0] : operations.get(formula.name)?.arities;
   return formula.arguments.filter((_, index) => takes?.[index] === 0);
 }

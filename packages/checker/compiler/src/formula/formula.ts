@@ -2,26 +2,26 @@ import type { TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 
 interface Located {
-  /** Where it stands, for errors. */
+  /** The source location, for errors. */
   readonly span: Span;
   /** The variables of instances that this formula was substituted for, innermost first. `instance` numbers the INSTANCE. */
   readonly replaces?: readonly { readonly instance: number; readonly name: string }[];
 }
 
-/** A name bound within an expression. Each binding is an object of its own; two with one name are different. */
+/** A name bound inside an expression. Locals are compared by identity, so two with the same name are distinct. */
 export interface Local {
   readonly name: string;
   /** Unique within one `Lowered`. */
   readonly id: number;
-  /** Above 0 for a parameter that is an operator. */
+  /** Greater than 0 for an operator parameter. */
   readonly arity: number;
-  /** Whether it stands for an argument, which is a formula and need not have a value. */
+  /** Whether it is a parameter, whose argument is passed by name and may never be evaluated. */
   readonly isParameter: boolean;
 }
 
 /**
- * A definition. Those of modules are shared by all their uses; those of LET are in scope in its body only and may use the
- * locals around it.
+ * A definition. A module-level definition is shared by all its uses. A LET definition is in scope only in the body of
+ * the LET, and may use the enclosing locals.
  */
 export interface Definition {
   /** `Send`, `V!SafeAt` */
@@ -29,11 +29,14 @@ export interface Definition {
   /** Unique within one `Lowered`. */
   readonly id: number;
   readonly parameters: readonly Local[];
-  /** Set once its body has been lowered; a recursive definition is used before. */
+  /** Set after the body has been lowered. A recursive definition is referenced before that. */
   body: Formula;
-  /** The name that TLC gives to its steps, if it is an action: `J!Act`. Arguments, substitutions and the library have none. */
+  /**
+   * The name that TLC gives its steps if it is an action, such as `J!Act`. Absent for arguments, substitutions and
+   * library definitions.
+   */
   readonly action?: string;
-  /** Whether it is one of a LET, or an argument: it may use names of its surroundings. */
+  /** Whether it is a LET definition or an argument, and so may use enclosing names. */
   readonly inner: boolean;
   /** @deprecated Only the definitions written in a specification have it. Inspect the calls in `body` instead. */
   readonly recursive?: boolean;
@@ -51,40 +54,41 @@ export interface FormulaBound extends Located {
 }
 
 /**
- * Expressions with every name resolved: what stands between the syntax tree and the generated code. Modules, instances and
- * substitutions are gone. A prime stands over what it is written over: which state is meant is known where code is written.
+ * The compiler's intermediate representation (IR): an expression with every name resolved, and with modules, instances
+ * and substitutions eliminated. Primes stay where they were written; the code generator decides which state a variable
+ * refers to.
  *
- * Parameters are passed by name, as in TLA+: an argument is not evaluated where its parameter is not.
+ * Parameters are passed by name, as in TLA+: an argument is evaluated only if its parameter is.
  */
 export type Formula<Op extends Kinds['op'] = Kinds['op']> = Located & Extract<Kinds, { readonly op: Op }>;
 
 type Kinds =
-  /** A value that is known: a literal, or what the cfg file gives to a constant. */
+  /** A literal, or the value that the cfg file assigns to a constant. */
   | { readonly op: 'constant'; readonly value: TlaValue }
-  /** `x`, by its place among the root module's declarations; within a prime its value in the next state. */
+  /** A variable, by its index among the root module's declarations. Under a prime it refers to the next state. */
   | { readonly op: 'variable'; readonly index: number }
   /** Within ENABLED, a variable of an instance: it has a next value of its own, and `value` is substituted for it in the current state. */
   | { readonly op: 'instanceVariable'; readonly index: number; readonly value: Formula }
   | { readonly op: 'local'; readonly local: Local }
   /** `F(a)` where F is a parameter. */
   | { readonly op: 'operator'; readonly local: Local; readonly arguments: readonly Formula[] }
-  /** An operator as an argument, however it is written: `+` is `LAMBDA a, b : a + b`. */
+  /** An operator passed as an argument, in any notation: `+` becomes `LAMBDA a, b : a + b`. */
   | { readonly op: 'lambda'; readonly parameters: readonly Local[]; readonly body: Formula }
-  /** A definition at the top of a module, or of a LET around this place, used with its arguments. */
+  /** A call of a module-level definition, or of an enclosing LET definition. */
   | {
       readonly op: 'call';
       readonly definition: Definition;
       readonly arguments: readonly Formula[];
-      /** The instances that are around the definition but not around this use: `I` in `I!Op`. */
+      /** The instances that enclose the definition but not this call: `I` in `I!Op`. */
       readonly enters?: readonly number[];
     }
   /**
-   * An operator of the language or of a standard module, by its name in TLA+ without synonyms. `=>` does not evaluate its right side if
-   * the left is FALSE. What takes an operator (`SelectSeq`) has a lambda among its arguments.
+   * An operator of the language or of a standard module, by its canonical TLA+ name. `=>` short-circuits. A
+   * higher-order operator such as `SelectSeq` has a lambda among its arguments.
    */
   | { readonly op: 'builtin'; readonly name: string; readonly arguments: readonly Formula[] }
   | { readonly op: 'and' | 'or'; readonly items: readonly Formula[] }
-  /** There is at least one bound. The sets do not use the locals. */
+  /** There is at least one bound. The locals are not in scope in the sets. */
   | { readonly op: 'forall' | 'exists'; readonly bounds: readonly FormulaBound[]; readonly body: Formula }
   /** The first element for which the body holds, in TLC's order. */
   | { readonly op: 'choose'; readonly bound: FormulaBound; readonly body: Formula }
@@ -92,7 +96,7 @@ type Kinds =
   | { readonly op: 'filter'; readonly bound: FormulaBound; readonly body: Formula }
   /** `{e : x \in S}` */
   | { readonly op: 'map'; readonly bounds: readonly FormulaBound[]; readonly body: Formula }
-  /** `[x \in S |-> e]`, or `f[x \in S] == e`: then `self` is the function within its body. */
+  /** `[x \in S |-> e]`, or `f[x \in S] == e`, in which case `self` refers to the function inside its body. */
   | {
       readonly op: 'function';
       readonly bounds: readonly FormulaBound[];
@@ -110,7 +114,7 @@ type Kinds =
     }
   /** `f[x]`, and `r.name` with the name as a string. */
   | { readonly op: 'apply'; readonly function: Formula; readonly argument: Formula }
-  /** `[f EXCEPT !.a[b] = e]`: each update applies to the function that the ones before it made. `old` is `@` within the value. */
+  /** `[f EXCEPT !.a[b] = e]`. Each update applies to the result of the previous one. `old` is the `@` in its value. */
   | { readonly op: 'except'; readonly function: Formula; readonly updates: readonly Update[] }
   | {
       readonly op: 'if';
@@ -118,7 +122,7 @@ type Kinds =
       readonly consequent: Formula;
       readonly alternative: Formula;
     }
-  /** The first arm whose condition is TRUE counts; without one and without OTHER it is an error. */
+  /** Takes the first arm whose condition is TRUE. It is an error if there is none and no OTHER. */
   | {
       readonly op: 'case';
       readonly arms: readonly { readonly condition: Formula; readonly value: Formula }[];
@@ -127,12 +131,12 @@ type Kinds =
   | { readonly op: 'let'; readonly definitions: readonly Definition[]; readonly body: Formula }
   /** `e'` */
   | { readonly op: 'prime'; readonly of: Formula }
-  /** `UNCHANGED e`, of each component if e is a tuple. */
+  /** `UNCHANGED e`, which applies to each component if e is a tuple. */
   | { readonly op: 'unchanged'; readonly of: Formula }
   | { readonly op: 'enabled'; readonly action: Formula }
   /** `A \cdot B`: a step of A and then one of B, as one step. */
   | { readonly op: 'compose'; readonly left: Formula; readonly right: Formula }
-  /** `[]F` and `<>F`. They have no value in a state or a step; `P ~> Q` is made of them. */
+  /** `[]F` and `<>F`, which have no value in a state or a step. `P ~> Q` is lowered to them. */
   | { readonly op: 'always' | 'eventually'; readonly of: Formula }
   /** `WF_v(A)` and `SF_v(A)` */
   | {
@@ -148,17 +152,17 @@ interface Update {
   readonly value: Formula;
 }
 
-interface Numbering {
+interface IdSource {
   readonly nextId: () => number;
 }
 
-/** @param arity is given for a parameter */
-export function newLocal({ nextId }: Numbering, name: string, arity?: number): Local {
+/** @param arity given only for a parameter */
+export function newLocal({ nextId }: IdSource, name: string, arity?: number): Local {
   return { name, id: nextId(), arity: arity ?? 0, isParameter: arity !== undefined };
 }
 
-/** A definition of one formula, in scope where it is put: a name for it, so that it is written once. */
-export function newDefinition({ nextId }: Numbering, name: string, body: Formula): Definition {
+/** A LET definition without parameters, which names a formula so that its code is generated once. */
+export function newDefinition({ nextId }: IdSource, name: string, body: Formula): Definition {
   return { name, id: nextId(), parameters: [], body, inner: true };
 }
 
@@ -179,44 +183,47 @@ export function builtin(name: string, operands: readonly Formula[], span: Span):
 }
 
 /** `<<A>>_v`: a step of A that changes v. */
-export function changingStep(action: Formula, subscript: Formula, span: Span): Formula<'and' | 'or'> {
+export function angleAction(action: Formula, subscript: Formula, span: Span): Formula<'and' | 'or'> {
   const same: Formula = { op: 'unchanged', of: subscript, span: subscript.span };
   return { op: 'and', items: [action, builtin('~', [same], subscript.span)], span };
 }
 
 /** `f[1]`, `r.name` */
-export function entry(of: Formula, argument: string | number, span: Span): Formula<'apply'> {
+export function applyToConstant(of: Formula, argument: string | number, span: Span): Formula<'apply'> {
   return { op: 'apply', function: of, argument: constant(argument, span), span };
 }
 
-/** A bound for each name, or tuple of names, that is taken from a set. */
-export function singly(bounds: readonly FormulaBound[]): readonly FormulaBound[] {
+/** Splits bounds so that each has a single name or tuple pattern. */
+export function splitBounds(bounds: readonly FormulaBound[]): readonly FormulaBound[] {
   return bounds.flatMap((bound) =>
     bound.tuple ? [bound] : bound.locals.map((local) => ({ ...bound, locals: [local] })),
   );
 }
 
-interface Memory<K, V> {
+interface Cache<K, V> {
   readonly get: (key: K) => V | undefined;
   readonly set: (key: K, value: V) => unknown;
 }
 
-/** Returns something that is found where it is first asked for, and known from then on. @param first is known of it meanwhile, where it may be asked for again */
-export function memo<K, V>(known: Memory<K, V>, key: K, find: () => V, first?: V): V {
-  const found = known.get(key);
+/**
+ * Returns the cached value for a key, computing it on first use. @param provisional returned to recursive calls during
+ * the computation
+ */
+export function getOrCompute<K, V>(cache: Cache<K, V>, key: K, compute: () => V, provisional?: V): V {
+  const found = cache.get(key);
   if (found !== undefined) return found;
-  if (first !== undefined) known.set(key, first);
-  const value = find();
-  known.set(key, value);
+  if (provisional !== undefined) cache.set(key, provisional);
+  const value = compute();
+  cache.set(key, value);
   return value;
 }
 
-type Construct = (span: Span, first: Formula, second: Formula) => Formula;
+type SpecialForm = (span: Span, first: Formula, second: Formula) => Formula;
 
 const eventually = (span: Span, of: Formula): Formula => ({ op: 'eventually', of, span });
 
-/** Operators of the language that are more than functions of values. They have as many operands as there are parameters behind the span. */
-export const constructs: ReadonlyMap<string, Construct> = new Map<string, Construct>([
+/** The operators of the language that have their own kind of formula, because they are not functions of values. */
+export const specialForms: ReadonlyMap<string, SpecialForm> = new Map<string, SpecialForm>([
   ["'", (span, of) => ({ op: 'prime', of, span })],
   ['UNCHANGED', (span, of) => ({ op: 'unchanged', of, span })],
   ['ENABLED', (span, action) => ({ op: 'enabled', action, span })],

@@ -1,8 +1,8 @@
 import { unsupportedAt } from '../parse/syntax.js';
-import { partsOf, rewrite } from '../steps/step-plan.js';
+import { mapChildren, subformulas } from '../steps/step-plan.js';
 import { definitionsIn, reachable } from './facts.js';
-import { type Definition, type Formula, memo } from './formula.js';
-import { bodyOf, copyWith, type Lowering } from './place.js';
+import { type Definition, type Formula, getOrCompute } from './formula.js';
+import { inlineCall, type Lowering, substitute } from './place.js';
 
 /** An action in which the variables of instantiated modules are variables again. */
 export interface BoundAction {
@@ -11,10 +11,10 @@ export interface BoundAction {
   readonly variables: readonly { readonly name: string; readonly value: Formula }[];
 }
 
-/** Whether a formula has a part that passes a test, in its own text or in a definition that it uses. */
+/** Whether a formula, or a definition that it uses, has a subformula that satisfies the predicate. */
 export function contains(formula: Formula, test: (part: Formula) => boolean): boolean {
-  const look = (part: Formula): boolean => test(part) || partsOf(part).some(look);
-  return look(formula) || [...reachable(definitionsIn(formula))].some(({ body }) => look(body));
+  const visit = (part: Formula): boolean => test(part) || subformulas(part).some(visit);
+  return visit(formula) || [...reachable(definitionsIn(formula))].some(({ body }) => visit(body));
 }
 
 /** Whether a call stays within a parameterized instance and passes its parameters on. Only their names contain a `!`. */
@@ -31,27 +31,27 @@ function passesInstanceParameters({ definition, enters, replaces }: Formula<'cal
  *
  * @param firstIndex the index of the first new variable
  */
-export function bindInstanceVariables(whole: Formula, firstIndex: number, lowering: Lowering): BoundAction {
+export function bindInstanceVariables(root: Formula, firstIndex: number, lowering: Lowering): BoundAction {
   const { facts, nextId } = lowering;
   const variables = new Map<string, BoundAction['variables'][number] & { readonly index: number }>();
   const copies = new Map<string, Definition>();
-  const own = new Set<Definition>();
-  const renewed = (formula: Formula): Formula =>
-    copyWith(formula, new Map(), { nextId, count: () => undefined });
+  const copied = new Set<Definition>();
+  const freshCopy = (formula: Formula): Formula =>
+    substitute(formula, new Map(), { nextId, count: () => undefined });
 
   const definitionFor = (definition: Definition, entered: readonly number[]): Definition => {
-    if (own.has(definition)) return definition;
-    return memo(copies, `${definition.id} ${entered.join()}`, () => {
+    if (copied.has(definition)) return definition;
+    return getOrCompute(copies, `${definition.id} ${entered.join()}`, () => {
       const { parameters, body, inner } = definition;
       const isBound = ({ replaces = [] }: Formula): boolean =>
         replaces.some(({ instance }) => !entered.includes(instance));
       const { now, next } = facts.readsOf(definition);
       if (!(inner && now.size + next.size > 0) && !contains(body, isBound)) return definition;
-      const fresh = renewed({ op: 'lambda', parameters, body, span: body.span }) as Formula<'lambda'>;
+      const fresh = freshCopy({ op: 'lambda', parameters, body, span: body.span }) as Formula<'lambda'>;
       const copy = { ...definition, id: nextId(), parameters: fresh.parameters, inner: true };
       // A recursive definition refers to its copy.
       copies.set(`${definition.id} ${entered.join()}`, copy);
-      own.add(copy);
+      copied.add(copy);
       copy.body = convert(fresh.body, entered);
       return copy;
     });
@@ -64,7 +64,7 @@ export function bindInstanceVariables(whole: Formula, firstIndex: number, loweri
     if (replaced !== undefined) {
       const { instance, name } = replaced;
       const value = convert({ ...formula, replaces: replaces.slice(at + 1) }, entered);
-      const { index } = memo(variables, `${instance} ${name}`, () => ({
+      const { index } = getOrCompute(variables, `${instance} ${name}`, () => ({
         name,
         value,
         index: firstIndex + variables.size,
@@ -74,23 +74,22 @@ export function bindInstanceVariables(whole: Formula, firstIndex: number, loweri
     if (formula.op === 'call') {
       // Under a prime, the parameters of the instance would otherwise seem to be read in the next state.
       if (passesInstanceParameters(formula) && !facts.isRecursive(formula.definition))
-        return convert(bodyOf(formula.definition, formula.arguments, lowering), entered);
+        return convert(inlineCall(formula.definition, formula.arguments, lowering), entered);
       const inside = [...new Set([...entered, ...(formula.enters ?? [])])].toSorted((a, b) => a - b);
       const operands = formula.arguments.map((operand) => convert(operand, entered));
       return { ...formula, definition: definitionFor(formula.definition, inside), arguments: operands };
     }
     if (formula.op === 'let') {
       // These definitions belong to a fresh copy, so they can be changed in place.
-      for (const definition of formula.definitions) own.add(definition);
+      for (const definition of formula.definitions) copied.add(definition);
       for (const definition of formula.definitions) definition.body = convert(definition.body, entered);
     }
-    return rewrite(formula, (part) => ('op' in part ? convert(part, entered) : part));
+    return mapChildren(formula, (part) => ('op' in part ? convert(part, entered) : part));
   };
 
-  const body = convert(renewed(whole), []);
-  const definitions = [...copies.values()].filter((definition) => own.has(definition));
-  const action: Formula =
-    definitions.length === 0 ? body : { op: 'let', definitions, body, span: whole.span };
+  const body = convert(freshCopy(root), []);
+  const definitions = [...copies.values()].filter((definition) => copied.has(definition));
+  const action: Formula = definitions.length === 0 ? body : { op: 'let', definitions, body, span: root.span };
   return { action, variables: [...variables.values()] };
 }
 

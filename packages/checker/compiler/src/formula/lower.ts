@@ -1,59 +1,68 @@
 import { type Config, InputError, type TlaValue } from '@synod/tla';
 import { checkLevels } from '../level/check.js';
-import { changedSince, isUntranslated } from '../parse/pluscal.js';
+import { isUntranslated, staleTranslationWarning } from '../parse/pluscal.js';
 import type { Module } from '../parse/syntax.js';
 import {
+  catchStackOverflow,
   type Definition as DefinitionSyntax,
   placeOf,
   startOf,
   unsupportedAt,
-  withinStack,
 } from '../parse/syntax.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
 import type { Overrides } from '../resolve/override.js';
 import { arityError, callOf, type Scope } from '../resolve/scope.js';
-import { planOf } from '../steps/planner.js';
+import { buildPlan } from '../steps/planner.js';
 import { labelsIn } from '../steps/step-plan.js';
-import { definitionOf, lowerExpression } from './expression.js';
+import { lowerDefinition, lowerExpression } from './expression.js';
 import type { Formula } from './formula.js';
 import { constant } from './formula.js';
 import { contains } from './instance-variables.js';
 import type { Lowered, LoweredOperator, Named } from './lower-specification.js';
-import { placed, propertyOf, type Specification, specificationOf, timesOf } from './lower-specification.js';
-import { type Lowering, loweringOf, topOf } from './place.js';
+import {
+  describeFormula,
+  type Specification,
+  splitProperty,
+  splitSpecification,
+  uncountedReasons,
+} from './lower-specification.js';
+import { createLowering, type Lowering, moduleEnvironment } from './place.js';
 
 /**
- * Brings a specification and its cfg file into the form that code is made of.
+ * Lowers a specification and its cfg file to the intermediate representation (IR).
  *
- * @param modules what {@link loadModules} gave
- * @throws InputError `tla-unsupported` with the feature and its place for what the model uses and this package does not
- *   support; `cfg` for names of the cfg that the module does not define; `tla-constant` for constants without a value;
- *   `tla-too-large` for what has no end or takes too long when it is written out
+ * @param modules the result of {@link loadModules}
+ * @throws InputError `tla-unsupported` for an unsupported construct, with its location; `cfg` for a name in the cfg
+ * file that the module does not define; `tla-constant` for a constant without a value; `tla-too-large` if inlining does
+ * not terminate or makes the specification too large
  */
 export function lower(modules: Modules, root: string, config: Config): Lowered {
   const file = modules.get(root)?.file ?? `${root}.tla`;
-  return withinStack({ file }, () => {
-    const { linked, levelOf, lowering, texts } = prepared(modules, root, config, config);
+  return catchStackOverflow({ file }, () => {
+    const { linked, levelOf, lowering, texts } = prepareLowering(modules, root, config, config);
     const { scope, variables } = linked;
     const named = (name: string): Named => {
       const { span } = definitionNamed(name, scope, config);
-      const body = lowerExpression(callOf(name, [], { ...span, text: name }), topOf(lowering, scope));
+      const body = lowerExpression(
+        callOf(name, [], { ...span, text: name }),
+        moduleEnvironment(lowering, scope),
+      );
       return { name, body, span };
     };
-    const one = (name: string | undefined): Named | undefined =>
+    const optional = (name: string | undefined): Named | undefined =>
       name === undefined ? undefined : named(name);
-    const specified = one(config.specification);
-    const specification = specified && specificationOf(specified, variables, lowering);
-    const moves = movesOf(config, specification, (name) => named(name).body, linked);
-    // Newer versions of TLC ask of these names that they are definitions without parameters, and so do we. They change nothing that is explored.
+    const specified = optional(config.specification);
+    const specification = specified && splitSpecification(specified, variables, lowering);
+    const behaviour = modelBehaviour(config, specification, (name) => named(name).body, linked);
+    // Like newer versions of TLC, require these to be definitions without parameters. They do not affect the search.
     for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
       definitionNamed(name, scope, config);
-    const properties = config.properties.map((name) => propertyOf(named(name), lowering));
-    for (const formula of [...moves.fairness, ...properties.flatMap(({ temporal }) => temporal)])
-      refuseRecursion(formula, lowering);
-    const init = planOf(moves.init, { lowering, variables }, undefined);
-    const next = moves.next && planOf(moves.next, { lowering, variables }, moves.nextName);
+    const properties = config.properties.map((name) => splitProperty(named(name), lowering));
+    for (const formula of [...behaviour.fairness, ...properties.flatMap(({ temporal }) => temporal)])
+      rejectRecursiveTemporal(formula, lowering);
+    const init = buildPlan(behaviour.init, { lowering, variables }, undefined);
+    const next = behaviour.next && buildPlan(behaviour.next, { lowering, variables }, behaviour.nextName);
     const labels = next === undefined ? [] : labelsIn(next);
     const actions = labels.map(({ action, formals }) => [action, { name: action, formals }] as const);
     return {
@@ -66,26 +75,26 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
       constraints: config.constraints.map(named),
       actionConstraints: config.actionConstraints.map(named),
       properties,
-      fairness: moves.fairness,
-      view: one(config.view),
-      symmetry: one(config.symmetry),
-      operators: operatorsOf(lowering, levelOf),
-      assumptions: linked.assumptions.map(({ scope: its, statement: { name, body, span } }) => ({
+      fairness: behaviour.fairness,
+      view: optional(config.view),
+      symmetry: optional(config.symmetry),
+      operators: stateOperators(lowering, levelOf),
+      assumptions: linked.assumptions.map(({ scope: assumptionScope, statement: { name, body, span } }) => ({
         name: name ?? `the assumption on line ${span.line}`,
-        body: lowerExpression(body, topOf(lowering, its)),
+        body: lowerExpression(body, moduleEnvironment(lowering, assumptionScope)),
         span,
       })),
       checkDeadlock: config.checkDeadlock && variables.length > 0,
       ignored: config.periodic === undefined ? [] : [`_PERIODIC ${config.periodic}`],
       warnings: [
-        ...[...modules.values()].flatMap((module) => changedSince(module) ?? []),
+        ...[...modules.values()].flatMap((module) => staleTranslationWarning(module) ?? []),
         ...scope.context.warnings,
-        ...moves.warnings,
+        ...behaviour.warnings,
       ],
       unchecked: properties
         .filter(({ temporal }) => temporal.length > 0)
-        .map(({ name, temporal }) => ({ name, parts: temporal.map(placed) })),
-      uncounted: timesOf(
+        .map(({ name, temporal }) => ({ name, parts: temporal.map(describeFormula) })),
+      uncounted: uncountedReasons(
         [init, next ?? []].flat(),
         lowering.facts,
         new Set(config.substitutions.map((replaced) => replaced.constant)),
@@ -98,7 +107,7 @@ export function lower(modules: Modules, root: string, config: Config): Lowered {
 }
 
 /** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not end */
-function refuseRecursion(formula: Formula, { facts }: Lowering): void {
+function rejectRecursiveTemporal(formula: Formula, { facts }: Lowering): void {
   contains(formula, (part) => {
     if (part.op !== 'call' || !facts.isTemporal(part.definition.body) || !facts.isRecursive(part.definition))
       return false;
@@ -107,7 +116,7 @@ function refuseRecursion(formula: Formula, { facts }: Lowering): void {
 }
 
 /** The behaviour of a model: its SPECIFICATION, or else its INIT and NEXT. */
-function movesOf(
+function modelBehaviour(
   config: Config,
   specification: Specification | undefined,
   use: (name: string) => Formula,
@@ -125,7 +134,7 @@ function movesOf(
     checked.length === 0 &&
     variables.length === 0
   ) {
-    // A model without a behaviour is there for its assumptions: it has no states.
+    // A model without a behaviour only checks its assumptions, and has no states.
     const span = startOf(scope.module.file);
     return { init: constant(false, span), next: undefined, nextName: 'Next', ...rest };
   }
@@ -139,17 +148,17 @@ function movesOf(
   return { init: use(init), next: use(next), nextName: next, ...rest };
 }
 
-/** All that lowering the formulas of a specification needs: its names are resolved, its rules of levels hold, its constants have values. */
-export function prepared(
+/** Prepares a specification for lowering: resolves its names, checks its levels, and gives its constants values. */
+export function prepareLowering(
   modules: Modules,
   root: string,
-  given: Overrides & Pick<Config, 'constants' | 'texts'>,
+  overrides: Overrides & Pick<Config, 'constants' | 'texts'>,
   config?: Config,
 ): Prepared {
-  const linked = link(modules, root, given);
+  const linked = link(modules, root, overrides);
   const levelOf = checkLevels(linked, config);
-  const lowering = loweringOf(constantsOf(linked, given), linked.scope, lowerExpression);
-  return { linked, levelOf, lowering, texts: textsOf(modules, root, given.texts) };
+  const lowering = createLowering(constantValues(linked, overrides), linked.scope, lowerExpression);
+  return { linked, levelOf, lowering, texts: stringsInTlcOrder(modules, root, overrides.texts) };
 }
 
 interface Prepared {
@@ -159,7 +168,7 @@ interface Prepared {
   readonly texts: readonly string[];
 }
 
-function constantsOf(
+function constantValues(
   linked: Linked,
   { constants }: Pick<Config, 'constants'>,
 ): ReadonlyMap<string, TlaValue> {
@@ -190,24 +199,27 @@ export function definitionNamed(
   return entity.definition;
 }
 
-/** The operators that can be asked for by name. They say nothing of the next state or of behaviours. */
-function operatorsOf(lowering: Lowering, levelOf: Prepared['levelOf']): ReadonlyMap<string, LoweredOperator> {
+/** The operators that can be looked up by name: those of constant or state level. */
+function stateOperators(
+  lowering: Lowering,
+  levelOf: Prepared['levelOf'],
+): ReadonlyMap<string, LoweredOperator> {
   const operators = new Map<string, LoweredOperator>();
   for (const [entity, name] of lowering.names) {
     if (entity.type !== 'definition') continue;
     const { parameters } = entity.definition;
     if (parameters.some(({ arity }) => arity > 0) || levelOf(entity) > 1) continue;
     const formals = parameters.map((parameter) => parameter.name);
-    operators.set(name, { name, formals, definition: () => definitionOf(entity, lowering) });
+    operators.set(name, { name, formals, definition: () => lowerDefinition(entity, lowering) });
   }
   return operators;
 }
 
 /**
- * The words of the standard modules in the order in which they stand there, the names of the modules that they need among them. TLC reads
- * these modules as it reads those of the user, so that "a" comes before "b" wherever Naturals is extended.
+ * The tokens of the standard modules in source order, including the modules that they depend on. TLC reads these
+ * modules like any other, so "a" sorts before "b" in any specification that extends Naturals.
  */
-const standard: ReadonlyMap<string, string> = new Map([
+const standardModuleWords: ReadonlyMap<string, string> = new Map([
   ['Naturals', 'Nat a b CHOOSE n'],
   ['Integers', 'EXTENDS Naturals Int a 0'],
   ['Reals', 'EXTENDS Integers Real a b CHOOSE m Infinity i r'],
@@ -231,52 +243,60 @@ const standard: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-/** Words of the language that TLC knows before it reads any module. */
+/** The keywords that TLC interns before it reads any module. */
 const languageWords = 'SUBSET UNION DOMAIN STRING FALSE TRUE BOOLEAN'.split(' ');
 
 /**
- * Names and strings in the order in which TLC first meets their text, which is its order of strings and model values: the cfg
- * file, of which `first` are the texts; the words of the root module, and of the modules that it needs, standard ones too; what
- * stands in the strings of the user's modules, the root's last.
+ * Names and strings in the order in which TLC first encounters them, which is how it orders strings and model values:
+ * first those of the cfg file, then the tokens of the root module and its dependencies (standard modules included),
+ * then the string literals of the user's modules, with the root's last.
  */
-function textsOf(modules: Modules, root: string, first: readonly string[] = []): readonly string[] {
-  const reached = reachedFrom(modules, root);
+function stringsInTlcOrder(
+  modules: Modules,
+  root: string,
+  configStrings: readonly string[] = [],
+): readonly string[] {
+  const reached = moduleClosure(modules, root);
   const words = reached.flatMap((name) => {
     const module = modules.get(name);
-    return module === undefined ? wordsIn(name) : wordsOf(module);
+    return module === undefined ? standardWords(name) : moduleWords(module);
   });
   const strings = reached.toReversed().flatMap((name) => {
     const module = modules.get(name);
     return module === undefined ? [] : matches(module, /"(?:[^"\\]|\\.)*"/g).map(unquoted);
   });
-  return [...new Set([...first, ...languageWords, ...words, ...strings])];
+  return [...new Set([...configStrings, ...languageWords, ...words, ...strings])];
 }
 
-/** The root, then the modules that it needs, then those that they need. */
-function reachedFrom(modules: Modules, root: string): readonly string[] {
+/** The root module and its transitive dependencies, breadth first. */
+function moduleClosure(modules: Modules, root: string): readonly string[] {
   const found = new Set([root]);
   for (const name of found) {
     const needs = modules.get(name)?.needs.map((needed) => needed.name);
-    for (const needed of needs ?? wordsIn(name).filter((word) => standard.has(word))) found.add(needed);
+    for (const needed of needs ?? standardWords(name).filter((word) => standardModuleWords.has(word)))
+      found.add(needed);
   }
   return [...found];
 }
 
-function wordsIn(standardModule: string): readonly string[] {
-  return standard.get(standardModule)?.split(' ') ?? [];
+function standardWords(standardModule: string): readonly string[] {
+  return standardModuleWords.get(standardModule)?.split(' ') ?? [];
 }
 
-/** Names, numbers and words of the language, of which TLC does not keep MODULE. Those of an operator, as in `\E` and `\in`, are none; nor is what a string holds. */
-function wordsOf(module: Module): readonly string[] {
-  const pieces = matches(module, /"(?:[^"\\]|\\.)*"|\\(?:[a-z]+|EE?|AA?)\b|[A-Za-z0-9_]+/g);
-  return pieces.filter((piece) => !/^["\\]|^MODULE$/.test(piece));
+/**
+ * The names, numbers and keywords of a module, except MODULE, which TLC does not intern. Operators such as `\in` and
+ * strings are skipped.
+ */
+function moduleWords(module: Module): readonly string[] {
+  const tokens = matches(module, /"(?:[^"\\]|\\.)*"|\\(?:[a-z]+|EE?|AA?)\b|[A-Za-z0-9_]+/g);
+  return tokens.filter((token) => !/^["\\]|^MODULE$/.test(token));
 }
 
 function matches(module: Module, pattern: RegExp): readonly string[] {
   return module.code.join('\n').match(pattern) ?? [];
 }
 
-/** The text that a string literal stands for, without the backslashes before quotes and backslashes. */
+/** The value of a string literal. */
 function unquoted(literal: string): string {
   return literal
     .slice(1, -1)

@@ -1,42 +1,42 @@
 import { InputError, type TlaValue } from '@synod/tla';
 import { type Expression, placeOf, type Span } from '../parse/syntax.js';
 import type { Entity, Scope } from '../resolve/scope.js';
-import { boundBy, type Name, rewrite } from '../steps/step-plan.js';
-import { Facts } from './facts.js';
+import { boundBy, mapChildren, type Name } from '../steps/step-plan.js';
+import { StaticAnalysis } from './facts.js';
 import { builtin, type Definition, type Formula, type Local } from './formula.js';
 
 /** Shared by all formulas of one specification. */
 export interface Lowering {
   readonly constants: ReadonlyMap<string, TlaValue>;
-  /** How the root reaches something: `Send`, `V!SafeAt`. */
+  /** The name by which the root module refers to an entity: `Send`, `V!SafeAt`. */
   readonly names: ReadonlyMap<Entity, string>;
-  /** The definitions of modules, as far as they are used; and by a definition what stands for it, where it has a variable's name. */
+  /** The module-level definitions that have been lowered so far. */
   readonly known: Map<Entity | Definition, Definition>;
-  /** Found out while code is written, and not kept when that is done. */
-  facts: Facts;
+  /** Filled during compilation, and discarded after code generation. */
+  facts: StaticAnalysis;
   readonly nextId: () => number;
-  /** Lowers an expression where it stands: `lowerExpression`, for what it is made of. */
-  readonly lower: (expression: Expression, place: Place) => Formula;
-  /** @throws InputError `tla-too-large` after many parts */
+  /** Lowers a subexpression. This is `lowerExpression` or a wrapper of it. */
+  readonly lower: (expression: Expression, env: Environment) => Formula;
+  /** Counts a node toward the size limit. @throws InputError `tla-too-large` if the limit is exceeded */
   readonly count: (part: { readonly span: Span }) => void;
 }
 
-/** Definitions that an expression introduces. A definition of a LET is lowered where it is first used. */
-type Meaning = Local | (() => Definition);
+/** What a locally bound name refers to. A LET definition is lowered on first use. */
+type NameBinding = Local | (() => Definition);
 
-/** Where an expression stands: what names mean there. */
-export interface Place {
+/** The names that are in scope at an expression. */
+export interface Environment {
   readonly lowering: Lowering;
   readonly scope: Scope;
-  /** The names that expressions around it introduce. */
-  readonly names: ReadonlyMap<string, Meaning>;
+  /** The names that enclosing expressions bind. */
+  readonly names: ReadonlyMap<string, NameBinding>;
 }
 
-/** As many parts as any specification needs that somebody has written; definitions that double each time have more. */
-const most = 300_000;
+/** Larger than any hand-written specification. Only definitions that double in size at each level reach it. */
+const maxNodes = 300_000;
 
-/** @param root the scope from which names are looked at */
-export function loweringOf(
+/** @param root the scope in which names are resolved */
+export function createLowering(
   constants: ReadonlyMap<string, TlaValue>,
   root: Scope,
   lower: Lowering['lower'],
@@ -45,63 +45,76 @@ export function loweringOf(
   let size = 0;
   const count = ({ span }: { readonly span: Span }): void => {
     size += 1;
-    if (size <= most) return;
-    const message = `written out, this specification has more than ${most} parts: definitions in it use each other too often`;
+    if (size <= maxNodes) return;
+    const message = `written out, this specification has more than ${maxNodes} parts: definitions in it use each other too often`;
     throw new InputError('tla-too-large', message, placeOf(span));
   };
-  const names = namesFrom(root);
-  return { constants, names, known: new Map(), facts: new Facts(), nextId: () => ++last, lower, count };
+  const names = qualifiedNames(root);
+  return {
+    constants,
+    names,
+    known: new Map(),
+    facts: new StaticAnalysis(),
+    nextId: () => ++last,
+    lower,
+    count,
+  };
 }
 
-/** The definitions that a module can use of one that it extends, those in named instances included, each with the name that reaches it. */
-function namesFrom(root: Scope): ReadonlyMap<Entity, string> {
+/**
+ * Maps each entity that a module extending the root can use, including those of named instances, to its qualified name.
+ */
+function qualifiedNames(root: Scope): ReadonlyMap<Entity, string> {
   const names = new Map<Entity, string>();
-  // Breadth first, so that each thing has the shortest of its names.
-  const awaited = [{ scope: root, prefix: '' }];
-  for (const { scope, prefix } of awaited) {
+  // Breadth first, so that each entity gets its shortest name.
+  const queue = [{ scope: root, prefix: '' }];
+  for (const { scope, prefix } of queue) {
     for (const [name, entity] of scope.names) {
       if (scope.local.has(name)) continue;
       if (entity.type !== 'instance') {
         if (!names.has(entity)) names.set(entity, prefix + name);
       } else if (entity.arity === 0) {
-        // With arguments, each use is of another instance: what is used is written out.
-        awaited.push({ scope: entity.scope, prefix: `${prefix}${name}!` });
+        // A parameterized instance differs at each use, so its definitions are inlined instead.
+        queue.push({ scope: entity.scope, prefix: `${prefix}${name}!` });
       }
     }
   }
   return names;
 }
 
-export function topOf(lowering: Lowering, scope: Scope): Place {
+export function moduleEnvironment(lowering: Lowering, scope: Scope): Environment {
   return { lowering, scope, names: new Map() };
 }
 
-export function withNames(place: Place, names: Iterable<readonly [string, Meaning]>): Place {
-  return { ...place, names: new Map([...place.names, ...names]) };
+export function withNames(env: Environment, names: Iterable<readonly [string, NameBinding]>): Environment {
+  return { ...env, names: new Map([...env.names, ...names]) };
 }
 
-export function withLocals(place: Place, locals: readonly Local[]): Place {
+export function withLocals(env: Environment, locals: readonly Local[]): Environment {
   const names = locals.map((local) => [local.name, local] as const);
-  return withNames(place, names);
+  return withNames(env, names);
 }
 
-/** Gives new names their numbers, and hears of each part that is copied. */
+/** Allocates ids for fresh names, and counts the copied nodes. */
 type Copier = Pick<Lowering, 'nextId' | 'count'>;
 
 /**
- * Writes a formula out once more, with other formulas in the place of some of its locals, and of definitions without parameters. All that
- * it binds is bound anew, so that the copy may stand within another one.
+ * Copies a formula, substituting formulas for some of its locals and parameterless definitions. Every name that it
+ * binds is renamed, so that copies can be nested.
  */
-export function copyWith(whole: Formula, values: ReadonlyMap<Name, Formula>, copier: Copier): Formula {
-  /** The new names for those that are bound within: each binding is an object of its own. */
-  const renewed = new Map<Name, Name>();
+export function substitute(root: Formula, values: ReadonlyMap<Name, Formula>, copier: Copier): Formula {
+  /** The fresh name for each name that the formula binds. */
+  const fresh = new Map<Name, Name>();
   const rename = (name: Name): Name => {
     const value = values.get(name);
-    return renewed.get(name) ?? (value?.op === 'local' ? value.local : name);
+    return fresh.get(name) ?? (value?.op === 'local' ? value.local : name);
   };
-  const renew = (name: Name): void => {
-    const own = { ...name, id: copier.nextId() };
-    renewed.set(name, 'body' in own ? { ...own, parameters: own.parameters.map(rename) as Local[] } : own);
+  const addFreshName = (name: Name): void => {
+    const copied = { ...name, id: copier.nextId() };
+    fresh.set(
+      name,
+      'body' in copied ? { ...copied, parameters: copied.parameters.map(rename) as Local[] } : copied,
+    );
   };
   const copy = (formula: Formula): Formula => {
     copier.count(formula);
@@ -110,50 +123,51 @@ export function copyWith(whole: Formula, values: ReadonlyMap<Name, Formula>, cop
     const value = used && values.get(used);
     if (value !== undefined && formula.op !== 'operator') return value;
     if (value?.op === 'lambda' && formula.op === 'operator')
-      return bodyOf(value, formula.arguments.map(copy), copier);
+      return inlineCall(value, formula.arguments.map(copy), copier);
     const bound = boundBy(formula);
-    bound.forEach(renew);
+    bound.forEach(addFreshName);
     for (const name of bound) {
-      const own = renewed.get(name);
-      if (own !== undefined && 'body' in own) own.body = copy(own.body);
+      const copied = fresh.get(name);
+      if (copied !== undefined && 'body' in copied) copied.body = copy(copied.body);
     }
-    return rewrite(formula, (inner) =>
+    return mapChildren(formula, (inner) =>
       'op' in inner ? copy(inner) : 'step' in inner ? inner : rename(inner),
     );
   };
-  return copy(whole);
+  return copy(root);
 }
 
-/** The body of a definition or a LAMBDA, with its arguments. */
-export function bodyOf(
+/** The body of a definition or a LAMBDA, with the arguments substituted. */
+export function inlineCall(
   { parameters, body }: Pick<Definition, 'parameters' | 'body'>,
   operands: readonly Formula[],
   copier: Copier,
 ): Formula {
   if (parameters.length === 0) return body;
   const values = parameters.map((local, index) => [local, operands[index] as Formula] as const);
-  return copyWith(body, new Map(values), copier);
+  return substitute(body, new Map(values), copier);
 }
 
 /**
- * The components of a tuple, also of one that is defined, those of its tuples included. What is no tuple is its own component.
+ * Flattens a tuple into its components, through nested tuples and definitions. Any other formula is its own only
+ * component.
  */
 export function componentsOf(formula: Formula, lowering: Lowering): readonly Formula[] {
   if (formula.op === 'tuple') return formula.elements.flatMap((element) => componentsOf(element, lowering));
   if (formula.op !== 'call' || lowering.facts.isRecursive(formula.definition)) return [formula];
-  const body = bodyOf(formula.definition, formula.arguments, lowering);
+  const body = inlineCall(formula.definition, formula.arguments, lowering);
   const components = componentsOf(body, lowering);
   return components[0] === body && body.op !== 'variable' && body.op !== 'instanceVariable'
     ? [formula]
     : components;
 }
 
-/** `UNCHANGED e` written out: each component has the same value in the next state. */
-export function sameComponents(
-  { of: whole, span }: Formula<'unchanged'>,
+/** Expands `UNCHANGED e` to `c' = c` for each component c. */
+export function expandUnchanged(
+  { of: operand, span }: Formula<'unchanged'>,
   lowering: Lowering,
 ): Formula<'and' | 'or'> {
-  const items = componentsOf(whole, lowering).map((of) =>
+  const items = componentsOf(operand, lowering).map((of) =>
     builtin('=', [{ op: 'prime', of, span: of.span }, of], of.span),
   );
   return { op: 'and', items, span };

@@ -2,7 +2,7 @@ import { type Config, InputError } from '@synod/tla';
 import { unsupportedAt } from '../parse/syntax.js';
 import type { Modules } from '../resolve/load-modules.js';
 import { declaredBy } from '../resolve/override.js';
-import { type Facts, firstIn } from './facts.js';
+import { type StaticAnalysis, strictOperands } from './facts.js';
 import type { Definition, Formula } from './formula.js';
 import { contains } from './instance-variables.js';
 import type { Lowered } from './lower-specification.js';
@@ -17,12 +17,12 @@ function isGet(formula: Formula, keys: readonly string[]): boolean {
 }
 
 /** Whether a formula reads `TLCGet(key)`, directly or through definitions. */
-export function readsFigure(formula: Formula, key: string): boolean {
+export function readsTlcGet(formula: Formula, key: string): boolean {
   return contains(formula, (part) => isGet(part, [key]));
 }
 
 /** @throws InputError `tla-level` if the cfg file replaces a constant with a counter of the search, which is not constant */
-export function refuseChangingConstants(lowered: Lowered, modules: Modules, config: Config): void {
+export function rejectChangingConstants(lowered: Lowered, modules: Modules, config: Config): void {
   const declared = declaredBy(modules.get(lowered.name), modules);
   for (const { constant, operator, place } of config.substitutions) {
     if (!declared.includes(constant)) continue;
@@ -36,8 +36,8 @@ export function refuseChangingConstants(lowered: Lowered, modules: Modules, conf
 }
 
 /**
- * Refuses temporal properties and postconditions that cannot hold without a `TLCGet` value that will not be available to them, so
- * that the user does not wait for the search to learn it.
+ * Rejects temporal properties and postconditions that depend on a `TLCGet` value that will not be available to them.
+ * Call it before the search, so that the error is not reported only at the end.
  *
  * @throws InputError `tla-unsupported`
  */
@@ -45,7 +45,7 @@ export function refuseUnavailableFigures(lowered: Lowered, { postconditions = []
   const { facts } = lowered.lowering;
   for (const { name, temporal } of lowered.properties) {
     // A property that reads the queue is checked during the search.
-    if (temporal.some((part) => readsFigure(part, 'queue'))) continue;
+    if (temporal.some((part) => readsTlcGet(part, 'queue'))) continue;
     for (const part of temporal) {
       const read = unavoidableGet(part, [...counters, 'level', 'duration', 'stats'], facts, true);
       if (read) throw unsupportedAt(`\`${read.span.text}\` in the temporal property ${name}`, read.span);
@@ -79,9 +79,9 @@ function bodyNamed(name: string, { operators }: Lowered): Formula | undefined {
  * @param mustHold considers only evaluations that yield TRUE, which reach every conjunct
  */
 function unavoidableGet(
-  whole: Formula,
+  root: Formula,
   keys: readonly string[],
-  facts: Facts,
+  facts: StaticAnalysis,
   mustHold: boolean = false,
 ): Formula | undefined {
   const visited = { holding: new Set<Definition>(), evaluated: new Set<Definition>() };
@@ -90,7 +90,7 @@ function unavoidableGet(
     if (formula.op === 'and' && holds) return formula.items.flatMap((item) => find(item, true));
     if (formula.op === 'always' || formula.op === 'eventually') return find(formula.of, holds);
     if (formula.op === 'let') return find(formula.body, holds);
-    if (formula.op !== 'call') return firstIn(formula).flatMap((part) => find(part, false));
+    if (formula.op !== 'call') return strictOperands(formula).flatMap((part) => find(part, false));
     const { definition } = formula;
     const evaluated = facts.surely(definition.body);
     const inArguments = definition.parameters.flatMap((parameter, index) =>
@@ -101,5 +101,5 @@ function unavoidableGet(
     seen.add(definition);
     return [...inArguments, ...find(definition.body, holds)];
   };
-  return find(whole, mustHold)[0];
+  return find(root, mustHold)[0];
 }

@@ -12,12 +12,12 @@ async function check(units: string, cfg = ''): Promise<void> {
   checkLevels(link(modules, 'T', config), config);
 }
 
-describe('levels are those of SANY', () => {
-  it.each(taken)('%s is taken', async (units) => {
+describe('level checking agrees with SANY', () => {
+  it.each(taken)('accepts %s', async (units) => {
     await expect(check(units)).resolves.toBeUndefined();
   });
 
-  it.each(refused)('%s is refused', async (units) => {
+  it.each(refused)('rejects %s', async (units) => {
     const error: unknown = await check(units).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(InputError);
     const { code, place } = error as InputError;
@@ -28,7 +28,7 @@ describe('levels are those of SANY', () => {
   });
 });
 
-describe('an error of levels', () => {
+describe('a level error', () => {
   it.each([
     [
       "D == x''",
@@ -54,7 +54,7 @@ describe('an error of levels', () => {
     ['R(n) == R(n - 1)', '`R` is neither declared nor defined within itself (RECURSIVE can declare it)'],
     ['D == LET g(n) == g(n - 1) IN g(1)', '`g` is neither declared nor defined'],
     ['D == @', '`@` stands outside of EXCEPT'],
-  ])('%s says what, and why', async (units, message) => {
+  ])('in %s names the rule and the cause', async (units, message) => {
     await expect(check(units)).rejects.toThrow(message);
   });
 
@@ -70,13 +70,13 @@ describe('an error of levels', () => {
       'SYMMETRY State must be a constant (level 0) at most, and this has a state (level 1): `x`',
     ],
     ['CONSTANT c <- State', 'State, which replaces the constant c: it State must be a constant'],
-  ])('is one of the cfg file: %s', async (cfg, message) => {
+  ])('is located in the cfg file: %s', async (cfg, message) => {
     const error: unknown = await check('State == x = 1', cfg).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: 'tla-level', place: { file: 'T.cfg', line: 1 } });
     expect((error as InputError).message).toContain(message);
   });
 
-  it('is none of a cfg file that asks for what the formulas are', async () => {
+  it('is not reported if every formula in the cfg file has a valid level', async () => {
     const cfg =
       'INIT State\nNEXT Act\nINVARIANT State\nCONSTRAINT State\nACTION_CONSTRAINT Act\nVIEW State\nSYMMETRY Same\nPROPERTY Sp\nCONSTANTS c <- Same F <- Id';
     await expect(check('State == x = 1\nSame == {1}', cfg)).resolves.toBeUndefined();
@@ -110,7 +110,7 @@ D == ${text}`;
     expect(found).toBe(level);
   });
 
-  it('may be that of a recursive operator with an operator for an argument', async () => {
+  it('is inferred for a recursive higher-order operator', async () => {
     await expect(
       check(`RECURSIVE Fold(_, _, _)
 Fold(Op(_, _), base, S) == IF S = {} THEN base ELSE LET e == CHOOSE e \\in S : TRUE IN Op(e, Fold(Op, base, S \\ {e}))

@@ -2,176 +2,190 @@ import { InputError, type Place } from '@synod/tla';
 import {
   type Application,
   type Expression,
-  isOfBehaviours,
+  errorAt,
+  isTemporalConstruct,
   placeOf,
   type Span,
   subexpressions,
-  wrongAt,
 } from '../parse/syntax.js';
-import { type Level, language } from '../resolve/load-modules.js';
+import { type Level, languageOperators } from '../resolve/load-modules.js';
 import type { Context } from '../resolve/scope.js';
 
-/** The rule for arguments of an operator: it is found while the operator's body is looked at. */
-export interface Parameter {
-  most: Level;
-  /** Whether it may be no action, though it may be temporal. */
-  isNoAction: boolean;
+/** The constraints on an operator's argument, inferred from the operator's body. */
+export interface ParameterConstraint {
+  maxLevel: Level;
+  /** Whether the argument must not be an action, although it may be temporal. */
+  excludesActions: boolean;
 }
 
-/** The level of an expression, and what makes it so: a variable, a prime, a temporal operator. */
-export interface Found {
+/** The level of an expression, and its cause: a variable, a prime or a temporal operator. */
+export interface LevelInfo {
   readonly level: Level;
   readonly cause: Span | undefined;
-  /** The parameters that it is made of: it has the level of what stands for them, if that is higher. */
-  readonly from: ReadonlySet<Parameter>;
+  /** The parameters that it depends on. Its level is at least that of their arguments. */
+  readonly from: ReadonlySet<ParameterConstraint>;
 }
 
-export const constant: Found = { level: 0, cause: undefined, from: new Set() };
+export const constantLevel: LevelInfo = { level: 0, cause: undefined, from: new Set() };
 
 const names: readonly string[] = ['a constant', 'a state', 'an action', 'a temporal formula'];
 
 /** `an action (level 2)` */
-export function describe(level: Level): string {
+export function describeLevel(level: Level): string {
   return `${names[level]} (level ${level})`;
 }
 
 /** The highest of some levels, with the cause of the first that has it. */
-export function highest(found: readonly Found[]): Found {
-  const most = found.reduce((one, other) => (other.level > one.level ? other : one), constant);
+export function highest(found: readonly LevelInfo[]): LevelInfo {
+  const top = found.reduce((a, b) => (b.level > a.level ? b : a), constantLevel);
   const others = found.filter(({ from }) => from.size > 0);
-  return others.length === 0 ? most : { ...most, from: new Set(others.flatMap(({ from }) => [...from])) };
+  return others.length === 0 ? top : { ...top, from: new Set(others.flatMap(({ from }) => [...from])) };
 }
 
-/** An error about a level: what must not be, and what makes it so. */
-export function levelError(what: string, place: Place, { level, cause }: Omit<Found, 'from'>): InputError {
+/** A level error that names the violated rule and the cause. */
+export function levelError(
+  what: string,
+  place: Place,
+  { level, cause }: Omit<LevelInfo, 'from'>,
+): InputError {
   const because =
     cause === undefined
       ? ''
-      : `: \`${shorten(cause.text, 40, '...')}\` in line ${cause.line} of ${cause.file}`;
-  return new InputError('tla-level', `${what}, and this has ${describe(level)}${because}`, place);
+      : `: \`${truncate(cause.text, 40, '...')}\` in line ${cause.line} of ${cause.file}`;
+  return new InputError('tla-level', `${what}, and this has ${describeLevel(level)}${because}`, place);
 }
 
-export function shorten(text: string, most: number, more: string): string {
+export function truncate(text: string, maxLength: number, ellipsis: string): string {
   const line = text.replaceAll(/\s+/g, ' ');
-  return line.length > most ? line.slice(0, most) + more : line;
+  return line.length > maxLength ? line.slice(0, maxLength) + ellipsis : line;
 }
 
-/** A level, if it is not too high. */
-export function limit(
-  found: Found,
+/** Requires an expression to have at most this level, and constrains the parameters that it depends on. */
+export function requireLevel(
+  found: LevelInfo,
   span: Span,
   level: Level,
   what: string,
-  must: string = `${describe(level)} at most`,
-): Found {
-  if (found.level > level) throw levelError(`${what} must be ${must}`, placeOf(span), found);
-  for (const parameter of found.from) parameter.most = Math.min(parameter.most, level) as Level;
+  requirement: string = `${describeLevel(level)} at most`,
+): LevelInfo {
+  if (found.level > level) throw levelError(`${what} must be ${requirement}`, placeOf(span), found);
+  for (const parameter of found.from) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
   return found;
 }
 
-/** An argument, if it may stand for a parameter. */
-function allow(found: Found, { most, isNoAction }: Parameter, span: Span, what: string): void {
-  limit(found, span, isNoAction && found.level === 2 ? 1 : most, what);
-  if (isNoAction) for (const parameter of found.from) parameter.isNoAction = true;
+/** Checks an argument against the constraints of its parameter. */
+function checkArgument(
+  found: LevelInfo,
+  { maxLevel, excludesActions }: ParameterConstraint,
+  span: Span,
+  what: string,
+): void {
+  requireLevel(found, span, excludesActions && found.level === 2 ? 1 : maxLevel, what);
+  if (excludesActions) for (const parameter of found.from) parameter.excludesActions = true;
 }
 
-/** A temporal formula and an action cannot be joined: an action is one only as `[][A]_v` or `<><<A>>_v`. */
-export function keepApart(items: readonly Found[], span: Span, what: string): void {
+/**
+ * Rejects a mix of temporal formulas and actions. An action may occur in a temporal formula only as `[][A]_v` or
+ * `<><<A>>_v`.
+ */
+export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, what: string): void {
   const isTemporal = items.some(({ level }) => level === 3);
   const action = items.find(({ level }) => level === 2);
   if (isTemporal && action !== undefined) throw levelError(what, placeOf(span), action);
   for (const parameter of items.flatMap(({ from }) => [...from])) {
-    if (isTemporal) parameter.isNoAction = true;
-    if (action !== undefined) parameter.most = Math.min(parameter.most, 2) as Level;
+    if (isTemporal) parameter.excludesActions = true;
+    if (action !== undefined) parameter.maxLevel = Math.min(parameter.maxLevel, 2) as Level;
   }
 }
 
-/** An operator, as far as levels go. */
+/** The level signature of an operator. */
 export interface Operator {
-  /** For each parameter, how many parameters it has itself. */
+  /** The arity of each parameter. */
   readonly arities: readonly number[];
-  /** The level of an application; an InputError `tla-level` if an argument has too high a one. */
-  readonly apply: (operands: readonly Operand[], span: Span) => Found;
+  /** The level of an application. @throws InputError `tla-level` if the level of an argument is too high */
+  readonly apply: (operands: readonly Operand[], span: Span) => LevelInfo;
 }
 
-/** The operator of a definition. */
-export interface Defined extends Operator {
-  /** The level of its body, the parameters being constants; an InputError `tla-level` if it breaks a rule. */
-  readonly body: () => Found;
-  /** The rule for each argument, once its body has been looked at. */
-  readonly parameters: readonly Parameter[];
+/** The level signature of a definition. */
+export interface DefinedOperator extends Operator {
+  /**
+   * The level of its body if all arguments are constants. @throws InputError `tla-level` if the body violates a rule
+   */
+  readonly body: () => LevelInfo;
+  /** The constraints on each argument. Complete once `body` has been called. */
+  readonly parameters: readonly ParameterConstraint[];
 }
 
-/** The meaning of a name, or an argument. */
-export type Operand = Found | Operator;
+/** What a name or an argument denotes. */
+export type Operand = LevelInfo | Operator;
 
 export function isOperator(operand: Operand): operand is Operator {
   return 'apply' in operand;
 }
 
 /**
- * An operator without a definition.
+ * The level signature of a built-in operator.
  *
- * @param takes how many values, or for each parameter, how many parameters it has itself
- * @param most the highest level of its operands
- * @param least the level that it has at least
- * @param must how an error says what an operand must be
+ * @param takes the number of operands, or the arity of each
+ * @param maxLevel the highest level allowed for its operands
+ * @param minLevel the lowest level of its result
+ * @param requirement how an error message describes the allowed operands
  */
-export function builtin(
+export function builtinOperator(
   name: string,
   takes: number | readonly number[],
-  most: Level = 3,
-  least: Level = 0,
-  must?: string,
+  maxLevel: Level = 3,
+  minLevel: Level = 0,
+  requirement?: string,
 ): Operator {
   const arities = typeof takes === 'number' ? new Array<number>(takes).fill(0) : takes;
-  const isWord = arities.length === 1 && must === undefined;
+  const isUnary = arities.length === 1 && requirement === undefined;
   return {
     arities,
     apply: (operands, span) => {
       const found = operands.map((operand, index) => {
         if (isOperator(operand)) {
-          const constants = operand.arities.map(() => constant);
+          const constants = operand.arities.map(() => constantLevel);
           return operand.apply(constants, span);
         }
-        const what = isWord ? `what \`${name}\` is applied to` : `argument ${index + 1} of \`${name}\``;
-        return limit(operand, span, most, what, must);
+        const what = isUnary ? `what \`${name}\` is applied to` : `argument ${index + 1} of \`${name}\``;
+        return requireLevel(operand, span, maxLevel, what, requirement);
       });
-      const itself = { ...constant, level: least, cause: span };
+      const itself = { ...constantLevel, level: minLevel, cause: span };
       return name === 'ENABLED' ? itself : highest([...found, itself]);
     },
   };
 }
 
 /**
- * The operator of a definition. Its body is looked at once, and tells what may stand for each parameter; with operators as
- * arguments, it is looked at once more with these. One that uses itself is looked at until nothing changes.
+ * The level signature of a definition. The body is analysed once to infer the constraints on the parameters, and again
+ * for each application with operator arguments. A recursive body is analysed until a fixed point is reached.
  *
- * @param look finds the level of the body, given those of the parameters
+ * @param analyse computes the level of the body from the levels of the arguments
  */
-export function defined(
+export function definedOperator(
   name: string,
   arities: readonly number[],
-  look: (operands: readonly Operand[]) => Found,
-): Defined {
-  const parameters = arities.map((): Parameter => ({ most: 3, isNoAction: false }));
+  analyse: (operands: readonly Operand[]) => LevelInfo,
+): DefinedOperator {
+  const parameters = arities.map((): ParameterConstraint => ({ maxLevel: 3, excludesActions: false }));
   const formals = parameters.map((parameter, index): Operand => {
     const arity = arities[index] as number;
-    return arity === 0 ? { ...constant, from: new Set([parameter]) } : builtin('', arity);
+    return arity === 0 ? { ...constantLevel, from: new Set([parameter]) } : builtinOperator('', arity);
   });
-  let [found, isBusy, isRecursive] = [constant, false, false];
+  let [found, isAnalysing, isRecursive] = [constantLevel, false, false];
   let isKnown = false;
-  const body = (): Found => {
-    isRecursive ||= isBusy;
-    if (isBusy || isKnown) return found;
-    isBusy = true;
+  const body = (): LevelInfo => {
+    isRecursive ||= isAnalysing;
+    if (isAnalysing || isKnown) return found;
+    isAnalysing = true;
     let [before, now] = ['', ''];
     do {
       before = now;
-      found = look(formals);
+      found = analyse(formals);
       if (isRecursive) now = JSON.stringify([found.level, found.from.size, parameters]);
     } while (now !== before);
-    [isBusy, isKnown] = [false, true];
+    [isAnalysing, isKnown] = [false, true];
     return found;
   };
   return {
@@ -179,39 +193,39 @@ export function defined(
     parameters,
     body,
     apply: (operands, span) => {
-      const { from, ...own } = body();
-      if (!isBusy && operands.some(isOperator)) {
-        isBusy = true;
-        const result = withArguments(name, span, () => look(operands));
-        isBusy = false;
+      const { from, ...bodyLevel } = body();
+      if (!isAnalysing && operands.some(isOperator)) {
+        isAnalysing = true;
+        const result = withArguments(name, span, () => analyse(operands));
+        isAnalysing = false;
         return result;
       }
-      const given = operands.flatMap((operand, index) => {
-        const parameter = parameters[index] as Parameter;
+      const actuals = operands.flatMap((operand, index) => {
+        const parameter = parameters[index] as ParameterConstraint;
         if (isOperator(operand)) return [];
-        allow(operand, parameter, span, `argument ${index + 1} of \`${name}\``);
+        checkArgument(operand, parameter, span, `argument ${index + 1} of \`${name}\``);
         return from.has(parameter) ? [operand] : [];
       });
-      const around = new Set([...from].filter((parameter) => !parameters.includes(parameter)));
-      return highest([...given, { ...own, from: around }]);
+      const outer = new Set([...from].filter((parameter) => !parameters.includes(parameter)));
+      return highest([...actuals, { ...bodyLevel, from: outer }]);
     },
   };
 }
 
-function withArguments(name: string, span: Span, look: () => Found): Found {
+function withArguments(name: string, span: Span, analyse: () => LevelInfo): LevelInfo {
   try {
-    return look();
+    return analyse();
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'tla-level') throw error;
-    throw wrongAt(span, `\`${name}\` cannot have these arguments: ${error.message}`, 'tla-level');
+    throw errorAt(span, `\`${name}\` cannot have these arguments: ${error.message}`, 'tla-level');
   }
 }
 
-/** Expressions that may have temporal formulas as parts, though not in the sets of bound variables. */
-const ofFormulas = /^(?:conjunction|disjunction|if|case|record|opaque|all|exists|function)$/;
+/** The kinds of expressions that may contain temporal formulas, except in the sets of their bound variables. */
+const temporalContainers = /^(?:conjunction|disjunction|if|case|record|opaque|all|exists|function)$/;
 
-/** The highest level of a part of an expression, and what that part is. */
-export function mostOf(part: Expression, expression: Expression): readonly [Level, string] {
+/** The highest level allowed for a subexpression, and its description for an error message. */
+export function maxLevelOfPart(part: Expression, expression: Expression): readonly [Level, string] {
   const { type } = expression;
   const step = type === 'opaque' ? expression.fairness : expression;
   if (step !== undefined && 'subscript' in step) {
@@ -220,44 +234,47 @@ export function mostOf(part: Expression, expression: Expression): readonly [Leve
   }
   const binds = 'bounds' in expression || 'bound' in expression;
   if (binds && part !== expression.body) return [2, 'the set of a bound variable'];
-  if (ofFormulas.test(type)) return [3, ''];
+  if (temporalContainers.test(type)) return [3, ''];
   if (type === 'choose') return [2, 'what CHOOSE asks for'];
   return [2, binds ? 'what a set is made of' : 'a part of a value'];
 }
 
-/** Whether the module of an INSTANCE speaks of constants only: it has no variables, and no primes or temporal formulas. */
-export function isConstant(context: Context): boolean {
+/** Whether an instantiated module is a constant module: it has no variables, primes or temporal formulas. */
+export function isConstantModule(context: Context): boolean {
   const units = [...context.scopes.values()].flatMap(({ module }) => module.units);
-  const inner = context.instances.filter(({ around }) => around.context === context);
+  const inner = context.instances.filter(({ around: outer }) => outer.context === context);
   return (
     !units.some(({ type }) => type === 'variables') &&
-    !units.some((unit) => unit.type === 'definition' && isOfStates(unit.body)) &&
-    inner.every(isConstant)
+    !units.some((unit) => unit.type === 'definition' && isNonConstant(unit.body)) &&
+    inner.every(isConstantModule)
   );
 }
 
-function isOfStates(expression: Expression): boolean {
+function isNonConstant(expression: Expression): boolean {
   const { type } = expression;
-  if (type === 'box' || type === 'angle' || (type === 'opaque' && isOfBehaviours(expression))) return true;
-  const word = type === 'apply' && expression.path.length === 0 ? language.get(expression.name) : undefined;
-  return (word?.least ?? 0) > 0 || subexpressions(expression).some(isOfStates);
+  if (type === 'box' || type === 'angle' || (type === 'opaque' && isTemporalConstruct(expression)))
+    return true;
+  const rule =
+    type === 'apply' && expression.path.length === 0 ? languageOperators.get(expression.name) : undefined;
+  return (rule?.minLevel ?? 0) > 0 || subexpressions(expression).some(isNonConstant);
 }
 
-/** `[]` takes `[A]_v` and no other action, `<>` takes `<<A>>_v`, the others none. */
+/** `[]` accepts no action but `[A]_v`, `<>` none but `<<A>>_v`, and the other temporal operators none at all. */
 export function checkTemporal(
-  { name, arguments: given, span }: Application,
-  operands: readonly Found[],
+  { name, arguments: actuals, span }: Application,
+  operands: readonly LevelInfo[],
 ): void {
   const what =
     { '[]': '`[]` takes of actions `[A]_v` only', '<>': '`<>` takes of actions `<<A>>_v` only' }[name] ??
     `\`${name}\` takes no action`;
   const form = { '[]': 'box', '<>': 'angle' }[name];
   operands.forEach((operand, index) => {
-    if (given[index]?.type !== form) keepApart([operand, { ...constant, level: 3 }], span, what);
+    if (actuals[index]?.type !== form)
+      rejectActionInTemporal([operand, { ...constantLevel, level: 3 }], span, what);
   });
 }
 
-export function checkJoined(operator: string, items: readonly Found[], span: Span): void {
-  const what = `what \`${operator}\` joins with a temporal formula must be ${describe(1)} or temporal itself`;
-  keepApart(items, span, what);
+export function checkJunction(operator: string, items: readonly LevelInfo[], span: Span): void {
+  const what = `what \`${operator}\` joins with a temporal formula must be ${describeLevel(1)} or temporal itself`;
+  rejectActionInTemporal(items, span, what);
 }

@@ -14,8 +14,8 @@ async function formulasOf(text: string, modules: { readonly [name: string]: stri
   return stepFormulas(await loadModules('T', (name) => Promise.resolve(all[name])), 'T');
 }
 
-describe('an action of an INSTANCE with arguments', () => {
-  it('is written out where it has no name', async () => {
+describe('an action of a parameterized INSTANCE', () => {
+  it('is inlined where it cannot be named', async () => {
     const text = `---- MODULE T ----
 EXTENDS Naturals
 VARIABLE x
@@ -36,14 +36,14 @@ Next == \\E s \\in {1, 2} : Jump(s) \\/ Local(s)
     expect(formulas.occurrences('Jump')?.map(({ step }) => step(undefined))).toEqual([
       '(\\E s \\in {1, 2} : Jump(s))',
     ]);
-    const ways = (action: string) => formulas.occurrences(action)?.map(({ step }) => step(undefined));
-    expect(ways('I!Up')).toEqual(["(\\E s \\in {1, 2} : (x' = (x + (s * 2))))"]);
-    expect(ways('J!Up')).toEqual(["(\\E s \\in {1, 2} : (x' = (x + (s * 3))))"]);
-    expect(ways('Up')).toBeUndefined();
+    const stepsOf = (action: string) => formulas.occurrences(action)?.map(({ step }) => step(undefined));
+    expect(stepsOf('I!Up')).toEqual(["(\\E s \\in {1, 2} : (x' = (x + (s * 2))))"]);
+    expect(stepsOf('J!Up')).toEqual(["(\\E s \\in {1, 2} : (x' = (x + (s * 3))))"]);
+    expect(stepsOf('Up')).toBeUndefined();
   });
 });
 
-it('two instances of a module have actions of their own', async () => {
+it('two instances of a module have distinct actions', async () => {
   const formulas = await formulasOf(
     `---- MODULE T ----
 EXTENDS Naturals

@@ -6,7 +6,7 @@ CONSTANTS S, F(_)
 VARIABLES x, y
 Apply(Op(_, _), a, b) == Op(a, b)`;
 
-/** A next-state relation as it is printed where some names are taken. */
+/** Prints a next-state relation, with some names reserved. */
 async function printed(next: string, taken: readonly string[] = []): Promise<string> {
   const text = `---- MODULE T ----\n${units}\nSpec == x = 1 /\\ [][\n${next}]_x\n====`;
   const modules = await loadModules('T', (name) => Promise.resolve(name === 'T' ? text : undefined));
@@ -59,18 +59,18 @@ describe('print', () => {
                  IN f(3) = x`,
       '(LET RECURSIVE f(_) f(n) == (IF (n = 0) THEN 0 ELSE f((n - 1))) IN (f(3) = x))',
     ],
-  ])('writes %s on one line, and that as it is', async (formula, expected) => {
+  ])('prints %s on one line, and printing the result changes nothing', async (formula, expected) => {
     expect(await printed(formula)).toBe(expected);
     expect(await printed(expected)).toBe(expected);
   });
 
-  it('writes a function that uses itself as one of its own', async () => {
+  it('prints a recursive function as a nested LET', async () => {
     expect(await printed(String.raw`LET f[n \in S] == IF n = 0 THEN 1 ELSE f[n - 1] IN x = f[3]`)).toBe(
       String.raw`(LET f == (LET f_[n \in S] == (IF (n = 0) THEN 1 ELSE f_[(n - 1)]) IN f_) IN (x = f[3]))`,
     );
   });
 
-  it('renames what is bound where the name is taken', async () => {
+  it('renames bound names that are reserved', async () => {
     const next = String.raw`\E a \in {1} : LET b == a IN \A c \in {b} : c = x`;
     expect(await printed(next, ['a', 'b', 'b_'])).toBe(
       String.raw`(\E a_ \in {1} : (LET b__ == a_ IN (\A c \in {b__} : (c = x))))`,

@@ -1,22 +1,25 @@
 import { key } from '@synod/tla';
 import type { Definition, Formula, FormulaBound, Local } from '../formula/formula.js';
 import type { Lowering } from '../formula/place.js';
-import { bodyOf } from '../formula/place.js';
+import { inlineCall } from '../formula/place.js';
 import { unsupportedAt } from '../parse/syntax.js';
-import { partsOf } from '../steps/step-plan.js';
+import { subformulas } from '../steps/step-plan.js';
 
-/** The names that a text can use where it stands, and what is needed to write out all else. */
-export interface Names {
-  /** The text of a bound name, of a definition, or of an operator by its one name. It may depend on the names around it. */
-  readonly texts: ReadonlyMap<Local | Definition | string, string | ((around: Names) => string)>;
+/** The names that printed text can refer to. Everything else is inlined. */
+export interface PrintScope {
+  /**
+   * The text of a local, a definition, or a built-in operator by its canonical name. It may depend on the names in
+   * scope.
+   */
+  readonly texts: ReadonlyMap<Local | Definition | string, string | ((scope: PrintScope) => string)>;
   readonly variables: readonly string[];
-  /** Names that nothing new may have. */
+  /** Names that must not be bound. */
   readonly taken: ReadonlySet<string>;
   readonly lowering: Lowering;
 }
 
-/** The text before, between and behind the parts of a formula. */
-const signs = {
+/** The text before, between and after the operands of a formula. */
+const delimiters = {
   and: ['(', ' /\\ ', ')'],
   or: ['(', ' \\/ ', ')'],
   product: ['(', ' \\X ', ')'],
@@ -31,12 +34,12 @@ const signs = {
 } as const;
 
 /**
- * Writes a formula as TLA+: on one line, in parentheses wherever another operator might stand beside it, with bound names
- * changed where they are taken. A definition that has no name there is written out.
+ * Prints a formula as TLA+ on one line, fully parenthesized. Bound names are renamed to avoid clashes, and definitions
+ * that have no name in scope are inlined.
  *
- * @throws InputError `tla-unsupported` for what has no text of its own, or cannot be said there
+ * @throws InputError `tla-unsupported` for a formula that cannot be expressed in that scope
  */
-export function print(formula: Formula, names: Names): string {
+export function print(formula: Formula, names: PrintScope): string {
   const text = (inner: Formula): string => print(inner, names);
   switch (formula.op) {
     case 'constant': {
@@ -52,8 +55,8 @@ export function print(formula: Formula, names: Names): string {
       return printUse(formula, names);
     case 'record':
     case 'recordSet': {
-      const sign = formula.op === 'record' ? '|->' : ':';
-      return `[${formula.fields.map(({ name, value }) => `${name} ${sign} ${text(value)}`).join(', ')}]`;
+      const separator = formula.op === 'record' ? '|->' : ':';
+      return `[${formula.fields.map(({ name, value }) => `${name} ${separator} ${text(value)}`).join(', ')}]`;
     }
     case 'except': {
       const updates = formula.updates.map(({ path, old, value }) => {
@@ -73,15 +76,15 @@ export function print(formula: Formula, names: Names): string {
       return printLet(formula, names);
     default: {
       if ('body' in formula) return printBinder(formula, names);
-      const [before, between, behind] = signs[formula.op as keyof typeof signs];
-      return before + partsOf(formula).map(text).join(between) + behind;
+      const [before, between, after] = delimiters[formula.op as keyof typeof delimiters];
+      return before + subformulas(formula).map(text).join(between) + after;
     }
   }
 }
 
 type Binder = Exclude<Extract<Formula, { readonly body: Formula }>, { readonly op: 'let' }>;
 
-function printBinder(formula: Binder, names: Names): string {
+function printBinder(formula: Binder, names: PrintScope): string {
   if (formula.op === 'lambda') {
     const inner = withNames(formula.parameters, names);
     return `LAMBDA ${formula.parameters.map((local) => inner.texts.get(local)).join(', ')} : ${print(formula.body, inner)}`;
@@ -89,74 +92,74 @@ function printBinder(formula: Binder, names: Names): string {
   const bounds = 'bound' in formula ? [formula.bound] : formula.bounds;
   const self = formula.op === 'function' ? formula.self : undefined;
   const inner = withNames([...(self ? [self] : []), ...bounds.flatMap(({ locals }) => locals)], names);
-  const [among, body] = [printBounds(bounds, inner), print(formula.body, inner)];
+  const [boundsText, body] = [printBounds(bounds, inner), print(formula.body, inner)];
   switch (formula.op) {
     case 'filter':
-      return `{${among} : ${body}}`;
+      return `{${boundsText} : ${body}}`;
     case 'map':
-      return `{${body} : ${among}}`;
+      return `{${body} : ${boundsText}}`;
     case 'function': {
       const name = self && inner.texts.get(self);
       return typeof name === 'string'
-        ? `(LET ${name}[${among}] == ${body} IN ${name})`
-        : `[${among} |-> ${body}]`;
+        ? `(LET ${name}[${boundsText}] == ${body} IN ${name})`
+        : `[${boundsText} |-> ${body}]`;
     }
     default:
-      return `(${{ forall: '\\A', exists: '\\E', choose: 'CHOOSE' }[formula.op]} ${among} : ${body})`;
+      return `(${{ forall: '\\A', exists: '\\E', choose: 'CHOOSE' }[formula.op]} ${boundsText} : ${body})`;
   }
 }
 
-/** The sets do not use the names that are bound, but nothing in them may have these names either. */
-function printBounds(bounds: readonly FormulaBound[], inner: Names): string {
+/** The bound names are not in scope in the sets, but the sets must not rebind them either. */
+function printBounds(bounds: readonly FormulaBound[], inner: PrintScope): string {
   const texts = bounds.map(({ locals, tuple, set }) => {
-    const written = locals.map((local) => inner.texts.get(local)).join(', ');
-    return `${tuple ? `<<${written}>>` : written} \\in ${print(set, inner)}`;
+    const boundNames = locals.map((local) => inner.texts.get(local)).join(', ');
+    return `${tuple ? `<<${boundNames}>>` : boundNames} \\in ${print(set, inner)}`;
   });
   return texts.join(', ');
 }
 
-function printLet({ definitions, body }: Formula<'let'>, names: Names): string {
+function printLet({ definitions, body }: Formula<'let'>, names: PrintScope): string {
   const inner = withNames(definitions, names);
-  const head = (one: Definition | Local, around: Names, parameters: readonly string[]): string =>
-    applied(around.texts.get(one) as string, parameters);
-  const announced = definitions
+  const head = (item: Definition | Local, scope: PrintScope, parameters: readonly string[]): string =>
+    printApplication(scope.texts.get(item) as string, parameters);
+  const recursive = definitions
     .filter((definition) => names.lowering.facts.isRecursive(definition))
-    .map((definition) => head(definition, inner, blanks(definition.parameters.length)));
+    .map((definition) => head(definition, inner, placeholders(definition.parameters.length)));
   const texts = definitions.map((definition) => {
     const within = withNames(definition.parameters, inner);
-    const parameters = definition.parameters.map((local) => head(local, within, blanks(local.arity)));
+    const parameters = definition.parameters.map((local) => head(local, within, placeholders(local.arity)));
     return `${head(definition, inner, parameters)} == ${print(definition.body, within)}`;
   });
-  const first = announced.length === 0 ? '' : `RECURSIVE ${announced.join(', ')} `;
+  const first = recursive.length === 0 ? '' : `RECURSIVE ${recursive.join(', ')} `;
   return `(LET ${first}${texts.join(' ')} IN ${print(body, inner)})`;
 }
 
-/** The parameters of an operator that is only announced: `Op(_, _)`. */
-function blanks(count: number): readonly string[] {
+/** The parameters of an operator declaration: `Op(_, _)`. */
+function placeholders(count: number): readonly string[] {
   return new Array<string>(count).fill('_');
 }
 
-/** Gives names to what is bound, each a word that means nothing else there. */
-function withNames(bound: readonly (Local | Definition)[], names: Names): Names {
+/** Chooses an unused name for each bound name. */
+function withNames(bound: readonly (Local | Definition)[], names: PrintScope): PrintScope {
   const texts = new Map(names.texts);
   const used = new Set(texts.values());
-  for (const one of bound) {
-    // An operator may have signs for its name, and its operands `1!`.
-    let name = /\W/.test(one.name) ? 'x' : one.name;
+  for (const item of bound) {
+    // An operator may have a symbol as its name, and its parameters may be named `1!`.
+    let name = /\W/.test(item.name) ? 'x' : item.name;
     while (names.taken.has(name) || used.has(name)) name += '_';
     used.add(name);
-    texts.set(one, name);
+    texts.set(item, name);
   }
   return { ...names, texts };
 }
 
-/** Within an update of EXCEPT, `@` is the old value there, and no other one. */
-function withOld(old: Local, names: Names): Names {
+/** Inside an EXCEPT update, `@` refers only to that update's old value. */
+function withOld(old: Local, names: PrintScope): PrintScope {
   const others = [...names.texts].filter(([, text]) => text !== '@');
   return { ...names, texts: new Map([...others, [old, '@']]) };
 }
 
-function printUse(formula: Formula<'local' | 'operator' | 'call' | 'builtin'>, names: Names): string {
+function printUse(formula: Formula<'local' | 'operator' | 'call' | 'builtin'>, names: PrintScope): string {
   const { span } = formula;
   const used =
     formula.op === 'call' ? formula.definition : formula.op === 'builtin' ? formula.name : formula.local;
@@ -164,24 +167,24 @@ function printUse(formula: Formula<'local' | 'operator' | 'call' | 'builtin'>, n
   const name = names.texts.get(used);
   if (typeof name === 'function') return name(names);
   const texts = (): readonly string[] => operands.map((operand) => print(operand, names));
-  if (name !== undefined) return applied(name, texts());
+  if (name !== undefined) return printApplication(name, texts());
   if (formula.op === 'local') throw unsupportedAt('`@` in an argument', span);
   if (formula.op !== 'call') {
     throw unsupportedAt(`\`${span.text}\`, which cannot be written outside of its module,`, span);
   }
   const { definition } = formula;
-  // One that uses itself needs a name.
+  // A recursive definition cannot be inlined.
   const isRecursive = names.lowering.facts.isRecursive(definition);
-  const whole: Formula = isRecursive
+  const expanded: Formula = isRecursive
     ? { op: 'let', definitions: [definition], body: formula, span }
-    : bodyOf(definition, operands, names.lowering);
-  return print(whole, names);
+    : inlineCall(definition, operands, names.lowering);
+  return print(expanded, names);
 }
 
 const prefixes: ReadonlySet<string> = new Set(['SUBSET', 'UNION', 'DOMAIN']);
 
 /** `Op(a, b)`, `V!+(a, b)`, `a + b`, `~a`, `a^+`. */
-function applied(name: string, operands: readonly string[]): string {
+function printApplication(name: string, operands: readonly string[]): string {
   const [first, second] = operands;
   if (first === undefined) return name;
   if (/^\w/.test(name) && !prefixes.has(name)) return `${name}(${operands.join(', ')})`;

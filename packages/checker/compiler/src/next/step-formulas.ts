@@ -1,149 +1,165 @@
 import { type Config, InputError, type Place as TextPlace } from '@synod/tla';
-import { definitionOf, lowerExpression } from '../formula/expression.js';
-import type { Facts } from '../formula/facts.js';
+import { lowerDefinition, lowerExpression } from '../formula/expression.js';
+import type { StaticAnalysis } from '../formula/facts.js';
 import {
   builtin,
   constant,
   type Definition,
   type Formula,
+  getOrCompute,
   localUse,
-  memo,
   newDefinition,
   newLocal,
 } from '../formula/formula.js';
 import { definitionNamed } from '../formula/lower.js';
-import { nextOf, propertyOf } from '../formula/lower-specification.js';
-import { bodyOf, type Lowering, loweringOf, type Place, topOf } from '../formula/place.js';
+import { nextStateRelation, splitProperty } from '../formula/lower-specification.js';
+import {
+  createLowering,
+  type Environment,
+  inlineCall,
+  type Lowering,
+  moduleEnvironment,
+} from '../formula/place.js';
 import { checkLevels } from '../level/check.js';
 import { type Expression, startOf } from '../parse/syntax.js';
 import { type Linked, link } from '../resolve/link.js';
 import type { Modules } from '../resolve/load-modules.js';
-import { language } from '../resolve/load-modules.js';
+import { languageOperators } from '../resolve/load-modules.js';
 import { callOf } from '../resolve/scope.js';
 import { lazily } from '../values/item.js';
-import { type Names, print } from './print.js';
+import { type PrintScope, print } from './print.js';
 
-/** A way in which a formula takes an action. */
+/** One occurrence of an action in the next-state relation. */
 export interface Occurrence {
-  /** The texts of the arguments, one for each of its parameters. */
+  /** The text of each argument. */
   readonly arguments: readonly string[];
   /**
-   * The formula of those of its steps that take the action in this way, on one line.
+   * Returns a one-line formula for the steps of Next that take the action through this occurrence.
    *
-   * @param condition on the arguments; nothing for none
+   * @param condition an additional condition on the arguments, if any
    */
   readonly step: (condition: string | undefined) => string;
 }
 
-/** Which formulas say how a module moves, by name, as a cfg file does. `Init` and `Next` if there is none. */
+/** The names of the formulas that define a model's behaviour, as in a cfg file. The defaults are `Init` and `Next`. */
 export interface SpecificationNames extends Partial<Pick<Config, 'specification' | 'init' | 'next'>> {
-  /** Where the cfg file has each name, for messages. */
+  /** The location of each name in the cfg file, for error messages. */
   readonly places?: ReadonlyMap<string, TextPlace> | undefined;
 }
 
-/** The parts of a specification as texts for a module that extends its root. */
+/** The parts of a specification as TLA+ text, for use in a module that extends its root. */
 export interface StepFormulas {
-  /** The variables of the root, in the order of their declaration. */
+  /** The variables of the root module, in declaration order. */
   readonly variables: readonly string[];
-  /** Its constants, operators among them left out. */
+  /** Its constants, excluding constant operators. */
   readonly constants: readonly string[];
   readonly init: string;
   readonly next: string;
-  /** The name that Next has among `actions`; nothing if it is a formula without one. */
+  /** The name of Next in `actions`. Undefined if the next-state relation is an anonymous formula. */
   readonly nextName?: string | undefined;
-  /** The parameters of each action that Next is made of, and of Next, which may be taken for one. */
+  /** The parameter names of each action of Next, and of Next itself. */
   readonly actions: ReadonlyMap<string, readonly string[]>;
-  /** The operators of a state without parameters, the nearest first, by the names that reach them, such as `V!chosen`. */
+  /**
+   * The qualified names of the state functions without parameters, such as `V!chosen`, with those of the root module
+   * first.
+   */
   readonly operators: readonly string[];
   /**
-   * The ways in which Next takes an action; nothing if it is none of `actions`.
+   * The occurrences of an action in Next. Undefined if it is not one of `actions`.
    *
-   * @throws InputError `tla-unsupported` if it cannot be taken out of Next
+   * @throws InputError `tla-unsupported` if the action cannot be extracted from Next
    */
   occurrences(action: string): readonly Occurrence[] | undefined;
 }
 
 /**
- * Takes a specification apart: Init, Next, and the actions that Next is made of.
+ * Splits a specification into Init, Next, and the actions of Next.
  *
- * @param modules what {@link loadModules} gave
- * @param taken names that nothing in the texts may introduce, besides those of the root
- * @throws InputError `tla-unknown-name`, `tla-unsupported`, and what is wrong with the modules' names
+ * @param modules the result of {@link loadModules}
+ * @param reserved names that the printed formulas must not bind, in addition to those of the root module
+ * @throws InputError `tla-unknown-name`, `tla-unsupported`, and the errors of name resolution
  */
 export function stepFormulas(
   modules: Modules,
   root: string,
   names: SpecificationNames = {},
-  taken: Iterable<string> = [],
+  reserved: Iterable<string> = [],
 ): StepFormulas {
-  const { linked, known, init, next, whole, within, actions } = takenApart(modules, root, names, taken);
-  const { lowering } = known;
+  const { linked, printScope, init, next, nextName, within, actions } = splitActions(
+    modules,
+    root,
+    names,
+    reserved,
+  );
+  const { lowering } = printScope;
   const { facts } = lowering;
-  const text = lazily(() => print(next, known));
-  const isOfState = ({ parameters, body }: Definition): boolean =>
+  const text = lazily(() => print(next, printScope));
+  const isStateFunction = ({ parameters, body }: Definition): boolean =>
     parameters.length === 0 && facts.reads(body).next.size === 0 && !facts.isTemporal(body);
   return {
     variables: linked.variables,
     constants: linked.constants.filter(({ arity }) => arity === 0).map(({ name }) => name),
     get init() {
-      return init.map((formula) => print(formula, known)).join(' /\\ ') || 'TRUE';
+      return init.map((formula) => print(formula, printScope)).join(' /\\ ') || 'TRUE';
     },
     get next() {
       return text();
     },
-    nextName: whole,
+    nextName,
     actions,
     operators: [...lowering.names].flatMap(([entity, name]) =>
-      entity.type === 'definition' && isOfState(definitionOf(entity, lowering)) ? [name] : [],
+      entity.type === 'definition' && isStateFunction(lowerDefinition(entity, lowering)) ? [name] : [],
     ),
     occurrences: (action) => {
-      if (whole === action) return [{ arguments: [], step: text }];
+      if (nextName === action) return [{ arguments: [], step: text }];
       if (!actions.has(action)) return undefined;
-      return waysIn(within, lowering)
-        .filter((way) => way.action === action)
-        .map((way) => occurrenceOf(way, known));
+      return actionPaths(within, lowering)
+        .filter((path) => path.action === action)
+        .map((path) => occurrenceOf(path, printScope));
     },
   };
 }
 
-function takenApart(modules: Modules, root: string, names: SpecificationNames, taken: Iterable<string>) {
+function splitActions(modules: Modules, root: string, names: SpecificationNames, reserved: Iterable<string>) {
   const linked = link(modules, root);
   checkLevels(linked);
-  const known = namesIn(linked, taken);
-  const { lowering } = known;
-  const { init, next } = movesOf(names, linked, known);
+  const printScope = rootPrintScope(linked, reserved);
+  const { lowering } = printScope;
+  const { init, next } = initAndNext(names, linked, printScope);
   const isNamed = next.op === 'call' && next.arguments.length === 0;
-  const whole = isNamed ? next.definition.action : undefined;
+  const nextName = isNamed ? next.definition.action : undefined;
   const within = isNamed ? next.definition.body : next;
   const actions = new Map<string, readonly string[]>();
-  for (const { action, taken: use } of waysIn(within, lowering, new Set()))
-    memo(actions, action, () => use.definition.parameters.map(({ name }) => name));
-  if (whole !== undefined) actions.set(whole, []);
-  return { linked, known, init, next, whole, within, actions };
+  for (const { action, call: use } of actionPaths(within, lowering, new Set()))
+    getOrCompute(actions, action, () => use.definition.parameters.map(({ name }) => name));
+  if (nextName !== undefined) actions.set(nextName, []);
+  return { linked, printScope, init, next, nextName, within, actions };
 }
 
 /**
- * The actions that Next is made of, and Next itself, with the names of their parameters.
+ * Maps each action of Next, and Next itself, to the names of its parameters.
  *
  * @param names as for {@link stepFormulas}
- * @throws InputError as {@link stepFormulas}
+ * @throws InputError as {@link stepFormulas} does
  */
 export function actionFormals(
   modules: Modules,
   root: string,
   names: SpecificationNames = {},
 ): ReadonlyMap<string, readonly string[]> {
-  return takenApart(modules, root, names, []).actions;
+  return splitActions(modules, root, names, []).actions;
 }
 
-/** The names that a module extending this one can write: its own, those of its instances, and those of the language. */
-function namesIn({ scope, variables, constants }: Linked, taken: Iterable<string>) {
-  const lowering = loweringOf(new Map(), scope, lowerLeniently);
-  const texts = new Map<Definition | string, string>(Array.from(language.keys(), (name) => [name, name]));
+/** The names that a module extending the root can use: those of the root, of its instances, and of the language. */
+function rootPrintScope({ scope, variables, constants }: Linked, reserved: Iterable<string>) {
+  const lowering = createLowering(new Map(), scope, lowerLeniently);
+  const texts = new Map<Definition | string, string>(
+    Array.from(languageOperators.keys(), (name) => [name, name]),
+  );
   for (const entity of constants) {
     const { name, arity, span } = entity;
     const parameters = Array.from({ length: arity }, () => newLocal(lowering, name));
-    // A constant has no value here: it stands for its name.
+    // Constants have no values here, so each is lowered to a definition that prints as its name.
     const definition = { ...newDefinition(lowering, name, constant(false, span)), parameters, inner: false };
     lowering.known.set(entity, definition);
     texts.set(definition, name);
@@ -151,117 +167,123 @@ function namesIn({ scope, variables, constants }: Linked, taken: Iterable<string
   for (const [entity, name] of lowering.names) {
     if (entity.type === 'standard') texts.set(entity.name, name);
     if (entity.type === 'unsupported') texts.set(name, name);
-    if (entity.type === 'definition') texts.set(definitionOf(entity, lowering), name);
+    if (entity.type === 'definition') texts.set(lowerDefinition(entity, lowering), name);
   }
-  return { texts, variables, taken: new Set([...scope.names.keys(), ...taken]), lowering };
+  return { texts, variables, taken: new Set([...scope.names.keys(), ...reserved]), lowering };
 }
 
-/** Something that this package cannot evaluate does no harm where only its name is written: TLC may know it, or never come to it. */
-function lowerLeniently(expression: Expression, place: Place): Formula {
+/**
+ * Tolerates unsupported constructs. They are harmless if only their name is printed: TLC may support them, or never
+ * evaluate them.
+ */
+function lowerLeniently(expression: Expression, env: Environment): Formula {
   const { type, span } = expression;
-  const isKnown = type !== 'apply' || place.scope.names.get(expression.name)?.type !== 'unsupported';
+  const isKnown = type !== 'apply' || env.scope.names.get(expression.name)?.type !== 'unsupported';
   if (!isKnown && expression.path.length === 0) {
-    const operands = expression.arguments.map((operand) => lowerLeniently(operand, place));
+    const operands = expression.arguments.map((operand) => lowerLeniently(operand, env));
     return builtin(expression.name, operands, span);
   }
   try {
-    return lowerExpression(expression, place);
+    return lowerExpression(expression, env);
   } catch (error) {
     if (!(error instanceof InputError) || error.code !== 'tla-unsupported') throw error;
     return builtin('unsupported', [], span);
   }
 }
 
-/** The text of a way to take an action, and a condition beside the action, which has the names that are bound there. */
-function occurrenceOf({ taken, whole }: Way, names: Names): Occurrence {
+/** Prints an occurrence. The condition is placed next to the action, where the same names are in scope. */
+function occurrenceOf({ call, rebuild }: ActionPath, names: PrintScope): Occurrence {
   const local = newLocal(names.lowering, '');
-  const next = whole(localUse(local, taken.span));
-  let given: readonly string[] = [];
+  const next = rebuild(localUse(local, call.span));
+  let printedArguments: readonly string[] = [];
   const step = (condition: string | undefined): string => {
-    const write = (around: Names): string => {
-      const text = print(taken, around);
-      given = taken.arguments.map((argument) => print(argument, around));
+    const write = (around: PrintScope): string => {
+      const text = print(call, around);
+      printedArguments = call.arguments.map((argument) => print(argument, around));
       if (condition === undefined) return text;
-      // An argument of the next state has a value only behind the action.
-      const isLater = given.some((argument) => argument.includes("'"));
-      return isLater ? `(${text} /\\ ${condition})` : `(${condition} /\\ ${text})`;
+      // A primed argument has a value only after the action has been evaluated.
+      const isPrimed = printedArguments.some((argument) => argument.includes("'"));
+      return isPrimed ? `(${text} /\\ ${condition})` : `(${condition} /\\ ${text})`;
     };
     return print(next, { ...names, texts: new Map([...names.texts, [local, write]]) });
   };
   step(undefined);
-  return { arguments: given, step };
+  return { arguments: printedArguments, step };
 }
 
-/** Finds the formulas behind the names. If there are none, a module without Next may still have a Spec. */
-function movesOf(
+/** Lowers the named Init and Next. If no names are given and the module has no Next, it uses Spec. */
+function initAndNext(
   { specification, init, next, places }: SpecificationNames,
   { scope }: Linked,
-  { lowering }: Names,
+  { lowering }: PrintScope,
 ): { readonly init: readonly Formula[]; readonly next: Formula } {
   const { names, module } = scope;
   const span = startOf(module.file);
-  const top = topOf(lowering, scope);
+  const top = moduleEnvironment(lowering, scope);
   const use = (name: string): Formula => {
     const at = places?.has(name) ? { ...definitionNamed(name, scope, { places }).span, text: name } : span;
     return lowerExpression(callOf(name, [], at), top);
   };
   const bare = specification === undefined && init === undefined && next === undefined;
-  const whole = specification ?? (bare && !names.has('Next') && names.has('Spec') ? 'Spec' : undefined);
-  if (whole === undefined) return { init: [use(init ?? 'Init')], next: use(next ?? 'Next') };
-  const property = propertyOf({ name: whole, body: use(whole) }, lowering);
-  return { init: property.initial, next: nextOf(property).action };
+  const specName = specification ?? (bare && !names.has('Next') && names.has('Spec') ? 'Spec' : undefined);
+  if (specName === undefined) return { init: [use(init ?? 'Init')], next: use(next ?? 'Next') };
+  const property = splitProperty({ name: specName, body: use(specName) }, lowering);
+  return { init: property.initial, next: nextStateRelation(property).action };
 }
 
-/** A way in which a formula takes an action: through disjunctions, `\E`, guards, and definitions. */
-interface Way {
-  /** The name that the action's steps have. */
+/** A path from a formula to one of its actions, through disjunctions, `\E`, guards and definitions. */
+interface ActionPath {
+  /** The label of the action's steps. */
   readonly action: string;
-  readonly taken: Formula<'call'>;
-  /** The formula of those steps that are taken in this way, with something else in the place of the action. */
-  readonly whole: (step: Formula) => Formula;
+  readonly call: Formula<'call'>;
+  /** Rebuilds the formula along this path only, with `step` in place of the action. */
+  readonly rebuild: (step: Formula) => Formula;
 }
 
 /**
- * The ways in which a next-state relation takes the actions that it is made of, in the order of the text.
+ * The paths to the actions of a next-state relation, in source order.
  *
- * @param seen for one way to each action only: the definitions that have been looked into
+ * @param seen if given, collects the visited definitions so that each is entered only once
  */
-function waysIn(next: Formula, lowering: Lowering, seen?: Set<Definition>): readonly Way[] {
+function actionPaths(next: Formula, lowering: Lowering, seen?: Set<Definition>): readonly ActionPath[] {
   const { facts } = lowering;
-  const ways: Way[] = [];
-  const look = (formula: Formula, entered: readonly Definition[], whole: Way['whole']): void => {
-    for (const [part, around] of partsOfStep(formula, facts, entered.length === 0)) {
-      look(part, entered, (step) => whole(around(step)));
+  const paths: ActionPath[] = [];
+  const visit = (formula: Formula, entered: readonly Definition[], rebuild: ActionPath['rebuild']): void => {
+    for (const [part, around] of actionParts(formula, facts, entered.length === 0)) {
+      visit(part, entered, (step) => rebuild(around(step)));
     }
     if (formula.op !== 'call' || entered.includes(formula.definition) || !isAction(formula, facts)) return;
     const { definition, arguments: operands } = formula;
     const action = nameOf(definition);
-    if (action !== undefined && !entered.some((one) => nameOf(one) === action))
-      ways.push({ action, taken: formula, whole });
+    if (action !== undefined && !entered.some((outer) => nameOf(outer) === action))
+      paths.push({ action, call: formula, rebuild });
     if (seen?.has(definition) === true) return;
     seen?.add(definition);
-    look(bodyOf(definition, operands, lowering), [...entered, definition], whole);
+    visit(inlineCall(definition, operands, lowering), [...entered, definition], rebuild);
   };
-  look(next, [], (step) => step);
-  return ways;
+  visit(next, [], (step) => step);
+  return paths;
 }
 
 function nameOf({ action, inner, name }: Definition): string | undefined {
   return action ?? (inner ? name : undefined);
 }
 
-function isAction(formula: Formula, facts: Facts): boolean {
+function isAction(formula: Formula, facts: StaticAnalysis): boolean {
   return facts.reads(formula).next.size > 0;
 }
 
-/** The parts of a formula that may take its steps, each with what makes the formula of those steps again. */
-function partsOfStep(
+/** The subformulas that may contain actions, each with a function that rebuilds the formula around it. */
+function actionParts(
   formula: Formula,
-  facts: Facts,
+  facts: StaticAnalysis,
   isNext: boolean,
-): readonly (readonly [Formula, Way['whole']])[] {
+): readonly (readonly [Formula, ActionPath['rebuild']])[] {
   const { span } = formula;
-  const behind = (guards: readonly Formula[], inner: Formula): readonly [Formula, Way['whole']] => [
+  const guardedBy = (
+    guards: readonly Formula[],
+    inner: Formula,
+  ): readonly [Formula, ActionPath['rebuild']] => [
     inner,
     (step) => ({ op: 'and', items: [...guards, step], span }),
   ];
@@ -270,8 +292,8 @@ function partsOfStep(
     case 'or':
       return formula.items.map((item) => [item, (step) => step]);
     case 'and': {
-      // Beside guards, an action may be taken; beside other formulas of the next state, it is rather a part of the action around it,
-      // unless this is the next-state relation itself.
+      // A conjunct is an action if the others are guards. Next to other primed conjuncts it is only a fragment of the
+      // enclosing action, unless this is the next-state relation itself.
       const actions = formula.items.filter((item) => isAction(item, facts));
       if (!isNext && actions.length > 1) return [];
       const items = (action: Formula, step: Formula): readonly Formula[] =>
@@ -283,15 +305,15 @@ function partsOfStep(
       return [[formula.body, (body) => ({ ...formula, body })]];
     case 'if': {
       const arms = [{ condition: formula.condition, value: formula.consequent }];
-      return partsOfStep({ op: 'case', arms, other: formula.alternative, span }, facts, isNext);
+      return actionParts({ op: 'case', arms, other: formula.alternative, span }, facts, isNext);
     }
     case 'case': {
-      // Of several true conditions, TLC takes the first; so does this.
+      // Like TLC, take the first arm whose condition is true.
       const before = formula.arms.map(({ condition }) => not(condition));
       const arms = formula.arms.map(({ condition, value }, index) =>
-        behind([...before.slice(0, index), condition], value),
+        guardedBy([...before.slice(0, index), condition], value),
       );
-      return formula.other === undefined ? arms : [...arms, behind(before, formula.other)];
+      return formula.other === undefined ? arms : [...arms, guardedBy(before, formula.other)];
     }
     default:
       return [];

@@ -15,7 +15,7 @@ const outline = (bullets: readonly Bullet[], indent = ''): string[] =>
   ]);
 
 describe('a definition of Paxos', () => {
-  it('is known by its lines', async () => {
+  it('has its source lines', async () => {
     const { module, found } = await definition('Phase1b');
     expect(found.span).toMatchObject({ line: 80, column: 1, endLine: 87 });
     const lines = linesOf(module, found.span);
@@ -27,7 +27,7 @@ describe('a definition of Paxos', () => {
     });
   });
 
-  it('is known by its bulleted lists', async () => {
+  it('has its bulleted lists', async () => {
     const { found } = await definition('Phase1b');
     expect(outline(bulletsOf(found.body))).toEqual([
       '81 /\\ \\E m \\in msgs :',
@@ -39,7 +39,7 @@ describe('a definition of Paxos', () => {
     ]);
   });
 
-  it('has no comments in its code', async () => {
+  it('has lines with and without comments', async () => {
     const { module } = await definition('Send');
     const variables = module.units.find((unit) => unit.type === 'variables');
     const lines = linesOf(module, (variables as NonNullable<typeof variables>).span);

@@ -4,7 +4,7 @@ import { type Definition, type Expression, type Module, parseModule, subexpressi
 const read = (lines: readonly string[], end = '\n'): Promise<Module> =>
   parseModule(['---- MODULE M ----', ...lines, '===='].join(end), 'M.tla');
 
-/** The bullets of an expression, and the names and numbers at its ends. */
+/** Summarizes an expression by its lists, operators and leaves. */
 function shape(expression: Expression): string {
   const within = subexpressions(expression).map(shape).join(' ');
   if (expression.type === 'conjunction') return `and(${within})`;
@@ -16,7 +16,7 @@ function shape(expression: Expression): string {
 
 const bodyOf = ({ units: [unit] }: Module): Expression => (unit as Definition).body;
 
-describe('the columns by which bullets make a list', () => {
+describe('column alignment of bulleted lists', () => {
   // The expected meanings are those of TLC 2.18.
   it.each([
     ['a tab leads to the next column of 8', ['Low  == /\\ a', '\t/\\ b => c', '\t/\\ d'], 'and(a =>(b c) d)'],
@@ -40,7 +40,7 @@ describe('the columns by which bullets make a list', () => {
     expect(shape(bodyOf(await read(lines)))).toBe(expected);
   });
 
-  it.each(['\r', '\r\n', '\n'])('begin anew behind a line that ends in %j', async (end) => {
+  it.each(['\r', '\r\n', '\n'])('restarts after a line that ends in %j', async (end) => {
     const module = await read(['D == /\\ a', '     /\\ b => c', '     /\\ d', 'E == (', ')'], end).catch(
       (error: unknown) => error,
     );
@@ -50,7 +50,7 @@ describe('the columns by which bullets make a list', () => {
     );
   });
 
-  it('are not those of places, in which a tab is one', async () => {
+  it('does not affect source locations, in which a tab is one column', async () => {
     const module = await read(['D ==\t/\\ a', '\t/\\ "\t" \\* \t', '\t/\\\tlast']);
     const items = subexpressions(bodyOf(module)).map(({ span }) => [
       span.line,
@@ -67,7 +67,7 @@ describe('the columns by which bullets make a list', () => {
   });
 });
 
-describe('characters that look like others', () => {
+describe('lookalike characters', () => {
   it.each([
     ['D ==\u00a0x', 'here stands a no-break space (U+00A0): write an ordinary space', 5],
     ['D == x\f', 'here stands a form feed (U+000C): write an ordinary space', 7],
@@ -75,7 +75,7 @@ describe('characters that look like others', () => {
     ['D == 3 \u2212 1', 'here stands a dash, \u2212 (U+2212): write -', 8],
     ['D == \u00e9', 'here stands \u00e9 (U+00E9), which may be in strings and comments only', 6],
     ['D == \u0001', 'here stands U+0001, which may be in strings and comments only', 6],
-  ])('are named: %j', async (line, message, column) => {
+  ])('are named in the error: %j', async (line, message, column) => {
     await expect(read([line])).rejects.toMatchObject({
       code: 'tla-syntax',
       message,
@@ -83,7 +83,7 @@ describe('characters that look like others', () => {
     });
   });
 
-  it('may stand in strings and comments, and symbols where TLC has them', async () => {
+  it('are allowed in strings and comments, and Unicode operators are accepted as in TLC', async () => {
     const module = await read([
       '\\* \u00a0 \f \u2028 \u201c',
       'D \u225c "\u201c\u00a0" \u2208 x (* \u00e9 *)',

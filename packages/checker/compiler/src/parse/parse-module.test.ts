@@ -9,7 +9,7 @@ const definitionOf = async (text: string): Promise<Definition> => {
   return found;
 };
 
-/** The shape of an expression: its type or operator, and those within it. */
+/** Summarizes an expression by its type or operator, and its subexpressions. */
 function shape(expression: Expression): string {
   const name =
     expression.type === 'apply' ? [...expression.path, expression.name].join('!') : expression.type;
@@ -65,7 +65,7 @@ describe('an expression', () => {
     expect(shape(body)).toBe(expected);
   });
 
-  it('has the place of its first and last token, with its parentheses', async () => {
+  it('spans its first to its last token, including parentheses', async () => {
     const { body } = await definitionOf(
       'D ==\n  /\\ (a\n      + b)\n  /\\ c   \\* remark\n\n(* a comment *)\nE == 1',
     );
@@ -82,7 +82,7 @@ describe('an expression', () => {
 });
 
 describe('a module', () => {
-  it('is what its text says', async () => {
+  it('is parsed into its units', async () => {
     const module = await parseModule(
       [
         '---- MODULE M ----',
@@ -126,7 +126,7 @@ describe('a module', () => {
     });
   });
 
-  it('has modules within it, RECURSIVE names, and says what it needs', async () => {
+  it('records nested modules, RECURSIVE declarations and dependencies', async () => {
     const module = await parseModule(
       `---- MODULE M ----
 EXTENDS A
@@ -183,7 +183,7 @@ a + b == a
     ['---- MODULE M ----\nA == 1\n====\n---- MODULE N ----\nB == (\n===='],
     ['-----MODULE M------\n(* (* --algorithm "x { *) ==== *)\nA == 1 \\* ====\n====='],
     ['---- MODULE M ----\r\nA == 1 (* one\r\n*)\r\n===='],
-  ])('ends where it ends, and begins where it begins: %j', async (text) => {
+  ])('ignores the text before its header and after its end: %j', async (text) => {
     const module = await parseModule(text, 'M.tla');
     expect(module.units).toMatchObject([{ name: 'A', body: { value: 1 } }]);
     expect(
@@ -194,7 +194,7 @@ a + b == a
     ).toMatch(/^MODULE M A 1$/);
   });
 
-  it('may have strings that look like comments, and unicode before what it says', async () => {
+  it('may contain strings that look like comments, and characters outside the BMP', async () => {
     const text =
       '---- MODULE M ----\nA == <<"(*", "\\\\*", "\\"", "====">> (* \u{1d54f} *)\nB == <<"\u{1d54f}", x>>\n====';
     const module = await parseModule(text, 'M.tla');
@@ -213,7 +213,7 @@ a + b == a
     ['', 'tla-syntax', undefined],
     ['A == 1', 'tla-syntax', undefined],
     ['---- MODULE M ----\n---- MODULE N ----\nA == (\n====\n====', 'tla-syntax', 4],
-  ])('%j is refused with a place', async (text, code, line) => {
+  ])('%j is rejected with a location', async (text, code, line) => {
     const error: unknown = await parseModule(text, 'M.tla').catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(InputError);
     expect(error).toMatchObject({ code, place: { file: 'M.tla', ...(line === undefined ? {} : { line }) } });
@@ -223,19 +223,19 @@ a + b == a
     ['nothing', ''],
     ['bytes that are not text', '\0\u0001\ufffd\n\ufffd'],
     ['UTF-16', Array.from('---- MODULE M ----\nA == 1\n====\n').join('\0')],
-  ])('a file of %s is told that it holds no module', async (_, text) => {
+  ])('is reported as missing in a file with %s', async (_, text) => {
     await expect(parseModule(text, 'M.tla')).rejects.toMatchObject({
       code: 'tla-syntax',
       message: expect.stringMatching(/^there is no module in this text/) as string,
     });
   });
 
-  it.each(['\r\n', '\r', '\n'])('lines may end in %j, and a mark of UTF-8 stand before them', async (end) => {
+  it.each(['\r\n', '\r', '\n'])('may have lines that end in %j, and a byte order mark', async (end) => {
     const text = `\ufeff${['---- MODULE M ----', 'A == 1', '====', ''].join(end)}`;
     expect((await parseModule(text, 'M.tla')).units).toMatchObject([{ name: 'A' }]);
   });
 
-  it('has proofs, of which nothing is kept, and symbols for operators', async () => {
+  it('may contain proofs, which are skipped, and Unicode operators', async () => {
     const text = `---- MODULE M ----
 THEOREM T == \u2200 x \u2208 S : x = x
 <1>1. TAKE x \\in S
@@ -253,12 +253,12 @@ A \u225c {a} \u222a {b}
     ]);
   });
 
-  it('says where a comment begins that has no end', async () => {
+  it('reports an unterminated comment at its start', async () => {
     const text = '---- MODULE M ----\nA == Fold(*, 1, S)\n====';
     await expect(parseModule(text, 'M.tla')).rejects.toMatchObject({ place: { line: 2, column: 10 } });
   });
 
-  it('may have long lines, with lists in them', async () => {
+  it('may have very long lines that contain lists', async () => {
     const text = `---- MODULE M ----\nA == {${Array(20_000).fill('1').join(', ')}} = /\\ a /\\ b \\/ c\n====`;
     const module = await parseModule(text.replace('b', '(b)').replace(' \\/ c', ''), 'M.tla');
     expect(module.units).toMatchObject([{ body: { arguments: [{}, { type: 'conjunction', items: [{}] }] } }]);
@@ -268,7 +268,7 @@ A \u225c {a} \u222a {b}
     ['(', ')'],
     ['<<', '>>'],
     ['{', '}'],
-  ])('brackets %s nested deeper than anybody writes them are refused', async (open, close) => {
+  ])('is rejected if %s is nested too deeply', async (open, close) => {
     const nested = (depth: number): string =>
       `---- MODULE M ----\nS == "((("\nB == ${open.repeat(depth)}1${close.repeat(depth)}\n====`;
     const error: unknown = await parseModule(nested(20_000), 'M.tla').catch((reason: unknown) => reason);

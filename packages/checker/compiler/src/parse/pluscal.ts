@@ -1,53 +1,54 @@
 import type { Module } from './syntax.js';
 
-/** The text between two braces, up to a depth that nobody comes to. */
+/** Matches a block in braces, nested up to 30 deep. */
 const block = Array.from({ length: 30 }).reduce<string>(
   (inner) => String.raw`\{(?:[^{}"]|"(?:\\.|[^"\\\n])*"|${inner})*\}`,
   '(?!)',
 );
 
-/** An algorithm of PlusCal, in either of the two ways to write one. */
-const algorithmWithin = new RegExp(
+/** Matches a PlusCal algorithm, in C syntax or P syntax. */
+const algorithmPattern = new RegExp(
   String.raw`--(?:fair\s+)?algorithm\s+\w+\s*(${block}|[^]*?(?=\bend\s+algorithm\b|$))`,
 );
 
-/** The translation of an algorithm, and the sum of its lines. */
-const translationWithin =
+/** Matches a translation, and captures its checksum and its text. */
+const translationPattern =
   /BEGIN TRANSLATION(?: \(chksum\(pcal\) = "[\da-f]+" \/\\ chksum\(tla\) = "([\da-f]+)")?.*([^]*?)\n.*END TRANSLATION/;
 
-/** Whether a module has an algorithm of PlusCal without a translation. */
+/** Whether a module has a PlusCal algorithm but no translation. */
 export function isUntranslated({ lines }: Pick<Module, 'lines'>): boolean {
   const text = lines.join('\n');
-  return /--(?:fair\s+)?algorithm\b/.test(text) && !translationWithin.test(text);
+  return /--(?:fair\s+)?algorithm\b/.test(text) && !translationPattern.test(text);
 }
 
 /**
- * Says whether an algorithm or its translation has been changed since it was translated: then another algorithm is checked than
- * the one that is read. As for TLC, a translation without the translator's sums may have been changed by hand.
+ * Returns a warning if the algorithm or its translation was edited after translating, because then the checked
+ * algorithm is not the one that the user reads. As in TLC, a translation without checksums may be edited freely.
  *
- * That the lines of TLA+ are another is told by their sum. The other sum is one of the translator's own tree; without that, a changed
- * algorithm is told by words and signs that it has more often than the translation, which takes over all of them.
+ * An edited translation is detected by its checksum. The algorithm's checksum covers the translator's internal syntax
+ * tree, which is not available here. So an edited algorithm is detected by counting the tokens that the translator
+ * copies verbatim.
  */
-export function changedSince({ name, lines }: Pick<Module, 'name' | 'lines'>): string | undefined {
+export function staleTranslationWarning({ name, lines }: Pick<Module, 'name' | 'lines'>): string | undefined {
   const text = lines.join('\n');
-  const begins = text.search(/--(?:fair\s+)?algorithm\b/);
-  const [, sum, translated = ''] = translationWithin.exec(text) ?? [];
-  if (begins < 0 || sum === undefined) return undefined;
-  if (crc32(translated.replaceAll('\n', '')).toString(16) !== sum) {
+  const start = text.search(/--(?:fair\s+)?algorithm\b/);
+  const [, checksum, translated = ''] = translationPattern.exec(text) ?? [];
+  if (start < 0 || checksum === undefined) return undefined;
+  if (crc32(translated.replaceAll('\n', '')).toString(16) !== checksum) {
     return `the translation of the PlusCal algorithm in ${name} has been changed since it was made`;
   }
-  const [, written = ''] = algorithmWithin.exec(uncommented(text.slice(begins))) ?? [];
-  if (!isOther(written, uncommented(translated))) return undefined;
+  const [, algorithm = ''] = algorithmPattern.exec(stripComments(text.slice(start))) ?? [];
+  if (!isInconsistent(algorithm, stripComments(translated))) return undefined;
   return `the PlusCal algorithm in ${name} has been changed since its last translation, and what was checked is the old one: translate it`;
 }
 
-/** A text without its comments, up to the end of the one that it begins in. */
-function uncommented(text: string): string {
+/** Strips comments from a text that starts inside a comment, and stops where that comment ends. */
+function stripComments(text: string): string {
   let [depth, result] = [0, ''];
-  for (const [piece] of text.matchAll(/\(\*|\*\)|\\\*.*|"(?:\\.|[^"\\\n])*"|[^]/g)) {
-    if (piece === '(*') depth += 1;
-    else if (piece === '*)') depth -= 1;
-    else if (depth === 0 && !piece.startsWith('\\*')) result += piece;
+  for (const [token] of text.matchAll(/\(\*|\*\)|\\\*.*|"(?:\\.|[^"\\\n])*"|[^]/g)) {
+    if (token === '(*') depth += 1;
+    else if (token === '*)') depth -= 1;
+    else if (depth === 0 && !token.startsWith('\\*')) result += token;
     if (depth < 0) break;
   }
   return result;
@@ -55,36 +56,37 @@ function uncommented(text: string): string {
 
 const macro = new RegExp(String.raw`\bmacro\s+(\w+)[^{]*?(?:${block}|\bbegin\b[^]*?\bend\s+macro\b)`, 'g');
 
-/** Parts that the translator writes once or more: for each process, in Init, in calls. */
+/** The parts that the translator may copy more than once: for each process, into Init, and into calls. */
 const repeated =
   /\bprocedure\b[^]*?(?=\bbegin\b|[);]\s*\{)|\bprocess\b[^]*?(?=\bvariables?\b|\bbegin\b|\)\s*\{)/g;
 
-const signs =
+const tokenPattern =
   /"(?:\\.|[^"\\\n])*"|\w+|\\[A-Za-z]+|<<|>>|<>|\|->|->|<-|<=>|[=<>]=|=[<>]|==|:=|\/\\|\\\/|\.\.|[^\s\w]/g;
 
-/** Signs of expressions that the translator takes over as they are, and does not write by itself. */
-const kept = /^(?:\d+|"[^]*"|[-+*<>%#]|<=|=<|>=|\.\.|\\(?:div|notin|subseteq|cap|intersect))$/;
+/** The tokens that the translator copies verbatim and never generates. */
+const verbatimToken = /^(?:\d+|"[^]*"|[-+*<>%#]|<=|=<|>=|\.\.|\\(?:div|notin|subseteq|cap|intersect))$/;
 
 const keywords =
   /^(?:assert|await|begin|call|define|do|either|else|elsif|end|fair|goto|if|or|print|procedure|process|return|skip|then|variables?|when|while|with|TRUE)$/;
 
-/** Whether an algorithm and its translation have not as much of something as they should. */
-function isOther(algorithm: string, translation: string): boolean {
-  // `fair+`, and `+` and `-` behind labels, are no operators.
+/** Whether the token counts of an algorithm and its translation are inconsistent. */
+function isInconsistent(algorithm: string, translation: string): boolean {
+  // The signs in `fair+` and after labels are not operators.
   const plain = algorithm.replaceAll(/\bfair\s*\+|:\s*[+-]/g, ' : ');
   const macros = [...plain.matchAll(macro)];
   const body = plain.replaceAll(macro, ' ');
-  // Macros are written where they are used, if they are.
-  const free = counted([...macros, ...body.matchAll(repeated)].map(([part]) => part).join(';'));
-  const [least, there] = [counted(body), counted(translation)];
+  // Macros are expanded once for each use, which may be never.
+  const repeatable = countTokens([...macros, ...body.matchAll(repeated)].map(([part]) => part).join(';'));
+  const [inAlgorithm, inTranslation] = [countTokens(body), countTokens(translation)];
   const calls = new Set(macros.map(([, name]) => name));
-  // Not those of labels, which may go.
+  // Skip labels, which the translation may drop.
   const words = body.match(/\b[A-Za-z]\w*\b(?!\s*:(?!=))/g) ?? [];
   return (
-    [...least].some(([sign, count]) => (there.get(sign) ?? 0) < count) ||
+    [...inAlgorithm].some(([token, count]) => (inTranslation.get(token) ?? 0) < count) ||
     // Labels and messages are strings too.
-    [...there].some(
-      ([sign, count]) => count > (least.get(sign) ?? 0) && !free.has(sign) && !sign.startsWith('"'),
+    [...inTranslation].some(
+      ([token, count]) =>
+        count > (inAlgorithm.get(token) ?? 0) && !repeatable.has(token) && !token.startsWith('"'),
     ) ||
     words.some(
       (word) => !keywords.test(word) && !calls.has(word) && !new RegExp(`\\b${word}`).test(translation),
@@ -92,19 +94,19 @@ function isOther(algorithm: string, translation: string): boolean {
   );
 }
 
-function counted(text: string): ReadonlyMap<string, number> {
+function countTokens(text: string): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
-  for (const [sign] of text.matchAll(signs))
-    if (kept.test(sign)) counts.set(sign, (counts.get(sign) ?? 0) + 1);
+  for (const [token] of text.matchAll(tokenPattern))
+    if (verbatimToken.test(token)) counts.set(token, (counts.get(token) ?? 0) + 1);
   return counts;
 }
 
-/** The checksum of zlib, which a browser does not have. */
+/** The CRC-32 of zlib, implemented here because browsers have no zlib. */
 function crc32(text: string): number {
-  let sum = -1;
+  let checksum = -1;
   for (const byte of new TextEncoder().encode(text)) {
-    sum ^= byte;
-    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? 0xedb88320 : 0);
+    checksum ^= byte;
+    for (let bit = 0; bit < 8; bit++) checksum = (checksum >>> 1) ^ (checksum & 1 ? 0xedb88320 : 0);
   }
-  return ~sum >>> 0;
+  return ~checksum >>> 0;
 }

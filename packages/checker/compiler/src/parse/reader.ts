@@ -4,95 +4,101 @@ import {
   type Bound,
   type Definition,
   type Expression,
+  errorAt,
   type Instance,
   type Module,
   type Parameter,
   type Span,
-  wrongAt,
 } from './syntax.js';
 import { type Operator, operators, type Source, type Token } from './tokens.js';
 
-/** Goes through the tokens of a module. */
-export abstract class Reader {
+/** A position in the tokens of a module, with the parser's state. */
+export abstract class TokenCursor {
   readonly source: Source;
   /** The index of the next token. */
-  at: number;
-  /** The column of the innermost bulleted list, 0 outside of any: what belongs to an item of it stands right of that. */
-  list = 0;
-  /** Things met on the way, within expressions too. */
+  position: number;
+  /**
+   * The column of the innermost bulleted list, or 0 outside lists. The tokens of an item must be to the right of it.
+   */
+  listColumn = 0;
+  /** The RECURSIVE declarations so far, including those inside expressions. */
   readonly recursive: Module['recursive'][number][] = [];
-  /** Those of them that are defined by now. */
+  /** Those of `recursive` that have been defined. */
   readonly defined: Set<Module['recursive'][number]> = new Set();
   readonly needs: Module['needs'][number][] = [];
-  /** The names of the INSTANCEs of LETs around: `I 12:5` for `I`, as another LET may have an I of its own. */
-  inLets: ReadonlyMap<string, string> = new Map();
+  /**
+   * The unique names of the instances in enclosing LETs: `I 12:5` for `I`, because another LET may define its own I.
+   */
+  letInstances: ReadonlyMap<string, string> = new Map();
 
-  constructor(source: Source, at: number) {
+  constructor(source: Source, position: number) {
     this.source = source;
-    this.at = at;
+    this.position = position;
   }
 
-  /** Reads an expression, or the right operand of an operator. */
+  /** Parses an expression, or the right operand of an operator. */
   abstract expression(before?: Operator): Expression;
 
-  /** Reads a definition; nothing for RECURSIVE, whose names are taken down. */
+  /** Parses a definition. For a RECURSIVE declaration, records its names and returns undefined. */
   abstract definition(): Definition | Instance | undefined;
 
-  /** The token at so many places behind the next one; the last one is followed by itself. */
-  ahead(count = 0): Token {
+  /** The token `count` positions after the next one. The final token repeats indefinitely. */
+  peek(count = 0): Token {
     const { tokens } = this.source;
-    return (tokens[this.at + count] ?? tokens.at(-1)) as Token;
+    return (tokens[this.position + count] ?? tokens.at(-1)) as Token;
   }
 
-  /** The type of the next token; that of one which stands left of the item that is read is `outside`. */
-  next(): string {
-    const { type, indent } = this.ahead();
-    return indent > this.list ? type : 'outside';
+  /** The type of the next token, or `outside` if its column ends the current list item. */
+  peekType(): string {
+    const { type, indent } = this.peek();
+    return indent > this.listColumn ? type : 'outside';
   }
 
   take(): Token {
-    const token = this.ahead();
-    this.at += 1;
+    const token = this.peek();
+    this.position += 1;
     return token;
   }
 
   skip(type: string): boolean {
-    const isNext = this.next() === type;
-    if (isNext) this.at += 1;
+    const isNext = this.peekType() === type;
+    if (isNext) this.position += 1;
     return isNext;
   }
 
   /**
-   * @param opened the bracket that this one closes, or the like
-   * @throws InputError `tla-syntax` if the next token is of another type
+   * Consumes a token of this type.
+   *
+   * @param opened the token that this one closes, for the error message
+   * @throws InputError `tla-syntax` if the next token has another type
    */
   expect(type: string, opened?: Token): Token {
-    if (this.next() === type) return this.take();
-    const wanted = type === 'name' ? 'a name' : `\`${type}\``;
+    if (this.peekType() === type) return this.take();
+    const expected = type === 'name' ? 'a name' : `\`${type}\``;
     const to = opened === undefined ? '' : `, for the \`${opened.text}\` of line ${opened.line},`;
-    throw this.unexpected(wanted + to);
+    throw this.unexpected(expected + to);
   }
 
-  behind(type: string, opened?: Token): Expression {
+  expressionAfter(type: string, opened?: Token): Expression {
     this.expect(type, opened);
     return this.expression();
   }
 
   /**
-   * Reads one thing, and more of them behind commas.
+   * Parses a comma-separated list.
    *
-   * @param end what comes next if there is none
+   * @param end the token that follows an empty list
    */
-  listed<T>(read: (reader: this) => T, end = ''): T[] {
-    const found = this.next() === end ? [] : [read(this)];
-    while (this.skip(',')) found.push(read(this));
+  commaList<T>(parse: (cursor: this) => T, end = ''): T[] {
+    const found = this.peekType() === end ? [] : [parse(this)];
+    while (this.skip(',')) found.push(parse(this));
     return found;
   }
 
-  /** The same in parentheses; nothing where there are none. */
-  inParentheses<T>(read: (reader: this) => T): T[] {
+  /** Parses a comma-separated list in parentheses. Returns an empty list if no parenthesis follows. */
+  inParentheses<T>(parse: (cursor: this) => T): T[] {
     if (!this.skip('(')) return [];
-    const found = this.listed(read);
+    const found = this.commaList(parse);
     this.expect(')');
     return found;
   }
@@ -101,24 +107,24 @@ export abstract class Reader {
     return this.expect('name').text;
   }
 
-  /** A name where no keyword could stand: of a field, or of a module. */
+  /** Parses a field or module name, for which keywords are allowed too. */
   word(): Token {
-    const { text } = this.ahead();
-    return this.next() === text && /^[A-Z]/.test(text) ? this.take() : this.expect('name');
+    const { text } = this.peek();
+    return this.peekType() === text && /^[A-Z]/.test(text) ? this.take() : this.expect('name');
   }
 
-  unexpected(wanted: string): InputError {
+  unexpected(expected: string): InputError {
     const token = this.take();
     const what = token.type === 'end' ? 'the text ends' : `here stands \`${token.text.slice(0, 30)}\``;
-    const isLeft = token.indent <= this.list;
+    const isLeft = token.indent <= this.listColumn;
     const left = isLeft ? ', and it stands left of the list item that it would belong to' : '';
-    return wrongAt(this.span(token), `${what}, where ${wanted} should${left}`);
+    return errorAt(this.span(token), `${what}, where ${expected} should${left}`);
   }
 
-  /** The span from a token to the last one that was taken. */
+  /** The span from a token to the last consumed token. */
   span({ line, column, start }: Token): Span {
     const { file, text, tokens } = this.source;
-    const last = tokens[this.at - 1] as Token;
+    const last = tokens[this.position - 1] as Token;
     return {
       file,
       line,
@@ -130,92 +136,96 @@ export abstract class Reader {
   }
 }
 
-/** One step of `I(3)!Op(4)!2`: a name or what chooses a part of a formula, and its arguments. */
-type Step = Pick<Application, 'name' | 'arguments'>;
+/** One segment of `I(3)!Op(4)!2`: a name or a subexpression selector, with its arguments. */
+type PathSegment = Pick<Application, 'name' | 'arguments'>;
 
-/** `x`, `Op(a, b)`, `V!C!Op(x)`, `\cup(S, T)`, a step of a proof, or a part of a formula, as in `Op!2` and `Op!(x)!:`. */
-export function named(reader: Reader): Application {
-  const first = reader.ahead();
-  const steps = [step(reader, /^step$/, 'an expression')];
-  while (reader.skip('!')) {
-    steps.push(step(reader, /^(?:number|<<|>>|:|\()$/, 'a name or a part of a formula'));
+/**
+ * Parses `x`, `Op(a, b)`, `V!C!Op(x)`, `\cup(S, T)`, a proof step, or a subexpression reference such as `Op!2` or
+ * `Op!(x)!:`.
+ */
+export function parseQualifiedName(cursor: TokenCursor): Application {
+  const first = cursor.peek();
+  const segments = [parsePathSegment(cursor, /^step$/, 'an expression')];
+  while (cursor.skip('!')) {
+    segments.push(parsePathSegment(cursor, /^(?:number|<<|>>|:|\()$/, 'a name or a part of a formula'));
   }
-  const last = steps.pop() as Step;
-  const counts = steps.map((one) => one.arguments.length);
+  const last = segments.pop() as PathSegment;
+  const counts = segments.map((segment) => segment.arguments.length);
   return {
     type: 'apply',
     form: 'name',
-    path: steps.map(({ name }, index) => (index === 0 && reader.inLets.get(name)) || name),
+    path: segments.map(({ name }, index) => (index === 0 && cursor.letInstances.get(name)) || name),
     name: last.name,
-    arguments: [...steps, last].flatMap((one) => one.arguments),
+    arguments: [...segments, last].flatMap((segment) => segment.arguments),
     ...(counts.some((count) => count > 0) ? { pathArguments: counts } : {}),
-    span: reader.span(first),
+    span: cursor.span(first),
   };
 }
 
-/** @param others the types of what may stand here besides names and operators */
-function step(reader: Reader, others: RegExp, wanted: string): Step {
-  const type = reader.next();
+/** @param others the token types that are allowed besides names and operators */
+function parsePathSegment(cursor: TokenCursor, others: RegExp, expected: string): PathSegment {
+  const type = cursor.peekType();
   if (type === 'name' || operators.has(type)) {
-    const name = type === 'name' ? reader.name() : reader.take().type;
-    return { name, arguments: reader.inParentheses(operand) };
+    const name = type === 'name' ? cursor.name() : cursor.take().type;
+    return { name, arguments: cursor.inParentheses(parseArgument) };
   }
-  if (!others.test(type)) throw reader.unexpected(wanted);
-  if (type === '(') return { name: '()', arguments: reader.inParentheses(operand) };
-  const { text } = reader.take();
+  if (!others.test(type)) throw cursor.unexpected(expected);
+  if (type === '(') return { name: '()', arguments: cursor.inParentheses(parseArgument) };
+  const { text } = cursor.take();
   return { name: /^\w/.test(type) ? text : type, arguments: [] };
 }
 
-/** An argument, or what WITH puts in the place of a name: an expression, or an operator by its sign or as a LAMBDA. */
-export function operand(reader: Reader): Expression {
-  const first = reader.ahead();
-  if (reader.skip('LAMBDA')) {
-    const parameters = reader.listed(() => ({ name: reader.name(), arity: 0 }));
-    return { type: 'lambda', parameters, body: reader.behind(':'), span: reader.span(first) };
+/** Parses an argument or a WITH substitution: an expression, an operator symbol or a LAMBDA. */
+export function parseArgument(cursor: TokenCursor): Expression {
+  const first = cursor.peek();
+  if (cursor.skip('LAMBDA')) {
+    const parameters = cursor.commaList(() => ({ name: cursor.name(), arity: 0 }));
+    return { type: 'lambda', parameters, body: cursor.expressionAfter(':'), span: cursor.span(first) };
   }
-  const isAlone = behindSigns.test(reader.ahead(1).type) || reader.ahead(2).type === '==';
-  return isAlone && operators.has(reader.next()) ? named(reader) : reader.expression();
+  const isAlone = afterBareOperator.test(cursor.peek(1).type) || cursor.peek(2).type === '==';
+  return isAlone && operators.has(cursor.peekType()) ? parseQualifiedName(cursor) : cursor.expression();
 }
 
-/** Things that stand behind an operator's sign which has no operands: the end of a list, or the beginning of a unit. */
-const behindSigns = /^(?:[,)]|rule|====|IN|(?!CHOOSE|SUBSET|UNION|DOMAIN|ENABLED|UNCHANGED)[A-Z]{5,})$/;
+/** The tokens that can follow an operator symbol without operands: the end of a list, or the start of a unit. */
+const afterBareOperator = /^(?:[,)]|rule|====|IN|(?!CHOOSE|SUBSET|UNION|DOMAIN|ENABLED|UNCHANGED)[A-Z]{5,})$/;
 
 /** A parameter or a declared constant: `x`, `F(_, _)`, `_ + _`, `-. _` or `_'`. */
-export function parameter(reader: Reader): Parameter {
-  if (reader.next() === 'name') {
-    return { name: reader.name(), arity: reader.inParentheses(() => reader.expect('_')).length };
+export function parseParameter(cursor: TokenCursor): Parameter {
+  if (cursor.peekType() === 'name') {
+    return { name: cursor.name(), arity: cursor.inParentheses(() => cursor.expect('_')).length };
   }
-  const isBehind = reader.skip('_');
-  const operator = operators.get(reader.next());
-  if (operator === undefined || (operator.form === 'prefix') === isBehind) throw reader.unexpected('a name');
+  const hasLeftOperand = cursor.skip('_');
+  const operator = operators.get(cursor.peekType());
+  if (operator === undefined || (operator.form === 'prefix') === hasLeftOperand)
+    throw cursor.unexpected('a name');
   const { name, form } = operator;
-  reader.take();
-  if (form !== 'postfix') reader.expect('_');
+  cursor.take();
+  if (form !== 'postfix') cursor.expect('_');
   return { name, arity: form === 'infix' ? 2 : 1 };
 }
 
 /** `x, y \in S` or `<<x, y>> \in S` */
-export function bound(reader: Reader): Bound {
-  const first = reader.ahead();
-  return { ...boundNames(reader, true), set: reader.behind('\\in'), span: reader.span(first) };
+export function parseBound(cursor: TokenCursor): Bound {
+  const first = cursor.peek();
+  return { ...parseBoundNames(cursor, true), set: cursor.expressionAfter('\\in'), span: cursor.span(first) };
 }
 
-/** `x`, `<<x, y>>` or, where there may be several, `x, y` */
-export function boundNames(reader: Reader, several: boolean): Pick<Bound, 'names' | 'tuple'> {
-  const tuple = reader.skip('<<');
-  const names = tuple || several ? reader.listed(() => reader.name()) : [reader.name()];
-  if (tuple) reader.expect('>>');
+/** `x`, `<<x, y>>` or, if `several` is true, `x, y` */
+export function parseBoundNames(cursor: TokenCursor, several: boolean): Pick<Bound, 'names' | 'tuple'> {
+  const tuple = cursor.skip('<<');
+  const names = tuple || several ? cursor.commaList(() => cursor.name()) : [cursor.name()];
+  if (tuple) cursor.expect('>>');
   return { names, tuple };
 }
 
 /** Whether names and `\in` come next. */
-export function isBoundNext(reader: Reader): boolean {
+export function isBoundNext(cursor: TokenCursor): boolean {
   let count = 0;
-  while (/^(?:name|,|<<|>>)$/.test(reader.ahead(count).type)) count += 1;
-  return count > 0 && reader.ahead(count).type === '\\in';
+  while (/^(?:name|,|<<|>>)$/.test(cursor.peek(count).type)) count += 1;
+  return count > 0 && cursor.peek(count).type === '\\in';
 }
 
-/** `x \in S`, read as an expression, as what binds x. */
+/** Reinterprets the expression `x \in S` as a bound. */
 export function boundFrom({ arguments: operands, span }: Application): Bound {
   const [left, set] = operands as [Expression, Expression];
   const tuple = left.type === 'tuple';

@@ -1,36 +1,36 @@
 import { InputError, type Place } from '@synod/tla';
 
-/** A stretch of a module's text. Lines and columns count from 1; the end is the first column after it. */
+/** A range of a module's source. Lines and columns are 1-based, and `endColumn` is exclusive. */
 export interface Span {
   readonly file: string;
   readonly line: number;
   readonly column: number;
   readonly endLine: number;
   readonly endColumn: number;
-  /** The text as it stands in the file, comments and line ends included. */
+  /** The original text, including comments and line breaks. */
   readonly text: string;
 }
 
-/** The beginning of a file, for what has no place of its own. */
+/** The start of a file, for things that have no source location. */
 export function startOf(file: string, text: string = ''): Span {
   return { file, line: 1, column: 1, endLine: 1, endColumn: 1, text };
 }
 
-/** Where a span begins. */
+/** The location at which a span starts. */
 export function placeOf(span: Span): Place {
   return { file: span.file, line: span.line, column: span.column };
 }
 
 interface Spanned {
   readonly span: Span;
-  /** `first(x) :: x > 0`: a name for a part of a formula, and the bound variables that it gives a value to. */
+  /** `first(x) :: x > 0`: a subexpression label, with the bound variables that it takes as parameters. */
   readonly label?: { readonly name: string; readonly names: readonly string[] };
 }
 
 /**
- * An operator with its arguments, however it is written: `x`, `Send(m)`, `V!SafeAt(b, v)`, `a \cup b`,
- * `UNCHANGED x`, `x'`. Synonyms have one name: `#` for `/=`, `\cup` for `\union`, `<=` for `=<`, `-.` for the minus
- * sign of a negative number. Without arguments it may stand for the operator itself, as an argument.
+ * An operator application in any notation: `x`, `Send(m)`, `V!SafeAt(b, v)`, `a \cup b`, `UNCHANGED x`, `x'`. Synonyms
+ * are normalized: `/=` to `#`, `\union` to `\cup`, `=<` to `<=`, and unary minus to `-.`. Without arguments, it may
+ * denote an operator that is passed as an argument.
  */
 export interface Application extends Spanned {
   readonly type: 'apply';
@@ -38,9 +38,9 @@ export interface Application extends Spanned {
   /** The instances before the name: `['V', 'C']` in `V!C!Spec`. */
   readonly path: readonly string[];
   readonly name: string;
-  /** Those of the instances first: 3 and 4 in `I(3)!Op(4)`. */
+  /** The arguments of the instances come first: 3, then 4, in `I(3)!Op(4)`. */
   readonly arguments: readonly Expression[];
-  /** How many of the arguments are those of each instance of the path; left out where none has any. */
+  /** The number of arguments of each instance in the path. Absent if none has any. */
   readonly pathArguments?: readonly number[];
 }
 
@@ -79,13 +79,16 @@ type Form =
   | { type: 'old' }
   | { type: 'if'; condition: Expression; consequent: Expression; alternative: Expression }
   | { type: 'case'; arms: readonly Arm[]; other: Expression | undefined }
-  /** `LET I == INSTANCE M IN …` has instances. Their names have the place behind them, `I 12:5`, here and where they are used. */
+  /**
+   * `instances` has those of `LET I == INSTANCE M IN …`. Their names carry their location, as in `I 12:5`, here and at
+   * each use.
+   */
   | { type: 'let'; definitions: readonly Definition[]; instances?: readonly Instance[]; body: Expression }
   | { type: 'lambda'; parameters: readonly Parameter[]; body: Expression }
   /** `[A]_v` or `<<A>>_v` */
   | { type: 'box' | 'angle'; action: Expression; subscript: Expression };
 
-/** Of a record, or what WITH puts in the place of a name. */
+/** A record field, or a WITH substitution. */
 export interface Field {
   readonly name: string;
   readonly value: Expression;
@@ -96,22 +99,22 @@ export interface Arm {
   readonly value: Expression;
 }
 
-/** `!.a[b] = e`: a field in its path is a string, and `@` in its value the old one. */
+/** `!.a[b] = e`. A field in the path is a string literal, and `@` in the value is the old value. */
 export interface Update {
   readonly path: readonly Expression[];
   readonly value: Expression;
 }
 
 /**
- * Can be read and kept, but not used: fairness, `\EE`, ASSUME … PROVE, which have no value in a state or a step, and what this
- * package does not know, such as `Op!1`. A definition that nobody needs may have it.
+ * A construct that is parsed but cannot be evaluated in a state or a step: fairness, `\EE`, ASSUME … PROVE, or an
+ * unsupported construct. It is harmless in an unused definition.
  */
 export interface Opaque extends Spanned {
   readonly type: 'opaque';
   /** The name of the construct, for an error message. */
   readonly construct: string;
   readonly fairness?: { readonly subscript: Expression; readonly action: Expression };
-  /** Of a quantifier without a set, and of `\EE` and `\AA`. */
+  /** For an unbounded quantifier, `\EE` and `\AA`. */
   readonly quantified?: { readonly names: readonly string[]; readonly body: Expression };
 }
 
@@ -122,13 +125,13 @@ export type Except = Of<'except'>;
 export type Let = Of<'let'>;
 export type StepFormula = Of<'box' | 'angle'>;
 
-/** Whether it speaks of whole behaviours. */
-export function isOfBehaviours({ construct, fairness }: Opaque): boolean {
+/** Whether an opaque construct is a temporal formula. */
+export function isTemporalConstruct({ construct, fairness }: Opaque): boolean {
   return fairness !== undefined || construct === '`\\EE`' || construct === '`\\AA`';
 }
 
-/** A name that a module declares or uses, and where it stands. */
-interface Placed {
+/** A name that a module declares or uses, with its location. */
+interface LocatedName {
   readonly name: string;
   readonly span: Span;
 }
@@ -155,7 +158,7 @@ export interface Definition extends Spanned {
 export interface Instance {
   readonly type: 'instance';
   readonly span: Span;
-  /** Undefined where the definitions are taken over under their own names. */
+  /** Undefined if the definitions are imported unqualified. */
   readonly name: string | undefined;
   /** Not empty for `I(x) == INSTANCE M`. */
   readonly parameters: readonly Parameter[];
@@ -168,17 +171,17 @@ export interface Instance {
 export interface Constants {
   readonly type: 'constants';
   readonly span: Span;
-  readonly names: readonly (Parameter & Placed)[];
+  readonly names: readonly (Parameter & LocatedName)[];
 }
 
 /** `VARIABLES x, y` */
 export interface Variables {
   readonly type: 'variables';
   readonly span: Span;
-  readonly names: readonly Placed[];
+  readonly names: readonly LocatedName[];
 }
 
-/** `ASSUME P`, `THEOREM T == P`, and their synonyms. An AXIOM is a theorem: only what is assumed is evaluated. */
+/** `ASSUME P`, `THEOREM T == P`, or a synonym. An AXIOM counts as a theorem. Only assumptions are evaluated. */
 export interface Statement {
   readonly type: 'assume' | 'theorem';
   readonly span: Span;
@@ -186,29 +189,29 @@ export interface Statement {
   readonly body: Expression;
 }
 
-/** A unit of a module, with the comments directly above it, without their frames. */
+/** A top-level unit of a module. `documentation` is the text of the comments directly above it, without delimiters. */
 export type Unit = (Constants | Variables | Statement | Instance | Definition) & {
   readonly documentation: string;
 };
 
-/** A module: what its text says, in its order. Separator lines and proofs are left out. */
+/** A parsed module, with its units in source order. Separator lines and proofs are omitted. */
 export interface Module {
   readonly name: string;
   readonly file: string;
   /** Whether it comes with this package. */
   readonly isBuiltIn?: boolean;
-  readonly extends: readonly Placed[];
+  readonly extends: readonly LocatedName[];
   readonly units: readonly Unit[];
-  /** The declarations of RECURSIVE, here and in LETs. */
-  readonly recursive: readonly (Parameter & Placed)[];
-  /** The modules that it names in EXTENDS and INSTANCE, wherever, and that are not within it. */
-  readonly needs: readonly Placed[];
-  /** The modules within it, each with the number of units that stand before it. */
+  /** The RECURSIVE declarations, at the top level and in LETs. */
+  readonly recursive: readonly (Parameter & LocatedName)[];
+  /** The modules that it names in any EXTENDS or INSTANCE, excluding its nested modules. */
+  readonly needs: readonly LocatedName[];
+  /** Its nested modules, each with the number of units that precede it. */
   readonly nested: readonly { readonly module: Module; readonly before: number }[];
   /** The text that it was parsed from. */
   readonly text?: string;
   readonly lines: readonly string[];
-  /** The same lines with blanks in place of comments. */
+  /** The same lines, with comments replaced by spaces. */
   readonly code: readonly string[];
 }
 
@@ -221,22 +224,22 @@ export function boundBy(expression: Expression): readonly string[] {
   return expression.type === 'opaque' ? (expression.quantified?.names ?? []) : [];
 }
 
-/** The expressions directly within an expression, in the order of the text. */
+/** The direct subexpressions of an expression, in source order. */
 export function subexpressions(expression: object): readonly Expression[] {
   return Object.values(expression)
-    .filter(holdsParts)
+    .filter(mayContainExpressions)
     .flatMap((part) => {
       const isExpression = 'type' in part && part.type !== 'definition';
       return isExpression ? [part as Expression] : subexpressions(part);
     });
 }
 
-/** Whether there may be expressions in something: not in a span, and those of an INSTANCE in a LET stand for themselves. */
-function holdsParts(part: unknown): part is object {
+/** Whether a field can contain subexpressions. A span cannot, and an INSTANCE in a LET is handled separately. */
+function mayContainExpressions(part: unknown): part is object {
   return typeof part === 'object' && part !== null && !('endLine' in part || 'module' in part);
 }
 
-/** One item of a bulleted list, and the bulleted lists within it. */
+/** One item of a bulleted list, with the items of its nested lists. */
 export interface Bullet {
   readonly bullet: '/\\' | '\\/';
   /** The item without its bullet. */
@@ -244,7 +247,7 @@ export interface Bullet {
   readonly items: readonly Bullet[];
 }
 
-/** The bulleted lists of an expression: its items, or if it is no such list, those of the lists within it. */
+/** The items of a bulleted list. For any other expression, the items of the outermost lists inside it. */
 export function bulletsOf(expression: Expression): Bullet[] {
   if ((expression.type !== 'conjunction' && expression.type !== 'disjunction') || !expression.bulleted) {
     return subexpressions(expression).flatMap(bulletsOf);
@@ -255,15 +258,15 @@ export function bulletsOf(expression: Expression): Bullet[] {
 
 /** One line of a module's text. */
 export interface SourceLine {
-  /** Counted from 1. */
+  /** 1-based. */
   readonly line: number;
-  /** As it stands in the file. */
+  /** The original text. */
   readonly text: string;
-  /** Without comments and without blanks at the end; indentation is kept. */
+  /** The text without comments and trailing spaces. Indentation is kept. */
   readonly code: string;
 }
 
-/** The lines on which a span lies, whole: what stands before and after it on its first and last line is included. */
+/** The full source lines that a span touches. */
 export function linesOf(module: Module, span: Span): SourceLine[] {
   return module.lines.slice(span.line - 1, span.endLine).map((text, index) => {
     const line = span.line + index;
@@ -271,29 +274,29 @@ export function linesOf(module: Module, span: Span): SourceLine[] {
   });
 }
 
-export function wrongAt(span: Span, message: string, code = 'tla-syntax'): InputError {
+export function errorAt(span: Span, message: string, code = 'tla-syntax'): InputError {
   return new InputError(code, message, placeOf(span));
 }
 
-/** An error for something that can be read and not be used. */
+/** An error for a construct that is valid TLA+ but not supported. */
 export function unsupportedAt(construct: string, span: Span): InputError {
-  return wrongAt(span, `${construct} is not supported`, 'tla-unsupported');
+  return errorAt(span, `${construct} is not supported`, 'tla-unsupported');
 }
 
 /**
- * Does what goes as deep as a text is nested, which may be deeper than JavaScript's stack. A chain of a thousand
- * operators is nested too.
+ * Runs a recursive pass over the syntax, and converts a stack overflow to an input error. A long chain of operators
+ * counts as nesting too.
  *
- * @param place what is worked at; a function where that is known only when it has gone wrong
- * @throws InputError `tla-too-large` if it is nested too deeply
+ * @param location what is being processed, or a function that returns it after the failure
+ * @throws InputError `tla-too-large` if the input is nested too deeply
  */
-export function withinStack<T>(place: Place | (() => Place), work: () => T): T {
+export function catchStackOverflow<T>(location: Place | (() => Place), work: () => T): T {
   try {
     return work();
   } catch (error) {
     if (!(error instanceof RangeError) || !error.message.includes('call stack')) throw error;
     const message = 'definitions or expressions are nested too deeply: take them apart';
-    const where = typeof place === 'function' ? place() : place;
+    const where = typeof location === 'function' ? location() : location;
     throw new InputError('tla-too-large', message, where, { cause: error });
   }
 }

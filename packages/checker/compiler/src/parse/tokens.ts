@@ -1,35 +1,37 @@
 import { endOfComment, foreignCharacter, InputError } from '@synod/tla';
 
-/** A word or a sign of a module. */
 export interface Token {
-  /** `name`, `number`, `string`, `step` of a proof, `rule` (`----`), `end`; all else is its own type, in one spelling: `\in` for `∈`. */
+  /**
+   * `name`, `number`, `string`, `step` (of a proof), `rule` (`----`) or `end`. For a keyword or symbol, its canonical
+   * spelling: `\in` for `∈`.
+   */
   readonly type: string;
   readonly text: string;
-  /** Where it stands in the file's text. */
+  /** The offset in the file. */
   readonly start: number;
   readonly line: number;
-  /** As editors count it, from 1: a tab is one. */
+  /** 1-based, with a tab counting as one column, as in editors. */
   readonly column: number;
-  /** As TLC counts it: a tab leads to the next column that is a multiple of 8 plus 1. It decides which bullets make a list. */
+  /** The column as TLC counts it, with tab stops every 8 columns. It determines the alignment of bulleted lists. */
   readonly indent: number;
-  /** The comments directly above it, without lines of stars, which are the edges of frames. */
-  readonly above: readonly string[];
+  /** The comments directly above it, except the rows of asterisks that frame a box. */
+  readonly comments: readonly string[];
 }
 
-/** The text of a file, and what of it is TLA+. */
+/** A tokenized file. */
 export interface Source {
   readonly file: string;
   readonly text: string;
-  /** The same with blanks in place of comments, and of what stands before and behind its first module. */
+  /** The text with spaces in place of comments and of everything outside the first module. */
   readonly code: string;
-  /** Those of its first module; the last one is an `end`. */
+  /** The tokens of the first module, terminated by `end`. */
   readonly tokens: readonly Token[];
 }
 
-/** Ends of lines: those of Windows, and those of old Macs, are TLC's too. */
+/** Line terminators. Like TLC, this accepts CRLF and CR. */
 export const lineEnd: RegExp = /\r\n|\r|\n/g;
 
-/** How an operator is written, and how tightly it binds. */
+/** The fixity and precedence range of an operator. */
 export interface Operator {
   readonly name: string;
   readonly form: 'prefix' | 'infix' | 'postfix';
@@ -39,7 +41,10 @@ export interface Operator {
   readonly associative: boolean;
 }
 
-/** SANY's table: commas between operators, and the spellings of each, of which the first is its name here. */
+/**
+ * SANY's operator table. Commas separate operators, and spaces separate the spellings of one operator, of which the
+ * first is canonical.
+ */
 const table = String.raw`
 prefix 4-4 ~ \lnot \neg ¬
 prefix 4-15 ENABLED, UNCHANGED, [] □, <> ◇
@@ -73,10 +78,10 @@ associative 13-13 \odot (.) ⊙, \otimes (\X) ⊗
 infix 14-14 ^, ^^
 postfix 15-15 ', ^+ ⁺, ^*, ^#`;
 
-/** Each spelling in a list, with the name of what it stands for. */
+/** Pairs each spelling in a list with its canonical name. */
 function spellingsIn(list: string): readonly (readonly [spelling: string, name: string])[] {
-  return list.split(', ').flatMap((written) => {
-    const spellings = written.split(' ');
+  return list.split(', ').flatMap((raw) => {
+    const spellings = raw.split(' ');
     return spellings.map((spelling) => [spelling, spellings[0] as string] as const);
   });
 }
@@ -93,11 +98,11 @@ export const operators: ReadonlyMap<string, Operator> = new Map(
   }),
 );
 
-/** The minus sign before an operand: its own name in definitions is `-.`. */
+/** Unary minus, which definitions spell `-.`. */
 export const minus: Operator = operators.get('-.') as Operator;
 
-/** Keywords and signs that are no operators: commas between them, and the spellings of each, of which the first is its type. */
-const fixed =
+/** Keywords and punctuation, in the same format as the operator table. */
+const keywordsAndPunctuation =
   'ACTION, ACTIONS, ASSUME, ASSUMPTION, AXIOM, BY, CASE, CHOOSE, CONSTANT, CONSTANTS, COROLLARY, DEF, DEFINE, DEFS, ELSE, ' +
   'EXCEPT, EXTENDS, HAVE, HIDE, IF, IN, INSTANCE, LAMBDA, LEMMA, LET, LOCAL, MODULE, NEW, OBVIOUS, OMITTED, ONLY, OTHER, PICK, ' +
   'PROOF, PROPOSITION, PROVE, QED, RECURSIVE, STATE, SUFFICES, TAKE, TEMPORAL, TEMPORALS, THEN, THEOREM, USE, VARIABLE, ' +
@@ -105,81 +110,85 @@ const fixed =
   '(, ), [, ], ]_, {, }, ,, :, ., !, << ⟨ 〈, >> ⟩ 〉, >>_ ⟩_ 〉_, :: ∷, == ≜, -> →, <- ←, |-> ↦, \\A ∀ \\forall, \\E ∃ \\exists, \\AA, \\EE';
 
 const types: ReadonlyMap<string, string> = new Map([
-  ...spellingsIn(fixed),
+  ...spellingsIn(keywordsAndPunctuation),
   ...[...operators].map(([spelling, { name }]) => [spelling, name] as const),
 ]);
 
-/** The types of all else but names, by their first character. */
+/** The types of the remaining tokens other than names, by their first character. */
 const kinds: ReadonlyMap<string | undefined, string> = new Map(
   spellingsIn('string ", step <, number \\, rule -, ==== ='),
 );
 
-/** Of several signs, the longest counts. */
-const anySign = [...types.keys()]
+/** Matches any symbol, longest first. */
+const anySymbol = [...types.keys()]
   .filter((type) => /^\W/.test(type))
-  .toSorted((one, other) => other.length - one.length)
-  .map((sign) => sign.replaceAll(/[^\w\s]/g, '\\$&'))
+  .toSorted((a, b) => b.length - a.length)
+  .map((symbol) => symbol.replaceAll(/[^\w\s]/g, '\\$&'))
   .join('|');
 
-/** Blanks, the beginning of a comment, or a token. `WF_vars` and `SF_vars` are two tokens each. */
-const pieces = new RegExp(
+/** Matches whitespace, the start of a comment, or a token. `WF_vars` and `SF_vars` are two tokens each. */
+const lexemePattern = new RegExp(
   [
     String.raw`([ \t\r\n]+)|(\(\*|\\\*[^\r\n]*)|"(?:[^"\\\r\n]|\\["\\tnfr])*"|[WS]F_|_(?=_*\b)|\d+\.\d+|\w+|[ℕℤℝ]|@(?!@)`,
-    String.raw`\\[oO][0-7]+|\\[bB][01]+|\\[hH][\dA-Fa-f]+|<(?:\d+|[*+])>(?:\w*\.*|[*-]\.*)|-{4,}|={4,}|${anySign}`,
+    String.raw`\\[oO][0-7]+|\\[bB][01]+|\\[hH][\dA-Fa-f]+|<(?:\d+|[*+])>(?:\w*\.*|[*-]\.*)|-{4,}|={4,}|${anySymbol}`,
   ].join('|'),
   'y',
 );
 
-/** Takes the first module of a text apart: `---- MODULE` begins it, and the `====` that belongs to it ends it. */
-export function sourceOf(text: string, file: string): Source {
+/** Tokenizes the first module of a text, from `---- MODULE` to the matching `====`. */
+export function tokenize(text: string, file: string): Source {
   const tokens: Token[] = [];
-  let [at, line, lineStart, indent, depth] = [0, 1, 0, 1, 0];
-  let above: string[] = [];
-  const goTo = (end: number): void => {
-    for (; at < end; at++) {
-      const code = text.charCodeAt(at);
-      if (code === 10 || (code === 13 && text.charCodeAt(at + 1) !== 10)) {
+  let [offset, line, lineStart, indent, depth] = [0, 1, 0, 1, 0];
+  let comments: string[] = [];
+  const advanceTo = (end: number): void => {
+    for (; offset < end; offset++) {
+      const code = text.charCodeAt(offset);
+      if (code === 10 || (code === 13 && text.charCodeAt(offset + 1) !== 10)) {
         line += 1;
-        lineStart = at + 1;
+        lineStart = offset + 1;
         indent = 1;
       } else indent = code === 9 ? ((indent - 1) | 7) + 2 : indent + 1;
     }
   };
-  const add = (type: string, written: string): void => {
-    tokens.push({ type, text: written, start: at, line, column: at - lineStart + 1, indent, above });
-    above = [];
-    goTo(at + written.length);
+  const add = (type: string, raw: string): void => {
+    tokens.push({ type, text: raw, start: offset, line, column: offset - lineStart + 1, indent, comments });
+    comments = [];
+    advanceTo(offset + raw.length);
   };
-  goTo(/-{4,}[ \t]*MODULE\b/.exec(text)?.index ?? text.length);
-  let code = blank(text.slice(0, at));
-  while (at < text.length) {
-    pieces.lastIndex = at;
-    const [piece, blanks, opening] = pieces.exec(text) ?? [];
-    const end = opening === '(*' ? endOfComment(text, at) : at + (piece ?? '').length;
-    if (piece === undefined || end === undefined) {
-      throw new InputError('tla-syntax', whyUnreadable(text, at), { file, line, column: at - lineStart + 1 });
+  advanceTo(/-{4,}[ \t]*MODULE\b/.exec(text)?.index ?? text.length);
+  let code = blank(text.slice(0, offset));
+  while (offset < text.length) {
+    lexemePattern.lastIndex = offset;
+    const [lexeme, whitespace, opening] = lexemePattern.exec(text) ?? [];
+    const end = opening === '(*' ? endOfComment(text, offset) : offset + (lexeme ?? '').length;
+    if (lexeme === undefined || end === undefined) {
+      throw new InputError('tla-syntax', describeLexicalError(text, offset), {
+        file,
+        line,
+        column: offset - lineStart + 1,
+      });
     }
-    const written = text.slice(at, end);
-    code += opening === undefined ? written : blank(written);
+    const raw = text.slice(offset, end);
+    code += opening === undefined ? raw : blank(raw);
     if (opening !== undefined) {
-      // A remark at the end of a line of code belongs to that code.
-      if (tokens.at(-1)?.line !== line && !/^\(\*+\)$/.test(written)) above.push(written);
-    } else if (blanks !== undefined) {
-      if ((blanks.match(lineEnd) ?? []).length > 1) above = [];
+      // A comment at the end of a line of code belongs to that code.
+      if (tokens.at(-1)?.line !== line && !/^\(\*+\)$/.test(raw)) comments.push(raw);
+    } else if (whitespace !== undefined) {
+      if ((whitespace.match(lineEnd) ?? []).length > 1) comments = [];
     } else {
-      const type = types.get(piece) ?? kinds.get(piece[0]) ?? (/^[\d.]+$/.test(piece) ? 'number' : 'name');
+      const type = types.get(lexeme) ?? kinds.get(lexeme[0]) ?? (/^[\d.]+$/.test(lexeme) ? 'number' : 'name');
       if (type === 'MODULE' && tokens.at(-1)?.type === 'rule') depth += 1;
-      add(type, piece);
+      add(type, lexeme);
       if (type === '====' && --depth === 0) break;
     }
-    goTo(end);
+    advanceTo(end);
   }
   add('end', '');
-  return { file, text, code: code + blank(text.slice(at)), tokens };
+  return { file, text, code: code + blank(text.slice(offset)), tokens };
 }
 
-function whyUnreadable(text: string, at: number): string {
-  const character = String.fromCodePoint(text.codePointAt(at) as number);
+function describeLexicalError(text: string, offset: number): string {
+  const character = String.fromCodePoint(text.codePointAt(offset) as number);
   if (character === '(') return 'the comment that begins here has no end';
   if (character === '"')
     return 'the string that begins here has no end in its line, or a `\\` that means nothing';
@@ -190,13 +199,13 @@ function blank(text: string): string {
   return text.replaceAll(/[^\t\r\n]/g, ' ');
 }
 
-/** The prose of the comments above a token, without their frames. */
-export function documentationOf({ above }: Token): string {
-  const prose = above.map((comment) => {
-    const lines = comment.split(lineEnd).map((line) => line.trim().replaceAll(frames, '').trim());
+/** The text of the comments above a token, without delimiters and box frames. */
+export function documentationOf({ comments }: Token): string {
+  const prose = comments.map((comment) => {
+    const lines = comment.split(lineEnd).map((line) => line.trim().replaceAll(delimiters, '').trim());
     return lines.join('\n').trim();
   });
   return prose.join('\n').trim();
 }
 
-const frames = /^\(\*+\)$|^\(\*+|^\\\*|\*+\)$/g;
+const delimiters = /^\(\*+\)$|^\(\*+|^\\\*|\*+\)$/g;

@@ -1,27 +1,30 @@
-import { FUNCTION, Item, SET, type Stored } from '../values/item.js';
+import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/item.js';
 import { compare } from '../values/set.js';
 import { nowhere } from '../values/show.js';
-import { internFunction, positionIn, shapeOn, sortedSet, unreadWord, valueOf } from '../values/store.js';
-import { changedRoom, type Rooms } from './rooms.js';
-import { StateWords } from './state-words.js';
+import { internFunction, maskedWord, positionIn, shapeOn, sortedSet, valueOf } from '../values/store.js';
+import { type BitLayout, resizeField } from './rooms.js';
+import { SharedValues } from './state-words.js';
 
-/** A function of a state, whose words begin at an index. */
-export type State<Result> = (states: Int32Array, at: number) => Result;
+/** A function of an encoded state, whose words start at index `at`. */
+export type StateFunction<Result> = (states: Int32Array, at: number) => Result;
 
-/** Thrown where a search has to begin again with other words for states: there is no room for a value, or it is not worth its time. */
-export class OtherRooms extends Error {
-  /** Gives the rooms that are needed, as far as it is known. */
-  readonly change: (rooms: Rooms) => Rooms;
+/**
+ * Thrown when a search must restart with a different state layout, because a value does not fit or packing does not pay
+ * off.
+ */
+export class LayoutOverflow extends Error {
+  /** Computes the new layout from the current one. */
+  readonly change: (bitLayout: BitLayout) => BitLayout;
 
-  constructor(change: OtherRooms['change']) {
+  constructor(change: LayoutOverflow['change']) {
     super('states need other words');
     this.change = change;
   }
 }
 
 /**
- * Evaluates something that the plain evaluator might evaluate later, on more of the state, or not at all. A failure here means nothing:
- * the caller falls back to plain evaluation, which fails again if the error is real.
+ * Evaluates something that the plain evaluator might evaluate later, on more of the state, or not at all. A failure
+ * here is not reported: the caller falls back to plain evaluation, which fails again if the error is real.
  *
  * @returns undefined if evaluation fails
  */
@@ -29,105 +32,113 @@ export function speculate<Result>(evaluate: () => Result): Result | undefined {
   try {
     return evaluate();
   } catch (error) {
-    if (error instanceof OtherRooms) throw error;
+    if (error instanceof LayoutOverflow) throw error;
     return undefined;
   }
 }
 
-/** A variable that is held by its parts: of a set to which something is added, each element has a bit. */
-export interface Parted {
+/** A bit-packed variable. A growing set has one bit for each element. */
+export interface PackedVariable {
   readonly variable: number;
-  /** Its words in a state. */
+  /** The index of its first word in a state. */
   readonly from: number;
   readonly count: number;
-  /** The parts that were met, by number. For a function, the first is its domain: 0 stands for a value that is not to be read. */
-  readonly elements: readonly Stored[];
+  /**
+   * The set elements or function values seen so far, by number. For a function, entry 0 is the domain, and the number 0
+   * marks a masked value.
+   */
+  readonly elements: readonly ConcreteValue[];
 }
 
-/** A function that keeps its domain: the value for each argument has some bits. */
-export interface FunctionFields extends Parted {
-  /** The word that has the value for an argument, and its bits there; undefined outside the domain. */
-  field(argument: Stored): readonly [word: number, bits: number] | undefined;
+/** A bit-packed function with a fixed domain. The value for each argument occupies a bit field. */
+export interface PackedFunction extends PackedVariable {
+  /** The word and the mask of the field for an argument. Undefined outside the domain. */
+  field(argument: ConcreteValue): readonly [word: number, bits: number] | undefined;
 }
 
-/** How a search holds states: a word for each variable, or some for its parts. */
-export interface SearchLayout {
+/** How a search encodes states: one word for an interned variable, and one or more for a bit-packed variable. */
+export interface StateLayout {
   readonly width: number;
   readonly out: Int32Array;
-  readonly read: readonly State<Stored>[];
-  readonly write: readonly ((value: Stored) => void)[];
+  readonly read: readonly StateFunction<ConcreteValue>[];
+  readonly write: readonly ((value: ConcreteValue) => void)[];
   /** The words of each variable. */
   readonly words: readonly (readonly number[])[];
-  /** For each word, how many bits a part has in it: 32 where it is a whole value. */
+  /** For each word, the width of its fields in bits: 32 if it holds a whole value. */
   readonly bits: readonly number[];
-  readonly sets: readonly Parted[];
-  readonly functions: readonly FunctionFields[];
-  /** The meaning of words. */
-  readonly meaning: StateWords;
+  readonly sets: readonly PackedVariable[];
+  readonly functions: readonly PackedFunction[];
+  /** Maps words to values, consistently across threads. */
+  readonly sharedValues: SharedValues;
 }
 
-interface Held<Kind extends Parted> {
-  readonly told: Kind;
-  readonly hear: (part: Stored) => void;
-  readonly read: State<Stored>;
-  readonly write: (value: Stored) => void;
+interface Codec<Kind extends PackedVariable> {
+  readonly packed: Kind;
+  readonly onNewPart: (part: ConcreteValue) => void;
+  readonly read: StateFunction<ConcreteValue>;
+  readonly write: (value: ConcreteValue) => void;
 }
 
 /**
- * @param rooms for the variables that are held by their parts
- * @param met hears of each element of a set that is met for the first time, with its number
- * @param memory what other threads know of the values of states
+ * Creates the encoders and decoders for a bit layout.
+ *
+ * @param bitLayout the fields of the bit-packed variables
+ * @param onElement is called once for each new element of a packed set, with its number
+ * @param memory the shared values of another thread's search
  */
-export function searchLayout(
+export function createStateLayout(
   variables: number,
-  rooms: Rooms,
-  met: (set: Parted, element: Stored, index: number) => void,
+  bitLayout: BitLayout,
+  onElement: (set: PackedVariable, element: ConcreteValue, index: number) => void,
   memory?: SharedArrayBuffer,
-): SearchLayout {
+): StateLayout {
   const bits: number[] = [];
   const words = Array.from({ length: variables }, (_, variable) => {
-    const { words: count, bits: each } = rooms.get(variable) ?? { words: 1, bits: 32 };
-    return Array.from({ length: count }, () => bits.push(each) - 1);
+    const { words: count, bits: fieldBits } = bitLayout.get(variable) ?? { words: 1, bits: 32 };
+    return Array.from({ length: count }, () => bits.push(fieldBits) - 1);
   });
   const out = new Int32Array(bits.length);
-  const held = new Map<number, Held<Parted>>();
-  const meaning = new StateWords((variable, part) => held.get(variable)?.hear(part), memory);
-  const [sets, functions]: [Parted[], FunctionFields[]] = [[], []];
-  const ways = words.map((own, variable): Pick<Held<Parted>, 'read' | 'write'> => {
-    const [from = 0] = own;
-    const each = bits[from] as number;
-    if (each === 32)
+  const packedCodecs = new Map<number, Codec<PackedVariable>>();
+  const sharedValues = new SharedValues(
+    (variable, part) => packedCodecs.get(variable)?.onNewPart(part),
+    memory,
+  );
+  const [sets, functions]: [PackedVariable[], PackedFunction[]] = [[], []];
+  const codecs = words.map((variableWords, variable): Pick<Codec<PackedVariable>, 'read' | 'write'> => {
+    const [from = 0] = variableWords;
+    const fieldBits = bits[from] as number;
+    if (fieldBits === 32)
       return {
-        read: (states, at) => meaning.valueOf(states[at + from] as number),
-        write: (value) => void (out[from] = meaning.wordOf(value)),
+        read: (states, at) => sharedValues.valueOf(states[at + from] as number),
+        write: (value) => void (out[from] = sharedValues.wordOf(value)),
       };
-    const told = { variable, from, count: own.length, elements: [] };
-    if (each === 1) {
-      const set = elementBits(told, out, meaning, met);
-      held.set(variable, set);
-      sets.push(set.told);
+    const packed = { variable, from, count: variableWords.length, elements: [] };
+    if (fieldBits === 1) {
+      const set = packedSetCodec(packed, out, sharedValues, onElement);
+      packedCodecs.set(variable, set);
+      sets.push(set.packed);
       return set;
     }
-    const f = functionFields(told, each, out, meaning);
-    held.set(variable, f);
-    functions.push(f.told);
+    const f = packedFunctionCodec(packed, fieldBits, out, sharedValues);
+    packedCodecs.set(variable, f);
+    functions.push(f.packed);
     return f;
   });
-  const [read, write] = [ways.map((way) => way.read), ways.map((way) => way.write)];
-  return { width: bits.length, out, read, write, words, bits, sets, functions, meaning };
+  const [read, write] = [codecs.map((codec) => codec.read), codecs.map((codec) => codec.write)];
+  return { width: bits.length, out, read, write, words, bits, sets, functions, sharedValues };
 }
 
-/** Gives what is met a number, from `elements.length` on. */
+/** Numbers the elements of a packed variable as they appear, starting at `elements.length`. */
 function numbering(
-  { variable, elements }: Parted & { readonly elements: Stored[] },
-  most: number,
-  meaning: StateWords,
-): { readonly add: (part: Stored) => number; readonly numberOf: (part: Stored) => number } {
-  const numbers = new Map<Stored, number>();
+  { variable, elements }: PackedVariable & { readonly elements: ConcreteValue[] },
+  capacity: number,
+  sharedValues: SharedValues,
+): { readonly add: (part: ConcreteValue) => number; readonly numberOf: (part: ConcreteValue) => number } {
+  const numbers = new Map<ConcreteValue, number>();
   return {
     add: (part) => {
       const number = elements.length;
-      if (number >= most) throw new OtherRooms((rooms) => changedRoom(rooms, variable, true));
+      if (number >= capacity) throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, true));
       elements.push(part);
       numbers.set(part, number);
       return number;
@@ -135,56 +146,63 @@ function numbering(
     numberOf: (part) => {
       const known = numbers.get(part);
       if (known !== undefined) return known;
-      meaning.meet(variable, part, () => numbers.has(part));
+      sharedValues.publishElement(variable, part, () => numbers.has(part));
       return numbers.get(part) as number;
     },
   };
 }
 
-/** Makes a value of words, unless they are those of the last one. */
-function unlessLast(from: number, count: number, make: State<Stored>): State<Stored> {
+/** Caches the most recently decoded value. */
+function cacheLast(
+  from: number,
+  count: number,
+  decode: StateFunction<ConcreteValue>,
+): StateFunction<ConcreteValue> {
   const last = new Int32Array(count);
-  let value: Stored | undefined;
+  let value: ConcreteValue | undefined;
   return (states, at) => {
     let isLast = value !== undefined;
     for (let i = 0; i < count; i++) if (states[at + from + i] !== last[i]) isLast = false;
     if (!isLast) {
-      value = make(states, at);
+      value = decode(states, at);
       for (let i = 0; i < count; i++) last[i] = states[at + from + i] as number;
     }
-    return value as Stored;
+    return value as ConcreteValue;
   };
 }
 
-function elementBits(
-  told: Parted & { readonly elements: Stored[] },
+function packedSetCodec(
+  packed: PackedVariable & { readonly elements: ConcreteValue[] },
   out: Int32Array,
-  meaning: StateWords,
-  met: Parameters<typeof searchLayout>[2],
-): Held<Parted> {
-  const { variable, from, count, elements } = told;
-  const { add, numberOf } = numbering(told, 32 * count, meaning);
-  /** The numbers of the elements, in the order of the elements. */
+  sharedValues: SharedValues,
+  onElement: Parameters<typeof createStateLayout>[2],
+): Codec<PackedVariable> {
+  const { variable, from, count, elements } = packed;
+  const { add, numberOf } = numbering(packed, 32 * count, sharedValues);
+  /** The numbers of the elements, sorted by element. */
   const order: number[] = [];
   return {
-    told,
-    hear: (element) => {
+    packed,
+    onNewPart: (element) => {
       // Incomparable elements are an error only in a state that has both, which an unpacked set detects.
-      const place = speculate(() => elements.filter((other) => compare(other, element, nowhere) < 0).length);
-      if (place === undefined) throw new OtherRooms((rooms) => changedRoom(rooms, variable, false));
+      const position = speculate(
+        () => elements.filter((other) => compare(other, element, nowhere) < 0).length,
+      );
+      if (position === undefined)
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
       const number = add(element);
-      order.splice(place, 0, number);
-      met(told, element, number);
+      order.splice(position, 0, number);
+      onElement(packed, element, number);
     },
-    read: unlessLast(from, count, (states, at) => {
+    read: cacheLast(from, count, (states, at) => {
       const list = order.filter(
         (number) => ((states[at + from + (number >> 5)] as number) >>> (number & 31)) & 1,
       );
-      return sortedSet(list.map((number) => elements[number] as Stored));
+      return sortedSet(list.map((number) => elements[number] as ConcreteValue));
     }),
     write: (value) => {
-      if (!(value instanceof Item) || value.kind !== SET)
-        throw new OtherRooms((rooms) => changedRoom(rooms, variable, false));
+      if (!(value instanceof InternedValue) || value.kind !== SET)
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
       out.fill(0, from, from + count);
       for (const element of value.items) {
         const number = numberOf(element);
@@ -195,54 +213,59 @@ function elementBits(
   };
 }
 
-function functionFields(
-  told: Parted & { readonly elements: Stored[] },
+function packedFunctionCodec(
+  packed: PackedVariable & { readonly elements: ConcreteValue[] },
   bits: number,
   out: Int32Array,
-  meaning: StateWords,
-): Held<FunctionFields> {
-  const { variable, from, count, elements } = told;
-  const { add, numberOf } = numbering(told, 2 ** bits, meaning);
-  const inWord = Math.floor(32 / bits);
+  sharedValues: SharedValues,
+): Codec<PackedFunction> {
+  const { variable, from, count, elements } = packed;
+  const { add, numberOf } = numbering(packed, 2 ** bits, sharedValues);
+  const fieldsPerWord = Math.floor(32 / bits);
   const mask = 2 ** bits - 1;
-  const unread = valueOf(unreadWord);
-  let known: Item['shape'] | undefined;
-  const shape = (): Item['shape'] => (known ??= shapeOn(elements[0] as Item));
+  const unread = valueOf(maskedWord);
+  let known: InternedValue['shape'] | undefined;
+  const shape = (): InternedValue['shape'] => (known ??= shapeOn(elements[0] as InternedValue));
   return {
-    told: {
-      ...told,
+    packed: {
+      ...packed,
       field: (argument) => {
         const index = positionIn(shape(), argument);
         if (index < 0) return undefined;
-        return [from + Math.floor(index / inWord), mask << ((index % inWord) * bits)];
+        return [from + Math.floor(index / fieldsPerWord), mask << ((index % fieldsPerWord) * bits)];
       },
     },
-    // A value may be the same set as the domain: that has no number by being the domain.
-    hear: (part) => void (elements.length === 0 ? elements.push(part) : add(part)),
-    read: unlessLast(from, count, (states, at) => {
-      const own = shape();
-      const items: Stored[] = [];
+    // The domain is stored without a number, because the same set may also occur as a value.
+    onNewPart: (part) => void (elements.length === 0 ? elements.push(part) : add(part)),
+    read: cacheLast(from, count, (states, at) => {
+      const domain = shape();
+      const items: ConcreteValue[] = [];
       let isRead = false;
-      for (let word = at + from; items.length < own.size; word++) {
-        for (let [i, rest] = [0, states[word] as number]; i < inWord && items.length < own.size; i++) {
+      for (let word = at + from; items.length < domain.size; word++) {
+        for (
+          let [i, rest] = [0, states[word] as number];
+          i < fieldsPerWord && items.length < domain.size;
+          i++
+        ) {
           const number = rest & mask;
           if (number !== 0) isRead = true;
-          items.push(number === 0 ? unread : (elements[number] as Stored));
+          items.push(number === 0 ? unread : (elements[number] as ConcreteValue));
           rest >>>= bits;
         }
       }
-      return isRead ? internFunction(own, items) : unread;
+      return isRead ? internFunction(domain, items) : unread;
     }),
     write: (value) => {
       out.fill(0, from, from + count);
       if (value === unread) return;
-      if (!(value instanceof Item) || value.kind !== FUNCTION || value.shape !== shape())
-        throw new OtherRooms((rooms) => changedRoom(rooms, variable, false));
+      if (!(value instanceof InternedValue) || value.kind !== FUNCTION || value.shape !== shape())
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
       const { items } = value;
       for (let i = 0; i < items.length; i++) {
-        const part = items[i] as Stored;
-        const word = from + Math.floor(i / inWord);
-        if (part !== unread) out[word] = (out[word] as number) | (numberOf(part) << ((i % inWord) * bits));
+        const part = items[i] as ConcreteValue;
+        const word = from + Math.floor(i / fieldsPerWord);
+        if (part !== unread)
+          out[word] = (out[word] as number) | (numberOf(part) << ((i % fieldsPerWord) * bits));
       }
     },
   };

@@ -1,127 +1,133 @@
-import { memo } from '../formula/formula.js';
-import type { Stored, Value } from '../values/item.js';
+import { getOrCompute } from '../formula/formula.js';
+import type { ConcreteValue, Value } from '../values/item.js';
 import { elementsOf, sizeOf } from '../values/set.js';
 import { nowhere } from '../values/show.js';
-import { unreadWord } from '../values/store.js';
-import { type FunctionFields, type SearchLayout, type State, speculate } from './layout.js';
+import { maskedWord } from '../values/store.js';
+import { type PackedFunction, type StateFunction, type StateLayout, speculate } from './layout.js';
 
-/** Functions of a state that read the same. */
+/** Functions of a state that have the same read set. */
 export interface Group<Item> {
   readonly items: readonly Item[];
-  readonly memory: Memory;
+  readonly table: MemoTable;
 }
 
-/** Some bits of a word of a state. */
-type Field = readonly [word: number, bits: number];
+/** A bit mask within one word of a state. */
+type WordMask = readonly [word: number, bits: number];
 
-/** A read set in terms of a layout. */
-interface PackedReads extends Pick<Reads, 'parts'> {
-  readonly fields: readonly Field[];
+/** A read set in terms of a state layout. */
+interface PackedReadSet extends Pick<ReadSet, 'parts'> {
+  readonly fields: readonly WordMask[];
 }
 
-type Listener = Pick<Reads, 'parts'> & { readonly memory: Memory };
+type Listener = Pick<ReadSet, 'parts'> & { readonly table: MemoTable };
 
-/** Makes memories for parts of states, and tells them of elements that come to matter. */
-export class Parts {
-  readonly layout: Omit<SearchLayout, 'meaning'>;
+/** Creates memo tables for read sets, and widens their masks when new set elements appear. */
+export class Memoizer {
+  readonly layout: Omit<StateLayout, 'sharedValues'>;
   readonly #listeners: Listener[] = [];
 
-  constructor(layout: Parts['layout']) {
+  constructor(layout: Memoizer['layout']) {
     this.layout = layout;
   }
 
   /** A variable that is not packed, or whose arguments are not known, is read as a whole. */
-  #packed({ whole, parts, applied }: Reads): PackedReads {
+  #packed({ whole, parts, applied }: ReadSet): PackedReadSet {
     const { sets, functions, words } = this.layout;
-    const all = (variable: number): readonly Field[] => (words[variable] ?? []).map((word) => [word, -1]);
-    const isPacked = (part: Reads['parts'][number]): boolean =>
+    const all = (variable: number): readonly WordMask[] => (words[variable] ?? []).map((word) => [word, -1]);
+    const isPacked = (part: ReadSet['parts'][number]): boolean =>
       sets.some(({ variable }) => variable === part.variable);
     const fields = [
       ...whole.flatMap(all),
       ...parts.flatMap((part) => (isPacked(part) ? [] : all(part.variable))),
       ...applied.flatMap(({ variable, to }) => {
-        const f = functions.find((one) => one.variable === variable);
+        const f = functions.find((item) => item.variable === variable);
         return (f && speculate(() => fieldsOf(f, to()))) ?? all(variable);
       }),
     ];
     return { fields, parts: parts.filter(isPacked) };
   }
 
-  /** Puts together what reads the same. */
-  grouped<Item extends { readonly reads: Reads }>(all: readonly Item[]): readonly Group<Item>[] {
+  /** Groups items by read set. */
+  groupByReadSet<Item extends { readonly reads: ReadSet }>(all: readonly Item[]): readonly Group<Item>[] {
     const groups = new Map<string, Group<Item> & { readonly items: Item[] }>();
     for (const item of all) {
       const key = signatureOf(this.#packed(item.reads), this.layout.width);
-      memo(groups, key, () => ({ items: [], memory: this.remember(item.reads) })).items.push(item);
+      getOrCompute(groups, key, () => ({ items: [], table: this.createTable(item.reads) })).items.push(item);
     }
     return [...groups.values()];
   }
 
-  remember(reads: Reads): Memory {
-    const memory = new Memory(this.layout.width);
-    this.alsoReads(memory, reads);
-    return memory;
+  createTable(reads: ReadSet): MemoTable {
+    const table = new MemoTable(this.layout.width);
+    this.addReads(table, reads);
+    return table;
   }
 
-  /** Adds what else is read by what uses a memory. */
-  alsoReads(memory: Memory, reads: Reads): void {
+  /** Adds a read set to the mask of a table. */
+  addReads(table: MemoTable, reads: ReadSet): void {
     const { fields, parts } = this.#packed(reads);
-    for (const field of fields) memory.widen(...field);
+    for (const field of fields) table.widen(...field);
     if (parts.length === 0) return;
-    const own = { parts, memory };
-    this.#listeners.push(own);
+    const listener = { parts, table };
+    this.#listeners.push(listener);
     for (const { variable, elements } of this.layout.sets)
-      for (const [index, element] of elements.entries()) this.#notice(own, variable, element, index);
+      for (const [index, element] of elements.entries())
+        this.#widenForElement(listener, variable, element, index);
   }
 
-  /** An element of a set that no state had before. */
-  met(variable: number, element: Stored, index: number): void {
-    for (const one of this.#listeners) this.#notice(one, variable, element, index);
+  /** Updates the masks for a set element that no state has contained before. */
+  onNewElement(variable: number, element: ConcreteValue, index: number): void {
+    for (const item of this.#listeners) this.#widenForElement(item, variable, element, index);
   }
 
-  #notice({ parts, memory }: Listener, variable: number, element: Stored, index: number): void {
+  #widenForElement(
+    { parts, table }: Listener,
+    variable: number,
+    element: ConcreteValue,
+    index: number,
+  ): void {
     const words = this.layout.words[variable] ?? [];
     for (const part of parts) {
       const isIgnored = part.variable !== variable || speculate(() => part.ignores(element));
-      if (isIgnored === false) memory.widen(words[index >> 5] as number, 1 << (index & 31));
+      if (isIgnored === false) table.widen(words[index >> 5] as number, 1 << (index & 31));
       // Whether evaluation reaches an element that makes it fail may depend on any other element.
-      if (isIgnored === undefined) for (const word of words) memory.widen(word, -1);
+      if (isIgnored === undefined) for (const word of words) table.widen(word, -1);
     }
   }
 
-  /** The state with what is read, and nothing else. */
-  masked({ mask }: Memory, states: Int32Array, at: number): Int32Array {
+  /** A copy of the state with everything outside the table's read set masked out. */
+  masked({ mask }: MemoTable, states: Int32Array, at: number): Int32Array {
     const { bits } = this.layout;
     return mask.map((read, word) =>
-      read === 0 && bits[word] === 32 ? unreadWord : (states[at + word] as number) & read,
+      read === 0 && bits[word] === 32 ? maskedWord : (states[at + word] as number) & read,
     );
   }
 
-  /** A number above 0 that depends on a part of a state. */
-  part(reads: Reads, find: State<number>): State<number> {
-    const memory = this.remember(reads);
+  /** Memoizes a function of the state by its read set. The function must return a positive number. */
+  part(reads: ReadSet, compute: StateFunction<number>): StateFunction<number> {
+    const table = this.createTable(reads);
     return (states, at) => {
-      if (memory.isLost) return find(states, at);
-      const known = memory.get(states, at);
+      if (table.isDisabled) return compute(states, at);
+      const known = table.get(states, at);
       if (known !== 0) return known;
-      const found = find(this.masked(memory, states, at), 0);
-      memory.set(states, at, found);
+      const found = compute(this.masked(table, states, at), 0);
+      table.set(states, at, found);
       return found;
     };
   }
 }
 
-/** The part of a state that a function reads. */
-export interface Reads {
+/** The part of a state that a function reads. The code generator spells out these property names. */
+export interface ReadSet {
   /** The variables that it reads as a whole. */
   readonly whole: readonly number[];
-  /** Of sets, the elements that a filter does not ignore. Two filters with the same key are the same. */
+  /** For set variables, the elements that a filter does not ignore. Filters with the same key are equivalent. */
   readonly parts: readonly {
     readonly variable: number;
-    readonly ignores: (element: Stored) => boolean;
+    readonly ignores: (element: ConcreteValue) => boolean;
     readonly key: readonly unknown[];
   }[];
-  /** Of functions, a set that contains the arguments they are applied to. Evaluating it may fail. */
+  /** For function variables, a set that contains the arguments they are applied to. Evaluating it may fail. */
   readonly applied: readonly { readonly variable: number; readonly to: () => Value }[];
 }
 
@@ -129,7 +135,7 @@ export interface Reads {
 const maxArguments = 1024;
 
 /** The fields of a function for a set of arguments; undefined unless all of them are in its domain. */
-function fieldsOf(f: FunctionFields, set: Value): readonly Field[] | undefined {
+function fieldsOf(f: PackedFunction, set: Value): readonly WordMask[] | undefined {
   if (!(sizeOf(set) <= maxArguments)) return undefined;
   const fields = elementsOf(set, nowhere).map((argument) => f.field(argument));
   return fields.every((field) => field !== undefined) ? fields : undefined;
@@ -145,127 +151,141 @@ function identity(value: unknown): string {
   return `#${known}`;
 }
 
-/** A text that is equal for what reads the same. */
-function signatureOf({ fields, parts }: PackedReads, width: number): string {
+/** A key that is equal for equal read sets. */
+function signatureOf({ fields, parts }: PackedReadSet, width: number): string {
   const mask = new Int32Array(width);
   for (const [word, bits] of fields) mask[word] = (mask[word] as number) | bits;
   const filters = parts.map(({ variable, key }) => `${variable}:${key.map(identity).join()}`);
   return [mask.join(), ...filters.toSorted()].join(';');
 }
 
-/** Odd numbers to tell the words of a state apart, each a power: of multiples of one number, small words would have equal sums. */
-const factors = new Int32Array(16).fill(1);
-for (let i = 1; i < 16; i++) factors[i] = Math.imul(factors[i - 1] as number, 0x9e3779b1);
+/**
+ * Hash multipliers for the words of a state. They are powers of an odd number: with multiples, small words would
+ * collide.
+ */
+const hashFactors = new Int32Array(16).fill(1);
+for (let i = 1; i < 16; i++) hashFactors[i] = Math.imul(hashFactors[i - 1] as number, 0x9e3779b1);
 
-/** With fewer answers nothing is decided. */
-const few = 20_000;
+/** A table is never disabled before it has this many entries. */
+const minEntriesToDisable = 20_000;
 
-/** Results by the part of a state that they depend on. */
-export class Memory {
-  /** The part that matters: what is not in it, is not read. */
+/** A hash table from the masked words of a state to a non-zero result. */
+export class MemoTable {
+  /** The bits of the state that are read. */
   readonly mask: Int32Array;
-  /** The words of which something matters. */
+  /** The indices of the words with a non-zero mask. */
   readonly #used: number[] = [];
   size = 0;
-  #asked = 0;
-  /** Whether remembering is not worth its time, as most answers are new. */
-  isLost = false;
-  /** Places for a result, 0 where there is none, with the words that it is for: they lie together, as reading memory takes the time. */
-  #places: Int32Array = new Int32Array(1 << 5);
-  #last = (1 << 5) - 1;
+  #lookups = 0;
+  /** Set once most lookups miss, so that memoizing costs more than it saves. */
+  isDisabled = false;
+  /**
+   * Each slot has a result (0 if empty) followed by its key. They are adjacent because cache misses dominate the cost.
+   */
+  #slots: Int32Array = new Int32Array(1 << 5);
+  #slotMask = (1 << 5) - 1;
 
-  /** Nothing matters until it is added with `widen`. @param width the number of words in a state */
+  /** The mask starts empty, and grows with `widen`. @param width the number of words in a state */
   constructor(width: number) {
     this.mask = new Int32Array(width);
   }
 
-  /** Adds bits to the mask, of elements that no state had for which there is a result, or that did not matter for it. */
+  /**
+   * Adds bits to the mask. Existing entries stay valid only if those bits were unset in their states, or did not affect
+   * their results.
+   */
   widen(word: number, bits: number): void {
-    if (this.mask[word] === 0 && bits !== 0) this.#rebuild(this.#last + 1, word);
+    if (this.mask[word] === 0 && bits !== 0) this.#rebuild(this.#slotMask + 1, word);
     this.mask[word] = (this.mask[word] as number) | bits;
   }
 
-  /** The result for a state, 0 if it is not known. */
+  /** The result for a state, or 0 if there is none. */
   get(states: Int32Array, at: number): number {
-    this.#asked += 1;
-    return this.#places[this.#placeOf(states, at)] as number;
+    this.#lookups += 1;
+    return this.#slots[this.#offsetOf(states, at)] as number;
   }
 
   set(states: Int32Array, at: number, result: number): void {
-    if (this.size * 2 > this.#last) this.#rebuild(2 * (this.#last + 1));
+    if (this.size * 2 > this.#slotMask) this.#rebuild(2 * (this.#slotMask + 1));
     this.size += 1;
-    if (this.size > few && this.size * 4 > this.#asked * 3) this.isLost = true;
+    if (this.size > minEntriesToDisable && this.size * 4 > this.#lookups * 3) this.isDisabled = true;
     this.#put(states, at, result);
   }
 
   #put(states: Int32Array, at: number, result: number): void {
-    let place = this.#placeOf(states, at);
-    this.#places[place] = result;
+    let offset = this.#offsetOf(states, at);
+    this.#slots[offset] = result;
     for (const word of this.#used)
-      this.#places[++place] = (states[at + word] as number) & (this.mask[word] as number);
+      this.#slots[++offset] = (states[at + word] as number) & (this.mask[word] as number);
   }
 
-  #placeOf(states: Int32Array, at: number): number {
+  #offsetOf(states: Int32Array, at: number): number {
     const used = this.#used;
     const { mask } = this;
     let hash = 0;
     for (let i = 0; i < used.length; i++) {
       const word = used[i] as number;
       const read = (states[at + word] as number) & (mask[word] as number);
-      hash = (hash + Math.imul(read, factors[word & 15] as number)) | 0;
+      hash = (hash + Math.imul(read, hashFactors[word & 15] as number)) | 0;
     }
     hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
-    const places = this.#places;
-    const last = this.#last;
-    for (let slot = (hash ^ (hash >>> 13)) & last; ; slot = (slot + 1) & last) {
-      const place = slot * (used.length + 1);
-      if (places[place] === 0) return place;
+    const slotWords = this.#slots;
+    const slotMask = this.#slotMask;
+    for (let slot = (hash ^ (hash >>> 13)) & slotMask; ; slot = (slot + 1) & slotMask) {
+      const offset = slot * (used.length + 1);
+      if (slotWords[offset] === 0) return offset;
       let i = 0;
       for (; i < used.length; i++) {
         const word = used[i] as number;
-        if (places[place + 1 + i] !== ((states[at + word] as number) & (mask[word] as number))) break;
+        if (slotWords[offset + 1 + i] !== ((states[at + word] as number) & (mask[word] as number))) break;
       }
-      if (i === used.length) return place;
+      if (i === used.length) return offset;
     }
   }
 
-  /** @param more another word that comes to matter: it is 0 in all that is there */
-  #rebuild(slots: number, more?: number): void {
-    const old = this.#places;
+  /** @param newWord a word to add to the key, which is 0 in all existing entries */
+  #rebuild(slots: number, newWord?: number): void {
+    const old = this.#slots;
     const words = [...this.#used];
-    if (more !== undefined) this.#used.push(more);
-    this.#places = new Int32Array(slots * (this.#used.length + 1));
-    this.#last = slots - 1;
+    if (newWord !== undefined) this.#used.push(newWord);
+    this.#slots = new Int32Array(slots * (this.#used.length + 1));
+    this.#slotMask = slots - 1;
     const state = new Int32Array(this.mask.length);
-    for (let place = 0; place < old.length; place += words.length + 1) {
-      for (const [i, word] of words.entries()) state[word] = old[place + 1 + i] as number;
-      if (old[place] !== 0) this.#put(state, 0, old[place] as number);
+    for (let offset = 0; offset < old.length; offset += words.length + 1) {
+      for (const [i, word] of words.entries()) state[word] = old[offset + 1 + i] as number;
+      if (old[offset] !== 0) this.#put(state, 0, old[offset] as number);
     }
   }
 }
 
-interface Asked {
-  readonly reads: Reads;
-  readonly word: State<number>;
+interface MemoizedValue {
+  readonly reads: ReadSet;
+  readonly word: StateFunction<number>;
 }
 
-/** Writes the words of several values. Those that read the same are found together, once for all states that agree in it. */
-export function rememberedWords(
-  parts: Parts,
-  asked: readonly Asked[],
+/**
+ * Memoizes several values, and writes their words to a target array. Values with the same read set share one lookup.
+ */
+export function memoizeWords(
+  memoizer: Memoizer,
+  values: readonly MemoizedValue[],
 ): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
-  const groups = parts.grouped(asked.map((one, index) => ({ ...one, index })));
+  const groups = memoizer.groupByReadSet(values.map((item, index) => ({ ...item, index })));
   const found: (readonly number[])[] = [[]];
-  const find = ({ items, memory }: Group<Asked>, states: Int32Array, at: number): readonly number[] => {
+  const find = (
+    { items, table }: Group<MemoizedValue>,
+    states: Int32Array,
+    at: number,
+  ): readonly number[] => {
     const words = (row: Int32Array, from: number): readonly number[] =>
       items.map(({ word }) => word(row, from));
-    if (memory.isLost) return words(states, at);
-    const known = memory.get(states, at);
+    if (table.isDisabled) return words(states, at);
+    const known = table.get(states, at);
     if (known !== 0) return found[known] as readonly number[];
-    const made = speculate(() => words(parts.masked(memory, states, at), 0));
-    if (made === undefined) return words(states, at);
-    memory.set(states, at, found.push(made) - 1);
-    return made;
+    const computed = speculate(() => words(memoizer.masked(table, states, at), 0));
+    if (computed === undefined) return words(states, at);
+    table.set(states, at, found.push(computed) - 1);
+    return computed;
   };
   return (states, at, target, targetAt) => {
     for (const group of groups) {

@@ -1,20 +1,20 @@
 import { withRoom } from '@synod/spec';
 import type { Emit } from '../run/engine.js';
-import { unreadWord } from '../values/store.js';
-import { OtherRooms, speculate } from './layout.js';
-import type { Memory, Parts, Reads } from './parts.js';
+import { maskedWord } from '../values/store.js';
+import { LayoutOverflow, speculate } from './layout.js';
+import type { Memoizer, MemoTable, ReadSet } from './parts.js';
 
-/** Finds the steps of one disjunct of the next-state relation, for some of its parameters. */
+/** Generates the successors for one disjunct of the next-state relation, with some of its parameters fixed. */
 type Run = (states: Int32Array, at: number, emit: Emit) => void;
 
 export interface Leaf {
   readonly run: Run;
-  readonly reads: Reads;
+  readonly reads: ReadSet;
 }
 
-/** Leaves with the same read set. One lookup in `memory` gives the successors of all its segments. */
+/** Leaves with the same read set. One lookup in `table` gives the successors of all its segments. */
 interface Group {
-  readonly memory: Memory;
+  readonly table: MemoTable;
   readonly segments: Segment[];
   /** The result of that lookup for the state that is being expanded. */
   start: number;
@@ -29,34 +29,34 @@ interface Segment {
 }
 
 /** In place of the start of a list: these successors are not memoized, and are evaluated in the whole state. */
-const unlisted = -1;
+const notMemoized = -1;
 
 /**
- * Finds the steps from states, memoized by read set. They come in the order of the plain evaluator, which is TLC's, so a search finds the
- * same counterexample and stops with the same counts.
+ * Generates successors, memoized by read set. They come in the order of the plain evaluator, which is TLC's, so a
+ * search finds the same counterexample and stops with the same counts.
  */
-export class Successors {
+export class MemoizedSuccessors {
   /** How many times in a row the emitted state is generated. */
   multiplicity = 1;
-  readonly #parts: Parts;
+  readonly #memoizer: Memoizer;
   readonly #groups: readonly Group[];
   readonly #segments: Segment[] = [];
   readonly #apply: Apply;
   /**
-   * Lists of successors. Each begins with the offset of every segment's entries and of their end. An entry has a label, a multiplicity,
-   * and for each word the bits that stay and those that are added.
+   * The memoized successor lists. Each starts with the offsets of its segments' entries and of their end. An entry has
+   * a label, a multiplicity, and for each word a mask of the bits to keep and the bits to set.
    */
-  #found: Int32Array = new Int32Array(1 << 12);
+  #lists: Int32Array = new Int32Array(1 << 12);
   #end = 1;
-  readonly #size: number;
+  readonly #entrySize: number;
 
-  constructor(parts: Parts, leaves: readonly Leaf[]) {
-    this.#parts = parts;
-    this.#apply = applierOf(parts.layout.out);
-    this.#size = 2 + 2 * parts.layout.width;
+  constructor(memoizer: Memoizer, leaves: readonly Leaf[]) {
+    this.#memoizer = memoizer;
+    this.#apply = compileApply(memoizer.layout.out);
+    this.#entrySize = 2 + 2 * memoizer.layout.width;
     const groupOf = new Map<Leaf, Group>();
-    this.#groups = parts.grouped(leaves).map(({ items, memory }) => {
-      const group = { memory, segments: [], start: unlisted };
+    this.#groups = memoizer.groupByReadSet(leaves).map(({ items, table }) => {
+      const group = { table, segments: [], start: notMemoized };
       for (const leaf of items) groupOf.set(leaf, group);
       return group;
     });
@@ -75,47 +75,50 @@ export class Successors {
     for (let i = 0; i < this.#segments.length; i++) {
       const { group, index, runs } = this.#segments[i] as Segment;
       if (index === 0)
-        group.start = group.memory.isLost
-          ? unlisted
-          : group.memory.get(states, at) || this.#learn(group, states, at);
-      if (group.start === unlisted) {
+        group.start = group.table.isDisabled
+          ? notMemoized
+          : group.table.get(states, at) || this.#memoize(group, states, at);
+      if (group.start === notMemoized) {
         this.multiplicity = 1;
         for (const run of runs) run(states, at, emit);
-      } else this.#tell(group.start + index, states, at, emit);
+      } else this.#replay(group.start + index, states, at, emit);
     }
   }
 
-  /** @param segment where the offset of a segment's entries is */
-  #tell(segment: number, states: Int32Array, at: number, emit: Emit): void {
-    const found = this.#found;
+  /** Emits the memoized successors of a segment. @param segment the index that holds the offset of its entries */
+  #replay(segment: number, states: Int32Array, at: number, emit: Emit): void {
+    const found = this.#lists;
     const end = found[segment + 1] as number;
-    for (let entry = found[segment] as number; entry < end; entry += this.#size) {
+    for (let entry = found[segment] as number; entry < end; entry += this.#entrySize) {
       this.#apply(found, entry + 2, states, at);
       this.multiplicity = found[entry + 1] as number;
       emit(found[entry] as number);
     }
   }
 
-  /** Finds the steps once, in the part of the state that is read. @returns the start of their list */
-  #learn({ memory, segments }: Group, states: Int32Array, at: number): number {
-    const row = this.#parts.masked(memory, states, at);
+  /** Evaluates a group on the masked state, and memoizes its successors. @returns the start of their list */
+  #memoize({ table, segments }: Group, states: Int32Array, at: number): number {
+    const row = this.#memoizer.masked(table, states, at);
     // A successor with a new element may widen the mask.
-    const mask = memory.mask.slice();
+    const mask = table.mask.slice();
     const lists = speculate(() => segments.map(({ runs }) => this.#gather(runs, mask, row)));
-    const start = lists === undefined ? unlisted : this.#list(lists);
-    memory.set(states, at, start);
-    // Then it is quicker to have a word for each variable.
-    if (this.#parts.layout.bits.some((bits) => bits < 32) && this.#groups.every((one) => one.memory.isLost))
-      throw new OtherRooms(() => new Map());
+    const start = lists === undefined ? notMemoized : this.#storeList(lists);
+    table.set(states, at, start);
+    // Once all tables are disabled, the unpacked layout is faster.
+    if (
+      this.#memoizer.layout.bits.some((bits) => bits < 32) &&
+      this.#groups.every((group) => group.table.isDisabled)
+    )
+      throw new LayoutOverflow(() => new Map());
     return start;
   }
 
   /** The entries for the successors of a masked state. */
   #gather(runs: readonly Run[], mask: Int32Array, row: Int32Array): readonly Int32Array[] {
-    const { width, bits, out } = this.#parts.layout;
+    const { width, bits, out } = this.#memoizer.layout;
     const entries: Int32Array[] = [];
     const emit: Emit = (label) => {
-      const entry = new Int32Array(this.#size);
+      const entry = new Int32Array(this.#entrySize);
       entry[0] = label;
       for (let i = 0; i < width; i++) {
         const kept = keptBits(out[i] as number, bits[i] as number, mask[i] as number);
@@ -132,28 +135,28 @@ export class Successors {
     return entries;
   }
 
-  #list(segments: readonly (readonly Int32Array[])[]): number {
+  #storeList(segments: readonly (readonly Int32Array[])[]): number {
     const start = this.#end;
     let end = start + segments.length + 1;
     const count = segments.reduce((sum, { length }) => sum + length, 0);
-    const found = withRoom(this.#found, end + count * this.#size);
+    const found = withRoom(this.#lists, end + count * this.#entrySize);
     for (const [index, entries] of segments.entries()) {
       found[start + index] = end;
       for (const entry of entries) {
         found.set(entry, end);
-        end += this.#size;
+        end += this.#entrySize;
       }
     }
     found[start + segments.length] = end;
-    [this.#found, this.#end] = [found, end];
+    [this.#lists, this.#end] = [found, end];
     return start;
   }
 }
 
-/** The bits of a word that a step leaves as they are: those of what was not read, and is not written. */
+/** The bits of a word that a step leaves unchanged: those that it neither reads nor writes. */
 function keptBits(word: number, bits: number, mask: number): number {
-  if (bits === 32) return word === unreadWord ? -1 : 0;
-  // Of a set that is not read as a whole, it is only known what is added.
+  if (bits === 32) return word === maskedWord ? -1 : 0;
+  // Unless a set is read as a whole, only its added elements are known.
   if (bits === 1) return mask === -1 ? 0 : -1;
   let kept = 0;
   for (let shift = 0; shift + bits <= 32; shift += bits) {
@@ -163,16 +166,16 @@ function keptBits(word: number, bits: number, mask: number): number {
   return kept;
 }
 
-/** Writes a successor: of each word of a state some bits stay, and some are added. */
+/** Writes a successor by applying a memoized entry to a state. */
 type Apply = (found: Int32Array, from: number, states: Int32Array, at: number) => void;
 
-/** Written out for the number of words, which halves the time. */
-function applierOf(out: Int32Array): Apply {
+/** Unrolled for the number of words, which halves the time. */
+function compileApply(out: Int32Array): Apply {
   const lines = Array.from(
     out,
     (_, i) => `out[${i}] = (states[at + ${i}] & found[from + ${2 * i}]) | found[from + ${2 * i + 1}];`,
   );
-  // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- Nothing of a specification is in it.
+  // oxlint-disable-next-line no-implied-eval, typescript/no-implied-eval -- It contains no text from a specification.
   const make = new Function('out', `return (found, from, states, at) => {\n${lines.join('\n')}\n}`) as (
     target: Int32Array,
   ) => Apply;

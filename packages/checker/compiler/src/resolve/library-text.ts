@@ -1,8 +1,11 @@
 import { existsSync, promises } from 'node:fs';
 
-/** The text of a file of `library/`; undefined if there is none. For a browser, `embed-library.mjs` writes another `#library`. */
+/**
+ * The text of a file in `library/`, or undefined if there is none. For browsers, `embed-library.mjs` generates another
+ * `#library`.
+ */
 export async function libraryText(file: string): Promise<string | undefined> {
-  // As seen from `src/resolve` and from `dist/resolve` alike.
+  // The path is the same from `src/resolve` and from `dist/resolve`.
   const url = new URL(`../../library/${file}`, import.meta.url);
   return existsSync(url) ? promises.readFile(url, 'utf8') : undefined;
 }

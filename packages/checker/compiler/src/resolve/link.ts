@@ -1,9 +1,10 @@
 import { counted, InputError } from '@synod/tla';
-import { memo } from '../formula/formula.js';
+import { getOrCompute } from '../formula/formula.js';
 import {
   boundBy,
   type Definition,
   type Expression,
+  errorAt,
   type Instance,
   type Module,
   type Parameter,
@@ -11,10 +12,9 @@ import {
   type Statement,
   subexpressions,
   type Unit,
-  wrongAt,
 } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
-import { isRefused, standardModules, standardOperators } from './load-modules.js';
+import { isUnsupportedOperator, standardModules, standardOperators } from './load-modules.js';
 import { asLambda, namesIn } from './look-up.js';
 import { declaredBy, type Overrides, override } from './override.js';
 import {
@@ -23,44 +23,48 @@ import {
   callOf,
   type DefinitionEntity,
   declare,
+  directlyNamedModules,
   type Entity,
   type InstanceContext,
   importNames,
   isBefore,
   type Names,
-  namedBy,
   newDefinition,
   newScope,
   type Scope,
+  sourceName,
   unknownName,
-  writtenName,
 } from './scope.js';
 
 /** A module with all its names resolved. */
 export interface Linked {
   readonly scope: Scope;
-  /** In the order of their declaration; an entity's index counts here. */
+  /** In declaration order, which the index of a variable entity refers to. */
   readonly variables: readonly string[];
-  /** Those that need a value: what is replaced is not among them, a definition that is given one is. */
+  /**
+   * The constants that need a value. Overridden constants are excluded, and definitions that the cfg file assigns a
+   * value are included.
+   */
   readonly constants: readonly Constant[];
-  /** Of the root and of what it extends, not of its instances. */
+  /** Those of the root and of the modules that it extends, but not of its instances. */
   readonly assumptions: readonly { readonly scope: Scope; readonly statement: Statement }[];
 }
 
 /**
- * Resolves the names of a module: of its own units, and of what it has from EXTENDS and INSTANCE. The definitions of an INSTANCE
- * with parameters, or in a LET, have these as their first ones; `lookUp` gives them their arguments.
+ * Resolves the names of a module: its own, and those from EXTENDS and INSTANCE. The definitions of a parameterized
+ * INSTANCE, or of one in a LET, get extra leading parameters (lambda lifting), for which `lookUp` supplies the
+ * arguments.
  *
- * @param overrides what a cfg file puts in the place of constants and definitions: they are gone from the result
- * @throws InputError `tla-unknown-module`, `tla-duplicate`, `tla-unknown-name` (a parameter that INSTANCE leaves open),
- *   `cfg` for overrides of what there is not
+ * @param overrides the replacements from a cfg file. The replaced constants and definitions are absent from the result.
+ * @throws InputError `tla-unknown-module`, `tla-duplicate`, `tla-unknown-name` (an INSTANCE lacks a substitution), and
+ * `cfg` for an override of an unknown name
  */
 export function link(modules: Modules, root: string, overrides: Overrides = {}): Linked {
   const variables: string[] = [];
   const context: Context = {
     modules,
     builtIn: new Map(),
-    named: namedBy(modules),
+    named: directlyNamedModules(modules),
     all: [],
     instances: [],
     warnings: new Set(),
@@ -73,26 +77,26 @@ export function link(modules: Modules, root: string, overrides: Overrides = {}):
   };
   const scope = linkModule(root, context);
   const assumptions = [...context.scopes.values()].flatMap((owner) =>
-    owner.statements.flatMap((one) => (one.type === 'assume' ? { scope: owner, statement: one } : [])),
+    owner.statements.flatMap((item) => (item.type === 'assume' ? { scope: owner, statement: item } : [])),
   );
   const withValues = override(scope, overrides);
-  const left = [...scope.names.values()].filter((entity) => entity.type === 'constant');
-  const constants = [...new Set([...left, ...withValues])];
+  const remaining = [...scope.names.values()].filter((entity) => entity.type === 'constant');
+  const constants = [...new Set([...remaining, ...withValues])];
   return { scope, variables, constants, assumptions };
 }
 
 function linkModule(name: string, from: Context): Scope {
   const module = from.modules.get(name);
   if (module === undefined) throw new InputError('tla-unknown-module', `there is no module ${name}`);
-  // Those of ours declare nothing: they mean the same in every instance.
+  // Library modules declare no constants or variables, so all instances share one scope.
   const context = module.isBuiltIn === true ? { ...from, scopes: from.builtIn, formals: [], path: '' } : from;
-  return context.scopes.get(module.name) ?? scopeOf(module, context);
+  return context.scopes.get(module.name) ?? buildScope(module, context);
 }
 
-/** @param around the names that a module within another one can use of that */
-function scopeOf(module: Module, context: Context, around: Names = []): Scope {
+/** @param outer the names of the enclosing module, for a nested module */
+function buildScope(module: Module, context: Context, outer: Names = []): Scope {
   const scope = newScope(module, context);
-  for (const [name, entity] of around) {
+  for (const [name, entity] of outer) {
     scope.names.set(name, entity);
     scope.local.add(name);
   }
@@ -111,18 +115,18 @@ function scopeOf(module: Module, context: Context, around: Names = []): Scope {
   return scope;
 }
 
-/** The names that a module passes on: one within a scope, or any other. */
+/** The names that a module exports. A nested module of `from` takes precedence. */
 function exportsOf(name: string, context: Context, from?: Scope): Names {
   const inner = from?.nested.get(name);
-  const isText = inner !== undefined || context.modules.has(name);
-  if (!isText && standardModules.has(name)) return standardNames(name);
-  const { names, local } = inner ? scopeOf(inner.module, context, inner.names) : linkModule(name, context);
+  const hasSource = inner !== undefined || context.modules.has(name);
+  if (!hasSource && standardModules.has(name)) return standardNames(name);
+  const { names, local } = inner ? buildScope(inner.module, context, inner.names) : linkModule(name, context);
   return [...names].filter(([exported]) => !local.has(exported));
 }
 
 function standardNames(module: string): readonly (readonly [string, Entity])[] {
-  const own = [...standardOperators].filter(([, operator]) => operator.module === module);
-  return (standardModules.get(module)?.extends ?? []).flatMap(standardNames).concat(own);
+  const ownNames = [...standardOperators].filter(([, operator]) => operator.module === module);
+  return (standardModules.get(module)?.extends ?? []).flatMap(standardNames).concat(ownNames);
 }
 
 function addUnit(scope: Scope, unit: Unit): void {
@@ -134,13 +138,13 @@ function addUnit(scope: Scope, unit: Unit): void {
         const name = { arity: 0, ...written };
         const kind = unit.type === 'constants' ? 'constant' : 'variable';
         const key = `${kind} ${name.name} ${name.arity}`;
-        const entity = memo(given, key, () => declared(kind, name));
+        const entity = getOrCompute(given, key, () => declared(kind, name));
         declare(scope, name.name, entity, name.span);
       }
       return;
     case 'definition':
       if (unit.local) scope.local.add(unit.name);
-      declare(scope, unit.name, meaningOf(scope, unit), unit.span);
+      declare(scope, unit.name, entityFor(scope, unit), unit.span);
       return;
     case 'assume':
     case 'theorem': {
@@ -148,7 +152,7 @@ function addUnit(scope: Scope, unit: Unit): void {
       const definition = newDefinition(name ?? '', body, [], span);
       addInstancesInLets(scope, definition);
       scope.statements.push(unit);
-      if (name !== undefined) declare(scope, name, inInstance(definition, scope), span);
+      if (name !== undefined) declare(scope, name, liftDefinition(definition, scope), span);
       return;
     }
     case 'instance':
@@ -156,79 +160,91 @@ function addUnit(scope: Scope, unit: Unit): void {
   }
 }
 
-function meaningOf(scope: Scope, written: Definition): Entity {
+function entityFor(scope: Scope, written: Definition): Entity {
   const { name, parameters } = written;
   const { name: module } = scope.module;
   const standard = standardOperators.get(name);
   if (standard?.module === module && standard.arity === parameters.length) return standard;
-  if (isRefused(module, name)) return { type: 'unsupported', construct: `\`${name}\` of ${module}` };
+  if (isUnsupportedOperator(module, name))
+    return { type: 'unsupported', construct: `\`${name}\` of ${module}` };
   if (written.hasInstances === true) addInstancesInLets(scope, written);
-  return inInstance(written, scope);
+  return liftDefinition(written, scope);
 }
 
 /**
- * Links the module of an INSTANCE. One with a name is declared; of one without, the scope has what it passes on.
+ * Links the module of an INSTANCE. A named instance is declared, and an unnamed one imports the module's exports.
  *
- * @param locals the names around it that it uses, if it stands in a LET: they are parameters that nobody writes
+ * @param locals for an instance in a LET, the enclosing names that it uses, which become implicit parameters
  */
 function addInstance(scope: Scope, instance: Instance, locals: readonly Parameter[] = []): void {
   const { name, module, span, local, parameters, substitutions } = instance;
-  const inner = contextOf(scope, instance, [...locals, ...parameters]);
+  const inner = instanceContext(scope, instance, [...locals, ...parameters]);
   const exported = new Map(exportsOf(module, inner, scope));
-  const given = new Set<Entity | undefined>(inner.given.values());
+  const substituted = new Set<Entity | undefined>(inner.given.values());
   for (const [index, { name: replaced }] of substitutions.entries()) {
-    if (substitutions.findIndex((one) => one.name === replaced) < index) {
-      throw wrongAt(span, `WITH has two values for \`${replaced}\``, 'tla-duplicate');
+    if (substitutions.findIndex((item) => item.name === replaced) < index) {
+      throw errorAt(span, `WITH has two values for \`${replaced}\``, 'tla-duplicate');
     }
-    if (!given.has(exported.get(replaced))) {
+    if (!substituted.has(exported.get(replaced))) {
       throw unknownName(replaced, span, ` as a constant or variable of ${module}, as WITH needs it`);
     }
   }
   inner.instances.push(inner);
   if (name === undefined) {
-    // Declarations of the module are given here, and not passed on.
-    const others = [...exported].filter(([, entity]) => !given.has(entity));
+    // The module's constants and variables are substituted, and not imported.
+    const others = [...exported].filter(([, entity]) => !substituted.has(entity));
     return importNames(scope, others, span, instance);
   }
   if (local) scope.local.add(name);
   const inside = newScope(scope.module, inner, exported);
   const ofInstances = scope.context.formals.length;
-  const takes = { arity: parameters.length, ofInstances, locals: locals.map((one) => one.name) };
+  const takes = { arity: parameters.length, ofInstances, locals: locals.map((item) => item.name) };
   declare(scope, name, { type: 'instance', name, scope: inside, ...takes }, span);
 }
 
-/** In an instance, each constant and variable is what WITH says, or what has its name where the INSTANCE stands. */
-function contextOf(around: Scope, instance: Instance, parameters: readonly Parameter[]): InstanceContext {
-  const { name: own, module, span, substitutions } = instance;
+/**
+ * The context of an instance. Each constant and variable is replaced by its WITH substitution, or by the same name in
+ * the outer scope.
+ */
+function instanceContext(
+  around: Scope,
+  instance: Instance,
+  parameters: readonly Parameter[],
+): InstanceContext {
+  const { name: instanceName, module, span, substitutions } = instance;
   const outer = around.context;
-  const path = own === undefined ? outer.path : `${outer.path}${writtenName(own)}!`;
+  const path = instanceName === undefined ? outer.path : `${outer.path}${sourceName(instanceName)}!`;
   return {
     ...outer,
     instance,
     around,
     scopes: new Map(),
-    // Nobody can write such a name, so that nothing within the module hides it.
+    // These names cannot be written in TLA+, so nothing in the module can shadow them.
     formals: [...outer.formals, ...parameters.map(({ name, arity }) => ({ name: path + name, arity }))],
     path,
     given: new Map(),
     declared: (kind, { name, arity }) => {
-      const written = substitutions.find((one) => one.name === name)?.value;
-      if (written === undefined && !around.names.has(name) && !parameters.some((one) => one.name === name)) {
+      const written = substitutions.find((item) => item.name === name)?.value;
+      if (
+        written === undefined &&
+        !around.names.has(name) &&
+        !parameters.some((item) => item.name === name)
+      ) {
         throw unknownName(name, span, `, but it is a ${kind} of ${module}: add it to WITH`);
       }
       const value = written ?? callOf(name, [], span);
       const operator = arity === 0 ? { parameters: [], body: value } : asLambda(value, arity);
       if (operator?.parameters.length !== arity) {
         const message = `\`${name}\` has ${counted(arity, 'parameter')}: WITH needs an operator for it`;
-        throw wrongAt(value.span, message, 'tla-arity');
+        throw errorAt(value.span, message, 'tla-arity');
       }
       const definition = newDefinition(name, operator.body, operator.parameters);
       const isFixed = ![...namesIn(value)].some((used) => {
         const entity = around.names.get(used);
         const isLifted = entity !== undefined && 'ofInstances' in entity && entity.ofInstances > 0;
-        return isLifted || parameters.some((one) => one.name === used);
+        return isLifted || parameters.some((item) => item.name === used);
       });
-      const entity = inInstance(definition, around, isFixed ? [] : [...outer.formals, ...parameters]);
+      const entity = liftDefinition(definition, around, isFixed ? [] : [...outer.formals, ...parameters]);
       const type = isFixed && arity === 0 ? 'substituted' : 'definition';
       return { ...entity, type, standsFor: kind };
     },
@@ -236,10 +252,10 @@ function contextOf(around: Scope, instance: Instance, parameters: readonly Param
 }
 
 /**
- * A definition with the parameters of the instances around it in front: `I(x) == INSTANCE M` makes of each `Op(a)` of M an
+ * Prepends the parameters of the enclosing instances to a definition: `I(x) == INSTANCE M` turns each `Op(a)` of M into
  * `I!Op(x, a)`.
  */
-export function inInstance(
+export function liftDefinition(
   definition: Definition,
   scope: Scope,
   formals: readonly Parameter[] = scope.context.formals,
@@ -248,7 +264,7 @@ export function inInstance(
   const parameters = [...formals, ...definition.parameters];
   const entity = { type: 'definition', scope, ofInstances: formals.length } as const;
   if (!recursive || formals.length === 0) return { ...entity, definition: { ...definition, parameters } };
-  // A function that applies itself is one for each choice of the parameters.
+  // A recursive function is defined separately for each choice of the parameters.
   const body: Expression = { type: 'let', definitions: [definition], body: callOf(name, [], span), span };
   return { ...entity, definition: { ...definition, parameters, body, recursive: false } };
 }
@@ -257,39 +273,39 @@ function addInstancesInLets(
   scope: Scope,
   { parameters, body }: Pick<Definition, 'parameters' | 'body'>,
 ): void {
-  const look = (expression: Expression, around: readonly Parameter[]): void => {
+  const visit = (expression: Expression, outer: readonly Parameter[]): void => {
     if (expression.type !== 'let') {
-      const inner = [...around, ...boundBy(expression).map((name) => ({ name, arity: 0 }))];
-      return subexpressions(expression).forEach((part) => look(part, inner));
+      const inner = [...outer, ...boundBy(expression).map((name) => ({ name, arity: 0 }))];
+      return subexpressions(expression).forEach((part) => visit(part, inner));
     }
     const { definitions, instances = [] } = expression;
-    const knownTo = (user: Span): readonly Parameter[] => {
+    const visibleAt = (user: Span): readonly Parameter[] => {
       const before = definitions.filter(({ span }) => isBefore(span, user));
-      return [...around, ...before.map((one) => ({ name: one.name, arity: one.parameters.length }))];
+      return [...outer, ...before.map((item) => ({ name: item.name, arity: item.parameters.length }))];
     };
     for (const instance of instances) {
-      const inner = knownTo(instance.span);
-      for (const { value } of instance.substitutions) look(value, [...inner, ...instance.parameters]);
-      addInstance(scope, { ...instance, local: true }, localsOf(instance, inner, scope));
+      const inner = visibleAt(instance.span);
+      for (const { value } of instance.substitutions) visit(value, [...inner, ...instance.parameters]);
+      addInstance(scope, { ...instance, local: true }, capturedLocals(instance, inner, scope));
     }
-    for (const one of definitions) look(one.body, [...knownTo(one.span), ...one.parameters]);
-    look(expression.body, knownTo(expression.body.span));
+    for (const item of definitions) visit(item.body, [...visibleAt(item.span), ...item.parameters]);
+    visit(expression.body, visibleAt(expression.body.span));
   };
-  look(body, parameters);
+  visit(body, parameters);
 }
 
-/** The local names that an INSTANCE uses, in WITH or since the module declares them. */
-function localsOf(
+/** The local names that an INSTANCE uses, in WITH or as implicit substitutions. */
+function capturedLocals(
   { parameters, module, substitutions }: Instance,
-  around: readonly Parameter[],
+  outer: readonly Parameter[],
   { names, context: { modules } }: Scope,
 ): readonly Parameter[] {
   const used = new Set(declaredBy(modules.get(module), modules));
   for (const { name } of substitutions) used.delete(name);
   for (const name of substitutions.flatMap(({ value }) => [...namesIn(value)])) {
     const entity = names.get(name);
-    for (const one of entity?.type === 'instance' ? entity.locals : [name]) used.add(one);
+    for (const item of entity?.type === 'instance' ? entity.locals : [name]) used.add(item);
   }
   for (const { name } of parameters) used.delete(name);
-  return around.filter(({ name }) => used.has(name));
+  return outer.filter(({ name }) => used.has(name));
 }

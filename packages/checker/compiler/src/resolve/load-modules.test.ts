@@ -7,7 +7,7 @@ const load = (texts: Readonly<Record<string, string>>, root = 'A'): ReturnType<t
   loadModules(root, (name) => Promise.resolve(texts[name]));
 
 describe('loadModules', () => {
-  it('follows EXTENDS and INSTANCE, and asks for no standard module', async () => {
+  it('follows EXTENDS and INSTANCE, and does not read standard modules', async () => {
     expect([...(await loadSpec('MCPaxosTiny')).keys()].toSorted()).toEqual([
       'Consensus',
       'MCPaxosTiny',
@@ -16,7 +16,7 @@ describe('loadModules', () => {
     ]);
   });
 
-  it('says which module is missing, and where it is needed', async () => {
+  it('names a missing module and the location that needs it', async () => {
     await expect(load({ A: '---- MODULE A ----\nEXTENDS Naturals, B\n====' })).rejects.toMatchObject({
       code: 'tla-unknown-module',
       message:
@@ -29,14 +29,14 @@ describe('loadModules', () => {
     });
   });
 
-  it('has a text for the modules of the community, and asks for theirs first', async () => {
+  it("has built-in community modules, and prefers the user's version", async () => {
     const text = '---- MODULE A ----\nEXTENDS Functions, Naturals\n====';
     expect((await load({ A: text })).get('Functions')?.isBuiltIn).toBe(true);
     const own = '---- MODULE Functions ----\nx == 1\n====';
     expect([...(await load({ A: text, Functions: own })).keys()]).toEqual(['Functions', 'A']);
   });
 
-  it('takes its own module where TLC would take Java', async () => {
+  it('uses the built-in module where TLC has a Java override', async () => {
     const text = '---- MODULE A ----\nEXTENDS Json, Other\n====';
     const modules = await loadModules('A', (name) =>
       Promise.resolve(
@@ -47,21 +47,21 @@ describe('loadModules', () => {
     expect(modules.get('Other')?.units).toEqual([]);
   });
 
-  it('finds a module that stands behind another in the root file, with its places', async () => {
+  it('finds a second module in the root file, with correct locations', async () => {
     const text =
       '---- MODULE A ----\nEXTENDS B\ny == x\n====\n-- a word --\n---- MODULE B ----\nx == 1\n====';
     const modules = await load({ A: text });
     expect(modules.get('B')?.units).toMatchObject([{ name: 'x', span: { file: 'A.tla', line: 7 } }]);
   });
 
-  it('keeps its own modules apart from others of their names', async () => {
+  it('keeps library modules separate from user modules of the same name', async () => {
     const text = '---- MODULE A ----\nEXTENDS Functions, SequencesExt\nx == <<Range(1), ToSet(<<2>>)>>\n====';
     const own = '---- MODULE Functions ----\nRange(f) == f\n====';
     const modules = await load({ A: text, Functions: own });
     expect(evaluator(modules, 'A', {}).evaluate('x', {})).toEqual([1, set([2])]);
   });
 
-  it('asks for standard modules if it is told to: what they define besides counts, and the rest is code', async () => {
+  it('reads standard modules on request: extra definitions apply, and native operators stay native', async () => {
     const texts: Readonly<Record<string, string>> = {
       A: '---- MODULE A ----\nEXTENDS Sequences, Naturals\nx == <<Len(<<1>>), Twice(2)>>\n====',
       Sequences: '---- MODULE Sequences ----\nLOCAL INSTANCE Naturals\nLen(s) == 77\nTwice(s) == 2 * s\n====',
@@ -71,7 +71,7 @@ describe('loadModules', () => {
     expect(evaluator(modules, 'A', {}).evaluate('x', {})).toEqual([1, 4]);
   });
 
-  it('lets what a specification defines count, where that of the library has only come along', async () => {
+  it('lets a specification redefine a name that a library module imports transitively', async () => {
     const text = (module: string): string =>
       `---- MODULE A ----\nEXTENDS SequencesExt, ${module}\nCONSTANT Max\nRange(f) == 1\nx == \\E Min \\in {2} : Min = Range(3) + Max\n====`;
     expect(evaluator(await load({ A: text('Integers') }), 'A', { Max: 1 }).evaluate('x', {})).toBe(true);
@@ -79,14 +79,14 @@ describe('loadModules', () => {
     expect(() => evaluator(named, 'A', { Max: 1 })).toThrow('`Range` is declared or defined twice');
   });
 
-  it('refuses what only TLC could tell where it is used', async () => {
+  it('rejects a TLC-only operator when it is evaluated', async () => {
     const text = '---- MODULE A ----\nEXTENDS IOUtils\nx == IOExec(<<"ls">>)\ny == zeroPadN(7, 3)\n====';
     const spec = evaluator(await load({ A: text }), 'A', {});
     expect(spec.evaluate('y', {})).toBe('007');
     expect(() => spec.evaluate('x', {})).toThrow('`IOExec` of IOUtils is not supported');
   });
 
-  it('parses the same text of the same file once, and another one again', async () => {
+  it('caches parsed modules by file and text', async () => {
     const texts = { A: '---- MODULE A ----\nEXTENDS B\n====', B: '---- MODULE B ----\nx == 1\n====' };
     const [first, again] = [await load(texts), await load(texts)];
     expect(again.get('B')).toBe(first.get('B'));
@@ -99,7 +99,7 @@ describe('loadModules', () => {
     for (const _ of [1, 2]) await expect(load(wrong)).rejects.toMatchObject({ code: 'tla-syntax' });
   });
 
-  it('refuses a module of another name, and modules that need each other', async () => {
+  it('rejects a mismatched module name, and cyclic dependencies', async () => {
     await expect(load({ A: '---- MODULE B ----\n====' })).rejects.toMatchObject({ code: 'tla-module-name' });
     await expect(
       load({ A: '---- MODULE A ----\nEXTENDS B\n====', B: '---- MODULE B ----\nI == INSTANCE A\n====' }),

@@ -1,37 +1,38 @@
 import { InputError, type Place } from '@synod/tla';
 import { libraryText } from '#library';
-import { memo } from '../formula/formula.js';
+import { getOrCompute } from '../formula/formula.js';
 import { parseModule } from '../parse/parse-module.js';
 import { type Module, placeOf } from '../parse/syntax.js';
 
-/** The text of a module, alone or with the name that its file has in places. */
+/** The source of a module, optionally with the file name to use in locations. */
 export type ModuleText =
   | string
   | {
       readonly text: string;
       readonly file: string;
-      /** Whether TLC has Java for it: then a module that is built in here is taken in its place. */
+      /** Whether TLC overrides it in Java. If so, the built-in module of that name is used instead. */
       readonly hasJava?: boolean;
     };
 
-type TextOfFile = Exclude<ModuleText, string>;
+type SourceFile = Exclude<ModuleText, string>;
 
-/** Finds the text of a module by its name; undefined if there is none. */
+/** Returns the source of a module by name, or undefined if there is none. */
 export type ReadModule = (name: string) => Promise<ModuleText | undefined>;
 
 /** Modules by name. */
 export type Modules = ReadonlyMap<string, Module>;
 
 /**
- * Reads a module and all that it names in EXTENDS and INSTANCE, and they in turn. Of the standard modules and of those of the
- * community there are texts here, for those that `read` does not have.
+ * Loads a module and, transitively, the modules that it names in EXTENDS and INSTANCE. Standard and community modules
+ * that `read` does not find come from the built-in library.
  *
- * @param root the name of the module to begin with
- * @param read gives the text of a module by its name, undefined if there is none; places name the file `<name>.tla` unless it
- *   gives another name with the text
+ * @param root the name of the root module
+ * @param read returns the source of a module, or undefined. Locations use the file name `<name>.tla` unless it returns
+ * another.
  * @param readStandard the same for the standard modules: Naturals, Integers, Reals, FiniteSets, Sequences, Bags and TLC
- * @param parse takes the place of `parseModule` for the texts that these two give: a module is plain data, which can be kept
- * @throws InputError `tla-unknown-module`, `tla-module-name`, `tla-cycle`, and what `parseModule` throws
+ * @param parse replaces `parseModule` for the sources that these two return, for example to cache modules, which are
+ * plain data
+ * @throws InputError `tla-unknown-module`, `tla-module-name`, `tla-cycle`, and the errors of `parseModule`
  */
 export async function loadModules(
   root: string,
@@ -40,18 +41,18 @@ export async function loadModules(
   parse: (text: string, file: string) => Promise<Module> = parseModule,
 ): Promise<Modules> {
   const modules = new Map<string, Module>();
-  let rootText: TextOfFile | undefined;
+  let rootText: SourceFile | undefined;
   const find = async (name: string): Promise<Module | undefined> => {
-    if (name.startsWith(ours)) return libraryModule(name.slice(ours.length));
+    if (name.startsWith(libraryPrefix)) return libraryModule(name.slice(libraryPrefix.length));
     const isStandard = standardModules.has(name);
-    const given = await (isStandard ? readStandard : read)(name);
-    const found = typeof given === 'string' ? { text: given, file: `${name}.tla` } : given;
+    const source = await (isStandard ? readStandard : read)(name);
+    const found = typeof source === 'string' ? { text: source, file: `${name}.tla` } : source;
     if (name === root) rootText = found;
-    if (found !== undefined && found.hasJava !== true) return parsed(found, name, parse);
+    if (found !== undefined && found.hasJava !== true) return parseCached(found, name, parse);
     const builtIn = await libraryModule(name);
     if (builtIn !== undefined || isStandard) return builtIn;
-    const text = found ?? (rootText && withinFile(rootText, name));
-    return text === undefined ? undefined : parsed(text, name, parse);
+    const text = found ?? (rootText && findInFile(rootText, name));
+    return text === undefined ? undefined : parseCached(text, name, parse);
   };
   const loading = new Set<string>();
   const load = async (name: string, place: Place): Promise<void> => {
@@ -77,63 +78,70 @@ export async function loadModules(
   return modules;
 }
 
-/** The same file from a later module on, each line where it is: the last place where TLC looks for a module. */
-function withinFile({ text, file }: TextOfFile, name: string): TextOfFile | undefined {
+/**
+ * Finds a later module in the same file, which is TLC's last resort. The text before it is blanked to preserve
+ * locations.
+ */
+function findInFile({ text, file }: SourceFile, name: string): SourceFile | undefined {
   const start = new RegExp(`^-{4,}[ \\t]*MODULE[ \\t]+${name}[ \\t]*-{4,}`, 'm').exec(text)?.index;
   if (start === undefined) return undefined;
   return { text: text.slice(0, start).replace(/[^\r\n]/g, ' ') + text.slice(start), file };
 }
 
-const known = new Map<string, Promise<Module>>();
+const parseCache = new Map<string, Promise<Module>>();
 
-/** A module, parsed. Models of one specification share theirs: the same text of the same file is parsed once a process. */
-async function parsed({ text, file }: TextOfFile, name: string, parse: typeof parseModule): Promise<Module> {
-  // So many are not asked for again soon.
-  if (known.size === 100) known.clear();
-  const module = await memo(known, `${file}\n${text}`, () => parse(text, file));
+/** Parses a module, cached by file and text so that the models of one specification share their modules. */
+async function parseCached(
+  { text, file }: SourceFile,
+  name: string,
+  parse: typeof parseModule,
+): Promise<Module> {
+  // Bound the size of the cache.
+  if (parseCache.size === 100) parseCache.clear();
+  const module = await getOrCompute(parseCache, `${file}\n${text}`, () => parse(text, file));
   if (module.name === name) return module;
   const message = `the file holds module ${module.name}, not ${name}`;
   throw new InputError('tla-module-name', message, { file, line: 1 });
 }
 
-/** Stands before the name of a module of `library/` where only that is meant, whatever else has the name. */
-const ours = 'synod!';
+/** Marks a module name as referring to `library/`, even if the user has a module of that name. */
+const libraryPrefix = 'synod!';
 
 const library = new Map<string, Promise<Module | undefined>>();
 
-/** A module of `library/`; undefined if there is none of that name. */
+/** A module of `library/`, or undefined if there is none of that name. */
 function libraryModule(name: string): Promise<Module | undefined> {
-  return memo(library, name, () => ownModule(`${name}.tla`));
+  return getOrCompute(library, name, () => loadLibraryModule(`${name}.tla`));
 }
 
-async function ownModule(file: string): Promise<Module | undefined> {
+async function loadLibraryModule(file: string): Promise<Module | undefined> {
   const text = await libraryText(file);
-  return text === undefined ? undefined : closed(await parseModule(text, file));
+  return text === undefined ? undefined : isolate(await parseModule(text, file));
 }
 
-function ofOurs(name: string): string {
-  return standardModules.has(name) && name !== 'Bags' ? name : `${ours}${name}`;
+function libraryName(name: string): string {
+  return standardModules.has(name) && name !== 'Bags' ? name : `${libraryPrefix}${name}`;
 }
 
-/** The modules of the library know each other, and none of a user's that are called like one of them. */
-function closed(module: Module): Module {
+/** Makes a library module depend only on other library modules, and never on a user module of the same name. */
+function isolate(module: Module): Module {
   return {
     ...module,
     isBuiltIn: true,
-    extends: module.extends.map((one) => ({ ...one, name: ofOurs(one.name) })),
-    needs: module.needs.map((one) => ({ ...one, name: ofOurs(one.name) })),
+    extends: module.extends.map((item) => ({ ...item, name: libraryName(item.name) })),
+    needs: module.needs.map((item) => ({ ...item, name: libraryName(item.name) })),
     units: module.units.map((unit) =>
-      unit.type === 'instance' ? { ...unit, module: ofOurs(unit.module) } : unit,
+      unit.type === 'instance' ? { ...unit, module: libraryName(unit.module) } : unit,
     ),
   };
 }
 
 /**
- * The modules of TLA+ and of its community, and which of their operators are code of ours, as TLC has them in Java, with the number
- * of their parameters. A definition of such an operator is not evaluated, in whoever's text of the module it stands. All others are
- * TLA+, in `library/`.
+ * The operators of the standard and community modules that are implemented natively, as TLC implements them in Java,
+ * with their arities. Their TLA+ definitions are never evaluated, even in the user's copy of the module. All other
+ * operators are defined in `library/`.
  */
-const table: Readonly<Record<string, string>> = {
+const nativeOperators: Readonly<Record<string, string>> = {
   Naturals: '+/2 -/2 */2 ^/2 </2 >/2 <=/2 >=/2 %/2 \\div/2 ../2 Nat/0',
   Integers: 'Int/0 -./1',
   Reals: 'Real/0 //2 Infinity/0',
@@ -156,8 +164,8 @@ const table: Readonly<Record<string, string>> = {
   TLCExt: 'TLCGetOrDefault/2 TLCModelValue/1',
 };
 
-/** Operators of which the text says no more than that they have some value, and that nothing here can evaluate. */
-const refused: Readonly<Record<string, string>> = {
+/** Operators whose TLA+ definition is only a placeholder, and that have no native implementation here. */
+const unsupportedOperators: Readonly<Record<string, string>> = {
   GraphViz: 'DotDiGraph',
   IOUtils: 'IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate IOSerialize IODeserialize',
   Statistics: 'ChiSquare',
@@ -165,7 +173,7 @@ const refused: Readonly<Record<string, string>> = {
   TLCExt: 'AssertError Trace CounterExample ToTrace TLCDefer TLCFP TLCEvalDefinition',
 };
 
-/** An operator that is code. */
+/** A natively implemented operator. */
 export interface StandardOperator {
   readonly type: 'standard';
   readonly module: string;
@@ -173,7 +181,7 @@ export interface StandardOperator {
   readonly arity: number;
 }
 
-const operators: readonly StandardOperator[] = Object.entries(table).flatMap(([module, words]) =>
+const operators: readonly StandardOperator[] = Object.entries(nativeOperators).flatMap(([module, words]) =>
   words.split(' ').map((word) => {
     const end = word.lastIndexOf('/');
     return { type: 'standard', module, name: word.slice(0, end), arity: Number(word.slice(end + 1)) };
@@ -181,10 +189,10 @@ const operators: readonly StandardOperator[] = Object.entries(table).flatMap(([m
 );
 
 export const standardOperators: ReadonlyMap<string, StandardOperator> = new Map(
-  operators.map((one) => [one.name, one]),
+  operators.map((item) => [item.name, item]),
 );
 
-/** The modules that one extends, and those of its operators that are code. */
+/** The modules that a standard module extends, and its native operators. */
 export interface StandardModule {
   readonly extends: readonly string[];
   readonly names: readonly string[];
@@ -192,24 +200,23 @@ export interface StandardModule {
 
 const extended: Readonly<Record<string, readonly string[]>> = { Integers: ['Naturals'], Reals: ['Integers'] };
 
-/** The modules that TLC comes with. All but Bags have no text here. */
+/** The modules that come with TLC. Only Bags has TLA+ source here. */
 export const standardModules: ReadonlyMap<string, StandardModule> = new Map(
   ['Naturals', 'Integers', 'Reals', 'FiniteSets', 'Sequences', 'TLC', 'Bags'].map((module) => {
-    const names = operators.filter((one) => one.module === module).map(({ name }) => name);
+    const names = operators.filter((item) => item.module === module).map(({ name }) => name);
     return [module, { extends: extended[module] ?? [], names }];
   }),
 );
 
-/** Whether an operator of a module has no value here. */
-export function isRefused(module: string, name: string): boolean {
-  return refused[module]?.split(' ').includes(name) === true;
+export function isUnsupportedOperator(module: string, name: string): boolean {
+  return unsupportedOperators[module]?.split(' ').includes(name) === true;
 }
 
-/** 0 a constant, 1 a state, 2 an action (a step), 3 a temporal formula (a behaviour), as SANY counts. */
+/** SANY's levels: 0 constant, 1 state, 2 action, 3 temporal. */
 export type Level = 0 | 1 | 2 | 3;
 
-/** The operators of the language: of each the number of its operands, their highest level, and the level that it has at least. */
-const operatorsOfLanguage = [
+/** The built-in operators: their names, number of operands, highest operand level, and lowest result level. */
+const languageTable = [
   ['TRUE FALSE STRING BOOLEAN', 0, 0, 0],
   ['SUBSET UNION DOMAIN', 1, 2, 0],
   ['= # \\in \\notin \\subseteq \\ \\cap \\cup \\X', 2, 2, 0],
@@ -222,11 +229,11 @@ const operatorsOfLanguage = [
   ['~> -+->', 2, 3, 3],
 ] as const;
 
-type OfLanguage = Readonly<{ operands: number; most: Level; least: Level }>;
+type LanguageOperator = Readonly<{ operands: number; maxLevel: Level; minLevel: Level }>;
 
-/** They are there in every module, which can have none of its own with such a name. */
-export const language: ReadonlyMap<string, OfLanguage> = new Map(
-  operatorsOfLanguage.flatMap(([names, operands, most, least]) =>
-    names.split(' ').map((name) => [name, { operands, most, least }]),
+/** The built-in operators. They are in scope in every module, and cannot be redefined. */
+export const languageOperators: ReadonlyMap<string, LanguageOperator> = new Map(
+  languageTable.flatMap(([names, operands, maxLevel, minLevel]) =>
+    names.split(' ').map((name) => [name, { operands, maxLevel, minLevel }]),
   ),
 );

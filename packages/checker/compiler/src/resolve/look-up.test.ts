@@ -12,11 +12,11 @@ it.each([
   ['P(5)!Jop(4)!2', '10'],
   ['List!1', 'TRUE'],
   ['List!2!2', 'FALSE'],
-  // Without bullets, the first two of three are one part.
+  // Without bullets, the first two of three conjuncts form one operand.
   ['Chain!1', 'FALSE'],
   ['Chain!1!1', 'TRUE'],
   ['Chain!2', 'TRUE'],
-])('%s is a part of a formula: %s', async (part, value) => {
+])('the subexpression %s is %s', async (part, value) => {
   const module = await moduleOf(
     `I == INSTANCE J WITH k <- 3
 P(q) == INSTANCE J WITH k <- q

@@ -1,7 +1,7 @@
 import { counted } from '@synod/tla';
-import { memo } from '../formula/formula.js';
+import { getOrCompute } from '../formula/formula.js';
 import type { Application, Definition, Expression, Parameter } from '../parse/syntax.js';
-import { boundBy, subexpressions, wrongAt } from '../parse/syntax.js';
+import { boundBy, errorAt, subexpressions } from '../parse/syntax.js';
 import {
   asciiName,
   callOf,
@@ -10,65 +10,68 @@ import {
   newDefinition,
   ofInstances,
   type Scope,
+  sourceName,
   unknownName,
-  writtenName,
 } from './scope.js';
 
 type Of<Type extends Expression['type']> = Extract<Expression, { type: Type }>;
 
-/** The meaning of a name where it is used. */
-export interface Meaning {
+/** What a name resolves to at a use. */
+export interface Resolution {
   readonly entity: Entity;
-  /** The use with all its operands: those of the instances around it are not written. */
+  /** The use with all its operands, including the implicit ones of the enclosing instances. */
   readonly call: Application;
 }
 
 /**
- * Finds the meaning of a name with a path in a scope.
+ * Resolves a possibly qualified name in a scope.
  *
- * @param isWhole whether the operator itself is meant, without any arguments
- * @throws InputError if there is no such instance, or it takes other arguments
+ * @param isBare whether the operator itself is meant, without arguments
+ * @throws InputError if an instance in the path does not exist, or takes a different number of arguments
  */
-export function lookUp(expression: Application, scope: Scope, isWhole = false): Meaning | undefined {
+export function lookUp(expression: Application, scope: Scope, isBare = false): Resolution | undefined {
   const { path, span, pathArguments = [] } = expression;
-  const unwritten = scope.context.formals.map(({ name }) => name);
-  let [found, written] = [scope, 0];
-  const meaning = (entity: Entity): Meaning => {
+  const implicit = scope.context.formals.map(({ name }) => name);
+  let [found, explicitCount] = [scope, 0];
+  const resolution = (entity: Entity): Resolution => {
     const needed = entity.type === 'definition' ? entity.ofInstances : 0;
-    if (needed === written) return { entity, call: expression };
-    const operands = unwritten.slice(0, Math.max(0, needed - written)).map((name) => callOf(name, [], span));
-    // What a cfg file has put in the place of an operator knows nothing of its instance.
-    const own = expression.arguments.slice(Math.max(0, written - needed));
-    return { entity, call: { ...expression, arguments: [...operands, ...own] } };
+    if (needed === explicitCount) return { entity, call: expression };
+    const operands = implicit
+      .slice(0, Math.max(0, needed - explicitCount))
+      .map((name) => callOf(name, [], span));
+    // An override from the cfg file does not take the parameters of the instance.
+    const explicit = expression.arguments.slice(Math.max(0, explicitCount - needed));
+    return { entity, call: { ...expression, arguments: [...operands, ...explicit] } };
   };
   for (const [index, step] of path.entries()) {
     const entity = found.names.get(step);
     const next = path[index + 1] ?? expression.name;
-    // Of what a LET around the expression defines.
-    if (entity === undefined && !/^[A-Za-z_]/.test(next)) return meaning(unsupportedPart(span.text));
+    // A subexpression of an enclosing LET definition.
+    if (entity === undefined && !/^[A-Za-z_]/.test(next)) return resolution(unsupportedPart(span.text));
     if (entity === undefined) throw unknownName(step, span);
-    if (entity.type === 'unsupported') return meaning(entity);
+    if (entity.type === 'unsupported') return resolution(entity);
     if (entity.type === 'definition') {
-      return meaning(partWith(entity, [...path.slice(index + 1), expression.name]));
+      return resolution(subexpressionEntity(entity, [...path.slice(index + 1), expression.name]));
     }
     if (entity.type !== 'instance') throw unknownName(`${step}!`, span);
-    const given = pathArguments[index] ?? 0;
-    if (given !== entity.arity && !isWhole) {
-      const takes = `takes ${counted(entity.arity, 'argument')}, not ${given}`;
-      throw wrongAt(span, `\`${writtenName(step)}!\` ${takes}`, 'tla-arity');
+    const argumentCount = pathArguments[index] ?? 0;
+    if (argumentCount !== entity.arity && !isBare) {
+      const takes = `takes ${counted(entity.arity, 'argument')}, not ${argumentCount}`;
+      throw errorAt(span, `\`${sourceName(step)}!\` ${takes}`, 'tla-arity');
     }
-    written += given;
-    unwritten.push(...entity.locals);
+    explicitCount += argumentCount;
+    implicit.push(...entity.locals);
     found = entity.scope;
   }
   const entity = found.names.get(expression.name) ?? found.names.get(asciiName(expression.name));
-  return entity && meaning(entity);
+  return entity && resolution(entity);
 }
 
 /**
- * An operator as an argument: `Fold(Op, s)` means `Fold(LAMBDA a, b : Op(a, b), s)`. The parameters have names that no text can have.
+ * Eta-expands an operator argument: `Fold(Op, s)` means `Fold(LAMBDA a, b : Op(a, b), s)`. The parameter names cannot
+ * occur in TLA+.
  *
- * @returns undefined for what is no operator
+ * @returns undefined if the operand is not an operator
  */
 export function asLambda(operand: Expression, arity: number): Of<'lambda'> | undefined {
   if (operand.type === 'lambda') return operand;
@@ -81,14 +84,14 @@ export function asLambda(operand: Expression, arity: number): Of<'lambda'> | und
   return { type: 'lambda', parameters, body, span };
 }
 
-const parts = new WeakMap<Entity, Map<string, Entity>>();
+const subexpressionCache = new WeakMap<Entity, Map<string, Entity>>();
 
-function partWith(whole: DefinitionEntity, steps: readonly string[]): Entity {
-  const known = memo(parts, whole, () => new Map<string, Entity>());
-  const name = [whole.definition.name, ...steps].join('!');
-  return memo(known, name, () => {
-    const definition = partOf(whole.definition, steps, name);
-    return definition ? { ...whole, definition } : unsupportedPart(name);
+function subexpressionEntity(parent: DefinitionEntity, selectors: readonly string[]): Entity {
+  const known = getOrCompute(subexpressionCache, parent, () => new Map<string, Entity>());
+  const name = [parent.definition.name, ...selectors].join('!');
+  return getOrCompute(known, name, () => {
+    const definition = selectSubexpression(parent.definition, selectors, name);
+    return definition ? { ...parent, definition } : unsupportedPart(name);
   });
 }
 
@@ -96,63 +99,75 @@ function unsupportedPart(text: string): Entity {
   return { type: 'unsupported', construct: `\`${text}\`, a part of a formula,` };
 }
 
-/** A part of a formula, and what it knows of those around it. */
-interface Part {
-  /** Those of the definition, and the names that are bound around the part: `Op(a)!(x)` gives them values. */
+/** A subexpression, with the names in scope there. */
+interface Selection {
+  /** The parameters of the definition, and the enclosing bound names, to which `Op(a)!(x)` gives values. */
   readonly parameters: readonly Parameter[];
-  readonly around: readonly Definition[];
+  readonly letDefinitions: readonly Definition[];
   readonly body: Expression;
 }
 
 /**
- * A part of a definition as a definition, as SANY finds it.
+ * Resolves a subexpression reference as SANY does, and wraps the result in a definition.
  *
- * @param steps a number, `<<` or `>>` for an operand; `()` or `@` for what stands behind bound names; a name for a label, and behind
- *   one of these or `:` for a definition of a LET
- * @returns undefined if there is no such part, or one that has no value of its own
+ * @param selectors a number, `<<` or `>>` selects an operand; `()` or `@` selects the body of a binder; a name selects
+ * a label or, after one of the other selectors or `:`, a LET definition
+ * @returns undefined if there is no such subexpression, or it has no value by itself
  */
-function partOf(definition: Definition, steps: readonly string[], name: string): Definition | undefined {
-  let part: Part | undefined = { parameters: definition.parameters, around: [], body: definition.body };
-  const rest = [...steps];
-  for (let isBehindName = true; part !== undefined && rest.length > 0; ) {
+function selectSubexpression(
+  definition: Definition,
+  selectors: readonly string[],
+  name: string,
+): Definition | undefined {
+  let part: Selection | undefined = {
+    parameters: definition.parameters,
+    letDefinitions: [],
+    body: definition.body,
+  };
+  const rest = [...selectors];
+  for (let isAfterName = true; part !== undefined && rest.length > 0; ) {
     const step = rest.shift() as string;
     const isName = !/^(?:\d+|<<|>>|:|@|\(\))$/.test(step);
-    if (isName) part = isBehindName ? labelled(part, step) : defined(part, step);
-    else if (part.body.type === 'case' && step !== ':') part = armOf(part, part.body, step, rest.shift());
-    else if (step !== ':') part = operandOf(part, step);
-    isBehindName = isName;
+    if (isName) part = isAfterName ? selectLabel(part, step) : selectLetDefinition(part, step);
+    else if (part.body.type === 'case' && step !== ':') part = selectArm(part, part.body, step, rest.shift());
+    else if (step !== ':') part = selectOperand(part, step);
+    isAfterName = isName;
   }
   if (part === undefined) return undefined;
-  const { parameters, around, body } = part;
-  const whole: Expression = { type: 'let', definitions: around, body, span: body.span };
-  return newDefinition(name, around.length === 0 ? body : whole, parameters);
+  const { parameters, letDefinitions, body } = part;
+  const withLets: Expression = { type: 'let', definitions: letDefinitions, body, span: body.span };
+  return newDefinition(name, letDefinitions.length === 0 ? body : withLets, parameters);
 }
 
-/** An expression that stands directly within a part, and knows the names that it binds there. */
-function within({ parameters, around, body }: Part, inner: Expression, names: readonly string[] = []): Part {
+/** Descends to a direct subexpression, adding the names that are bound there. */
+function descend(
+  { parameters, letDefinitions, body }: Selection,
+  inner: Expression,
+  names: readonly string[] = [],
+): Selection {
   return {
     parameters: [...parameters, ...names.map((name) => ({ name, arity: 0 }))],
-    around: body.type === 'let' ? [...around, ...body.definitions] : around,
+    letDefinitions: body.type === 'let' ? [...letDefinitions, ...body.definitions] : letDefinitions,
     body: inner,
   };
 }
 
-/** The part of an expression in which the names are known that it binds. */
-export function bodyOf(expression: Expression): Expression | undefined {
+/** The subexpression in which an expression's bound names are in scope. */
+export function binderBody(expression: Expression): Expression | undefined {
   if (expression.type === 'opaque') return expression.quantified?.body;
   return 'body' in expression ? expression.body : undefined;
 }
 
-function operandOf(part: Part, step: string): Part | undefined {
+function selectOperand(part: Selection, step: string): Selection | undefined {
   const { body } = part;
   if (step === '()' || step === '@') {
     const names = boundBy(body);
-    const inner = bodyOf(body);
-    return names.length === 0 || inner === undefined ? undefined : within(part, inner, names);
+    const inner = binderBody(body);
+    return names.length === 0 || inner === undefined ? undefined : descend(part, inner, names);
   }
   const operands = operandsOf(body);
   const operand = operands[indexOf(step, operands.length)];
-  return operand && within(part, operand);
+  return operand && descend(part, operand);
 }
 
 function indexOf(step: string, count: number): number {
@@ -176,7 +191,7 @@ function operandsOf(expression: Expression): readonly Expression[] {
     case 'field':
       return [expression.record, { type: 'literal', value: expression.name, span: expression.span }];
     case 'except':
-      // The others may have an `@` in them.
+      // The other operands may contain `@`.
       return [expression.function];
     case 'let':
       return [expression.body];
@@ -188,25 +203,31 @@ function operandsOf(expression: Expression): readonly Expression[] {
 }
 
 /** `Op!2!1`, the condition of the second arm of a CASE, or `Op!2!2`, its value. */
-function armOf(part: Part, { arms, other }: Of<'case'>, step: string, second = ''): Part | undefined {
+function selectArm(
+  part: Selection,
+  { arms, other }: Of<'case'>,
+  step: string,
+  second = '',
+): Selection | undefined {
   const all = [...arms, ...(other === undefined ? [] : [{ condition: undefined, value: other }])];
   const arm = all[indexOf(step, all.length)];
   const body = [arm?.condition, arm?.value][indexOf(second, 2)];
-  return body && within(part, body);
+  return body && descend(part, body);
 }
 
-function defined(part: Part, name: string): Part | undefined {
-  const found = part.body.type === 'let' && part.body.definitions.find((one) => one.name === name);
+function selectLetDefinition(part: Selection, name: string): Selection | undefined {
+  const found =
+    part.body.type === 'let' && part.body.definitions.find((definition) => definition.name === name);
   if (!found) return undefined;
-  return { ...within(part, found.body), parameters: [...part.parameters, ...found.parameters] };
+  return { ...descend(part, found.body), parameters: [...part.parameters, ...found.parameters] };
 }
 
-/** The expression within a part that has a label. Labels within another one are reached through that. */
-function labelled(part: Part, name: string): Part | undefined {
+/** Finds a labelled subexpression. A nested label can be reached only through the enclosing label. */
+function selectLabel(part: Selection, name: string): Selection | undefined {
   const { label, ...body } = part.body;
-  if (label !== undefined) return label.name === name ? within(part, body, label.names) : undefined;
+  if (label !== undefined) return label.name === name ? descend(part, body, label.names) : undefined;
   for (const inner of body.type === 'let' ? [body.body] : subexpressions(body)) {
-    const found = labelled(within(part, inner), name);
+    const found = selectLabel(descend(part, inner), name);
     if (found !== undefined) return found;
   }
   return undefined;

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { evaluator, loadModules } from '../index.js';
 
 const texts: Readonly<Record<string, string>> = {
-  // It declares nothing, so that SANY has one A for all who extend or instantiate it.
+  // It declares nothing, so SANY shares one A among all modules that extend or instantiate it.
   Free: 'A == 1\nB == A + 10',
   Lamp: 'CONSTANT K\nF == 1\nG == F + 10 * K\nH(q) == F + q\nOp(q) == q\nUseOp == Op(5)',
   Mid: 'EXTENDS Lamp\nMF == F + 100',
@@ -40,7 +40,7 @@ Own == <<F, G, H(0), UseOp, A, B>>
 Named == <<W!F, W!G, W!H(0), W!UseOp>>`,
 };
 
-// What TLC 2.18 prints.
+// The values that TLC 2.18 prints.
 it.each([
   ['Extending', 'Own', [7, 17, 7, 10, 7, 17]],
   ['Extending', 'Named', [1, 17, 7, 10, 1, 27]],

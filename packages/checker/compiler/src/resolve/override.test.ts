@@ -44,11 +44,11 @@ async function spec(constants: string, root = 'R'): Promise<Evaluator> {
   return evaluator(modules, root, config.constants, config);
 }
 
-const whole = 'C <- MyC\nF <- MyF';
+const complete = 'C <- MyC\nF <- MyF';
 
 describe('the substitutions of a cfg file', () => {
-  it('put operators in the place of constants, in instances too', async () => {
-    const text = await spec(whole);
+  it('replace constants with operators, in instances too', async () => {
+    const text = await spec(complete);
     expect(text.evaluate('C', undefined)).toBe(7);
     expect(text.evaluate('F', undefined, [2])).toBe(200);
     expect(text.evaluate('J!Baz', undefined, [1])).toBe(8);
@@ -62,11 +62,11 @@ describe('the substitutions of a cfg file', () => {
     ['Nat <- [Naturals] MyNat', [1, 11, false, false]],
     ['Foo <- [M] MyFoo', [2, 12, true, true]],
   ])('%s replaces a definition', async (substitution, seen) => {
-    expect((await spec(`${whole}\n${substitution}`)).evaluate('Seen', undefined)).toEqual(seen);
+    expect((await spec(`${complete}\n${substitution}`)).evaluate('Seen', undefined)).toEqual(seen);
   });
 
-  it('replace what the root extends wherever it is used, and what it instantiates in the root alone', async () => {
-    expect((await spec(`${whole}\nLower <- MyFoo`)).evaluate('Own', undefined)).toEqual([2, 2]);
+  it('replace an extended definition everywhere, and an instantiated one only in the root', async () => {
+    expect((await spec(`${complete}\nLower <- MyFoo`)).evaluate('Own', undefined)).toEqual([2, 2]);
     expect((await spec('Foo <- Three', 'U')).evaluate('Seen', undefined)).toEqual([3, 11]);
     expect((await spec('Foo <- [M] Three', 'U')).evaluate('Seen', undefined)).toEqual([3, 13]);
   });
@@ -76,11 +76,11 @@ describe('the substitutions of a cfg file', () => {
     ['I!Foo = 5', [5, 11, true, true]],
     ['I!Foo <- MyFoo I!Small <- FALSE', [2, 11, false, true]],
     ['+ <- MyPlus', [1, 100, true, true]],
-  ])('%s replaces an operator, or what the root has from an instance', async (substitution, seen) => {
-    expect((await spec(`${whole}\n${substitution}`)).evaluate('Seen', undefined)).toEqual(seen);
+  ])('%s replaces a standard operator, or a definition of an instance', async (substitution, seen) => {
+    expect((await spec(`${complete}\n${substitution}`)).evaluate('Seen', undefined)).toEqual(seen);
   });
 
-  it('leave an instance within an instance to its module', async () => {
+  it('do not affect a nested instance as seen from its own module', async () => {
     const text = await spec('Q!L!Foo = 5', 'V');
     expect(text.evaluate('Seen', undefined)).toEqual([5, 11, 1]);
   });
@@ -95,8 +95,8 @@ describe('the substitutions of a cfg file', () => {
     expect((await spec(`C <- MyC ${constants}`)).evaluate('Applied', undefined)).toEqual(applied);
   });
 
-  it('may give a definition a value, and a constant that of another', async () => {
-    expect((await spec(`${whole}\nLower = 9`)).evaluate('Own', undefined)).toEqual([9, 9]);
+  it('can assign a value to a definition, and that value to a constant', async () => {
+    expect((await spec(`${complete}\nLower = 9`)).evaluate('Own', undefined)).toEqual([9, 9]);
     expect((await spec('F <- MyF\nMyC = 5\nC <- MyC')).evaluate('C', undefined)).toBe(5);
   });
 
@@ -105,20 +105,20 @@ describe('the substitutions of a cfg file', () => {
     ['C <- x\nF <- MyF', 'C is replaced by x, which is not an operator of the module', 2],
     ['C <- MyC\nF <- MyC', 'F has 1 parameter and is replaced by MyC, which has 0', 3],
     [
-      `${whole}\nNope <- MyC`,
+      `${complete}\nNope <- MyC`,
       'Nope is replaced, but the module has no constant or definition of that name',
       4,
     ],
-    [`${whole}\nx <- MyC`, 'x is replaced, but', 4],
-    [`${whole}\nFoo <- MyC`, 'Foo is replaced, but', 4],
-    [`${whole}\nHidden <- MyC`, 'Hidden is replaced, but', 4],
-    [`${whole}\nNope <- [M] MyC`, 'Nope is replaced, but', 4],
-    [`${whole}\nMyC <- [Naturals] MyFoo`, 'MyC is replaced, but', 4],
-    [`${whole}\nFoo <- [Q] MyC`, 'Foo is replaced in Q, which is not a module here', 4],
-    [`${whole}\nMyC <- MyFoo`, 'MyC stands right of a `<-` and is itself replaced', 2],
-    [`${whole}\nI!Nope <- MyC`, 'I!Nope is replaced, but', 4],
-    [`${whole}\nLen <- MyF`, 'Len is replaced, but', 4],
-  ])('%s is refused', async (constants, message, line) => {
+    [`${complete}\nx <- MyC`, 'x is replaced, but', 4],
+    [`${complete}\nFoo <- MyC`, 'Foo is replaced, but', 4],
+    [`${complete}\nHidden <- MyC`, 'Hidden is replaced, but', 4],
+    [`${complete}\nNope <- [M] MyC`, 'Nope is replaced, but', 4],
+    [`${complete}\nMyC <- [Naturals] MyFoo`, 'MyC is replaced, but', 4],
+    [`${complete}\nFoo <- [Q] MyC`, 'Foo is replaced in Q, which is not a module here', 4],
+    [`${complete}\nMyC <- MyFoo`, 'MyC stands right of a `<-` and is itself replaced', 2],
+    [`${complete}\nI!Nope <- MyC`, 'I!Nope is replaced, but', 4],
+    [`${complete}\nLen <- MyF`, 'Len is replaced, but', 4],
+  ])('%s is rejected', async (constants, message, line) => {
     await expect(spec(constants)).rejects.toMatchObject({
       code: 'cfg',
       message: expect.stringContaining(message),
@@ -128,8 +128,8 @@ describe('the substitutions of a cfg file', () => {
 
   it.each([
     ['F <- MyF', 'the constant C has no value'],
-    [`${whole}\nNope = 3`, 'Nope is not a constant of module R'],
-  ])('%s leaves the constants undecided', async (constants, message) => {
+    [`${complete}\nNope = 3`, 'Nope is not a constant of module R'],
+  ])('%s is rejected because constants and values do not match', async (constants, message) => {
     await expect(spec(constants)).rejects.toThrow(message);
   });
 });

@@ -12,28 +12,27 @@ export interface Overrides extends Partial<Pick<Config, 'substitutions' | 'place
   readonly constants?: { readonly [name: string]: unknown };
 }
 
-/** The meaning of a name of the cfg file, and the place where it is replaced. */
-interface Replaced {
+/** The entity that a name in the cfg file refers to, and a test for the uses that are replaced. */
+interface Target {
   readonly entity: Entity;
-  readonly isMeant: (entity: Entity, scope: Scope) => boolean;
+  readonly matches: (entity: Entity, scope: Scope) => boolean;
 }
 
-type Replacement = Replaced & { readonly by: Entity };
+type Replacement = Target & { readonly by: Entity };
 
 /**
- * Puts what a cfg file says in the place of constants and definitions, as TLC does: without a module, what the root has
- * under the name, wherever it is used; with one, what that module has, in every instance of it.
+ * Applies the overrides of a cfg file as TLC does. An unqualified override replaces the root's entity of that name
+ * wherever it is used. One with `[Module]` replaces that module's entity in all its instances.
  *
- * @returns the definitions that are given values, as constants
- * @throws InputError `cfg` for names that the modules do not have, another number of parameters, and an operator that is
- *   itself replaced
+ * @returns the definitions that are assigned values, as constants
+ * @throws InputError `cfg` for an unknown name, a wrong number of parameters, or a replacement that is itself replaced
  */
 export function override(
   root: Scope,
   { substitutions = [], constants = {} }: Overrides,
 ): readonly Constant[] {
   const values = new Map<Entity, Constant>();
-  const ofValues = Object.keys(constants).flatMap((name): readonly Replacement[] => {
+  const valueReplacements = Object.keys(constants).flatMap((name): readonly Replacement[] => {
     const old = find(name, root);
     if (old?.entity.type !== 'definition' && old?.entity.type !== 'standard') return [];
     const { entity } = old;
@@ -42,7 +41,7 @@ export function override(
     values.set(entity, by);
     return [{ ...old, by: valueFor(name, entity, by, root) }];
   });
-  const ofOperators = substitutions.map((substitution): Replacement => {
+  const operatorReplacements = substitutions.map((substitution): Replacement => {
     const { constant: name, operator, module, place } = substitution;
     const old = module === undefined ? find(name, root) : findIn(module, name, root, place);
     if (old === undefined) {
@@ -53,16 +52,16 @@ export function override(
       return { ...old, by: valueFor(name, old.entity, operator === 'TRUE', root) };
     }
     const named = operatorOf(substitution, root, substitutions);
-    // The operator may have a value: `MyC = 5` beside `C <- MyC`.
+    // The operator may itself be assigned a value: `MyC = 5` together with `C <- MyC`.
     const by = values.get(named) ?? named;
     if (by.type === 'constant' && by.arity === 0) return { ...old, by: valueFor(name, old.entity, by, root) };
     checkArity(name, old.entity, operator, arityOf(by), place);
     return { ...old, by };
   });
-  const replacements = [...ofOperators, ...ofValues];
+  const replacements = [...operatorReplacements, ...valueReplacements];
   for (const scope of root.context.all) {
     for (const [name, entity] of scope.names) {
-      const replacement = replacements.find(({ isMeant }) => isMeant(entity, scope));
+      const replacement = replacements.find(({ matches }) => matches(entity, scope));
       if (replacement !== undefined) scope.names.set(name, replacement.by);
     }
   }
@@ -114,10 +113,10 @@ function operatorOf(substitution: Substitution, { names }: Scope, all: readonly 
 }
 
 /**
- * Finds what the root has under a name. `I!Name` is an operator of the root's own to TLC: another module that has the same I keeps
- * it as it is.
+ * Finds a name in the root module. TLC treats `I!Name` as the root's own operator, so another module that shares I is
+ * not affected.
  */
-function find(name: string, root: Scope): Replaced | undefined {
+function find(name: string, root: Scope): Target | undefined {
   const { all, scopes } = root.context;
   const path = /.!./.test(name) ? name.split('!') : [name];
   const last = path.pop() as string;
@@ -126,24 +125,24 @@ function find(name: string, root: Scope): Replaced | undefined {
     const instance = owner.names.get(step);
     if (instance?.type !== 'instance') return undefined;
     const { module, context, names } = instance.scope;
-    const having = all.filter((scope) => [...scope.names.values()].includes(instance));
+    const sharing = all.filter((scope) => [...scope.names.values()].includes(instance));
     owner = instance.scope;
-    if (having.some((scope) => !users.includes(scope))) {
+    if (sharing.some((scope) => !users.includes(scope))) {
       owner = newScope(module, context, new Map(names));
-      const own = { ...instance, scope: owner };
+      const copy = { ...instance, scope: owner };
       for (const user of users) {
-        for (const [there, entity] of user.names) if (entity === instance) user.names.set(there, own);
+        for (const [alias, entity] of user.names) if (entity === instance) user.names.set(alias, copy);
       }
     }
     users = [owner];
   }
   const entity = owner.names.get(last);
   if (entity === undefined || entity.type === 'variable' || entity.type === 'instance') return undefined;
-  if (owner === root) return { entity, isMeant: usesOf(name, entity, root) };
-  return { entity, isMeant: (one, scope) => one === entity && scope === owner };
+  if (owner === root) return { entity, matches: replacedUses(name, entity, root) };
+  return { entity, matches: (candidate, scope) => candidate === entity && scope === owner };
 }
 
-function findIn(module: string, name: string, root: Scope, place: Place): Replaced | undefined {
+function findIn(module: string, name: string, root: Scope, place: Place): Target | undefined {
   const { modules, all } = root.context;
   if (!standardModules.has(module) && !modules.has(module)) {
     throw new InputError('cfg', `${name} is replaced in ${module}, which is not a module here`, place);
@@ -152,42 +151,43 @@ function findIn(module: string, name: string, root: Scope, place: Place): Replac
   const owner = all.find((scope) => scope.module.name === module);
   const entity = standard?.module === module ? standard : owner?.names.get(name);
   if (entity?.type !== 'definition' && entity?.type !== 'standard') return undefined;
-  return { entity, isMeant: (one) => isSame(one, entity) };
+  return { entity, matches: (candidate) => isSame(candidate, entity) };
 }
 
 /**
- * Tells where a name of the root module is replaced: everywhere, also where an instance of its module refers to it; only `I!Name` is
- * another one. If the name comes from an INSTANCE, only its uses in the root's own scopes are, unless its module declares nothing.
+ * Determines which uses of a name of the root module are replaced. For the root's own or extended definition, all are,
+ * including those inside instances of its module, but not `I!Name` itself. For a name from an INSTANCE, only the uses
+ * in the root's scopes are, unless its module declares nothing.
  */
-function usesOf(name: string, old: Entity, { context }: Scope): Replaced['isMeant'] {
+function replacedUses(name: string, old: Entity, { context }: Scope): Target['matches'] {
   if (old.type !== 'definition') return (entity) => entity === old;
-  const isFree = declaredBy(old.scope.module, context.modules).length === 0;
-  if (!isFree && old.scope.context !== context) {
+  const declaresNothing = declaredBy(old.scope.module, context.modules).length === 0;
+  if (!declaresNothing && old.scope.context !== context) {
     return (entity, scope) => entity === old && scope.context === context;
   }
   return (entity, scope) => {
     if (entity === old) return true;
-    // The names behind `I!` are in the scope of no module.
-    const isOfModule = scope.context.scopes.get(scope.module.name) === scope;
-    if (entity.type !== 'definition' || !isSame(entity, old) || !isOfModule) return false;
-    return entity.scope.context === scope.context || (isFree && !scope.local.has(name));
+    // The names after `I!` are not in any module's scope.
+    const isModuleScope = scope.context.scopes.get(scope.module.name) === scope;
+    if (entity.type !== 'definition' || !isSame(entity, old) || !isModuleScope) return false;
+    return entity.scope.context === scope.context || (declaresNothing && !scope.local.has(name));
   };
 }
 
-/** Whether two things are one, or what two instances have of one definition. */
-function isSame(one: Entity, other: Entity): boolean {
-  if (one.type !== 'definition' || other.type !== 'definition') return one === other;
-  return one.definition.span === other.definition.span;
+/** Whether two entities are identical, or are two instances' copies of one definition. */
+function isSame(candidate: Entity, other: Entity): boolean {
+  if (candidate.type !== 'definition' || other.type !== 'definition') return candidate === other;
+  return candidate.definition.span === other.definition.span;
 }
 
-function checkArity(name: string, old: Entity, by: string, given: number | undefined, place?: Place): void {
-  const needed = arityOf(old);
-  if (needed === undefined || given === undefined || needed === given) return;
-  const message = `${name} has ${counted(needed, 'parameter')} and is replaced by ${by}, which has ${given}`;
+function checkArity(name: string, old: Entity, by: string, actual: number | undefined, place?: Place): void {
+  const expected = arityOf(old);
+  if (expected === undefined || actual === undefined || expected === actual) return;
+  const message = `${name} has ${counted(expected, 'parameter')} and is replaced by ${by}, which has ${actual}`;
   throw new InputError('cfg', message, place);
 }
 
-/** The names of the constants and variables that a module declares, or has from those that it extends. */
+/** The names of the constants and variables that a module declares or inherits through EXTENDS. */
 export function declaredBy(module: Module | undefined, modules: Modules): string[] {
   if (module === undefined) return [];
   const own = module.units.flatMap((unit) => ('names' in unit ? unit.names.map(({ name }) => name) : []));

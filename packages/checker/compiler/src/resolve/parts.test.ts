@@ -39,8 +39,8 @@ Twice(n) == Below(n)!2 /\\ All!(n)
 ====`,
 };
 
-describe('parts of formulas', () => {
-  it('have the values that they have for TLC', async () => {
+describe('subexpression references', () => {
+  it('have the same values as in TLC', async () => {
     const modules = await loadModules('Parts', (name) => Promise.resolve(texts[name]));
     const found = evaluator(modules, 'Parts', {}).assumptions();
     expect(found.map(({ name, holds }) => `${name} ${holds}`)).toEqual(
@@ -49,7 +49,7 @@ describe('parts of formulas', () => {
   });
 
   it.each(['Both(1)!3', 'Both(1)!2!1!low', 'Pair!(1)', 'Arms(1)!4!1', 'Arms(1)!1', 'Local(1)!2', 'Sum(1)!3'])(
-    'are refused where there is no such part: %s',
+    'are rejected if the subexpression does not exist: %s',
     async (part) => {
       const text = texts['Parts']?.replace('ASSUME One ==', `ASSUME None == ${part} = 1\nASSUME One ==`);
       const modules = await loadModules('Parts', (name) => Promise.resolve({ ...texts, Parts: text }[name]));

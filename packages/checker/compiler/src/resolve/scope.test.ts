@@ -7,7 +7,7 @@ import { loadModules } from './load-modules.js';
 const texts = moduleText.split('\n');
 const first = preamble.split('\n').length - 1;
 
-/** Looks at the module with some of its lines only. */
+/** Checks the module with only some of its lines. */
 async function check(lines: readonly string[]): Promise<void> {
   const text = [...texts.slice(0, first), ...lines, ...texts.slice(-3)].join('\n');
   const modules = await loadModules('Hidden', (name) =>
@@ -16,14 +16,14 @@ async function check(lines: readonly string[]): Promise<void> {
   checkLevels(link(modules, 'Hidden'));
 }
 
-it('refuses to bind the names that SANY refuses, and no others', async () => {
-  const refused = new Set(refusedLines.map((line) => texts[line - 1] as string));
-  for (const line of refused) {
+it('rejects exactly the shadowing that SANY rejects', async () => {
+  const rejected = new Set(refusedLines.map((line) => texts[line - 1] as string));
+  for (const line of rejected) {
     const error: unknown = await check([line]).catch((reason: unknown) => reason);
     expect({ line, error }).toMatchObject({
       error: { code: 'tla-duplicate', place: { file: 'Hidden.tla', line: first + 1 } },
     });
   }
-  const taken = texts.slice(first, -3).filter((line) => !refused.has(line));
-  await expect(check(taken)).resolves.toBeUndefined();
+  const accepted = texts.slice(first, -3).filter((line) => !rejected.has(line));
+  await expect(check(accepted)).resolves.toBeUndefined();
 });

@@ -4,17 +4,22 @@ import {
   type Bound,
   type Definition,
   type Expression,
+  errorAt,
   type Instance,
   type Module,
   type Parameter,
   type Span,
   type Statement,
-  wrongAt,
 } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
-import { language, type StandardOperator, standardModules, standardOperators } from './load-modules.js';
+import {
+  languageOperators,
+  type StandardOperator,
+  standardModules,
+  standardOperators,
+} from './load-modules.js';
 
-/** The meaning of a name in a module. */
+/** What a module-level name refers to. */
 export type Entity =
   | { readonly type: 'variable'; readonly name: string; readonly index: number }
   | { readonly type: 'constant'; readonly name: string; readonly arity: number; readonly span: Span }
@@ -24,26 +29,26 @@ export type Entity =
       readonly type: 'instance';
       readonly name: string;
       readonly scope: Scope;
-      /** How many arguments it takes, `I(3)!Op`: in front of those of its operators. */
+      /** The number of its arguments, as in `I(3)!Op`. They precede those of its operators. */
       readonly arity: number;
-      /** How many it takes of the instances around it. */
+      /** The number of parameters that it inherits from enclosing instances. */
       readonly ofInstances: number;
-      /** The names around it that it takes besides, if it stands in a LET. Nobody writes them. */
+      /** For an instance in a LET, the enclosing names that it takes as implicit parameters. */
       readonly locals: readonly string[];
     }
-  /** A construct that can be read but not used. */
+  /** A construct that is parsed but not supported. */
   | { readonly type: 'unsupported'; readonly construct: string };
 
 export type Constant = Extract<Entity, { type: 'constant' }>;
 
 export interface DefinitionEntity {
-  /** An expression that WITH puts in the place of a constant or a variable is `substituted`, if it needs no arguments. */
+  /** `substituted` for a WITH substitution that takes no arguments. */
   readonly type: 'definition' | 'substituted';
   readonly definition: Definition;
   readonly scope: Scope;
-  /** How many of its parameters are those of instances around it. They are the first ones. */
+  /** The number of leading parameters that belong to enclosing instances. */
   readonly ofInstances: number;
-  /** The kind of name of the module that WITH, or a name around the INSTANCE, gives it for. */
+  /** For an explicit or implicit substitution, the kind of declaration that it replaces. */
   readonly standsFor?: 'constant' | 'variable';
 }
 
@@ -54,36 +59,42 @@ export interface Scope {
   readonly module: Module;
   readonly context: Context;
   readonly names: Map<string, Entity>;
-  /** The place that gives a name its meaning: above the end of that, it has none. Those of a module around this one are not here. */
+  /**
+   * Where each name is introduced. It is undefined before the end of that span. Names of an enclosing module are not
+   * listed.
+   */
   readonly since: Map<string, Span>;
-  /** Names that EXTENDS and INSTANCE do not pass on. */
+  /** Names that EXTENDS and INSTANCE do not export. */
   readonly local: Set<string>;
   readonly statements: Statement[];
-  /** The modules within it, and the names that each can use of it. */
+  /** The nested modules, each with the names of this module that it can see. */
   readonly nested: Map<string, { readonly module: Module; readonly names: ReadonlyMap<string, Entity> }>;
 }
 
 /** The modules that share constants and variables through EXTENDS: those of the root, or of one INSTANCE. */
 export interface Context {
   readonly scopes: Map<string, Scope>;
-  /** The parameters of the instances around it: the first ones of each definition. */
+  /** The parameters of the enclosing instances, which are prepended to those of each definition. */
   readonly formals: readonly Parameter[];
-  /** The names of the INSTANCEs that the root reaches it by, as TLC puts them before an action's name: `J!K!`; '' for none. */
+  /** The instance path from the root, which TLC prefixes to action names: `J!K!`. Empty for the root. */
   readonly path: string;
-  /** Its constants and variables by kind, name and arity, `constant N 0`. Each of the modules may declare one of all: it is the same one. */
+  /**
+   * Its constants and variables by kind, name and arity, such as `constant N 0`. Declarations in several modules refer
+   * to one entity.
+   */
   readonly given: Map<string, Entity>;
-  /** Returns what a constant or a variable is that has not been declared before. */
+  /** Creates the entity for the first declaration of a constant or variable. */
   readonly declared: (kind: 'constant' | 'variable', name: Parameter & { readonly span: Span }) => Entity;
 
-  // All that follows is the same for one `link`.
+  // The remaining fields are shared by all contexts of one `link`.
   readonly modules: Modules;
   readonly builtIn: Map<string, Scope>;
   /** The modules that the specification itself names in EXTENDS and INSTANCE. */
   readonly named: ReadonlySet<Module | string>;
-  /** Every scope made so far, in whatever context. */
+  /** Every scope created so far, in any context. */
   readonly all: Scope[];
   readonly instances: InstanceContext[];
-  /** Names that have two meanings, of which the first counts, a sentence each. */
+  /** Warnings about names that are defined twice, of which the first definition is used. */
   readonly warnings: Set<string>;
 }
 
@@ -94,13 +105,13 @@ export interface InstanceContext extends Context {
 }
 
 export function newScope(module: Module, context: Context, names: Scope['names'] = new Map()): Scope {
-  const nothing = { since: new Map(), local: new Set<string>(), nested: new Map(), statements: [] };
-  const scope = { module, context, names, ...nothing };
+  const empty = { since: new Map(), local: new Set<string>(), nested: new Map(), statements: [] };
+  const scope = { module, context, names, ...empty };
   context.all.push(scope);
   return scope;
 }
 
-/** An expression as a definition. */
+/** Wraps an expression in a definition. */
 export function newDefinition(
   name: string,
   body: Expression,
@@ -110,22 +121,22 @@ export function newDefinition(
   return { type: 'definition', name, parameters, body, span, recursive: false, local: false };
 }
 
-/** The name of an INSTANCE in the text: one in a LET has its place behind that, so that no other has the same name. */
-export function writtenName(name: string): string {
+/** The source name of an INSTANCE. One in a LET has its location appended to make it unique. */
+export function sourceName(name: string): string {
   return name.split(' ', 1)[0] as string;
 }
 
-/** Whether something ends before another thing begins. */
+/** Whether one span ends before another starts. */
 export function isBefore({ endLine, endColumn }: Span, { line, column }: Span): boolean {
   return endLine < line || (endLine === line && endColumn <= column);
 }
 
-/** How many of the arguments are those of instances and definitions before the name: 1 in `I(3)!Op(4)`. */
+/** The number of arguments that belong to the path before the name: 1 in `I(3)!Op(4)`. */
 export function ofInstances({ pathArguments = [] }: Application): number {
   return pathArguments.reduce((sum, count) => sum + count, 0);
 }
 
-/** A name with arguments, as if it were written so. */
+/** Builds the syntax of an application. */
 export function callOf(name: string, operands: readonly Expression[], span: Span): Application {
   return { type: 'apply', form: 'name', path: [], name, arguments: operands, span };
 }
@@ -137,26 +148,26 @@ export function asciiName(name: string): string {
   return numberSets.get(name) ?? name;
 }
 
-/** An error about a name that nothing declares. */
+/** An error for an undeclared name. */
 export function unknownName(name: string, span: Span, hint?: string): InputError {
   const module = standardOperators.get(asciiName(name))?.module;
-  const more = hint ?? (module === undefined ? '' : `: add ${module} to EXTENDS`);
-  return wrongAt(span, `\`${name}\` is neither declared nor defined${more}`, 'tla-unknown-name');
+  const suffix = hint ?? (module === undefined ? '' : `: add ${module} to EXTENDS`);
+  return errorAt(span, `\`${name}\` is neither declared nor defined${suffix}`, 'tla-unknown-name');
 }
 
-/** All that the modules of a specification name, and what standard modules pass on. */
-export function namedBy(modules: Modules): Context['named'] {
-  const own = Array.from(modules.values()).filter(({ isBuiltIn }) => isBuiltIn !== true);
-  const named = new Set(own.flatMap(({ needs }) => needs.map(({ name }) => name)));
-  for (const name of named) for (const more of standardModules.get(name)?.extends ?? []) named.add(more);
+/** The modules that the user's modules name, and those that the named standard modules extend. */
+export function directlyNamedModules(modules: Modules): Context['named'] {
+  const userModules = Array.from(modules.values()).filter(({ isBuiltIn }) => isBuiltIn !== true);
+  const named = new Set(userModules.flatMap(({ needs }) => needs.map(({ name }) => name)));
+  for (const name of named) for (const parent of standardModules.get(name)?.extends ?? []) named.add(parent);
   return new Set([...named, ...Array.from(named, (name) => modules.get(name) ?? name)]);
 }
 
 /**
- * Whether a name has only come along, as `Range` of Functions does with SequencesExt. Modules of the community have passed on more from
- * year to year: what a specification defines itself counts.
+ * Whether a name is imported only transitively from the library, as `Range` of Functions is through SequencesExt.
+ * Community modules export more with each release, so the specification's own definition takes precedence.
  */
-function cameAlong(entity: Entity | undefined, named: Context['named']): boolean {
+function isTransitiveImport(entity: Entity | undefined, named: Context['named']): boolean {
   if (entity?.type === 'standard') return !named.has(entity.module);
   if (entity?.type !== 'definition') return false;
   const { module } = entity.scope;
@@ -164,28 +175,28 @@ function cameAlong(entity: Entity | undefined, named: Context['named']): boolean
 }
 
 /**
- * Puts a name into a scope, in the place of what has only come along. The same thing may come twice, over two paths; two things of
- * one name may not.
+ * Adds a name to a scope, replacing a transitive library import. One entity may arrive by two paths, but two entities
+ * may not share a name.
  */
 export function declare(scope: Scope, name: string, entity: Entity, span: Span): void {
-  if (language.has(name)) {
-    throw wrongAt(span, `\`${name}\` is a part of TLA+: take another name`, 'tla-duplicate');
+  if (languageOperators.has(name)) {
+    throw errorAt(span, `\`${name}\` is a part of TLA+: take another name`, 'tla-duplicate');
   }
   const known = scope.names.get(name);
-  if (known !== undefined && known !== entity && !cameAlong(known, scope.context.named)) {
-    throw wrongAt(span, `\`${name}\` is declared or defined twice`, 'tla-duplicate');
+  if (known !== undefined && known !== entity && !isTransitiveImport(known, scope.context.named)) {
+    throw errorAt(span, `\`${name}\` is declared or defined twice`, 'tla-duplicate');
   }
-  // It has its meaning since it came first.
+  // A name is in scope from its first introduction.
   if (known !== entity) scope.since.set(name, span);
   scope.names.set(name, entity);
 }
 
 /**
- * Gives a scope the names that another module passes on. If it has a definition of such a name, that stays, as for SANY. SANY warns
- * of it unless both come from one module.
+ * Imports the exports of another module. As in SANY, an existing definition of the same name wins, with a warning
+ * unless both come from the same module.
  *
  * @param span the EXTENDS or INSTANCE that names the module
- * @throws InputError `tla-duplicate` for what cannot be taken for each other
+ * @throws InputError `tla-duplicate` if the two entities are incompatible
  */
 export function importNames(scope: Scope, names: Names, span: Span, instance?: Instance): void {
   const { named, warnings } = scope.context;
@@ -194,10 +205,10 @@ export function importNames(scope: Scope, names: Names, span: Span, instance?: I
     if (known === undefined || known === entity) {
       if (instance?.local === true && known === undefined) scope.local.add(name);
       declare(scope, name, entity, span);
-    } else if (cameAlong(entity, named)) continue;
-    else if (cameAlong(known, named)) scope.names.set(name, entity);
+    } else if (isTransitiveImport(entity, named)) continue;
+    else if (isTransitiveImport(known, named)) scope.names.set(name, entity);
     else {
-      if (!isSecond(known, entity, instance === undefined)) declare(scope, name, entity, span);
+      if (!isToleratedDuplicate(known, entity, instance === undefined)) declare(scope, name, entity, span);
       if (fileOf(known) === fileOf(entity)) continue;
       const kept = `${scope.module.name} has the one of ${fileOf(known)}`;
       warnings.add(`${name} is defined twice: ${kept}, not that of ${fileOf(entity)}`);
@@ -205,8 +216,8 @@ export function importNames(scope: Scope, names: Names, span: Span, instance?: I
   }
 }
 
-/** Whether one operator stands in the place of another: through EXTENDS whatever its parameters are. */
-function isSecond(known: Entity, entity: Entity, isExtended: boolean): boolean {
+/** Whether SANY tolerates two operators with one name. Through EXTENDS it does, even if their parameters differ. */
+function isToleratedDuplicate(known: Entity, entity: Entity, isExtended: boolean): boolean {
   const areOperators = [known, entity].every(({ type }) => /^(?:definition|standard|instance)$/.test(type));
   return areOperators && (isExtended || (known.type === entity.type && arityOf(known) === arityOf(entity)));
 }
@@ -216,76 +227,79 @@ function fileOf(entity: Entity): string {
   return entity.type === 'instance' ? entity.scope.module.file : 'a standard module';
 }
 
-/** How many parameters something has; undefined where that is not known here. */
+/** The number of parameters of an entity, or undefined if it is not known here. */
 export function arityOf(entity: Entity): number | undefined {
   if (entity.type === 'definition') return entity.definition.parameters.length - entity.ofInstances;
   return entity.type === 'constant' || entity.type === 'standard' ? entity.arity : undefined;
 }
 
 /**
- * Refuses the use of a name above its definition, as SANY does.
+ * Rejects the use of a name before its definition, as SANY does.
  *
  * @throws InputError `tla-unknown-name`
  */
-export function checkKnown({ path, name, span }: Application, { names, since, module }: Scope): void {
+export function checkDefinedBeforeUse(
+  { path, name, span }: Application,
+  { names, since, module }: Scope,
+): void {
   const first = path[0] ?? name;
   const known = since.get(first);
   if (known === undefined || isBefore(known, span)) return;
-  if (module.recursive.some((one) => one.name === first && isBefore(one.span, span))) return;
+  if (module.recursive.some((item) => item.name === first && isBefore(item.span, span))) return;
   const where = known.line <= span.line ? ' within itself' : ` above this: it is in line ${known.line}`;
   const isDeclared = /^(?:constant|variable)$/.test(names.get(first)?.type ?? '');
-  throw unknownName(writtenName(first), span, isDeclared ? where : `${where} (RECURSIVE can declare it)`);
+  throw unknownName(sourceName(first), span, isDeclared ? where : `${where} (RECURSIVE can declare it)`);
 }
 
-/** Where names are bound, and the names that are bound around it. */
-export interface Around {
+/** The scope in which names are being bound, with the enclosing bound names. */
+export interface BindingScope {
   readonly scope: Scope;
   readonly names: ReadonlyMap<string, unknown>;
-  /** Names may be bound again where nobody has written it so. */
-  readonly isWritten: boolean;
+  /** False for library and synthesized code, in which shadowing is allowed. */
+  readonly isUserCode: boolean;
 }
 
 /**
- * Refuses to bind a name which has a meaning already, as SANY does. Who writes `\A level \in 0..2 : level < 3` beside a
- * variable `level` would else believe that it speaks of the variable.
+ * Rejects shadowing, as SANY does. Otherwise `\A level \in 0..2 : level < 3` could be misread as a statement about a
+ * variable `level`.
  *
- * @param of the definition whose parameters they are, or the sets that they are taken from
+ * @param of the definition whose parameters these are, or the bounds that introduce them
  * @throws InputError `tla-duplicate`
  */
-export function checkFree(
+export function checkNoShadowing(
   names: readonly string[],
   span: Span,
-  { scope, names: around, isWritten }: Around,
+  { scope, names: enclosing, isUserCode }: BindingScope,
   of: string | readonly Bound[] = [],
 ): void {
-  if (!isWritten) return;
+  if (!isUserCode) return;
   names.forEach((name, index) => {
     const known = scope.names.get(name);
     const start = scope.since.get(name);
     const isKnown = known !== undefined && (start === undefined || isBefore(start, span));
-    let meaning = around.has(name) || names.indexOf(name) < index ? 'bound' : undefined;
+    let meaning = enclosing.has(name) || names.indexOf(name) < index ? 'bound' : undefined;
     if (name === of) meaning = 'a parameter';
-    if (isKnown && !cameAlong(known, scope.context.named)) meaning = meaningOf(known);
-    if (language.has(name)) meaning = 'a part of TLA+';
+    if (isKnown && !isTransitiveImport(known, scope.context.named)) meaning = describeEntity(known);
+    if (languageOperators.has(name)) meaning = 'a part of TLA+';
     if (meaning === undefined) return;
     const message = `\`${name}\` is ${meaning} already, and cannot mean something else here: take another name`;
-    const bound = typeof of === 'string' ? undefined : of.findLast((one) => one.names.includes(name));
-    throw wrongAt(bound?.span ?? span, message, 'tla-duplicate');
+    const bound = typeof of === 'string' ? undefined : of.findLast((item) => item.names.includes(name));
+    throw errorAt(bound?.span ?? span, message, 'tla-duplicate');
   });
 }
 
-function meaningOf(entity: Entity): string {
+function describeEntity(entity: Entity): string {
   if (entity.type === 'variable' || entity.type === 'constant') return `a ${entity.type}`;
   if (entity.type !== 'definition') return 'defined';
   const { file, line } = entity.definition.span;
   return `defined in line ${line} of ${file}`;
 }
 
-/** An operator applied to another number of arguments than it has parameters. */
-export function arityError(span: Span, expected: number, given: number): InputError {
+/** An error for a wrong number of arguments. */
+export function arityError(span: Span, expected: number, actual: number): InputError {
   const ofInstance = /^\w+\([^)]*\)!\S+/.exec(span.text)?.[0];
   const text = ofInstance ?? span.text.split(/[(\s]/, 1)[0] ?? '';
   const included = ofInstance === undefined ? '' : ' those of its instances included,';
-  const message = `\`${text}\` takes ${counted(expected, 'argument')},${included} not ${given}`;
-  return wrongAt(span, message, 'tla-arity');
+  const message = `\`${text}\` takes ${counted(expected, 'argument')},${included} not ${actual}`;
+  return errorAt(span, message, 'tla-arity');
 }

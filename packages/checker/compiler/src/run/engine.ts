@@ -3,10 +3,10 @@ import type { TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 
 /**
- * A compiled transition system. A state is `width` 32-bit words, one for the value of each variable. They mean something to the
- * engine that made them only. States are passed as an array and the index of their first word, so that nothing is copied.
+ * A compiled transition system. A state is encoded as `width` 32-bit words, which are meaningful only to the engine
+ * that produced them. To avoid copying, a state is passed as an array and the index of its first word.
  *
- * A rule of TLA+ that is broken on the way is an EvaluationError with its place and the values involved.
+ * Its functions throw `EvaluationError`, with the location and the values involved, if an expression has no value.
  */
 export interface Engine {
   /** @deprecated Always absent. Use `decode`. */
@@ -15,66 +15,77 @@ export interface Engine {
   readonly table?: EngineTable;
   /** The root module. */
   readonly name: string;
-  /** @deprecated There is one way to hold states. */
+  /** @deprecated Always `values`. */
   readonly tier: 'values' | 'packed';
   readonly variables: readonly string[];
   /** The actions that label steps. */
   readonly actions: readonly { readonly name: string; readonly formals: readonly string[] }[];
   readonly width: number;
-  /** Where `init` and `next` leave a state, before each call of `emit`. */
+  /** The buffer in which `init` and `next` put a state before each call of `emit`. */
   readonly successor: Int32Array;
-  /** While `emit` is told of a state: how often that state is generated here. Once, where there is no such field. */
+  /** During a call of `emit`: how many times in a row that state is generated. The default is 1. */
   readonly multiplicity?: number;
-  /** Why TLC may find states in more or in fewer ways than `init` and `next` do, a sentence each: they are the same states. */
+  /**
+   * The reasons why TLC's count of generated states may differ from that of `init` and `next`. The distinct states are
+   * the same.
+   */
   readonly uncounted?: readonly string[];
-  /** The same model by an engine that finds states in TLC's order, where this one does not. */
+  /** If this engine does not generate states in TLC's order, returns one that does. */
   readonly inOrder?: () => Engine;
-  /** The same model, with other words, by an engine that is faster where there are many states. `next` may throw `SearchAgain`. */
+  /**
+   * Returns a memoizing engine for the same model, with a different state encoding, that is faster for large searches.
+   * Use it through {@link searching}, because the search may have to restart.
+   */
   readonly forSearch?: () => Engine;
-  /** Tells other threads how to have the same words: they load it as `joined`. */
+  /** Returns what another thread needs to use the same state encoding, as `joined` of `ModelPrograms`. */
   readonly share?: () => object;
   init(emit: Emit): void;
-  /** Every successor that TLC would generate, those included that constraints leave out. */
+  /** Emits every successor that TLC would generate, including those that violate a constraint. */
   next(states: Int32Array, at: number, emit: Emit): void;
-  /** The label of a number that `emit` was given. */
+  /** Decodes a label number that was passed to `emit`. */
   label(number: number): Label;
   readonly invariants: readonly StatePredicate[];
-  /** States in which one is FALSE are left out, as TLC does: checked, but neither counted nor expanded. */
+  /** As in TLC, a state that violates one is checked, but neither counted nor expanded. */
   readonly constraints: readonly StatePredicate[];
   readonly actionConstraints: readonly StepPredicate[];
   readonly properties: readonly EngineProperty[];
-  /** The specification's fairness, and what the properties say beyond single steps. */
+  /** The fairness conditions of the specification, and the liveness parts of the properties. */
   readonly behaviour?: () => Behaviour;
-  /** The value that tells states apart if the cfg file has a VIEW. */
+  /** The value of the cfg file's VIEW, which identifies a state. */
   readonly view: ((states: Int32Array, at: number) => TlaValue) | undefined;
-  /** A state that stands for all that the permutations of SYMMETRY make of it: written to `target` at its index. */
+  /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
   readonly representative:
     | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)
     | undefined;
   readonly checkDeadlock: boolean;
   /** The properties that read `TLCGet("queue")`, also through definitions. They can be checked only during the search. */
   readonly queueProperties?: readonly string[];
-  /** Whether anything that is evaluated while exploring prints, or depends on when it is (`TLCGet`). */
+  /** Whether anything that the search evaluates prints, or depends on when it is evaluated (`TLCGet`). */
   readonly hasEffects?: boolean;
-  /** Whether there is an initial predicate and a next-state relation; unless it says no, there is. */
+  /** Whether the model has an initial predicate and a next-state relation. The default is true. */
   readonly hasBehaviour?: boolean;
-  /** The ASSUMEs, evaluated when they are asked for. Without the list, the compiler has the evaluator judge them. */
+  /** The ASSUMEs, evaluated on demand. */
   readonly assumptions?: readonly { readonly name: string; readonly holds: () => boolean }[];
-  /** The values of the variables, in their order. */
+  /** The values of the variables, in declaration order. */
   decode(states: Int32Array, at: number): readonly TlaValue[];
-  /** Writes a state's words to `successor`; false if it has no words here (a value that no state of the model has). */
+  /** Encodes a state into `successor`. Returns false if one of the values cannot occur in a state of the model. */
   encode(values: readonly TlaValue[]): boolean;
-  /** An operator by its name, `SafeAt` or `V!chosen`; undefined if there is none, or none of a single state. */
+  /**
+   * Looks up an operator by name, such as `SafeAt` or `V!chosen`. Undefined unless it exists and has constant or state
+   * level.
+   */
   operator(name: string): EngineOperator | undefined;
 }
 
-/** Operators with the parameters that they are evaluated for. A program can be made for them. */
+/** An operator with the argument lists for which it will be evaluated. */
 export interface AskedOperator {
   readonly name: string;
   readonly parameters: readonly (readonly TlaValue[])[];
 }
 
-/** Is told of a state in {@link Engine.successor}; of a step, with the number of its label, or -1 if labels were not asked for. */
+/**
+ * Receives each state in {@link Engine.successor}. `label` is the number of the step's label, or -1 if labels are off.
+ */
 export type Emit = (label: number) => void;
 
 export interface StatePredicate {
@@ -98,21 +109,22 @@ export interface EngineProperty {
 export interface EngineOperator {
   readonly formals: readonly string[];
   readonly value: (states: Int32Array, at: number, parameters: readonly TlaValue[]) => TlaValue;
-  /** For many parameters at once. Not every engine has it. */
+  /** Prepares the operator for evaluating many argument lists together. Only memoizing engines have it. */
   readonly bind?: (parameters: readonly (readonly TlaValue[])[]) => BoundOperator;
 }
 
-/** An operator with the parameters that it is to be evaluated for. Equal values have one number. */
+/** An operator bound to a list of argument lists. Its results are numbered, and equal values have the same number. */
 export interface BoundOperator {
   /**
-   * Evaluates it in a state, and writes to `target`, from the index on, the number of the value for each of the parameters.
+   * Evaluates it in a state, and writes the number of the result for each argument list to `target`, starting at
+   * `targetAt`.
    */
   readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
   readonly value: (number: number) => TlaValue;
 }
 
-/** Thrown by an engine for searching that has no words for a state: the search begins again, with another one. */
-export class SearchAgain extends Error {
+/** Thrown by a memoizing engine that cannot encode a state. The search must restart with the new engine. */
+export class RestartSearch extends Error {
   readonly engine: () => Engine;
 
   constructor(engine: () => Engine) {
@@ -121,44 +133,47 @@ export class SearchAgain extends Error {
   }
 }
 
-/** Does something with the engine for searching, if there is one: again from the beginning where it has to be another one. */
+/**
+ * Runs `work` with the engine's `forSearch` variant, if it has one. `work` is restarted whenever the state encoding has
+ * to change.
+ */
 export function searching<Result>(engine: Engine, work: (engine: Engine) => Result): Result {
   for (let make = engine.forSearch ?? ((): Engine => engine); ; ) {
     try {
       return work(make());
     } catch (error) {
-      if (!(error instanceof SearchAgain)) throw error;
+      if (!(error instanceof RestartSearch)) throw error;
       make = error.engine;
     }
   }
 }
 
-/** A formula about behaviours over numbered atoms. `=>`, `~>`, `<=>` and quantifiers over constants are written out. */
+/** A temporal formula over numbered atoms. `=>`, `~>`, `<=>` and quantifiers over constant sets are expanded. */
 export type Temporal =
-  /** A formula of one state. */
+  /** A state predicate. */
   | { readonly type: 'state'; readonly atom: number; readonly span: Span }
-  /** An action; in `[A]_v` with its subscript. */
+  /** An action. For `[A]_v`, the atom includes the subscript. */
   | { readonly type: 'step'; readonly atom: number; readonly span: Span }
-  /** Whether a step of that atom is possible. */
+  /** Whether the atom's action is enabled. */
   | { readonly type: 'enabled'; readonly atom: number; readonly span: Span }
   | { readonly type: 'always' | 'eventually' | 'not'; readonly of: Temporal; readonly span: Span }
   | { readonly type: 'and' | 'or'; readonly items: readonly Temporal[]; readonly span: Span }
   /** `WF_v(A)`, `SF_v(A)`: the atom is `<<A>>_v`. */
   | { readonly type: 'fair'; readonly kind: 'weak' | 'strong'; readonly atom: number; readonly span: Span };
 
-/** Evaluates the atoms of a specification's formulas about behaviours. */
+/** Evaluates the atoms of a specification's temporal formulas. */
 export interface Atoms {
   readonly state: (atom: number, states: Int32Array, at: number) => boolean;
   readonly step: (atom: number, from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean;
   readonly enabled: (atom: number, states: Int32Array, at: number) => boolean;
 }
 
-/** The formulas about behaviours of an engine. */
+/** The temporal formulas of a model. */
 export interface Behaviour {
   readonly atoms: Atoms;
-  /** The demands of the specification beyond Init and Next. */
+  /** The temporal conjuncts of the specification other than `[][Next]_vars`. */
   readonly fairness: readonly Temporal[];
-  /** The part of each PROPERTY that goes beyond single states and steps, if there is one. */
+  /** The part of each PROPERTY that cannot be checked on single states and steps, if it has one. */
   readonly liveness: readonly { readonly name: string; readonly formula: Temporal }[];
 }
 

@@ -52,6 +52,6 @@ it('checks conditional reads in the initial predicate', async () => {
   expect(await explore(early(1), 'TRUE')).toContain('y is used before');
 });
 
-it('refuses a conditional read in a recursive operator', async () => {
+it('rejects a conditional read in a recursive operator', async () => {
   await expect(explore(init, 'Deep(x) = 0')).rejects.toMatchObject({ code: 'tla-unsupported' });
 });

@@ -1,10 +1,10 @@
 import type { Reads } from '../formula/facts.js';
 import { builtin, constant, type Formula } from '../formula/formula.js';
-import { bodyOf, type Lowering, sameComponents } from '../formula/place.js';
-import { rewrite } from './step-plan.js';
+import { expandUnchanged, inlineCall, type Lowering } from '../formula/place.js';
+import { mapChildren } from './step-plan.js';
 
 /** A variable that may have no value yet. */
-export interface OpenVariable {
+export interface UnassignedVariable {
   /** `x'`, or `x` in an initial predicate. */
   readonly name: string;
   /** TRUE at run time if it has a value. Undefined if it never has one. */
@@ -19,8 +19,8 @@ export interface OpenVariable {
  * @returns undefined if one of them is read by a recursive operator, ENABLED or `\cdot`, which cannot be rewritten
  */
 export function withCheckedReads(
-  whole: Formula,
-  open: ReadonlyMap<number, OpenVariable>,
+  root: Formula,
+  open: ReadonlyMap<number, UnassignedVariable>,
   primed: boolean,
   lowering: Lowering,
 ): Formula | undefined {
@@ -43,10 +43,10 @@ export function withCheckedReads(
       case 'prime':
         return { ...formula, of: check(formula.of, 'now') };
       case 'unchanged':
-        return check(sameComponents(formula, lowering), state);
+        return check(expandUnchanged(formula, lowering), state);
       case 'call': {
         const { definition, arguments: operands } = formula;
-        if (!facts.isRecursive(definition)) return check(bodyOf(definition, operands, lowering), state);
+        if (!facts.isRecursive(definition)) return check(inlineCall(definition, operands, lowering), state);
         if (readsOpen(facts.readsOf(definition), state)) break;
         if (definition.parameters.some((parameter) => facts.isPrimed(parameter))) break;
         return { ...formula, arguments: operands.map((operand) => check(operand, state)) };
@@ -55,11 +55,11 @@ export function withCheckedReads(
       case 'compose':
         break;
       default:
-        return rewrite(formula, (inner) => ('op' in inner ? check(inner, state) : inner));
+        return mapChildren(formula, (inner) => ('op' in inner ? check(inner, state) : inner));
     }
     unchecked.push(formula);
     return formula;
   };
-  const checked = check(whole, primed ? 'next' : 'now');
+  const checked = check(root, primed ? 'next' : 'now');
   return unchecked.length === 0 ? checked : undefined;
 }

@@ -2,7 +2,7 @@ import { parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { compileModel, exploreEngine, loadModules } from '../index.js';
 
-/** Where the line of a log moves on beside an `A \cdot B` that says nothing of it. */
+/** Like a trace specification: `l` advances next to an `A \cdot B` that does not mention it. */
 const text = `---- MODULE Lines ----
 EXTENDS Integers
 VARIABLES x, l
@@ -20,17 +20,14 @@ Forbidden == [][\\E n \\in 1..3 : Up(n)]_x
 it.each([
   ['Allowed', 'complete', 15],
   ['Forbidden', 'property', undefined],
-])(
-  'A \\cdot B may leave out variables that have their values elsewhere: %s',
-  async (property, type, states) => {
-    const modules = await loadModules('Lines', async (name) => (name === 'Lines' ? text : undefined));
-    const config = parseConfig(`INIT Init NEXT Next PROPERTY ${property} CHECK_DEADLOCK FALSE`);
-    const { engine } = compileModel({ modules, root: 'Lines', config });
-    const { ending, distinct } = await exploreEngine(engine);
-    // TLC finds as many, with -Dtlc2.tool.impl.Tool.cdot=true.
-    expect([ending.type, ending.type === 'complete' ? distinct : undefined]).toEqual([type, states]);
-  },
-);
+])('A \\cdot B may omit variables that are assigned elsewhere: %s', async (property, type, states) => {
+  const modules = await loadModules('Lines', async (name) => (name === 'Lines' ? text : undefined));
+  const config = parseConfig(`INIT Init NEXT Next PROPERTY ${property} CHECK_DEADLOCK FALSE`);
+  const { engine } = compileModel({ modules, root: 'Lines', config });
+  const { ending, distinct } = await exploreEngine(engine);
+  // TLC finds the same number, with -Dtlc2.tool.impl.Tool.cdot=true.
+  expect([ending.type, ending.type === 'complete' ? distinct : undefined]).toEqual([type, states]);
+});
 
 const nested = `---- MODULE Nested ----
 EXTENDS Integers
@@ -50,14 +47,9 @@ it.each([
   ['INVARIANT Values Enabled', 4],
   ['PROPERTY Allowed', 4],
   ['PROPERTY Forbidden', 'property'],
-])(
-  'a composition nested in the first action may leave out the same variables: %s',
-  async (check, outcome) => {
-    const modules = await loadModules('Nested', async (name) => (name === 'Nested' ? nested : undefined));
-    const config = parseConfig(`INIT Init NEXT Next ${check} CHECK_DEADLOCK FALSE`);
-    const { ending, distinct } = await exploreEngine(
-      compileModel({ modules, root: 'Nested', config }).engine,
-    );
-    expect(ending.type === 'complete' ? distinct : ending.type).toBe(outcome);
-  },
-);
+])('a composition nested in the first action may omit the same variables: %s', async (check, outcome) => {
+  const modules = await loadModules('Nested', async (name) => (name === 'Nested' ? nested : undefined));
+  const config = parseConfig(`INIT Init NEXT Next ${check} CHECK_DEADLOCK FALSE`);
+  const { ending, distinct } = await exploreEngine(compileModel({ modules, root: 'Nested', config }).engine);
+  expect(ending.type === 'complete' ? distinct : ending.type).toBe(outcome);
+});

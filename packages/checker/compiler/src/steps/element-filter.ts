@@ -1,15 +1,16 @@
-import type { Facts } from '../formula/facts.js';
+import type { StaticAnalysis } from '../formula/facts.js';
 import type { Formula, Local } from '../formula/formula.js';
-import { builtin, constant, entry } from '../formula/formula.js';
+import { applyToConstant, builtin, constant } from '../formula/formula.js';
 import type { Plan } from './step-plan.js';
 
-// A filter tells which elements of a set an expression ignores. It does not depend on the state. It may be TRUE for an element only if
-// evaluation would reject that element in every state without an error or a failed assertion, so it never looks past a state-dependent
-// operand: `m.stamp <= clock /\ m.kind = "reset"` ignores no message, because its first conjunct can fail for any of them.
+// A filter identifies the elements of a set that an expression ignores. It does not depend on the state. It may be TRUE
+// for an element only if evaluation would reject that element in every state without an error or a failed assertion, so
+// it never looks past a state-dependent operand: `m.stamp <= clock /\ m.kind = "reset"` ignores no message, because its
+// first conjunct can fail for any of them.
 
 /** The names whose values a filter may use. */
 export interface StaticScope {
-  readonly facts: Facts;
+  readonly facts: StaticAnalysis;
   readonly names: ReadonlySet<Local>;
 }
 
@@ -60,7 +61,7 @@ export function differsFrom(
   const names: Formula = { op: 'set', elements: fields.map(({ name }) => constant(name, span)), span };
   const items = [
     builtin('=', [builtin('DOMAIN', [element], span), names], span),
-    ...fields.map((field) => builtin('=', [entry(element, field.name, span), field.value], span)),
+    ...fields.map((field) => builtin('=', [applyToConstant(element, field.name, span), field.value], span)),
   ];
   return evaluatesTo({ op: 'and', items, span }, false, scope);
 }

@@ -27,7 +27,7 @@ Outside == ENABLED K!Step
 Sets == ENABLED (c' = 7)
 ====`;
 
-/** How the exploration ends, with x counting from 0 to 2. */
+/** The outcome of a search in which x counts from 0 to 2. */
 async function endingOf(units: string, check: string = 'INVARIANT'): Promise<string> {
   const root = String.raw`---- MODULE Root ----
 EXTENDS Integers
@@ -81,7 +81,7 @@ it('composes actions over the variables of the instance within ENABLED', async (
   expect(await endingOf('I == INSTANCE Inner WITH a <- x, b <- x  P == I!Composed')).toBe('complete');
 });
 
-it('refuses other compositions in an instance that merges variables', async () => {
+it('rejects other compositions in an instance that merges variables', async () => {
   const ending = endingOf('I == INSTANCE Inner WITH a <- x, b <- x  P == I!Both', 'PROPERTY');
   await expect(ending).rejects.toMatchObject({ code: 'tla-unsupported' });
 });

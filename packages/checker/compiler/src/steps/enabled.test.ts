@@ -21,7 +21,7 @@ Fair == L!Fair
 
 const isFair = (one: Temporal): one is Temporal & { readonly type: 'fair' } => one.type === 'fair';
 
-it('ENABLED asks for next values of all variables of an instance, though the model has fewer', async () => {
+it('ENABLED quantifies over all variables of an instance, even if the model has fewer', async () => {
   const modules = await loadModules('High', async (name) => texts[name]);
   const config = parseConfig('INIT Init NEXT Next PROPERTY Fair');
   const { engine } = compileModel({ modules, root: 'High', config });

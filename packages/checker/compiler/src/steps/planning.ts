@@ -1,144 +1,158 @@
-import type { Facts } from '../formula/facts.js';
+import type { StaticAnalysis } from '../formula/facts.js';
 import {
   call,
   constant,
   type Definition,
   type Formula,
+  getOrCompute,
   type Local,
   localUse,
-  memo,
   newDefinition,
   newLocal,
 } from '../formula/formula.js';
 import type { Lowered } from '../formula/lower-specification.js';
-import { type Lowering, sameComponents } from '../formula/place.js';
+import { expandUnchanged, type Lowering } from '../formula/place.js';
 import { type Span, unsupportedAt } from '../parse/syntax.js';
 import { withCheckedReads } from './checked-reads.js';
-import { type Plan, type PlanLabel, partsOf, type Rest } from './step-plan.js';
+import { type Plan, type PlanLabel, type SharedPlan, subformulas } from './step-plan.js';
 
-export type Tools = Pick<Lowered, 'lowering' | 'variables'>;
+export type PlannerInput = Pick<Lowered, 'lowering' | 'variables'>;
 
-export interface Planner extends Tools {
-  /** Whether the variables of the next state are assigned; in Init it is those of the state itself. */
+export interface Planner extends PlannerInput {
+  /** Whether the plan assigns the next state. For Init, it assigns the current state. */
   readonly primed: boolean;
   /** Whether the plan is for `ENABLED`, which needs only some next state and may leave variables without a value. */
   readonly inEnabled: boolean;
   /** Within the first action of `A \cdot B`: the variables that it may leave out, because they get their values outside the composition. */
   readonly optional: ReadonlySet<number>;
   readonly effects: (formula: Formula) => Effects;
-  /** The rest of each `\A` of which the first element has given values to variables. */
-  readonly others: Set<Formula>;
-  /** Whether the plan would be very large with each use of a definition written out. */
+  /** The remainder of each `\A` whose first element has been peeled off. */
+  readonly remainders: Set<Formula>;
+  /** Whether inlining every call would make the plan very large. */
   readonly isLarge: boolean;
   /** For each join, by its continuation: the path that enters it, and the plans that its branches share. */
-  readonly joins: WeakMap<Then, { readonly entry: Way; readonly rests: Map<string, Rest> }>;
+  readonly joins: WeakMap<
+    Continuation,
+    { readonly entry: PlanPath; readonly sharedPlans: Map<string, SharedPlan> }
+  >;
   /** Continuations that only end a path. They are repeated in each branch instead of being shared. */
-  readonly ends: WeakSet<Then>;
+  readonly ends: WeakSet<Continuation>;
 }
 
-/** The facts that hold when a place in a plan is reached. */
-export interface Way {
-  /** The variables that have a value, in their order. */
+/** What is known on a path through a plan. */
+export interface PlanPath {
+  /** The variables that are certain to be assigned, in ascending order. */
   readonly assigned: ReadonlySet<number>;
-  /** The variables that only some of the paths to this place assign, each with a Boolean that says at run time whether it has a value. */
+  /**
+   * The variables that only some of the merged paths assign, each with a Boolean that says at run time whether it has a
+   * value.
+   */
   readonly flags: ReadonlyMap<number, Formula>;
   readonly label: PlanLabel | undefined;
   /**
-   * Whether an action that is used here gives its name to the step: the number of definitions entered so far, or nothing in a place that
-   * is only a part of an action.
+   * The number of definitions entered so far, if an action called here labels the step. Undefined inside a fragment of
+   * an action.
    */
-  readonly naming: number | undefined;
+  readonly labelDepth: number | undefined;
 }
 
-/** Makes the plan after a place. */
-export type Then = (way: Way) => Plan;
+/** Builds the rest of the plan for a path. */
+export type Continuation = (path: PlanPath) => Plan;
 
 /** The variables that have no value yet. */
-export function unassigned({ variables }: Planner, { assigned }: Way): readonly number[] {
+export function unassigned({ variables }: Planner, { assigned }: PlanPath): readonly number[] {
   return variables.map((_, index) => index).filter((index) => !assigned.has(index));
 }
 
 /** The path after these variables have been assigned. */
-export function withAssigned(way: Way, variables: readonly number[]): Way {
-  const assigned = new Set([...way.assigned, ...variables].toSorted((a, b) => a - b));
-  if (!variables.some((variable) => way.flags.has(variable))) return { ...way, assigned };
-  return { ...way, assigned, flags: new Map([...way.flags].filter(([variable]) => !assigned.has(variable))) };
+export function withAssigned(path: PlanPath, variables: readonly number[]): PlanPath {
+  const assigned = new Set([...path.assigned, ...variables].toSorted((a, b) => a - b));
+  if (!variables.some((variable) => path.flags.has(variable))) return { ...path, assigned };
+  return {
+    ...path,
+    assigned,
+    flags: new Map([...path.flags].filter(([variable]) => !assigned.has(variable))),
+  };
 }
 
 /** Whether each variable has a value, as Booleans to pass to a shared plan. */
-function flagsOf({ assigned, flags }: Way, variables: readonly number[], span: Span): readonly Formula[] {
+function flagsOf(
+  { assigned, flags }: PlanPath,
+  variables: readonly number[],
+  span: Span,
+): readonly Formula[] {
   return variables.map((variable) => flags.get(variable) ?? constant(assigned.has(variable), span));
 }
 
 /** The path into a shared plan, which takes a flag for each of the variables as a parameter. */
 function withFlags(
   { lowering }: Planner,
-  way: Way,
+  path: PlanPath,
   variables: readonly number[],
   span: Span,
-): { readonly way: Way; readonly parameters: readonly Local[] } {
+): { readonly path: PlanPath; readonly parameters: readonly Local[] } {
   const locals = variables.map((variable) => [variable, newLocal(lowering, 'isAssigned')] as const);
-  const kept = [...way.flags].filter(([variable]) => !way.assigned.has(variable));
+  const kept = [...path.flags].filter(([variable]) => !path.assigned.has(variable));
   const flags = new Map([
     ...kept,
     ...locals.map(([variable, local]) => [variable, localUse(local, span)] as const),
   ]);
-  const isSame = locals.length === 0 && kept.length === way.flags.size;
-  return { way: isSame ? way : { ...way, flags }, parameters: locals.map(([, local]) => local) };
+  const isSame = locals.length === 0 && kept.length === path.flags.size;
+  return { path: isSame ? path : { ...path, flags }, parameters: locals.map(([, local]) => local) };
 }
 
 /** Continues if all of the variables have values. `otherwise` is given those that are known to have none. */
 export function requireAssigned(
-  way: Way,
+  path: PlanPath,
   variables: readonly number[],
   span: Span,
-  then: Then,
+  then: Continuation,
   otherwise: (missing: readonly number[]) => Plan,
 ): Plan {
-  const open = variables.filter((variable) => !way.assigned.has(variable));
-  const missing = open.filter((variable) => !way.flags.has(variable));
+  const open = variables.filter((variable) => !path.assigned.has(variable));
+  const missing = open.filter((variable) => !path.flags.has(variable));
   if (missing.length > 0) return otherwise(missing);
   return open.reduceRight<Plan>(
     (consequent, variable) => {
-      const condition = way.flags.get(variable) as Formula;
+      const condition = path.flags.get(variable) as Formula;
       return { step: 'branch', condition, consequent, alternative: otherwise([variable]), span };
     },
-    then(withAssigned(way, open)),
+    then(withAssigned(path, open)),
   );
 }
 
 /** Plans the rest once for each combination of flags, so that it knows exactly which variables have values. */
-export function splitByFlags(way: Way, span: Span, then: Then): Plan {
-  const [first, ...others] = way.flags;
-  if (first === undefined) return then(way);
+export function splitByFlags(path: PlanPath, span: Span, then: Continuation): Plan {
+  const [first, ...remainders] = path.flags;
+  if (first === undefined) return then(path);
   const [variable, condition] = first;
-  const consequent = splitByFlags(withAssigned(way, [variable]), span, then);
-  const alternative = splitByFlags({ ...way, flags: new Map(others) }, span, then);
+  const consequent = splitByFlags(withAssigned(path, [variable]), span, then);
+  const alternative = splitByFlags({ ...path, flags: new Map(remainders) }, span, then);
   return { step: 'branch', condition, consequent, alternative, span };
 }
 
-/** The variables that the terms may read of the state that is being computed, and that may have no value yet. */
+/** The variables of the state under construction that the terms may read, and that may be unassigned. */
 export function unassignedReads(
   { lowering: { facts }, primed }: Planner,
   terms: readonly Formula[],
-  { assigned }: Way,
+  { assigned }: PlanPath,
 ): readonly number[] {
   const read = new Set(terms.flatMap((term) => [...facts.reads(term)[primed ? 'next' : 'now']]));
   return [...read].filter((index) => !assigned.has(index));
 }
 
 /**
- * Continues with a plan that evaluates the terms. Reading a variable that has no value is an error, so `then` must evaluate the terms that
- * it is given: they check each read that only may happen.
+ * Continues with a plan that evaluates the terms. Reading an unassigned variable is an error, so `then` must evaluate
+ * the terms that it receives, in which each conditional read is checked.
  *
  * @throws InputError `tla-unsupported` if such a read cannot be checked
  */
-export function reading<const Terms extends readonly Formula[]>(
+export function withReads<const Terms extends readonly Formula[]>(
   planner: Planner,
   terms: Terms,
-  way: Way,
+  path: PlanPath,
   span: Span,
-  then: (way: Way, terms: { readonly [Index in keyof Terms]: Formula }) => Plan,
+  then: (path: PlanPath, terms: { readonly [Index in keyof Terms]: Formula }) => Plan,
 ): Plan {
   const { lowering, variables, primed, inEnabled } = planner;
   const nameOf = (index: number): string => `${variables[index]}${primed ? "'" : ''}`;
@@ -146,13 +160,13 @@ export function reading<const Terms extends readonly Formula[]>(
     terms.some((term) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`));
   const fail = (missing: readonly number[]): Plan => {
     const names = missing.map(nameOf).join(', ');
-    if (!inEnabled && !missing.some((index) => isRead(index) || way.flags.has(index))) {
+    if (!inEnabled && !missing.some((index) => isRead(index) || path.flags.has(index))) {
       throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
     }
     const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it has been given a value`;
-    return { step: 'incomplete', variables: missing, label: way.label, message, span };
+    return { step: 'incomplete', variables: missing, label: path.label, message, span };
   };
-  const evaluate: Then = (here) => {
+  const evaluate: Continuation = (here) => {
     const reads = unassignedReads(planner, terms, here);
     const open = new Map(reads.map((index) => [index, { name: nameOf(index), flag: here.flags.get(index) }]));
     const checked = terms.map((term) => withCheckedReads(term, open, primed, lowering));
@@ -160,14 +174,14 @@ export function reading<const Terms extends readonly Formula[]>(
     if (!checked.includes(undefined)) return then(here, checked as Checked);
     return requireAssigned(here, reads, span, (end) => then(end, terms as Checked), fail);
   };
-  return requireAssigned(way, unassignedReads(planner, terms, way).filter(isRead), span, evaluate, fail);
+  return requireAssigned(path, unassignedReads(planner, terms, path).filter(isRead), span, evaluate, fail);
 }
 
 /** A formula that is only tested. */
-export function planGuard(planner: Planner, condition: Formula, way: Way, then: Then): Plan {
-  if (condition.op === 'constant' && condition.value === true) return then(way);
+export function planGuard(planner: Planner, condition: Formula, path: PlanPath, then: Continuation): Plan {
+  if (condition.op === 'constant' && condition.value === true) return then(path);
   const { span } = condition;
-  return reading(planner, [condition], way, span, (here, [checked]) => ({
+  return withReads(planner, [condition], path, span, (here, [checked]) => ({
     step: 'when',
     condition: checked,
     next: then(here),
@@ -175,48 +189,48 @@ export function planGuard(planner: Planner, condition: Formula, way: Way, then: 
   }));
 }
 
-export function bind(definitions: readonly Definition[], next: Plan, span: Span): Plan {
+export function planLet(definitions: readonly Definition[], next: Plan, span: Span): Plan {
   return definitions.length === 0 ? next : { step: 'bind', definitions, next, span };
 }
 
 /** The branches of a join that assign the same variables leave it through one exit. */
-interface Exit extends Omit<Rest, 'rest'> {
-  readonly way: Way;
+interface Exit extends Omit<SharedPlan, 'rest'> {
+  readonly path: PlanPath;
 }
 
 /**
  * Plans branches that share a continuation, which is planned only once. A branch that has been given another label gets its own copy,
  * because the label refers to names that are bound in that branch.
  */
-export function join(
+export function planJoin(
   planner: Planner,
-  entry: Way,
-  then: Then,
+  entry: PlanPath,
+  then: Continuation,
   span: Span,
-  build: (then: Then) => Plan,
+  build: (then: Continuation) => Plan,
 ): Plan {
   const { lowering, joins, ends } = planner;
-  const around = joins.get(then);
+  const enclosing = joins.get(then);
   // Nested branches use the join around them.
-  if (around !== undefined && around.entry.label === entry.label) return build(then);
+  if (enclosing !== undefined && enclosing.entry.label === entry.label) return build(then);
   const exits = new Map<string, Exit>();
-  const next: Then = (end) => {
+  const next: Continuation = (end) => {
     if (end.label !== entry.label || ends.has(then)) return then(end);
     // Flags that were bound inside the branch are out of scope after it.
     const passed = [...end.flags.keys()].filter((index) => end.flags.get(index) !== entry.flags.get(index));
-    const { id } = memo(exits, [[...end.assigned], [...end.flags.keys()], passed].join(' '), () => ({
+    const { id } = getOrCompute(exits, [[...end.assigned], [...end.flags.keys()], passed].join(' '), () => ({
       id: lowering.nextId(),
       ...withFlags(planner, end, passed, span),
     }));
     return { step: 'goto', id, arguments: flagsOf(end, passed, span), span };
   };
-  const rests = new Map<string, Rest>();
-  joins.set(next, { entry, rests });
+  const sharedPlans = new Map<string, SharedPlan>();
+  joins.set(next, { entry, sharedPlans });
   if (ends.has(then)) ends.add(next);
   const body = build(next);
   // A shared plan is declared before those that jump to it.
-  const shared = [...planExits(planner, entry, [...exits.values()], then, span), ...rests.values()];
-  return shared.reduceRight<Plan>((inner, one) => ({ step: 'join', ...one, body: inner, span }), body);
+  const shared = [...planExits(planner, entry, [...exits.values()], then, span), ...sharedPlans.values()];
+  return shared.reduceRight<Plan>((inner, target) => ({ step: 'join', ...target, body: inner, span }), body);
 }
 
 /**
@@ -225,30 +239,30 @@ export function join(
  */
 function planExits(
   planner: Planner,
-  entry: Way,
+  entry: PlanPath,
   exits: readonly Exit[],
-  then: Then,
+  then: Continuation,
   span: Span,
-): readonly Rest[] {
+): readonly SharedPlan[] {
   const [first, second] = exits;
   if (first === undefined) return [];
-  if (second === undefined) return [{ id: first.id, parameters: first.parameters, rest: then(first.way) }];
-  const ways = exits.map(({ way }) => way);
+  if (second === undefined) return [{ id: first.id, parameters: first.parameters, rest: then(first.path) }];
+  const paths = exits.map(({ path }) => path);
   const assigned = new Set(
-    [...first.way.assigned].filter((index) => ways.every((way) => way.assigned.has(index))),
+    [...first.path.assigned].filter((index) => paths.every((path) => path.assigned.has(index))),
   );
   const differs = (index: number): boolean =>
-    ways.some((way) => way.assigned.has(index) || way.flags.get(index) !== entry.flags.get(index));
-  const touched = new Set(ways.flatMap((way) => [...way.assigned, ...way.flags.keys()]));
+    paths.some((path) => path.assigned.has(index) || path.flags.get(index) !== entry.flags.get(index));
+  const touched = new Set(paths.flatMap((path) => [...path.assigned, ...path.flags.keys()]));
   const passed = [...touched].filter((index) => !assigned.has(index) && differs(index));
-  const merged = withFlags(planner, { ...first.way, assigned, flags: entry.flags }, passed, span);
+  const merged = withFlags(planner, { ...first.path, assigned, flags: entry.flags }, passed, span);
   const id = planner.lowering.nextId();
   return [
-    { id, parameters: merged.parameters, rest: then(merged.way) },
+    { id, parameters: merged.parameters, rest: then(merged.path) },
     ...exits.map(
-      ({ way, ...exit }): Rest => ({
+      ({ path, ...exit }): SharedPlan => ({
         ...exit,
-        rest: { step: 'goto', id, arguments: flagsOf(way, passed, span), span },
+        rest: { step: 'goto', id, arguments: flagsOf(path, passed, span), span },
       }),
     ),
   ];
@@ -256,49 +270,55 @@ function planExits(
 
 const sizes = new WeakMap<Definition, number>();
 
-/** How many parts the plan of a formula has, with each use of a definition written out. */
-export function sizeOf(formula: Formula, effects: Planner['effects']): number {
-  const size = partsOf(formula).reduce((sum, part) => sum + sizeOf(part, effects), 1);
+/** The number of nodes in the plan of a formula if every call is inlined. */
+export function inlinedSize(formula: Formula, effects: Planner['effects']): number {
+  const size = subformulas(formula).reduce((sum, part) => sum + inlinedSize(part, effects), 1);
   if (formula.op !== 'call' || effects(formula).size === 0) return size;
-  return size + memo(sizes, formula.definition, () => sizeOf(formula.definition.body, effects), 0);
+  return (
+    size + getOrCompute(sizes, formula.definition, () => inlinedSize(formula.definition.body, effects), 0)
+  );
 }
 
 /**
- * A use of a definition, on one of several ways that go on alike: in a large plan, it is written once for all of these. Where definitions
- * use each other twice at each of twenty levels, there are a million ways through them, of which a step takes one.
+ * Plans a call in one of several branches that share a continuation. In a large plan, the branches share one copy of
+ * the callee: twenty levels of definitions that each call the next twice would otherwise expand to a million paths.
  *
- * @param plan makes the plan of a use
+ * @param plan inlines a call
  */
-export function planUse(
+export function planSharedCall(
   { lowering: { facts, nextId }, isLarge, joins, effects, primed }: Planner,
   formula: Formula<'call'>,
-  way: Way,
-  then: Then,
+  path: PlanPath,
+  then: Continuation,
   plan: (formula: Formula<'call'>) => Plan,
 ): Plan {
   const { definition, arguments: operands, span } = formula;
-  const around = joins.get(then);
-  if (!isLarge || around === undefined) return plan(formula);
-  if (around.entry.label !== way.label || around.entry.flags !== way.flags) return plan(formula);
-  // A variable may be given a value there.
+  const enclosing = joins.get(then);
+  if (!isLarge || enclosing === undefined) return plan(formula);
+  if (enclosing.entry.label !== path.label || enclosing.entry.flags !== path.flags) return plan(formula);
+  // The callee may assign a variable that is passed to it.
   const names = operands.map((operand) => operand.op === 'variable' && `x${operand.index}`);
   const isValue = (operand: Formula, index: number): boolean =>
     operand.op !== 'lambda' &&
     effects(operand).size === 0 &&
     !facts.isPrimed(definition.parameters[index] as Local) &&
-    [...facts.reads(operand)[primed ? 'next' : 'now']].every((variable) => way.assigned.has(variable));
+    [...facts.reads(operand)[primed ? 'next' : 'now']].every((variable) => path.assigned.has(variable));
   if (!operands.every((operand, index) => names[index] || isValue(operand, index))) return plan(formula);
-  const { id } = memo(around.rests, [definition.id, way.naming, [...way.assigned], names].join(' '), () => {
-    const parameters = definition.parameters.map(({ name }) => newLocal({ nextId }, name));
-    const given = operands.map((operand, index) =>
-      names[index] ? operand : localUse(parameters[index] as Local, span),
-    );
-    return { id: nextId(), parameters, rest: plan({ ...formula, arguments: given }) };
-  });
+  const { id } = getOrCompute(
+    enclosing.sharedPlans,
+    [definition.id, path.labelDepth, [...path.assigned], names].join(' '),
+    () => {
+      const parameters = definition.parameters.map(({ name }) => newLocal({ nextId }, name));
+      const actuals = operands.map((operand, index) =>
+        names[index] ? operand : localUse(parameters[index] as Local, span),
+      );
+      return { id: nextId(), parameters, rest: plan({ ...formula, arguments: actuals }) };
+    },
+  );
   return { step: 'goto', id, arguments: operands, span };
 }
 
-/** The formulas for parameters. An argument that is more than a word gets a definition of its own. */
+/** The formulas to substitute for parameters. An argument that is not atomic gets a LET definition. */
 export function namedArguments(
   parameters: readonly Local[],
   operands: readonly Formula[],
@@ -317,25 +337,28 @@ export function namedArguments(
 }
 
 /**
- * The effects of a formula when successors are looked for: the variables that it may give values to, and `ways` if it may be TRUE in
- * several ways, each of which counts: it has `\/` or `\E` in it, or that is not known.
+ * What a formula may do during successor generation: the variables that it may assign, and `ways` if it may be TRUE in
+ * several ways that each generate a state, because it contains `\/` or `\E` or is unknown.
  */
 export type Effects = ReadonlySet<Effect>;
 type Effect = number | 'ways';
 
-/** The operators that give a value to the variable on their left. */
-export const assignments: ReadonlySet<string> = new Set(['=', '\\in', '\\subseteq']);
+/** The operators that can assign the variable on their left. */
+export const assignmentOperators: ReadonlySet<string> = new Set(['=', '\\in', '\\subseteq']);
 
 const nothing: Effects = new Set();
 const ways: Effects = new Set(['ways']);
 
-/** Finds the effects of formulas, of definitions only once. @param primed whether the variables of the next state are to get values */
-export function effectsFinder(lowering: Lowering, primed: boolean): (formula: Formula) => Effects {
+/**
+ * Returns a function that computes the effects of formulas, cached for definitions. @param primed whether the next
+ * state is assigned
+ */
+export function createEffectAnalysis(lowering: Lowering, primed: boolean): (formula: Formula) => Effects {
   const { facts } = lowering;
   const known = new Map<Definition, Effects>();
-  const all = (parts: readonly (Formula | undefined)[], own = nothing): Effects =>
-    new Set([...own, ...parts.flatMap((part) => (part === undefined ? [] : [...look(part)]))]);
-  const look = (formula: Formula): Effects => {
+  const all = (parts: readonly (Formula | undefined)[], ownEffects = nothing): Effects =>
+    new Set([...ownEffects, ...parts.flatMap((part) => (part === undefined ? [] : [...visit(part)]))]);
+  const visit = (formula: Formula): Effects => {
     switch (formula.op) {
       case 'or':
         return all(formula.items, ways);
@@ -347,7 +370,7 @@ export function effectsFinder(lowering: Lowering, primed: boolean): (formula: Fo
         return all(formula.items);
       case 'forall':
       case 'let':
-        return look(formula.body);
+        return visit(formula.body);
       case 'if':
         return all([formula.consequent, formula.alternative]);
       case 'case':
@@ -358,34 +381,40 @@ export function effectsFinder(lowering: Lowering, primed: boolean): (formula: Fo
         return ways;
       case 'call':
         if (facts.isOnce(formula.definition)) return nothing;
-        // While a definition is being looked at, it adds nothing to itself.
-        return memo(known, formula.definition, () => look(formula.definition.body), nothing);
+        // A recursive call adds nothing.
+        return getOrCompute(known, formula.definition, () => visit(formula.definition.body), nothing);
       case 'unchanged':
-        return look(sameComponents(formula, lowering));
+        return visit(expandUnchanged(formula, lowering));
       case 'apply':
         return all([functionIn(formula.function, facts)?.body]);
       case 'builtin': {
         const [left, right] = formula.arguments as [Formula, Formula];
-        if (formula.name === '=>') return look(right);
-        const variable = assignments.has(formula.name) ? variableIn(left, primed) : undefined;
+        if (formula.name === '=>') return visit(right);
+        const variable = assignmentOperators.has(formula.name) ? variableIn(left, primed) : undefined;
         return variable === undefined ? nothing : new Set([variable]);
       }
       default:
         return nothing;
     }
   };
-  return look;
+  return visit;
 }
 
-/** The function that a formula is, also by the name of a definition, if it is not recursive: where it is applied, its body looks for states. */
-export function functionIn(formula: Formula, facts: Facts): Formula<'function'> | undefined {
+/**
+ * The non-recursive function constructor that a formula denotes, directly or through definitions. Its body can assign
+ * variables when applied.
+ */
+export function functionIn(formula: Formula, facts: StaticAnalysis): Formula<'function'> | undefined {
   if (formula.op === 'function')
     return formula.self !== undefined && facts.free(formula.body).has(formula.self) ? undefined : formula;
   if (formula.op !== 'call' || formula.arguments.length > 0 || facts.isRecursive(formula.definition)) return;
   return functionIn(formula.definition.body, facts);
 }
 
-/** The variable that a formula is, `x'` or in Init `x`, also by the name of a definition; `ways` where a parameter stands for it. */
+/**
+ * The variable that a formula denotes (`x'`, or `x` in Init), directly or through definitions. Returns `ways` for a
+ * parameter.
+ */
 export function variableIn(
   formula: Formula,
   primed: boolean,

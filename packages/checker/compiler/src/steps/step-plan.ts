@@ -1,14 +1,13 @@
 import type { Definition, Formula, FormulaBound, Local } from '../formula/formula.js';
-import { memo } from '../formula/formula.js';
+import { getOrCompute } from '../formula/formula.js';
 import type { Span } from '../parse/syntax.js';
 
 /**
- * How the states are found that satisfy an initial predicate or a next-state relation: nested loops, tests and assignments,
- * in the order of the text, as TLC has them. Every path that reaches `successor` is one state of those that TLC calls
- * generated; two paths may lead to one state.
+ * A procedure that generates the states satisfying an initial predicate or a next-state relation: nested loops, tests
+ * and assignments in source order, as TLC evaluates them. Each path that reaches `successor` is one generated state,
+ * and two paths may yield the same state.
  *
- * In a plan for Next the assigned variables are those of the next state, and `x'` may be read behind its assignment. In one for
- * Init they are those of the state itself, read as `x` behind theirs.
+ * A plan for Next assigns the next state, and may read `x'` after assigning it. A plan for Init assigns and reads `x`.
  */
 export type Plan<Step extends Kinds['step'] = Kinds['step']> = { readonly span: Span } & Extract<
   Kinds,
@@ -16,13 +15,16 @@ export type Plan<Step extends Kinds['step'] = Kinds['step']> = { readonly span: 
 >;
 
 type Kinds =
-  /** Goes on if the condition is TRUE. `x' = e` of a variable that has been assigned is such a condition. */
+  /** Continues if the condition is TRUE. `x' = e` is a condition if x' is already assigned. */
   | { readonly step: 'when'; readonly condition: Formula; readonly next: Plan }
-  /** `x' = e` of a variable that has not been assigned on the way here. */
+  /** `x' = e`, if x' is not yet assigned on this path. */
   | { readonly step: 'assign'; readonly variable: number; readonly value: Formula; readonly next: Plan }
-  /** `\E`, and `x' \in S`: goes on once with each element. Of several variables there is one of these each, the last one outermost. */
+  /**
+   * `\E` and `x' \in S`: continues once for each element. Several bound names become nested loops, with the last
+   * outermost.
+   */
   | { readonly step: 'each'; readonly bound: FormulaBound; readonly next: Plan }
-  /** `\/`: goes every way. */
+  /** `\/`: runs every branch. */
   | { readonly step: 'either'; readonly branches: readonly Plan[] }
   /** IF, and CASE as a chain of these. */
   | {
@@ -31,12 +33,12 @@ type Kinds =
       readonly consequent: Plan;
       readonly alternative: Plan;
     }
-  /** LET, and the arguments of an action: definitions in scope behind it. */
+  /** LET, and the arguments of an action: definitions that are in scope in `next`. */
   | { readonly step: 'bind'; readonly definitions: readonly Definition[]; readonly next: Plan }
   /**
-   * `\A` over a body that has `\/` or `\E` in it, which TLC takes as a conjunction: `body` for the first element, and where it
-   * goes on, for the next one; behind the last one, `next`. Each `goto` with this id in `body` is where it goes on. The
-   * body assigns no variable. Like `each`, several locals mean all combinations. A `\A` without such a body is a `when`.
+   * A `\A` whose body contains `\/` or `\E`, which TLC treats as a conjunction. `body` runs for the first element, each
+   * `goto` with this id continues with the following element, and `next` runs after the last. The body assigns no
+   * variable. Several locals range over all combinations. Any other `\A` is a `when`.
    */
   | {
       readonly step: 'every';
@@ -45,13 +47,16 @@ type Kinds =
       readonly body: Plan;
       readonly next: Plan;
     }
-  /** Several ways within `body` go on with `rest`, which is written once: each ends in a `goto` with its id, and a value for each parameter. */
-  | ({ readonly step: 'join'; readonly body: Plan } & Rest)
+  /**
+   * Several paths in `body` share the continuation `rest`. Each ends in a `goto` with its id and an argument for each
+   * parameter.
+   */
+  | ({ readonly step: 'join'; readonly body: Plan } & SharedPlan)
   | { readonly step: 'goto'; readonly id: number; readonly arguments: readonly Formula[] }
   /**
-   * `A \cdot B`: `first`, the steps of A, lead to a state of their own; from there, behind `second`, B leads to the next one; behind
-   * `last` the state is again that from which A began. The variables of which A says nothing are `kept` for the second part, as their next
-   * values are known already: they change behind it.
+   * `A \cdot B`. After `first`, A assigns an intermediate state. After `second`, B leads from there to the next state.
+   * After `last`, the current state is the original one again. The variables in `kept`, which A does not mention and
+   * whose next values are already known, keep their current values in the intermediate state.
    */
   | {
       readonly step: 'between';
@@ -59,36 +64,36 @@ type Kinds =
       readonly kept?: readonly number[];
       readonly next: Plan;
     }
-  /** A state, complete. For Init there is no action. */
+  /** A complete state. For Init there is no label. */
   | { readonly step: 'successor'; readonly label: PlanLabel | undefined }
-  /** An error if it is reached: these variables have no value, or (CASE without a true arm) nothing is said. */
+  /** An error if it is reached: these variables are unassigned, or there is another `message`. */
   | {
       readonly step: 'incomplete';
       readonly variables: readonly number[];
       readonly label: PlanLabel | undefined;
-      /** The message of an error of another kind. */
+      /** The message of any other error, such as a CASE without a true arm. */
       readonly message?: string;
     };
 
-/** A plan that is written once, as a function. */
-export interface Rest {
+/** A continuation that several paths share. It is compiled to a function. */
+export interface SharedPlan {
   readonly id: number;
   readonly parameters: readonly Local[];
   readonly rest: Plan;
 }
 
-/** The action that a step is of: the name of its definition, with the arguments that it was used with. */
+/** The action that a step belongs to: the name of its definition, and the arguments of the call. */
 export interface PlanLabel {
   readonly action: string;
   readonly formals: readonly string[];
   readonly parameters: readonly Formula[];
-  /** The action that this one is a part of: `Fill(n)` for the `Change(n)` in `Fill(n) == n > 0 /\ Change(n)`. */
+  /** The enclosing action: `Fill(n)` for the `Change(n)` in `Fill(n) == n > 0 /\ Change(n)`. */
   readonly within?: PlanLabel | undefined;
 }
 
-/** The label of a step, and those of the actions that its own is a part of. */
-export function labelsAround(label: PlanLabel | undefined): readonly PlanLabel[] {
-  return label === undefined ? [] : [label, ...labelsAround(label.within)];
+/** The label of a step, followed by those of its enclosing actions. */
+export function enclosingLabels(label: PlanLabel | undefined): readonly PlanLabel[] {
+  return label === undefined ? [] : [label, ...enclosingLabels(label.within)];
 }
 
 /** An action that labels steps, with the names of its parameters. */
@@ -99,55 +104,58 @@ export interface ActionName {
 
 export type Name = Local | Definition;
 
-/** Things within a formula or a plan: others, and names that it uses or binds. */
-type Inner = Formula | Plan | Name;
+/** A child of a formula or a plan: another formula or plan, or a name that it uses or binds. */
+type Child = Formula | Plan | Name;
 
-/** Writes a formula or a plan anew, with other things in the place of what stands directly within it. */
-export function rewrite<Whole extends Formula | Plan>(whole: Whole, change: (inner: Inner) => Inner): Whole {
+/** Copies a formula or a plan, mapping each of its direct children. */
+export function mapChildren<Node extends Formula | Plan>(node: Node, change: (child: Child) => Child): Node {
   const changeField = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
-    if ('op' in value || 'step' in value || 'id' in value) return change(value as Inner);
+    if ('op' in value || 'step' in value || 'id' in value) return change(value as Child);
     return Array.isArray(value) ? value.map(changeField) : changeFields(value);
   };
   const changeFields = (fields: object): object =>
     Object.fromEntries(
       Object.entries(fields).map(([name, field]) => [name, name === 'span' ? field : changeField(field)]),
     );
-  return 'op' in whole && whole.op === 'constant' ? whole : (changeFields(whole) as Whole);
+  return 'op' in node && node.op === 'constant' ? node : (changeFields(node) as Node);
 }
 
-interface Within {
+interface Children {
   readonly formulas: Formula[];
   readonly plans: Plan[];
   readonly bound: Name[];
 }
 
-const known = new WeakMap<Formula | Plan, Within>();
+const childCache = new WeakMap<Formula | Plan, Children>();
 
-/** The formulas directly within a formula or a plan, in the order of its fields. */
-function within(whole: Formula | Plan): Within {
-  return memo(known, whole, () => {
-    const found: Within = { formulas: [], plans: [], bound: [] };
-    const isUse = 'op' in whole && ['local', 'operator', 'call'].includes(whole.op);
-    rewrite(whole, (inner) => {
-      if ('step' in inner) found.plans.push(inner);
-      else if ('op' in inner) found.formulas.push(inner);
+/** The direct children of a formula or a plan, in field order. */
+function within(node: Formula | Plan): Children {
+  return getOrCompute(childCache, node, () => {
+    const found: Children = { formulas: [], plans: [], bound: [] };
+    const isUse = 'op' in node && ['local', 'operator', 'call'].includes(node.op);
+    mapChildren(node, (child) => {
+      if ('step' in child) found.plans.push(child);
+      else if ('op' in child) found.formulas.push(child);
       else if (!isUse) {
-        if ('body' in inner) found.formulas.push(inner.body);
-        found.bound.push(...('body' in inner ? inner.parameters : []), inner);
+        if ('body' in child) found.formulas.push(child.body);
+        found.bound.push(...('body' in child ? child.parameters : []), child);
       }
-      return inner;
+      return child;
     });
     return found;
   });
 }
 
-/** The formulas directly within one or within a plan, the bodies of definitions that it makes included, those of others not. */
-export function partsOf(whole: Formula | Plan): readonly Formula[] {
-  return within(whole).formulas;
+/**
+ * The direct subformulas of a formula or a plan, including the bodies of the definitions that it introduces, but not of
+ * those that it calls.
+ */
+export function subformulas(node: Formula | Plan): readonly Formula[] {
+  return within(node).formulas;
 }
 
-/** The names that a formula itself binds in some part of it. Before a definition of a LET come its parameters. */
+/** The names that a formula itself binds. The parameters of a LET definition precede the definition. */
 export function boundBy(formula: Formula): readonly Name[] {
   return within(formula).bound;
 }
@@ -156,12 +164,12 @@ export function subplans(plan: Plan): readonly Plan[] {
   return within(plan).plans;
 }
 
-export function withSubplans(plan: Plan, change: (inner: Plan) => Plan): Plan {
-  return rewrite(plan, (inner) => ('step' in inner ? change(inner) : inner));
+export function withSubplans(plan: Plan, change: (child: Plan) => Plan): Plan {
+  return mapChildren(plan, (child) => ('step' in child ? change(child) : child));
 }
 
-/** The labels of a plan's steps, in the order of the text. */
+/** The labels of a plan's steps, in source order. */
 export function labelsIn(plan: Plan): readonly PlanLabel[] {
-  const own = 'label' in plan && plan.label !== undefined ? [plan.label] : [];
-  return [...own, ...subplans(plan).flatMap(labelsIn)];
+  const ownLabels = 'label' in plan && plan.label !== undefined ? [plan.label] : [];
+  return [...ownLabels, ...subplans(plan).flatMap(labelsIn)];
 }

@@ -1,15 +1,15 @@
 import type { Definition, Formula, FormulaBound, Local } from '../formula/formula.js';
-import { builtin, constant, localUse, memo, newLocal } from '../formula/formula.js';
+import { builtin, constant, getOrCompute, localUse, newLocal } from '../formula/formula.js';
 import type { Lowering } from '../formula/place.js';
-import { bodyOf, copyWith } from '../formula/place.js';
+import { inlineCall, substitute } from '../formula/place.js';
 import { differsFrom, evaluatesTo, guardOf, type StaticScope } from './element-filter.js';
 import type { Plan } from './step-plan.js';
-import { partsOf, subplans } from './step-plan.js';
+import { subformulas, subplans } from './step-plan.js';
 
 // The read-set analysis fails safe: it lists the kinds of formulas and plans that it understands, and any other kind reads every variable.
 
 /** The read set of a formula or a plan. In two states that agree on it, evaluation has the same result or the same error. */
-interface StateReads {
+interface SymbolicReadSet {
   /** The variables that are read as a whole. */
   readonly whole: ReadonlySet<number>;
   /** Other variables that hold sets. An element is read unless the filter `ignores` is TRUE for it. */
@@ -18,7 +18,7 @@ interface StateReads {
   readonly applied: readonly { readonly variable: number; readonly to: Formula }[];
 }
 
-interface Reader {
+interface ReadSetContext {
   readonly lowering: Lowering;
   readonly variables: readonly string[];
   /** The variables that are growing sets: these can be read element by element. */
@@ -32,10 +32,14 @@ interface Reader {
  *
  * @param constants the names that are bound to constants
  */
-export function readsOf(what: Formula | Plan, reader: Reader, constants: ReadonlySet<Local>): StateReads {
-  const reads = new Reads(reader, constants);
-  if ('step' in what) reads.addPlan(what);
-  else reads.add(what);
+export function computeReadSet(
+  node: Formula | Plan,
+  context: ReadSetContext,
+  constants: ReadonlySet<Local>,
+): SymbolicReadSet {
+  const reads = new ReadSetBuilder(context, constants);
+  if ('step' in node) reads.addPlan(node);
+  else reads.add(node);
   const { whole, parts, applied } = reads;
   const isPart = ({ variable }: { readonly variable: number }): boolean => !whole.has(variable);
   return { whole, parts: parts.filter(isPart), applied: applied.filter(isPart) };
@@ -85,19 +89,19 @@ const maxInlinedCalls = 1000;
 /** A filter is evaluated for at most this many combinations of the names that range over constant sets. */
 const maxFilterBindings = 1000;
 
-class Reads implements StateReads {
-  readonly #reader: Reader;
+class ReadSetBuilder implements SymbolicReadSet {
+  readonly #context: ReadSetContext;
   readonly #constants: ReadonlySet<Local>;
   readonly whole: Set<number> = new Set();
-  readonly parts: StateReads['parts'][number][] = [];
-  readonly applied: StateReads['applied'][number][] = [];
+  readonly parts: SymbolicReadSet['parts'][number][] = [];
+  readonly applied: SymbolicReadSet['applied'][number][] = [];
   /** For a bound name, a constant set that contains its values. */
   readonly #ranges = new Map<Local, Formula>();
   readonly #seen = new Set<Definition>();
   #calls = 0;
 
-  constructor(reader: Reader, constants: ReadonlySet<Local>) {
-    this.#reader = reader;
+  constructor(context: ReadSetContext, constants: ReadonlySet<Local>) {
+    this.#context = context;
     this.#constants = constants;
   }
 
@@ -106,9 +110,9 @@ class Reads implements StateReads {
       this.#addRange(plan.bound);
       this.#addElements(plan.bound, guardOf(plan.next), false);
     } else if (plan.step === 'assign') {
-      for (const formula of addedTo(plan.variable, plan.value, this.#reader.sets)) this.add(formula);
+      for (const formula of assignmentReads(plan.variable, plan.value, this.#context.sets)) this.add(formula);
     } else if (sequential.has(plan.step)) {
-      for (const formula of partsOf(plan)) this.add(formula);
+      for (const formula of subformulas(plan)) this.add(formula);
     } else if (plan.step !== 'bind') return this.#addEverything();
     for (const inner of subplans(plan)) this.addPlan(inner);
   }
@@ -123,7 +127,7 @@ class Reads implements StateReads {
     if (formula.op === 'apply' && this.#addApplication(formula)) return;
     if (formula.op === 'builtin' && this.#addMembership(formula)) return;
     const bounds = 'bounds' in formula ? formula.bounds : 'bound' in formula ? [formula.bound] : [];
-    if (bounds.length === 0) return partsOf(formula).forEach((part) => this.add(part));
+    if (bounds.length === 0) return subformulas(formula).forEach((part) => this.add(part));
     const { op, body } = formula as Extract<Formula, { readonly body: Formula }>;
     for (const bound of bounds) this.#addRange(bound);
     for (const bound of bounds) {
@@ -134,35 +138,35 @@ class Reads implements StateReads {
   }
 
   #addEverything(): void {
-    for (const index of this.#reader.variables.keys()) this.whole.add(index);
+    for (const index of this.#context.variables.keys()) this.whole.add(index);
   }
 
   /** A primed variable counts too: an action may have assigned it its own unprimed value. */
   #addMentioned(formula: Formula): void {
-    const { now, next } = this.#reader.lowering.facts.reads(formula);
+    const { now, next } = this.#context.lowering.facts.reads(formula);
     for (const index of [...now, ...next]) this.whole.add(index);
   }
 
   #addCall(formula: Formula<'call'>): void {
     const { definition, arguments: operands } = formula;
-    const { facts } = this.#reader.lowering;
+    const { facts } = this.#context.lowering;
     const { now, next } = facts.reads(formula);
     if (now.size + next.size === 0) return;
     this.#calls += 1;
     if (facts.isRecursive(definition) || this.#calls > maxInlinedCalls) return this.#addMentioned(formula);
-    if (definition.parameters.length > 0) return this.add(bodyOf(definition, operands, this.#copier));
+    if (definition.parameters.length > 0) return this.add(inlineCall(definition, operands, this.#copier));
     if (this.#seen.has(definition)) return;
     this.#seen.add(definition);
     this.add(definition.body);
   }
 
   /** Copies made for the analysis do not count toward the size limit of the specification. */
-  get #copier(): Parameters<typeof copyWith>[2] {
-    return { nextId: this.#reader.lowering.nextId, count: () => undefined };
+  get #copier(): Parameters<typeof substitute>[2] {
+    return { nextId: this.#context.lowering.nextId, count: () => undefined };
   }
 
   #isConstant(formula: Formula): boolean {
-    return this.#reader.lowering.facts.isFixed(formula, this.#constants);
+    return this.#context.lowering.facts.isFixed(formula, this.#constants);
   }
 
   /** An element of an element of a constant set ranges over the UNION of that set. */
@@ -182,7 +186,7 @@ class Reads implements StateReads {
   /** Adds `e \in S` for a growing set S. @returns false for any other formula */
   #addMembership({ name, arguments: [value, set], span }: Formula<'builtin'>): boolean {
     if (!['\\in', '\\notin'].includes(name) || !value || !set || !this.#isGrowing(set)) return false;
-    const { lowering, order } = this.#reader;
+    const { lowering, order } = this.#context;
     const element = newLocal(lowering, 'element');
     this.#addFilter(set.index, element, (scope) => differsFrom(localUse(element, span), value, scope, order));
     this.add(value);
@@ -191,7 +195,7 @@ class Reads implements StateReads {
 
   /** A filter may use names that range over constant sets: it must then be TRUE for all of their values. */
   #addFilter(variable: number, element: Local, filter: (scope: StaticScope) => Formula): void {
-    const { facts } = this.#reader.lowering;
+    const { facts } = this.#context.lowering;
     let body = filter({ facts, names: new Set([...this.#constants, ...this.#ranges.keys(), element]) });
     const { span } = body;
     if (body.op === 'constant' && body.value === false) return void this.whole.add(variable);
@@ -206,21 +210,21 @@ class Reads implements StateReads {
       const isSmall = builtin('<=', [count, constant(maxFilterBindings, span)], span);
       body = { op: 'and', items: [isSmall, { op: 'forall', bounds, body, span }], span };
     }
-    // The copy binds its own names, so generating code for it does not rebind those of the original.
-    const ignores = copyWith({ op: 'lambda', parameters: [element], body, span }, new Map(), this.#copier);
+    // The copy binds fresh names, so generating code for it does not rebind those of the original.
+    const ignores = substitute({ op: 'lambda', parameters: [element], body, span }, new Map(), this.#copier);
     this.parts.push({ variable, ignores: ignores as Formula<'lambda'> });
   }
 
   #isGrowing(set: Formula): set is Formula<'variable'> {
-    return set.op === 'variable' && this.#reader.sets.has(set.index);
+    return set.op === 'variable' && this.#context.sets.has(set.index);
   }
 
   /** Adds `f[a]` where f is a variable and `a` is constant or ranges over a constant set. @returns false for any other formula */
   #addApplication({ function: f, argument }: Formula<'apply'>): boolean {
     if (f.op !== 'variable') return false;
     const range = argument.op === 'local' ? this.#ranges.get(argument.local) : undefined;
-    const own: Formula = { op: 'set', elements: [argument], span: argument.span };
-    const to = this.#isConstant(argument) ? own : range;
+    const singleton: Formula = { op: 'set', elements: [argument], span: argument.span };
+    const to = this.#isConstant(argument) ? singleton : range;
     if (to !== undefined) this.applied.push({ variable: f.index, to });
     return to !== undefined;
   }
@@ -239,13 +243,13 @@ interface Term {
  *
  * @returns undefined if the actions contain anything that the analysis does not understand
  */
-export function termsOf(actions: readonly Formula[], { facts }: Lowering): readonly Term[] | undefined {
+export function actionTerms(actions: readonly Formula[], { facts }: Lowering): readonly Term[] | undefined {
   const terms = new Map<Definition | number, Term>();
   const seen = new Set<string>();
   const visit = (formula: Formula, when: 'now' | 'next'): boolean => {
-    const visitParts = (): boolean => partsOf(formula).every((part) => visit(part, when));
+    const visitParts = (): boolean => subformulas(formula).every((part) => visit(part, when));
     const addTerm = (key: Definition | number): true =>
-      (memo(terms, key, () => ({ formula, now: false, next: false }))[when] = true);
+      (getOrCompute(terms, key, () => ({ formula, now: false, next: false }))[when] = true);
     if (formula.op === 'variable') return addTerm(formula.index);
     if (formula.op === 'prime') return visit(formula.of, 'next');
     if (formula.op === 'unchanged') return visit(formula.of, 'next') && visitParts();
@@ -253,8 +257,8 @@ export function termsOf(actions: readonly Formula[], { facts }: Lowering): reado
       return (compositional.has(formula.op) || formula.op === 'operator') && visitParts();
     const { definition, arguments: operands } = formula;
     const { id, inner, parameters, body } = definition;
-    const isOfOneState = facts.reads(formula).next.size === 0;
-    if (formula.replaces !== undefined && !inner && parameters.length === 0 && isOfOneState)
+    const isStateLevel = facts.reads(formula).next.size === 0;
+    if (formula.replaces !== undefined && !inner && parameters.length === 0 && isStateLevel)
       return addTerm(definition);
     const primed = operands.filter((_, index) => facts.isPrimed(parameters[index] as Local));
     if (!visitParts() || !primed.every((operand) => visit(operand, 'next'))) return false;
@@ -266,17 +270,17 @@ export function termsOf(actions: readonly Formula[], { facts }: Lowering): reado
 }
 
 /**
- * The formulas that `x' = value` reads: nothing for `x' = x`, of a set to which something is added, only that, and of a function only what
- * it has for the arguments that get another value.
+ * The formulas that `x' = value` reads: nothing for `x' = x`, only the added elements for a growing set, and only the
+ * updated entries for a function.
  */
-function addedTo(variable: number, value: Formula, sets: ReadonlySet<number>): readonly Formula[] {
+function assignmentReads(variable: number, value: Formula, sets: ReadonlySet<number>): readonly Formula[] {
   const { span } = value;
   const itself: Formula = { op: 'variable', index: variable, span };
   const isItself = (formula: Formula): boolean => formula.op === 'variable' && formula.index === variable;
   if (isItself(value)) return [];
   if (value.op === 'if') {
     const branches = [value.consequent, value.alternative];
-    return [value.condition, ...branches.flatMap((branch) => addedTo(variable, branch, sets))];
+    return [value.condition, ...branches.flatMap((branch) => assignmentReads(variable, branch, sets))];
   }
   if (value.op === 'except' && isItself(value.function))
     return value.updates.flatMap(({ path: [argument, ...path], value: changed }) => [
@@ -286,19 +290,19 @@ function addedTo(variable: number, value: Formula, sets: ReadonlySet<number>): r
     ]);
   if (!sets.has(variable)) return [value];
   const others = value.op === 'builtin' && value.name === '\\cup' ? value.arguments : [];
-  if (others.some(isItself)) return others.filter((one) => !isItself(one));
-  // What is no longer in the set must be known.
+  if (others.some(isItself)) return others.filter((operand) => !isItself(operand));
+  // Any other update may remove elements, so it reads the whole set.
   return [value, itself];
 }
 
-/** Whether a value that a variable gets is a set, as far as the text shows it. */
+/** Whether a value that is assigned to a variable is a set, judging by its syntax. */
 function isSet(value: Formula, variable: number): boolean {
   if (value.op === 'variable') return value.index === variable;
   if (value.op === 'builtin') return ['\\cup', '\\', '\\cap'].includes(value.name);
   return ['set', 'map', 'filter'].includes(value.op);
 }
 
-/** The variables that only ever hold sets, as far as the text shows it, and to which something is added. */
+/** The growing sets: variables that, judging by the syntax, always hold sets and are extended with `\cup`. */
 export function growingSets(plans: readonly Plan[]): ReadonlySet<number> {
   const assigned = (plan: Plan): readonly (readonly [variable: number, value: Formula])[] => [
     ...(plan.step === 'assign' ? [[plan.variable, plan.value] as const] : []),

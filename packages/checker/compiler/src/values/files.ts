@@ -1,42 +1,44 @@
 import { type TlaValue, whyUnreadable } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 import { unsupportedAt } from '../parse/syntax.js';
-import { apply, sequence } from './functions.js';
+import { apply, requireSequence } from './functions.js';
 import {
-  acts,
-  actsAndSays,
-  gives,
+  type ConcreteValue,
+  effectful,
+  effectfulPredicate,
   isEnumerated,
   isModel,
   isString,
   isTuple,
   type Operations,
-  type Stored,
+  pure,
   type Value,
 } from './item.js';
 import { concrete, fromTla } from './set.js';
-import { fail, needText, show, warn, wholeText } from './show.js';
-import { stringItem, textOf, tupleOf } from './store.js';
+import { fail, formatValue, requireString, show, warn } from './show.js';
+import { internString, textOf, tupleOf } from './store.js';
 
 /** The text of `ToJson(value)`: tuples and sets are arrays, other functions objects, and model values strings. */
 function jsonOf(value: Value, span: Span): string {
   const item = concrete(value, span);
   if (typeof item !== 'object') return String(item);
   if (isString(item) || isModel(item)) return JSON.stringify(textOf(item));
-  const texts = item.items.map((one) => jsonOf(one, span));
+  const texts = item.items.map((element) => jsonOf(element, span));
   if (isEnumerated(item) || isTuple(item)) return `[${texts.join(',')}]`;
-  const keys = item.shape.domain.map((one) => JSON.stringify(isString(one) ? textOf(one) : wholeText(one)));
+  const keys = item.shape.domain.map((element) =>
+    JSON.stringify(isString(element) ? textOf(element) : formatValue(element)),
+  );
   return `{${texts.map((text, index) => `${keys[index]}:${text}`).join(',')}}`;
 }
 
-function parseJson(text: string, file: Value, span: Span): Stored {
+function parseJson(text: string, file: Value, span: Span): ConcreteValue {
   const checked = (_key: string, json: unknown): unknown => {
     if (json === null) fail(span, `${show(file)} has a null, for which TLA+ has no value`);
     if (typeof json !== 'number') return json;
-    // TLC cuts off what stands behind the point, and all but the last 32 bits.
-    const cut = json | 0;
-    if (cut !== json) warn(span, () => `TLA+ has no ${json} here: it is ${cut}, as for TLC`);
-    return cut;
+    // TLC truncates the fraction, and keeps the low 32 bits.
+    const truncated = json | 0;
+    if (truncated !== json) warn(span, () => `TLA+ has no ${json} here: it is ${truncated}, as for TLC`);
+    return truncated;
   };
   try {
     return fromTla(JSON.parse(text, checked) as TlaValue, span);
@@ -48,18 +50,21 @@ function parseJson(text: string, file: Value, span: Span): Stored {
 
 type FileSystem = typeof import('node:fs');
 
-/** The process of Node; a browser has none. Node's modules are asked of it and not imported, so that a bundler need not find them. */
-export const node: NodeJS.Process | undefined =
+/**
+ * Node's process object, or undefined in a browser. Built-in modules are loaded through it, so that bundlers need not
+ * resolve them.
+ */
+export const nodeProcess: NodeJS.Process | undefined =
   typeof process === 'object' && 'getBuiltinModule' in process ? process : undefined;
 
 function files(span: Span): FileSystem {
-  const found = node?.getBuiltinModule('node:fs');
+  const found = nodeProcess?.getBuiltinModule('node:fs');
   if (found === undefined) throw unsupportedAt('reading and writing files in a browser', span);
   return found;
 }
 
 function read(operator: string, file: Value, span: Span): string {
-  const name = needText(operator, file, span);
+  const name = requireString(operator, file, span);
   try {
     return files(span).readFileSync(name, 'utf8');
   } catch (error) {
@@ -68,11 +73,11 @@ function read(operator: string, file: Value, span: Span): string {
 }
 
 function write(operator: string, file: Value, text: string, span: Span, flag = 'w'): true {
-  const name = needText(operator, file, span);
+  const name = requireString(operator, file, span);
   const { mkdirSync, writeFileSync } = files(span);
   try {
-    const folder = name.slice(0, Math.max(name.lastIndexOf('/'), 0));
-    if (folder !== '') mkdirSync(folder, { recursive: true });
+    const directory = name.slice(0, Math.max(name.lastIndexOf('/'), 0));
+    if (directory !== '') mkdirSync(directory, { recursive: true });
     writeFileSync(name, text, { flag });
     return true;
   } catch (error) {
@@ -81,11 +86,11 @@ function write(operator: string, file: Value, text: string, span: Span, flag = '
 }
 
 function jsonLines(operator: string, values: Value, span: Span): string {
-  const lines = sequence(operator, values, span).map((value) => `${jsonOf(value, span)}\n`);
+  const lines = requireSequence(operator, values, span).map((value) => `${jsonOf(value, span)}\n`);
   return lines.join('');
 }
 
-/** The outcome, as of a program that has run. */
+/** Reports success or failure in the record format of IOUtils. */
 function outcome(work: () => string): Value {
   try {
     return fromTla({ exitValue: 0, stdout: work(), stderr: '' });
@@ -95,59 +100,65 @@ function outcome(work: () => string): Value {
 }
 
 export const fileOperations: Operations = {
-  ToJson: gives.one((value, span) => stringItem(jsonOf(value, span))),
-  // The same, but a tuple is an object too, with the keys 0, 1 and so on.
-  ToJsonObject: gives.one((value, span) => {
+  ToJson: pure.unary((value, span) => internString(jsonOf(value, span))),
+  // Like ToJson, but a tuple becomes an object with the keys 0, 1 and so on.
+  ToJsonObject: pure.unary((value, span) => {
     const item = concrete(value, span);
-    if (!isTuple(item)) return stringItem(jsonOf(item, span));
+    if (!isTuple(item)) return internString(jsonOf(item, span));
     const fields = item.items.map((field, index) => `"${index}":${jsonOf(field, span)}`);
-    return stringItem(`{${fields.join(',')}}`);
+    return internString(`{${fields.join(',')}}`);
   }),
-  IOEnv: gives.none(() => fromTla({ ...node?.env } as TlaValue)),
-  // What is read is taken not to change while states are explored.
-  JsonDeserialize: gives.one((file, span) => parseJson(read('JsonDeserialize', file, span), file, span)),
-  ndJsonDeserialize: gives.one((file, span) => {
+  IOEnv: pure.nullary(() => fromTla({ ...nodeProcess?.env } as TlaValue)),
+  // Input files are assumed not to change during a search.
+  JsonDeserialize: pure.unary((file, span) => parseJson(read('JsonDeserialize', file, span), file, span)),
+  ndJsonDeserialize: pure.unary((file, span) => {
     const lines = read('ndJsonDeserialize', file, span).split('\n');
     return tupleOf(lines.filter((line) => line.trim() !== '').map((line) => parseJson(line, file, span)));
   }),
-  JsonSerialize: actsAndSays.two((file, value, span) => {
+  JsonSerialize: effectfulPredicate.binary((file, value, span) => {
     return write('JsonSerialize', file, jsonOf(value, span), span);
   }),
-  ndJsonSerialize: actsAndSays.two((file, values, span) => {
+  ndJsonSerialize: effectfulPredicate.binary((file, values, span) => {
     return write('ndJsonSerialize', file, jsonLines('ndJsonSerialize', values, span), span);
   }),
-  // A text, or a line of JSON for each of some values.
-  Serialize: acts.three((value, file, options, span) => {
-    const option = (name: string): Value => apply(options, stringItem(name), span);
-    const format = needText('Serialize', option('format'), span);
-    const openOptions = sequence('Serialize', option('openOptions'), span);
-    const open = new Set(openOptions.map((name) => needText('Serialize', name, span)));
+  // Writes a string, or one line of JSON for each value of a sequence.
+  Serialize: effectful.ternary((value, file, options, span) => {
+    const option = (name: string): Value => apply(options, internString(name), span);
+    const format = requireString('Serialize', option('format'), span);
+    const openOptions = requireSequence('Serialize', option('openOptions'), span);
+    const open = new Set(openOptions.map((name) => requireString('Serialize', name, span)));
     const flag = open.has('APPEND') ? 'a' : open.has('CREATE_NEW') ? 'wx' : 'w';
     if (format === 'NDJSON') return write('Serialize', file, jsonLines('Serialize', value, span), span, flag);
     if (format !== 'TXT') return fail(span, `Serialize has the formats "TXT" and "NDJSON", not "${format}"`);
     return outcome(() => {
-      write('Serialize', file, needText('Serialize', value, span), span, flag);
+      write('Serialize', file, requireString('Serialize', value, span), span, flag);
       return '';
     });
   }),
-  Deserialize: acts.two((file, _options, span) => outcome(() => read('Deserialize', file, span))),
-  // Adds a line, in which `%1$s`, or the first `%s`, stands for the first value.
-  CSVWrite: actsAndSays.three((template, values, file, span) => {
-    const texts = sequence('CSVWrite', values, span).map((value) => wholeText(value));
+  Deserialize: effectful.binary((file, _options, span) => outcome(() => read('Deserialize', file, span))),
+  // Appends a line, in which `%1$s`, or the first `%s`, stands for the first value.
+  CSVWrite: effectfulPredicate.ternary((template, values, file, span) => {
+    const texts = requireSequence('CSVWrite', values, span).map((value) => formatValue(value));
     let next = 0;
-    const line = needText('CSVWrite', template, span).replace(/%(?:%|(?:(\d+)\$)?s)/g, (place, index) =>
-      place === '%%' ? '%' : (texts[index === undefined ? next++ : Number(index) - 1] ?? 'null'),
+    const line = requireString('CSVWrite', template, span).replace(
+      /%(?:%|(?:(\d+)\$)?s)/g,
+      (placeholder, index) =>
+        placeholder === '%%' ? '%' : (texts[index === undefined ? next++ : Number(index) - 1] ?? 'null'),
     );
     return write('CSVWrite', file, `${line}\n`, span, 'a');
   }),
-  // A record of strings for each line; nothing if there is no such file.
-  CSVRead: acts.three((columns, delimiter, file, span) => {
-    const names = sequence('CSVRead', columns, span).map((name) => needText('CSVRead', name, span));
-    const between = new RegExp(needText('CSVRead', delimiter, span));
-    if (!files(span).existsSync(needText('CSVRead', file, span))) return tupleOf([]);
+  // One record of strings for each line. Empty if the file does not exist.
+  CSVRead: effectful.ternary((columns, delimiter, file, span) => {
+    const names = requireSequence('CSVRead', columns, span).map((name) =>
+      requireString('CSVRead', name, span),
+    );
+    const separator = new RegExp(requireString('CSVRead', delimiter, span));
+    if (!files(span).existsSync(requireString('CSVRead', file, span))) return tupleOf([]);
     const lines = read('CSVRead', file, span).split(/\r?\n/);
     if (lines.at(-1) === '') lines.pop();
-    const rows = lines.map((line) => line.split(between));
-    return fromTla(rows.map((row) => Object.fromEntries(names.map((name, at) => [name, row[at] ?? '']))));
+    const rows = lines.map((line) => line.split(separator));
+    return fromTla(
+      rows.map((row) => Object.fromEntries(names.map((name, column) => [name, row[column] ?? '']))),
+    );
   }),
 };

@@ -1,66 +1,71 @@
 import { EvaluationError } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
 import {
-  endless,
-  gives,
-  type Item,
+  type ConcreteValue,
+  type InternedValue,
+  infiniteSet,
   isFunction,
   isString,
   isTuple,
   LazyFunction,
   type Operations,
+  predicate,
+  pure,
   type Shape,
-  type Stored,
-  says,
   type Value,
 } from './item.js';
-import { applyLazy, concrete, equal, evaluated, functionOf, isIn, sizeOf } from './set.js';
-import { needSet } from './sets.js';
-import { fail, needInteger, show, warn } from './show.js';
-import { internFunction, positionIn, store, stringItem, textOf, tupleOf } from './store.js';
+import { applyLazy, concrete, equal, forceFunction, functionOf, isIn, sizeOf } from './set.js';
+import { requireSet } from './sets.js';
+import { fail, requireInteger, show, warn } from './show.js';
+import { internFunction, internString, internTable, positionIn, textOf, tupleOf } from './store.js';
 
-export function needFunction(operator: string, value: Value, span: Span): Item {
-  const f = evaluated(value, span);
+export function requireFunction(operator: string, value: Value, span: Span): InternedValue {
+  const f = forceFunction(value, span);
   return isFunction(f) ? f : fail(span, `${operator} needs a function, not ${show(value)}`);
 }
 
 /** `f[argument]` */
 export function apply(f: Value, argument: Value, span: Span): Value {
-  const known = concrete(argument, span);
+  const key = concrete(argument, span);
   if (isFunction(f)) {
-    const index = positionIn(f.shape, known);
-    if (index >= 0) return f.items[index] as Stored;
-    checkArgument(f, known, span);
+    const index = positionIn(f.shape, key);
+    if (index >= 0) return f.items[index] as ConcreteValue;
+    checkArgument(f, key, span);
   } else if (f instanceof LazyFunction) {
-    if (f.known.has(known) || isIn(known, f.domain, span)) return applyLazy(f, known);
+    if (f.cache.has(key) || isIn(key, f.domain, span)) return applyLazy(f, key);
   } else fail(span, `only a function can be applied, not ${show(f)}`);
   return fail(span, `${show(argument)} is outside the domain of ${show(f)}`);
 }
 
-/** TLC compares an argument with those of a function's domain; of tuples and records it knows what they are. */
-function checkArgument({ shape }: Item, argument: Value, span: Span): void {
+/**
+ * Fails if TLC could not compare the argument with the elements of the domain. It does not compare for tuples and
+ * records.
+ */
+function checkArgument({ shape }: InternedValue, argument: Value, span: Span): void {
   if (shape.kind === 'general') for (const other of shape.domain) equal(other, argument, span);
 }
 
-/** `r.name` @public */
-export function field(f: Value, name: Item, span: Span): Value {
+/** `r.name` */
+export function field(f: Value, name: InternedValue, span: Span): Value {
   if (f instanceof LazyFunction) return apply(f, name, span);
   if (!isFunction(f)) return fail(span, `only a record has fields, not ${show(f)}`);
   const index = positionIn(f.shape, name);
-  return index < 0 ? fail(span, `${show(f)} has no field ${textOf(name)}`) : (f.items[index] as Stored);
+  return index < 0
+    ? fail(span, `${show(f)} has no field ${textOf(name)}`)
+    : (f.items[index] as ConcreteValue);
 }
 
-/** The function that EXCEPT updates. It stays lazy if its domain cannot be enumerated. @public */
-export function updatable(value: Value, span: Span): Item | LazyFunction {
+/** The function that EXCEPT updates. It stays lazy if its domain cannot be enumerated. */
+export function updatable(value: Value, span: Span): InternedValue | LazyFunction {
   if (value instanceof LazyFunction && !Number.isFinite(sizeOf(value.domain))) return value;
-  return needFunction('EXCEPT', value, span);
+  return requireFunction('EXCEPT', value, span);
 }
 
 /**
- * Where the value for an argument stands (0 in a lazy function); -1 outside the domain, where EXCEPT changes nothing. It is an error if the argument is of another
- * kind than those of the domain, which is not known of an empty one. @public
+ * The index of the entry that EXCEPT updates (0 for a lazy function), or -1 outside the domain, where EXCEPT changes
+ * nothing. It is an error if the argument is of a different kind than the elements of a non-empty domain.
  */
-export function placeIn(f: Item | LazyFunction, argument: Value, span: Span): number {
+export function indexForUpdate(f: InternedValue | LazyFunction, argument: Value, span: Span): number {
   if (f instanceof LazyFunction) return isIn(argument, f.domain, span) ? 0 : -1;
   const { kind, size } = f.shape;
   const index = positionIn(f.shape, concrete(argument, span));
@@ -74,14 +79,16 @@ export function placeIn(f: Item | LazyFunction, argument: Value, span: Span): nu
   return index;
 }
 
-/** The value of `@` for an argument, whose position {@link placeIn} has found. @public */
-export function itemAt(f: Item | LazyFunction, index: number, argument: Value, span: Span): Value {
-  return f instanceof LazyFunction ? applyLazy(f, concrete(argument, span)) : (f.items[index] as Stored);
+/** The value of `@`, at the index from {@link indexForUpdate}. */
+export function itemAt(f: InternedValue | LazyFunction, index: number, argument: Value, span: Span): Value {
+  return f instanceof LazyFunction
+    ? applyLazy(f, concrete(argument, span))
+    : (f.items[index] as ConcreteValue);
 }
 
-/** The function with another value for that argument. @public */
+/** A copy of the function with a new value at that index. */
 export function withItem(
-  f: Item | LazyFunction,
+  f: InternedValue | LazyFunction,
   index: number,
   argument: Value,
   value: Value,
@@ -95,7 +102,7 @@ export function withItem(
   return f.items[index] === item ? f : internFunction(f.shape, f.items.with(index, item));
 }
 
-/** A record whose fields may be functions over infinite sets. If one cannot be evaluated, the record is lazy too. @public */
+/** A record whose fields may be functions over infinite sets. If one cannot be evaluated, the record is lazy too. */
 export function recordWithLazyFields(shape: Shape, fields: readonly Value[], span: Span): Value {
   try {
     const items = fields.map((value) => concrete(value, span));
@@ -103,79 +110,82 @@ export function recordWithLazyFields(shape: Shape, fields: readonly Value[], spa
   } catch (error) {
     if (!(error instanceof EvaluationError)) throw error;
     return new LazyFunction(
-      store.values[shape.id] as Item,
+      internTable.values[shape.id] as InternedValue,
       (name) => fields[positionIn(shape, name)] as Value,
     );
   }
 }
 
-export function sequence(operator: string, value: Value, span: Span): readonly Stored[] {
-  const item = evaluated(value, span);
+export function requireSequence(operator: string, value: Value, span: Span): readonly ConcreteValue[] {
+  const item = forceFunction(value, span);
   return isTuple(item) ? item.items : fail(span, `${operator} needs a sequence, not ${show(value)}`);
 }
 
-type Items = string | readonly Stored[];
+type Items = string | readonly ConcreteValue[];
 
-/** The same of what may be a string too. */
+/** Like {@link requireSequence}, but also accepts a string. */
 function itemsOf(operator: string, value: Value, span: Span): Items {
-  return isString(value) ? textOf(value) : sequence(operator, value, span);
+  return isString(value) ? textOf(value) : requireSequence(operator, value, span);
 }
 
-function sequenceOf(items: Items): Item {
-  return typeof items === 'string' ? stringItem(items) : tupleOf(items);
+function sequenceOf(items: Items): InternedValue {
+  return typeof items === 'string' ? internString(items) : tupleOf(items);
 }
 
 export const functionOperations: Operations = {
-  DOMAIN: gives.one((f, span) => {
+  DOMAIN: pure.unary((f, span) => {
     if (f instanceof LazyFunction) return f.domain;
-    return store.values[needFunction('DOMAIN', f, span).shape.id] as Item;
+    return internTable.values[requireFunction('DOMAIN', f, span).shape.id] as InternedValue;
   }),
-  ':>': gives.two((argument, value, span) => functionOf(new Map([[concrete(argument, span), value]]), span)),
-  // Of two values for one argument the left one counts.
-  '@@': gives.two((left, right, span) => {
-    const values = new Map<Stored, Stored>();
-    for (const { shape, items } of [needFunction('@@', right, span), needFunction('@@', left, span)])
-      for (const [index, argument] of shape.domain.entries()) values.set(argument, items[index] as Stored);
+  ':>': pure.binary((argument, value, span) =>
+    functionOf(new Map([[concrete(argument, span), value]]), span),
+  ),
+  // The left operand wins where both are defined.
+  '@@': pure.binary((left, right, span) => {
+    const values = new Map<ConcreteValue, ConcreteValue>();
+    for (const { shape, items } of [requireFunction('@@', right, span), requireFunction('@@', left, span)])
+      for (const [index, argument] of shape.domain.entries())
+        values.set(argument, items[index] as ConcreteValue);
     return functionOf(values, span);
   }),
-  // Where several arguments have one value, the first is taken, as CHOOSE would.
-  AntiFunction: gives.one((f, span) => {
-    const { shape, items } = needFunction('AntiFunction', f, span);
-    const pairs = items.map((value, index) => [value, shape.domain[index] as Stored] as const);
+  // If several arguments have the same value, the first is taken, as CHOOSE would.
+  AntiFunction: pure.unary((f, span) => {
+    const { shape, items } = requireFunction('AntiFunction', f, span);
+    const pairs = items.map((value, index) => [value, shape.domain[index] as ConcreteValue] as const);
     return functionOf(new Map(pairs.toReversed()), span);
   }),
-  // A bag has each of its elements with how often it is there, which is at least once.
-  IsABag: says.one((value, span) => {
-    const f = evaluated(value, span);
-    return isFunction(f) && f.items.every((often) => typeof often === 'number' && often > 0);
+  // A bag maps each of its elements to a positive count.
+  IsABag: predicate.unary((value, span) => {
+    const f = forceFunction(value, span);
+    return isFunction(f) && f.items.every((count) => typeof count === 'number' && count > 0);
   }),
-  Seq: gives.one((base, span) => {
-    const set = needSet('Seq', base, span);
+  Seq: pure.unary((base, span) => {
+    const set = requireSet('Seq', base, span);
     const has = (value: Value, at: Span): boolean =>
-      (value as Item).items.every((element) => isIn(element, set, at));
-    return endless(() => `Seq(${show(set)})`, isTuple, has);
+      (value as InternedValue).items.every((element) => isIn(element, set, at));
+    return infiniteSet(() => `Seq(${show(set)})`, isTuple, has);
   }),
-  Len: gives.one((value, span) => itemsOf('Len', value, span).length),
-  '\\o': gives.two((left, right, span) => {
-    if (isString(left) && isString(right)) return stringItem(textOf(left) + textOf(right));
-    return tupleOf([...sequence('\\o', left, span), ...sequence('\\o', right, span)]);
+  Len: pure.unary((value, span) => itemsOf('Len', value, span).length),
+  '\\o': pure.binary((left, right, span) => {
+    if (isString(left) && isString(right)) return internString(textOf(left) + textOf(right));
+    return tupleOf([...requireSequence('\\o', left, span), ...requireSequence('\\o', right, span)]);
   }),
-  Append: gives.two((value, last, span) =>
-    tupleOf([...sequence('Append', value, span), concrete(last, span)]),
+  Append: pure.binary((value, last, span) =>
+    tupleOf([...requireSequence('Append', value, span), concrete(last, span)]),
   ),
-  Head: gives.one((value, span) => {
+  Head: pure.unary((value, span) => {
     const [first] = itemsOf('Head', value, span);
     if (first === undefined) return fail(span, 'the empty sequence has no Head');
-    return typeof first === 'string' ? stringItem(first) : first;
+    return typeof first === 'string' ? internString(first) : first;
   }),
-  Tail: gives.one((value, span) => {
+  Tail: pure.unary((value, span) => {
     const items = itemsOf('Tail', value, span);
     return items.length > 0 ? sequenceOf(items.slice(1)) : fail(span, 'the empty sequence has no Tail');
   }),
-  SubSeq: gives.three((value, from, to, span) => {
+  SubSeq: pure.ternary((value, from, to, span) => {
     const items = itemsOf('SubSeq', value, span);
-    const start = needInteger('SubSeq', from, span);
-    const end = needInteger('SubSeq', to, span);
+    const start = requireInteger('SubSeq', from, span);
+    const end = requireInteger('SubSeq', to, span);
     if (start > end) return sequenceOf(items.slice(0, 0));
     if (start >= 1 && end <= items.length) return sequenceOf(items.slice(start - 1, end));
     return fail(span, `SubSeq from ${start} to ${end} is outside ${show(value)}`);
@@ -183,10 +193,10 @@ export const functionOperations: Operations = {
   SelectSeq: {
     run: (value: Value, test: (element: Value) => boolean, span: Span) => {
       const items = itemsOf('SelectSeq', value, span);
-      const elements = typeof items === 'string' ? items.split('').map(stringItem) : items;
+      const elements = typeof items === 'string' ? items.split('').map(internString) : items;
       return tupleOf(elements.filter((element) => test(element)));
     },
-    takes: [0, 1],
-    tests: true,
+    arities: [0, 1],
+    takesPredicates: true,
   },
 };

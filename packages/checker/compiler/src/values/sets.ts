@@ -1,10 +1,10 @@
 import { randomNumbers } from '@synod/spec';
-import { memo } from '../formula/formula.js';
+import { getOrCompute } from '../formula/formula.js';
 import type { Span } from '../parse/syntax.js';
 import {
-  acts,
-  gives,
-  type Item,
+  type ConcreteValue,
+  effectful,
+  type InternedValue,
   integers,
   isEnumerated,
   isFunction,
@@ -12,55 +12,69 @@ import {
   lazily,
   naturals,
   type Operations,
-  type Stored,
-  says,
+  predicate,
+  pure,
   type Value,
 } from './item.js';
-import { concrete, elementsOf, equal, insert, isIn, limit, multiplySizes, setOf, sizeOf } from './set.js';
-import { fail, needInteger, show } from './show.js';
-import { integersFrom, internFunction, shapeOn, sortedSet, store, textOf, tupleOf } from './store.js';
+import {
+  concrete,
+  elementsOf,
+  equal,
+  insert,
+  isIn,
+  maxEnumeratedSize,
+  multiplySizes,
+  setOf,
+  sizeOf,
+} from './set.js';
+import { fail, requireInteger, show } from './show.js';
+import { integersFrom, internFunction, internTable, shapeOn, sortedSet, textOf, tupleOf } from './store.js';
 
-export function needSet(operator: string, value: Value, span: Span): Item | LazySet {
+export function requireSet(operator: string, value: Value, span: Span): InternedValue | LazySet {
   if (isEnumerated(value) || value instanceof LazySet) return value;
   return fail(span, `${operator} needs a set, not ${show(value)}`);
 }
 
-/** Whether a set has more elements than are listed, or may have no end. */
+/** Whether a set exceeds the enumeration limit, or may be infinite. */
 function isTooLarge(set: Value): boolean {
-  return !(sizeOf(set) <= limit);
+  return !(sizeOf(set) <= maxEnumeratedSize);
 }
 
 /**
- * A set that is made of others, which are asked whether something is in it. It is listed only if none of them is too large.
+ * A lazy set that is derived from others. It is enumerated only if none of them is too large.
  *
- * @param isEndless whether it has no end where one of them has none
+ * @param inheritsInfinity whether it is infinite if one of them is
  */
-function madeOf(
+function derivedSet(
   sets: readonly Value[],
-  isEndless: boolean,
-  known: Omit<LazySet['known'], 'size' | 'list'> & { readonly list: () => readonly Stored[] },
+  inheritsInfinity: boolean,
+  description: Omit<LazySet['description'], 'size' | 'enumerate'> & {
+    readonly list: () => readonly ConcreteValue[];
+  },
   span: Span,
 ): LazySet {
   const size = (): number => {
-    if (isEndless && sets.some((set) => sizeOf(set) === Infinity)) return Infinity;
-    return sets.some(isTooLarge) ? Number.NaN : (made.set ??= setOf(known.list(), span)).items.length;
+    if (inheritsInfinity && sets.some((set) => sizeOf(set) === Infinity)) return Infinity;
+    return sets.some(isTooLarge)
+      ? Number.NaN
+      : (derived.enumerated ??= setOf(description.list(), span)).items.length;
   };
-  const made: LazySet = new LazySet({ ...known, size });
-  return made;
+  const derived: LazySet = new LazySet({ ...description, size });
+  return derived;
 }
 
-/** `{x \in set : holds(x)}`: what is in a set that is not listed can be told without listing it. @public */
+/** `{x \in set : holds(x)}`. Filtering a lazy set gives a lazy set. */
 export function filterOf(
   set: Value,
   holds: (element: Value) => boolean,
   span: Span,
   name: () => string = () => `a part of ${show(set)}`,
-  isEndless = false,
+  inheritsInfinity = false,
 ): Value {
   if (set instanceof LazySet) {
-    const list = (): readonly Stored[] => elementsOf(set, span).filter(holds);
+    const list = (): readonly ConcreteValue[] => elementsOf(set, span).filter(holds);
     const has = (value: Value, at: Span): boolean => isIn(value, set, at) && holds(value);
-    return madeOf([set], isEndless, { name, has, list }, span);
+    return derivedSet([set], inheritsInfinity, { name, has, list }, span);
   }
   const elements = elementsOf(set, span);
   const kept = elements.filter(holds);
@@ -68,81 +82,82 @@ export function filterOf(
 }
 
 /**
- * `UNION {A, B}` and `UNION {e : x \in S}`. Parts that are not listed are not gone through to ask whether something is in one
- * of them. @param asked the parts in the order in which they are asked
+ * `UNION {A, B}` and `UNION {e : x \in S}`. A membership test does not enumerate lazy parts.
+ *
+ * @param testOrder the parts in the order in which membership is tested
  */
 export function unionOfParts(
   parts: readonly Value[],
   span: Span,
   name: () => string = () => `UNION of ${parts.length} sets, each to be asked`,
-  asked: readonly Value[] = parts,
+  testOrder: readonly Value[] = parts,
 ): Value {
-  for (const part of parts) needSet('UNION', part, span);
-  const list = (): readonly Stored[] => parts.flatMap((part) => elementsOf(part, span));
+  for (const part of parts) requireSet('UNION', part, span);
+  const list = (): readonly ConcreteValue[] => parts.flatMap((part) => elementsOf(part, span));
   if (parts.every(isEnumerated)) return setOf(list(), span);
-  const has = (value: Value, at: Span): boolean => asked.some((part) => isIn(value, part, at));
-  return madeOf(parts, true, { name, has, list, parts }, span);
+  const has = (value: Value, at: Span): boolean => testOrder.some((part) => isIn(value, part, at));
+  return derivedSet(parts, true, { name, has, list, parts }, span);
 }
 
 /** `left \cup right` */
-function unite(left: Value, right: Value, span: Span): Value {
+function union(left: Value, right: Value, span: Span): Value {
   if (left === right && isEnumerated(left)) return left;
-  const parts = [needSet('\\cup', left, span), needSet('\\cup', right, span)];
-  // TLC asks the one that is listed first.
-  const asked = isEnumerated(right) ? parts.toReversed() : parts;
-  return unionOfParts(parts, span, () => parts.map(show).join(' \\cup '), asked);
+  const parts = [requireSet('\\cup', left, span), requireSet('\\cup', right, span)];
+  // TLC tests the enumerated operand first.
+  const testOrder = isEnumerated(right) ? parts.toReversed() : parts;
+  return unionOfParts(parts, span, () => parts.map(show).join(' \\cup '), testOrder);
 }
 
-/** `set \cup {value}` @public */
-export function include(set: Value, value: Value, span: Span): Value {
+/** `set \cup {value}` */
+export function addElement(set: Value, value: Value, span: Span): Value {
   const element = concrete(value, span);
-  return isEnumerated(set) ? insert(set, element, span) : unite(set, sortedSet([element]), span);
+  return isEnumerated(set) ? insert(set, element, span) : union(set, sortedSet([element]), span);
 }
 
 /** `left \subseteq right` */
 function isSubsetOf(left: Value, right: Value, span: Span): boolean {
-  const a = needSet('\\subseteq', left, span);
-  const b = needSet('\\subseteq', right, span);
+  const a = requireSet('\\subseteq', left, span);
+  const b = requireSet('\\subseteq', right, span);
   if (a === b) return true;
   if (a instanceof LazySet && b instanceof LazySet) {
-    const { bounds, powersetOf } = a.known;
-    const isConvex = b === naturals || b === integers || b.known.bounds !== undefined;
+    const { bounds, powersetOf } = a.description;
+    const isConvex = b === naturals || b === integers || b.description.bounds !== undefined;
     if (bounds !== undefined && isConvex) return isIn(bounds.low, b, span) && isIn(bounds.high, b, span);
-    if (powersetOf !== undefined && b.known.powersetOf !== undefined)
-      return isSubsetOf(powersetOf, b.known.powersetOf, span);
+    if (powersetOf !== undefined && b.description.powersetOf !== undefined)
+      return isSubsetOf(powersetOf, b.description.powersetOf, span);
   }
   for (const element of elementsOf(a, span)) if (!isIn(element, b, span)) return false;
   return true;
 }
 
-/** `left..right`. @param small a set that has no more elements is one like others; a larger one knows what it is */
-export function interval(left: Value, right: Value, span: Span, small = 64): Value {
-  const low = needInteger('..', left, span);
-  const high = needInteger('..', right, span);
+/** `left..right`. @param maxEagerSize larger intervals are lazy */
+export function interval(left: Value, right: Value, span: Span, maxEagerSize = 64): Value {
+  const low = requireInteger('..', left, span);
+  const high = requireInteger('..', right, span);
   const count = Math.max(0, high - low + 1);
-  if (count <= small)
-    return memo(store.intervals, low * 128 + count, () => sortedSet(integersFrom(low, count)));
+  if (count <= maxEagerSize)
+    return getOrCompute(internTable.intervals, low * 128 + count, () => sortedSet(integersFrom(low, count)));
   return new LazySet({
     name: () => `${low}..${high}`,
     size: () => count,
-    fits: (value) => typeof value === 'number',
+    isComparable: (value) => typeof value === 'number',
     has: (value) => (value as number) >= low && (value as number) <= high,
-    list: () => integersFrom(low, count),
-    random: () => low + below(count),
+    enumerate: () => integersFrom(low, count),
+    random: () => low + randomBelow(count),
     ...(count > 0 && { bounds: { low, high } }),
   });
 }
 
 /**
- * Functions of one shape, each value from a set of its own.
+ * The set of functions with one domain, in which each argument has its own range.
  *
- * @param kind of the functions that can be compared with them; 'general' if all can
- * @param rangesOf the sets, by the elements of the domain in their order
+ * @param kind the kind of functions that are comparable with its elements, or 'general' if all are
+ * @param rangesOf the range for each argument, in the order of the domain
  */
 function functionsInto(
   name: () => string,
-  kind: Item['shape']['kind'],
-  rangesOf: () => ReadonlyMap<Stored, Value>,
+  kind: InternedValue['shape']['kind'],
+  rangesOf: () => ReadonlyMap<ConcreteValue, Value>,
   span: Span,
 ): LazySet {
   const ranges = lazily(rangesOf);
@@ -151,15 +166,15 @@ function functionsInto(
   return new LazySet({
     name,
     size: () => sets().reduce<number>((size, set) => (size === 0 ? 0 : multiplySizes(size, sizeOf(set))), 1),
-    fits: (value) =>
+    isComparable: (value) =>
       isFunction(value) && (kind === 'general' || value.shape.kind === kind || value.items.length === 0),
     has: (value, at) => {
-      const { shape, items } = value as Item;
-      const isOn = equal(store.values[shape.id] as Item, domain(), at);
-      return isOn && items.every((item, index) => isIn(item, sets()[index] as Value, at));
+      const { shape, items } = value as InternedValue;
+      const hasDomain = equal(internTable.values[shape.id] as InternedValue, domain(), at);
+      return hasDomain && items.every((item, index) => isIn(item, sets()[index] as Value, at));
     },
-    list: () => {
-      let all: Stored[][] = [[]];
+    enumerate: () => {
+      let all: ConcreteValue[][] = [[]];
       for (const set of sets()) {
         const elements = elementsOf(set, span);
         all = all.flatMap((start) => elements.map((element) => [...start, element]));
@@ -176,66 +191,71 @@ function functionsInto(
 
 /** `A \X B \X …` */
 export function productOf(factors: readonly Value[], span: Span): Value {
-  const sets = factors.map((factor, index) => [index + 1, needSet('\\X', factor, span)] as const);
+  const sets = factors.map((factor, index) => [index + 1, requireSet('\\X', factor, span)] as const);
   const name = (): string => factors.map(show).join(' \\X ');
   return functionsInto(name, 'tuple', () => new Map(sets), span);
 }
 
 /** `[domain -> range]` */
 export function functionSet(domain: Value, range: Value, span: Span): Value {
-  const from = needSet('[S -> T]', domain, span);
-  const to = needSet('[S -> T]', range, span);
+  const from = requireSet('[S -> T]', domain, span);
+  const to = requireSet('[S -> T]', range, span);
   const name = (): string => `[${show(from)} -> ${show(to)}]`;
-  const sets = (): [Stored, Value][] => elementsOf(concrete(from, span), span).map((each) => [each, to]);
+  const sets = (): [ConcreteValue, Value][] =>
+    elementsOf(concrete(from, span), span).map((argument) => [argument, to]);
   return functionsInto(name, 'general', () => new Map(sets()), span);
 }
 
-/** `[a : S, b : T]`. @param names of the fields, in their order @param values the sets, in that order */
-export function recordSet(names: readonly Item[], values: readonly Value[], span: Span): Value {
-  const sets = names.map((name, index) => [name, needSet('[a : S]', values[index] as Value, span)] as const);
+/** `[a : S, b : T]`, given the sorted field names and their sets. */
+export function recordSet(names: readonly InternedValue[], values: readonly Value[], span: Span): Value {
+  const sets = names.map(
+    (name, index) => [name, requireSet('[a : S]', values[index] as Value, span)] as const,
+  );
   const name = (): string => `[${sets.map(([field, set]) => `${textOf(field)} : ${show(set)}`).join(', ')}]`;
   return functionsInto(name, 'record', () => new Map(sets), span);
 }
 
-/** The same ones in each run, so that what was found is found again. */
+/** The seed is fixed, so that results are reproducible. */
 const random = randomNumbers(1);
 
-function below(end: number): number {
+function randomBelow(end: number): number {
   return Math.floor(random() * end);
 }
 
-/** Makes an element of a set that is too large to be listed, if it has a way to. */
-function makerOf(set: Value): LazySet['known']['random'] {
-  return set instanceof LazySet && set.known.size() > limit ? set.known.random : undefined;
+/** The sampler of a set that is too large to enumerate, if it has one. */
+function samplerOf(set: Value): LazySet['description']['random'] {
+  return set instanceof LazySet && set.description.size() > maxEnumeratedSize
+    ? set.description.random
+    : undefined;
 }
 
 /** `RandomElement(set)` */
-function randomElement(set: Value, span: Span): Stored {
-  const make = makerOf(set);
-  if (make !== undefined) return make();
+function randomElement(set: Value, span: Span): ConcreteValue {
+  const sample = samplerOf(set);
+  if (sample !== undefined) return sample();
   const elements = elementsOf(set, span);
-  return elements[below(elements.length)] ?? fail(span, 'nothing can be taken from an empty set');
+  return elements[randomBelow(elements.length)] ?? fail(span, 'nothing can be taken from an empty set');
 }
 
 export const setOperations: Operations = {
-  '\\subseteq': says.two(isSubsetOf),
-  '\\cup': gives.two(unite),
-  // The elements of one that can be listed are asked for in the other.
-  '\\cap': gives.two((left, right, span) => {
-    const a = needSet('\\cap', left, span);
-    const b = needSet('\\cap', right, span);
+  '\\subseteq': predicate.binary(isSubsetOf),
+  '\\cup': pure.binary(union),
+  // Filters the operand that can be enumerated by membership in the other.
+  '\\cap': pure.binary((left, right, span) => {
+    const a = requireSet('\\cap', left, span);
+    const b = requireSet('\\cap', right, span);
     const [from, other] = a instanceof LazySet && (isEnumerated(b) || isTooLarge(a)) ? [b, a] : [a, b];
     const name = (): string => `${show(from)} \\cap ${show(other)}`;
     return filterOf(from, (element) => isIn(element, other, span), span, name);
   }),
-  '\\': gives.two((left, right, span) => {
-    const from = needSet('\\', left, span);
-    const what = needSet('\\', right, span);
-    const name = (): string => `${show(from)} \\ ${show(what)}`;
-    return filterOf(from, (element) => !isIn(element, what, span), span, name, isEnumerated(what));
+  '\\': pure.binary((left, right, span) => {
+    const from = requireSet('\\', left, span);
+    const removed = requireSet('\\', right, span);
+    const name = (): string => `${show(from)} \\ ${show(removed)}`;
+    return filterOf(from, (element) => !isIn(element, removed, span), span, name, isEnumerated(removed));
   }),
-  SUBSET: gives.one((base, span) => {
-    const set = needSet('SUBSET', base, span);
+  SUBSET: pure.unary((base, span) => {
+    const set = requireSet('SUBSET', base, span);
     return new LazySet({
       name: () => `SUBSET ${show(set)}`,
       size: () => {
@@ -243,47 +263,48 @@ export const setOperations: Operations = {
         return size < Infinity ? Math.min(2 ** size, Number.MAX_VALUE) : size;
       },
       powersetOf: set,
-      has: (value, at) => isSubsetOf(needSet('\\in SUBSET', value, at), set, at),
-      list: () => {
-        const elements = (concrete(set, span) as Item).items;
-        // In order: the smaller first, then element by element.
-        const subsets: (readonly Stored[])[] = [[]];
+      has: (value, at) => isSubsetOf(requireSet('\\in SUBSET', value, at), set, at),
+      enumerate: () => {
+        const elements = (concrete(set, span) as InternedValue).items;
+        // In TLC's order: by size, then by element.
+        const subsets: (readonly ConcreteValue[])[] = [[]];
         for (const subset of subsets)
-          for (let i = elements.indexOf(subset.at(-1) as Stored) + 1; i < elements.length; i++)
-            subsets.push([...subset, elements[i] as Stored]);
+          for (let i = elements.indexOf(subset.at(-1) as ConcreteValue) + 1; i < elements.length; i++)
+            subsets.push([...subset, elements[i] as ConcreteValue]);
         return subsets.map(sortedSet);
       },
       random: () =>
         setOf(
-          elementsOf(set, span).filter(() => below(2) === 1),
+          elementsOf(set, span).filter(() => randomBelow(2) === 1),
           span,
         ),
     });
   }),
-  UNION: gives.one((sets, span) => unionOfParts(elementsOf(needSet('UNION', sets, span), span), span)),
-  '..': gives.two(interval),
-  SetToSeq: gives.one((set, span) => tupleOf(elementsOf(set, span))),
-  Cardinality: gives.one((set, span) => {
-    const size = sizeOf(needSet('Cardinality', set, span));
-    // Only its elements can tell.
+  UNION: pure.unary((sets, span) => unionOfParts(elementsOf(requireSet('UNION', sets, span), span), span)),
+  '..': pure.binary(interval),
+  SetToSeq: pure.unary((set, span) => tupleOf(elementsOf(set, span))),
+  Cardinality: pure.unary((set, span) => {
+    const size = sizeOf(requireSet('Cardinality', set, span));
+    // The size is unknown until the set is enumerated.
     if (Number.isNaN(size)) return elementsOf(set, span).length;
     return size > 0x7fffffff ? fail(span, `${show(set)} is not a finite set that can be counted`) : size;
   }),
-  IsFiniteSet: says.one((set, span) => {
-    const size = sizeOf(needSet('IsFiniteSet', set, span));
+  IsFiniteSet: predicate.unary((set, span) => {
+    const size = sizeOf(requireSet('IsFiniteSet', set, span));
     return Number.isNaN(size)
       ? fail(span, `whether ${show(set)} is finite cannot be told`)
       : size !== Infinity;
   }),
-  RandomElement: acts.one(randomElement),
-  // A set that is too large to be listed need not be.
-  RandomSubset: acts.two((count, set, span) => {
+  RandomElement: effectful.unary(randomElement),
+  // A set that is too large to enumerate is sampled.
+  RandomSubset: effectful.binary((count, set, span) => {
     if (typeof count !== 'number' || count < 0)
       return fail(span, `RandomSubset needs a number from 0 on, not ${show(count)}`);
-    const elements = makerOf(set) !== undefined && count < limit ? undefined : elementsOf(set, span);
+    const elements =
+      samplerOf(set) !== undefined && count < maxEnumeratedSize ? undefined : elementsOf(set, span);
     const size = Math.min(count, elements?.length ?? count);
-    const drawn = new Set<Stored>();
-    while (drawn.size < size) drawn.add(elements?.[below(elements.length)] ?? randomElement(set, span));
+    const drawn = new Set<ConcreteValue>();
+    while (drawn.size < size) drawn.add(elements?.[randomBelow(elements.length)] ?? randomElement(set, span));
     return setOf([...drawn], span);
   }),
 };

@@ -1,20 +1,31 @@
 import { type TlaValue } from '@synod/tla';
-import { memo } from '../formula/formula.js';
-import { needFunction } from './functions.js';
-import { type Item, isEnumerated, isFunction, isModel, lazily, type Stored, type Value } from './item.js';
+import { getOrCompute } from '../formula/formula.js';
+import { requireFunction } from './functions.js';
+import {
+  type ConcreteValue,
+  type InternedValue,
+  isEnumerated,
+  isFunction,
+  isModel,
+  lazily,
+  type Value,
+} from './item.js';
 import { compose, invert, type Permutation, PermutationGroup } from './permutation-group.js';
 import { elementsOf, fromTla, functionOf, setOf, toTla } from './set.js';
-import { needSet } from './sets.js';
+import { requireSet } from './sets.js';
 import { fail, nowhere, show } from './show.js';
 import { positionIn, valueOf, wordOf } from './store.js';
 
-/** The images of values under a permutation: at first those of the values that it moves, then all that were asked for. */
-type Images = Map<Stored, Stored>;
+/**
+ * Maps values to their images under a permutation. It starts with the moved model values, and caches every image that
+ * is computed.
+ */
+type Images = Map<ConcreteValue, ConcreteValue>;
 
 /** A subgroup of the symmetry group, with the orbits of the values that it has been applied to. */
 interface Subgroup {
   readonly group: PermutationGroup;
-  readonly orbits: Map<Stored, OrbitMember>;
+  readonly orbits: Map<ConcreteValue, OrbitMember>;
   readonly cosets: Map<string, Coset>;
 }
 
@@ -25,7 +36,7 @@ interface OrbitMember {
 }
 
 interface Orbit {
-  readonly representative: Stored;
+  readonly representative: ConcreteValue;
   /** The permutations that leave the representative unchanged. */
   readonly stabilizer: () => Subgroup;
 }
@@ -39,22 +50,23 @@ interface Coset {
 }
 
 /**
- * Returns a function that maps all symmetric states to one. Each variable in turn is mapped to the representative of its orbit, and
- * only the permutations that achieve this are applied to the next one. The cost depends on the size of the orbits, not of the group.
+ * Returns a function that maps all symmetric states to one representative. Each variable in turn is mapped to the
+ * representative of its orbit, and only the permutations that achieve this are applied to the next one. The cost
+ * depends on the size of the orbits, not of the group.
  *
  * @param symmetry the set of permutations that the cfg file names; they stand for the group that they generate
  */
-export function representatives(
+export function createCanonicalizer(
   symmetry: () => Value,
   width: number,
-  within: <T>(act: () => T) => T,
-): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
+  withTable: <T>(work: () => T) => T,
+): (states: Int32Array, index: number, target: Int32Array, targetAt: number) => void {
   const action = lazily(() => new GroupAction(symmetry()));
-  return (states, at, target, targetAt) =>
-    within(() => {
+  return (states, index, target, targetAt) =>
+    withTable(() => {
       let coset = action().whole;
       for (let i = width - 1; i >= 0; i--) {
-        const word = states[at + i] as number;
+        const word = states[index + i] as number;
         let found = coset.next.get(word);
         if (found === undefined) coset.next.set(word, (found = action().narrow(coset, valueOf(word))));
         target[targetAt + i] = found[0];
@@ -67,14 +79,14 @@ export function representatives(
 class GroupAction {
   readonly whole: Coset;
   /** The values that are permuted. */
-  readonly #points: readonly Stored[];
+  readonly #points: readonly ConcreteValue[];
   readonly #images = new Map<string, Images>();
   /** By their order. Equal subgroups are shared, so that they share their orbits. */
   readonly #subgroups = new Map<bigint, Subgroup[]>();
 
   constructor(symmetry: Value) {
-    const given = elementsOf(needSet('SYMMETRY', symmetry, nowhere), nowhere);
-    const maps = given.map((map) => needFunction('SYMMETRY', map, nowhere));
+    const elements = elementsOf(requireSet('SYMMETRY', symmetry, nowhere), nowhere);
+    const maps = elements.map((map) => requireFunction('SYMMETRY', map, nowhere));
     const points = [...new Set(maps.flatMap((map) => map.shape.domain))];
     const group = new PermutationGroup(points.length);
     for (const map of maps) {
@@ -90,14 +102,14 @@ class GroupAction {
   }
 
   /** Returns the word of the representative of `value` under `coset`, and the permutations that map the value to it. */
-  narrow({ first, subgroup }: Coset, value: Stored): readonly [number, Coset] {
+  narrow({ first, subgroup }: Coset, value: ConcreteValue): readonly [number, Coset] {
     const image = imageOf(value, this.#imagesUnder(first));
     if (!subgroup.orbits.has(image)) this.#addOrbit(subgroup, image);
     const { orbit, path } = subgroup.orbits.get(image) as OrbitMember;
     return [wordOf(orbit.representative), cosetOf(compose(first, invert(path)), orbit.stabilizer())];
   }
 
-  #addOrbit(subgroup: Subgroup, representative: Stored): void {
+  #addOrbit(subgroup: Subgroup, representative: ConcreteValue): void {
     const { group, orbits } = subgroup;
     const moves = group.generators.map((generator) => [generator, this.#imagesUnder(generator)] as const);
     const members = [representative];
@@ -115,10 +127,10 @@ class GroupAction {
   }
 
   /** The stabilizer of an orbit's representative, from Schreier generators. The orbit-stabilizer theorem gives its order. */
-  #stabilizer(subgroup: Subgroup, members: readonly Stored[]): Subgroup {
+  #stabilizer(subgroup: Subgroup, members: readonly ConcreteValue[]): Subgroup {
     if (members.length === 1) return subgroup;
     const { group, orbits } = subgroup;
-    const pathTo = (member: Stored): Permutation => (orbits.get(member) as OrbitMember).path;
+    const pathTo = (member: ConcreteValue): Permutation => (orbits.get(member) as OrbitMember).path;
     const stabilizer = new PermutationGroup(this.#points.length);
     const order = group.order / BigInt(members.length);
     for (const member of members) {
@@ -132,8 +144,8 @@ class GroupAction {
   }
 
   #shared(group: PermutationGroup): Subgroup {
-    const candidates = memo(this.#subgroups, group.order, () => []);
-    const known = candidates.find((other) => group.generators.every((one) => other.group.has(one)));
+    const candidates = getOrCompute(this.#subgroups, group.order, () => []);
+    const known = candidates.find((other) => group.generators.every((item) => other.group.has(item)));
     if (known !== undefined) return known;
     const subgroup: Subgroup = { group, orbits: new Map(), cosets: new Map() };
     candidates.push(subgroup);
@@ -143,57 +155,59 @@ class GroupAction {
   #imagesUnder(permutation: Permutation): Images {
     const points = this.#points;
     const images = (): Images =>
-      new Map(permutation.map((image, point) => [points[point] as Stored, points[image] as Stored]));
-    return memo(this.#images, permutation.join(), images);
+      new Map(
+        permutation.map((image, point) => [points[point] as ConcreteValue, points[image] as ConcreteValue]),
+      );
+    return getOrCompute(this.#images, permutation.join(), images);
   }
 }
 
 function cosetOf(first: Permutation, subgroup: Subgroup): Coset {
-  return memo(subgroup.cosets, first.join(), () => ({ first, subgroup, next: new Map() }));
+  return getOrCompute(subgroup.cosets, first.join(), () => ({ first, subgroup, next: new Map() }));
 }
 
-function imageOf(value: Stored, permutation: Images): Stored {
+function imageOf(value: ConcreteValue, permutation: Images): ConcreteValue {
   if (typeof value !== 'object') return value;
   let image = permutation.get(value);
   if (image === undefined) permutation.set(value, (image = imageOfItem(value, permutation)));
   return image;
 }
 
-function imageOfItem(item: Item, permutation: Images): Stored {
+function imageOfItem(item: InternedValue, permutation: Images): ConcreteValue {
   const values = item.items.map((value) => imageOf(value, permutation));
   if (isEnumerated(item)) return setOf(values, nowhere);
   if (!isFunction(item)) return item;
   const pairs = item.shape.domain.map(
-    (one, at) => [imageOf(one, permutation), values[at] as Stored] as const,
+    (one, index) => [imageOf(one, permutation), values[index] as ConcreteValue] as const,
   );
   return functionOf(new Map(pairs), nowhere);
 }
 
 /** Above this many candidate permutations, only swaps of two model values are tried. */
-const mostCandidates = 5040;
+const maxCandidates = 5040;
 
 /**
- * The permutations of model values that leave every constant of a model as it is: of the elements of each constant that is a set
- * of them, acceptors among themselves and values among themselves. A specification says nothing else of them, unless it has
- * CHOOSE; then states that they take for one may not be.
+ * The permutations of model values that preserve every constant of a model. Each constant set of model values is
+ * permuted within itself: acceptors among acceptors, and values among values. This is sound unless the specification
+ * distinguishes them with CHOOSE.
  *
- * @returns a set of functions, as SYMMETRY has them; undefined if there is none but the identity
+ * @returns a set of functions, as for SYMMETRY, or undefined if only the identity qualifies
  */
 export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): TlaValue | undefined {
   const values = Array.from(constants.values(), (value) => fromTla(value));
-  const sets: (readonly Stored[])[] = [];
+  const sets: (readonly ConcreteValue[])[] = [];
   for (const value of values) {
     const elements = isEnumerated(value) ? value.items : [];
     const moved = new Set(sets.flat());
-    // Of sets that share elements, the first: the others follow it, or are none that stay as they are.
-    if (elements.length > 1 && elements.every((each) => isModel(each) && !moved.has(each)))
+    // Of overlapping sets only the first is permuted. The others must then be preserved by those permutations.
+    if (elements.length > 1 && elements.every((element) => isModel(element) && !moved.has(element)))
       sets.push(elements);
   }
-  const keeps = (permutation: Images): boolean => {
+  const preservesConstants = (permutation: Images): boolean => {
     const images = new Map(permutation);
     return values.every((value) => imageOf(value, images) === value);
   };
-  const kept = (allPermutations(sets) ?? swaps(sets)).filter(keeps);
+  const kept = (allPermutations(sets) ?? swaps(sets)).filter(preservesConstants);
   if (!kept.some((permutation) => [...permutation].some(([from, to]) => from !== to))) return undefined;
   return toTla(
     setOf(
@@ -203,16 +217,16 @@ export function symmetryOfConstants(constants: ReadonlyMap<string, TlaValue>): T
   );
 }
 
-/** All ways to permute each of the sets within itself; undefined if there are too many. */
-function allPermutations(sets: readonly (readonly Stored[])[]): readonly Images[] | undefined {
+/** All combinations of permutations of each set. Undefined if there are too many. */
+function allPermutations(sets: readonly (readonly ConcreteValue[])[]): readonly Images[] | undefined {
   let all: readonly Images[] = [new Map()];
   for (const elements of sets) {
     for (const [index, element] of elements.entries()) {
-      // It takes the place of one before it, which gets the last one, or it stays there.
-      const places = elements.slice(0, index + 1);
-      if (all.length * places.length > mostCandidates) return undefined;
-      all = all.flatMap((one) =>
-        places.map((other) => new Map([...one, [element, one.get(other) ?? element], [other, element]])),
+      // The new element stays fixed, or swaps images with an earlier one.
+      const targets = elements.slice(0, index + 1);
+      if (all.length * targets.length > maxCandidates) return undefined;
+      all = all.flatMap((item) =>
+        targets.map((other) => new Map([...item, [element, item.get(other) ?? element], [other, element]])),
       );
     }
   }
@@ -220,14 +234,14 @@ function allPermutations(sets: readonly (readonly Stored[])[]): readonly Images[
 }
 
 /** The permutations that swap two elements of one set. */
-function swaps(sets: readonly (readonly Stored[])[]): readonly Images[] {
+function swaps(sets: readonly (readonly ConcreteValue[])[]): readonly Images[] {
   return sets.flatMap((elements) =>
-    elements.flatMap((one, index) =>
+    elements.flatMap((item, index) =>
       elements.slice(0, index).map(
         (other) =>
           new Map([
-            [one, other],
-            [other, one],
+            [item, other],
+            [other, item],
           ]),
       ),
     ),

@@ -3,18 +3,18 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Span } from '../parse/syntax.js';
 import { operations } from './builtins.js';
 import { apply } from './functions.js';
-import type { Item, Value } from './item.js';
+import type { InternedValue, Value } from './item.js';
 import { elementsOf, fromTla, setOf, toTla } from './set.js';
 import { functionSet, productOf, recordSet } from './sets.js';
-import { enter, Store, stringItem, valueOf, wordOf } from './store.js';
+import { enterTable, InternTable, internString, valueOf, wordOf } from './store.js';
 
 const span: Span = { file: 'M.tla', line: 3, column: 5, endLine: 3, endColumn: 9, text: 'here' };
-let previous: Store;
+let previous: InternTable;
 beforeAll(() => {
-  previous = enter(new Store(['b', 'a']));
+  previous = enterTable(new InternTable(['b', 'a']));
 });
 afterAll(() => {
-  enter(previous);
+  enterTable(previous);
 });
 
 const read = (text: string): Value => fromTla(parseValue(text));
@@ -45,20 +45,20 @@ describe('values', () => {
     '(3 :> 1 @@ 5 :> 2)',
     '({1} :> 1 @@ {2} :> 2)',
   ];
-  it.each(texts)('%s is one value, with a word of its own', (text) => {
+  it.each(texts)('%s is interned, and round-trips through its word', (text) => {
     expect(read(text)).toBe(read(text));
     expect(write(read(text))).toBe(key(parseValue(text)));
     expect(valueOf(wordOf(fromTla(parseValue(text))))).toBe(read(text));
   });
 
-  it('has one function for each set of pairs, however it is written', () => {
+  it('have one representation for each function, in any notation', () => {
     expect(read('(1 :> "x" @@ 2 :> "y")')).toBe(read('<<"x", "y">>'));
     expect(read('("a" :> 1)')).toBe(read('[a |-> 1]'));
     expect(setOf([3, 1, 2, 1], span)).toBe(read('{1, 2, 3}'));
   });
 
-  it('orders texts as it is told, and others by their characters', () => {
-    const elements = (read('{"c", "a", "b"}') as Item).items;
+  it('order known strings as given, and others lexicographically', () => {
+    const elements = (read('{"c", "a", "b"}') as InternedValue).items;
     expect(elements.map(write)).toEqual(['"b"', '"a"', '"c"']);
   });
 });
@@ -124,7 +124,7 @@ describe('operations', () => {
     expect(() => run(name, ...operands)).toThrow(EvaluationError);
   });
 
-  it('says where', () => {
+  it('report the location of an error', () => {
     expect(() => apply(read('<<1>>'), 2, span)).toThrow(
       expect.objectContaining({
         place: { file: 'M.tla', line: 3, column: 5 },
@@ -135,12 +135,12 @@ describe('operations', () => {
 });
 
 describe('ToString', () => {
-  it('has the whole of a long value', () => {
+  it('does not truncate a long value', () => {
     const long = `<<${Array.from({ length: 200 }, (_, index) => index).join(', ')}>>`;
     expect(run('ToString', long)).toBe(`"${long}"`);
   });
 
-  it('writes as fields only what can be the name of one', () => {
+  it('uses record syntax only for valid field names', () => {
     expect(run('ToString', '[a |-> 1]')).toBe('"[a |-> 1]"');
     expect(run('ToString', '("a b" :> 1)')).toBe(String.raw`"(\"a b\" :> 1)"`);
   });
@@ -154,7 +154,7 @@ describe('functions', () => {
 });
 
 describe('large sets', () => {
-  it('know their elements without listing them', () => {
+  it('test membership without enumerating', () => {
     const naturals = of('Nat');
     const functions = functionSet(read('{m, n}'), naturals, span);
     expect(naturals).toBe(of('Nat'));
@@ -163,25 +163,25 @@ describe('large sets', () => {
     expect(() => toTla(functions)).toThrow(/no end and cannot be enumerated/);
   });
 
-  it('are sets like others where they are compared', () => {
+  it('compare equal to their enumerated form', () => {
     const bits = read('{0, 1}');
     expect(of('=', productOf([bits, bits], span), read('{<<0, 0>>, <<0, 1>>, <<1, 0>>, <<1, 1>>}'))).toBe(
       true,
     );
-    expect(of('=', recordSet([stringItem('a')], [bits], span), read('{[a |-> 0], [a |-> 1]}'))).toBe(true);
+    expect(of('=', recordSet([internString('a')], [bits], span), read('{[a |-> 0], [a |-> 1]}'))).toBe(true);
     expect(of('=', functionSet(bits, read('{m}'), span), read('{(0 :> m @@ 1 :> m)}'))).toBe(true);
   });
 
-  it('are refused where they are too many', () => {
-    const many = of('..', 1, 40);
-    expect(() => toTla(of('SUBSET', many))).toThrow(/more than 1000000 elements/);
-    // TLC would take one after the other: that it is not done here is no mistake of the specification.
-    const gone = (): unknown => elementsOf(of('SUBSET', many), span);
-    expect(gone).toThrow(InputError);
-    expect(gone).toThrow(/going through SUBSET .* is not supported/);
+  it('are rejected if they are too large to enumerate', () => {
+    const large = of('..', 1, 40);
+    expect(() => toTla(of('SUBSET', large))).toThrow(/more than 1000000 elements/);
+    // TLC would iterate over it, so this is a limitation of the checker and not an error in the specification.
+    const iterate = (): unknown => elementsOf(of('SUBSET', large), span);
+    expect(iterate).toThrow(InputError);
+    expect(iterate).toThrow(/going through SUBSET .* is not supported/);
   });
 });
 
-it('a value that a program with a mistake lacks is an error', () => {
+it('an undefined value from a buggy caller is an error', () => {
   expect(() => fromTla([1, undefined as unknown as TlaValue])).toThrow('a value is missing');
 });

@@ -2,7 +2,7 @@ import { EvaluationError, key, type TlaValue } from '@synod/tla';
 import type { Engine } from '../../src/run/engine.js';
 import type { CheckOptions } from '../../src/run/explore/checks.js';
 import { exploreEngine } from '../../src/run/explore/explore-engine.js';
-import { keysOf } from '../../src/run/explore/state-table.js';
+import { stateKeys } from '../../src/run/explore/state-table.js';
 import { thrown } from './answer.js';
 import { endingOf } from './figures.js';
 import { type Behaviour, type Edge, endingText, type Judgement } from './judgement.js';
@@ -76,7 +76,7 @@ function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'figures'> {
 
 /** Makes a function that writes a state's key as text. */
 function namer(engine: Engine): (words: Int32Array) => string {
-  const { layout, write } = keysOf(engine);
+  const { layout, write } = stateKeys(engine);
   const target = new Int32Array(layout.keyWidth);
   return (words) => {
     if (write === undefined) return words.join(' ');

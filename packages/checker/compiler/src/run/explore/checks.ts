@@ -1,76 +1,80 @@
 import { EvaluationError, key, TlaSet } from '@synod/tla';
 import type { Engine, EngineProperty, StatePredicate, StepPredicate } from '../engine.js';
 
-/** The checks to make while exploring. */
+/** What to check during a search. */
 export interface CheckOptions {
   readonly invariants?: boolean | undefined;
   readonly properties?: boolean | undefined;
-  /** A state without a step; unless given, what the cfg file says. */
+  /** Whether a state without successors is an error. The default comes from the cfg file. */
   readonly deadlock?: boolean | undefined;
-  /** A definition that is looked for: the first state where it is TRUE, or a set with elements, ends the exploration. */
+  /** The name of a goal definition. The search stops at the first state in which it is TRUE or a non-empty set. */
   readonly until?: string | undefined;
 }
 
-/** A rule that a state or a step breaks. */
+/** A violation of an invariant or a property. */
 export interface Complaint {
   readonly type: 'invariant' | 'property';
   readonly name: string;
-  /** For a property: whether it is broken initially, in a state, or by the last step. */
+  /** For a property: whether it is violated in an initial state, in a later state, or by the last step. */
   readonly part: 'initial' | 'always' | 'step';
 }
 
-/** A state that was looked for. */
+/** The goal named by `until` was reached. */
 export interface Reached {
   readonly type: 'reached';
   readonly name: string;
 }
 
 interface StateCheck {
-  readonly complaint: Complaint | Reached;
+  readonly violation: Complaint | Reached;
   readonly holds: StatePredicate['holds'];
 }
 
 export interface Checks extends Pick<Engine, 'constraints' | 'actionConstraints'> {
   readonly deadlock: boolean;
-  /** Of initial states. */
+  /** Checked in initial states. */
   readonly initial: readonly StateCheck[];
-  /** Of other states that have not been seen. */
+  /** Checked in every other new state. */
   readonly always: readonly StateCheck[];
-  /** Of every step, also to states that have been seen. */
-  readonly step: readonly { readonly complaint: Complaint; readonly holds: StepPredicate['holds'] }[];
+  /** Checked over every step, including steps to states that have been seen. */
+  readonly step: readonly { readonly violation: Complaint; readonly holds: StepPredicate['holds'] }[];
 }
 
-/** Options for states that were checked already. */
+/** Options for states that have already been checked. */
 export const noChecks: CheckOptions = { invariants: false, properties: false };
-/** Parts of an engine that leaves nothing out. */
+/** Overrides that remove an engine's constraints. */
 export const noConstraints: Pick<Engine, 'constraints' | 'actionConstraints'> = {
   constraints: [],
   actionConstraints: [],
 };
 
-export function checksOf(engine: Engine, options: CheckOptions = {}): Checks {
+export function selectChecks(engine: Engine, options: CheckOptions = {}): Checks {
   const { constraints, actionConstraints } = engine;
   const { invariants = true, properties = true, deadlock = engine.checkDeadlock, until } = options;
-  const saidBy = <Part extends Complaint['part']>(
+  const propertyChecks = <Part extends Complaint['part']>(
     part: Part,
-  ): { complaint: Complaint; holds: NonNullable<EngineProperty[Part]> }[] =>
+  ): { violation: Complaint; holds: NonNullable<EngineProperty[Part]> }[] =>
     (properties ? engine.properties : []).flatMap(({ name, [part]: holds }) =>
-      holds === undefined ? [] : [{ complaint: { type: 'property', name, part }, holds }],
+      holds === undefined ? [] : [{ violation: { type: 'property', name, part }, holds }],
     );
   const always: readonly StateCheck[] = [
     ...(invariants ? engine.invariants : []).map(({ name, holds }) => ({
-      complaint: { type: 'invariant', name, part: 'always' } as const,
+      violation: { type: 'invariant', name, part: 'always' } as const,
       holds,
     })),
-    ...saidBy('always'),
-    ...(until === undefined ? [] : [isMissing(engine, until)]),
+    ...propertyChecks('always'),
+    ...(until === undefined ? [] : [goalCheck(engine, until)]),
   ];
-  const initial = [...always, ...saidBy('initial')];
-  return { deadlock, initial, always, step: saidBy('step'), constraints, actionConstraints };
+  const initial = [...always, ...propertyChecks('initial')];
+  return { deadlock, initial, always, step: propertyChecks('step'), constraints, actionConstraints };
 }
 
-/** @throws EvaluationError where a definition that is looked for is neither TRUE nor FALSE nor a set */
-function isMissing(engine: Engine, name: string): StateCheck {
+/**
+ * A check that fails when the goal is reached.
+ *
+ * @throws EvaluationError from the check, if the goal is neither a Boolean nor a set
+ */
+function goalCheck(engine: Engine, name: string): StateCheck {
   const operator = engine.operator(name);
   if (operator === undefined) throw new Error(`${engine.name} has no definition ${name} of a state`);
   const holds: StateCheck['holds'] = (states, at) => {
@@ -80,5 +84,5 @@ function isMissing(engine: Engine, name: string): StateCheck {
     const message = `${name} is looked for, but it is neither TRUE nor FALSE nor a set: ${key(value)}`;
     throw new EvaluationError(message);
   };
-  return { complaint: { type: 'reached', name }, holds };
+  return { violation: { type: 'reached', name }, holds };
 }

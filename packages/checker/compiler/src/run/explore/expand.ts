@@ -1,46 +1,46 @@
 import type { Emit, Engine } from '../engine.js';
 import type { Checks } from './checks.js';
-import { failure, type Problem } from './problem.js';
-import { entry, type SettleOptions, settler } from './settle.js';
+import { failureFromError, type SearchFailure } from './problem.js';
+import { batchEntry, createInserter, type InsertOptions } from './settle.js';
 import { hashOf, type Rows, type WriteKey } from './state-table.js';
 
-/** How many states are looked up at a time: memory is read for all, and the processor waits once. */
+/** States are looked up in batches, so that their cache misses overlap. */
 const batchSize = 128;
 
-/** Finds the successors of states, and hands them on. */
+/** Generates the successors of states, and inserts and checks them. */
 export interface Expander {
-  /** How many states the last call has generated: each as often as it was found. */
+  /** The number of states that the last call generated, including duplicates. */
   readonly generated: number;
   /**
-   * Expands the states of these rows. Initial states are found from row -1.
+   * Expands the states in these rows. Row -1 generates the initial states.
    *
-   * @returns the first that is wrong, with them or with what they lead to
+   * @returns the first failure in those states or their successors
    */
-  expand(from: number, end: number): Problem | undefined;
+  expand(from: number, end: number): SearchFailure | undefined;
 }
 
-/** @param taking says what becomes of successors: they are taken many at a time, in the order in which they were found */
-// oxlint-disable-next-line max-lines-per-function -- The loop that takes most of the time: what it needs are local variables.
-export function expander(
+/** @param insertOptions how successors are inserted, which happens in batches and in the order of generation */
+// oxlint-disable-next-line max-lines-per-function -- This is the hot loop, and it keeps its state in local variables.
+export function createExpander(
   engine: Engine,
-  table: Rows,
-  write: WriteKey | undefined,
+  seen: Rows,
+  writeKey: WriteKey | undefined,
   checks: Checks,
-  taking: SettleOptions,
+  insertOptions: InsertOptions,
 ): Expander {
   const { successor, width } = engine;
-  const { stateAt, stride, keyWidth } = table.layout;
-  const settle = settler(table, checks, taking);
-  const entries = new Int32Array(batchSize * (entry.row + stride));
+  const { stateAt, stride, keyWidth } = seen.layout;
+  const insert = createInserter(seen, checks, insertOptions);
+  const entries = new Int32Array(batchSize * (batchEntry.row + stride));
   let filled = 0;
-  // A state that was met before may be another one for a VIEW that asks for its level.
-  const isByLevel = engine.hasEffects === true && engine.view !== undefined;
+  // If the VIEW reads the level, even a stuttering step may lead to a new state.
+  const viewMayReadLevel = engine.hasEffects === true && engine.view !== undefined;
   let [generated, parent, parentAt] = [0, -1, 0];
   let parentStates: Int32Array = successor;
-  let problem: Problem | undefined;
+  let problem: SearchFailure | undefined;
 
-  const flush = (): Problem | undefined => {
-    if (filled > 0) problem ??= settle(entries, filled);
+  const flush = (): SearchFailure | undefined => {
+    if (filled > 0) problem ??= insert(entries, filled);
     filled = 0;
     return problem;
   };
@@ -50,19 +50,19 @@ export function expander(
     const first = generated + 1;
     generated += engine.multiplicity ?? 1;
     if (filled === entries.length && flush() !== undefined) return;
-    const row = filled + entry.row;
-    let isChanged = parent < 0 || isByLevel;
+    const row = filled + batchEntry.row;
+    let isChanged = parent < 0 || viewMayReadLevel;
     for (let i = 0; i < width; i++) {
       const word = successor[i] as number;
       if (word !== parentStates[parentAt + i]) isChanged = true;
       entries[row + stateAt + i] = word;
     }
-    // A step that changes nothing leads to a state that is known.
+    // A stuttering step leads to a state that has been seen.
     if (!isChanged) return;
-    write?.(entries, row + stateAt, entries, row);
-    entries[filled + entry.hash] = hashOf(entries, row, keyWidth);
-    entries[filled + entry.parent] = parent;
-    entries[filled + entry.generated] = first;
+    writeKey?.(entries, row + stateAt, entries, row);
+    entries[filled + batchEntry.hash] = hashOf(entries, row, keyWidth);
+    entries[filled + batchEntry.parent] = parent;
+    entries[filled + batchEntry.generated] = first;
     filled = row + stride;
   };
   return {
@@ -76,16 +76,16 @@ export function expander(
         try {
           if (parent < 0) engine.init(emit);
           else {
-            parentStates = table.segment(parent);
-            parentAt = table.start(parent) + stateAt;
+            parentStates = seen.segment(parent);
+            parentAt = seen.start(parent) + stateAt;
             engine.next(parentStates, parentAt, emit);
           }
         } catch (error) {
-          // What was found before it goes first.
-          if (flush() === undefined) problem = failure(error, { row: parent, generated });
+          // A failure in an earlier successor takes precedence.
+          if (flush() === undefined) problem = failureFromError(error, { row: parent, generated });
         }
         if (checks.deadlock && parent >= 0 && generated === before && flush() === undefined) {
-          problem = { what: { type: 'deadlock' }, row: parent, generated };
+          problem = { reason: { type: 'deadlock' }, row: parent, generated };
         }
       }
       return flush();

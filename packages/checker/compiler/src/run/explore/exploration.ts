@@ -7,27 +7,27 @@ import type { TimeLimit } from './in-time.js';
 /** The result of exploring a compiled model. */
 export interface EngineExploration {
   readonly ending: Ending;
-  /** States, as TLC counts them: those within CONSTRAINT, each once. */
+  /** The number of distinct states that satisfy CONSTRAINT, as TLC counts them. */
   readonly distinct: number;
-  /** Initial states and successors, each as often as it was found: TLC's own figure, unless `uncounted` is there. */
+  /** The number of generated states, including duplicates. It equals TLC's count unless `uncounted` is present. */
   readonly generated: number;
-  /** Why it is not known how often TLC finds them, a sentence each. */
+  /** The reasons why `generated` may differ from TLC's count. */
   readonly uncounted?: readonly string[];
-  /** Likely mistakes that were met on the way, a sentence each. */
+  /** Warnings about likely errors that the search encountered. */
   readonly warnings?: readonly string[];
-  /** The levels of the search, the initial states being the first. */
+  /** The number of breadth-first levels, counting the initial states as the first. */
   readonly depth: number;
-  /** How many threads worked at the most. */
+  /** The maximum number of threads in use. */
   readonly threads: number;
-  /** The memory of the states and of the table that finds them. */
+  /** The memory that the seen set occupies, in bytes. */
   readonly bytes: number;
-  /** How many states were left when `TLCSet("exit", TRUE)` ended the search. */
+  /** The number of unexpanded states when `TLCSet("exit", TRUE)` stopped the search. */
   readonly left?: number;
-  /** The properties beyond single steps that were judged already: those that ask how many states wait. */
+  /** The temporal properties that the search has already checked: those that read `TLCGet("queue")`. */
   readonly judged?: readonly string[];
-  /** The way to the state that was found last, for specifications that read a log: it is the furthest. */
+  /** For trace specifications: the path to the last state found, which is the deepest. */
   readonly furthest?: () => readonly PathState[];
-  /** For specifications that read a log: up to `count` of the states with the highest score, the last one found first. */
+  /** For trace specifications: up to `count` of the states with the highest score, the most recently found first. */
   readonly highest?: (
     score: (state: PathState, level: number) => number,
     count: number,
@@ -36,43 +36,43 @@ export interface EngineExploration {
     readonly level: number;
     readonly path: () => readonly PathState[];
   }[];
-  /** The values that `TLCSet` has put somewhere, for POSTCONDITION. */
+  /** The registers that `TLCSet` wrote, for POSTCONDITION. */
   readonly registers?: ReadonlyMap<string, TlaValue>;
-  /** If steps were asked for, and all are there. */
+  /** The state graph, if `steps` was set and the search is complete. */
   readonly graph?: FoundGraph;
 }
 
-/** How it ended. Only `complete` says that what was checked holds. */
+/** The outcome of a search. Only `complete` means that the checked properties hold. */
 export type Ending =
   | { readonly type: 'complete' }
   /** There are more states than {@link EngineExploreOptions.limit}. */
   | { readonly type: 'limit' }
-  /** They need more than {@link EngineExploreOptions.memory}. */
+  /** The states need more than {@link EngineExploreOptions.memory}. */
   | { readonly type: 'memory' }
   | { readonly type: 'cancelled' }
-  /** An ASSUME is FALSE: nothing was explored. */
+  /** An ASSUME is FALSE, so nothing was explored. */
   | { readonly type: 'assumption'; readonly name: string }
-  /** Random walks met nothing wrong, and that says nothing of other states: of `simulateEngine` only. */
+  /** From `simulateEngine` only: the random walks found no violation, which says nothing about other states. */
   | { readonly type: 'walked' }
-  /** The state that was looked for. */
+  /** The goal named by `until` was reached. */
   | (Reached & { readonly path: readonly PathState[] })
   | (Complaint & { readonly path: readonly PathState[] })
   | { readonly type: 'deadlock'; readonly path: readonly PathState[] }
-  /** A rule of TLA+ is broken: in the last state of the path, or by a step from it. */
+  /** An evaluation error in the last state of the path, or in a step from it. */
   | {
       readonly type: 'error';
       readonly error: EvaluationError;
       readonly path: readonly PathState[];
-      /** The message of an Assert that is FALSE there: no rule is broken then, but something does not hold. */
+      /** The message of a failed Assert. This is a violation, and not an error in the specification. */
       readonly assertion?: string;
-      /** The ASSUME that was being evaluated, if it was one. */
+      /** The ASSUME that was being evaluated, if any. */
       readonly assumption?: string;
     };
 
-/** A state on a shortest path: the values of the variables. */
+/** A state of a counterexample: the values of the variables, in declaration order. */
 export type PathState = readonly TlaValue[];
 
-/** An AbortSignal, said so that no types of Node or of a browser are needed. */
+/** The part of AbortSignal that is used, declared here so that neither Node nor DOM types are needed. */
 export interface StopSignal {
   readonly aborted: boolean;
   addEventListener(type: 'abort', listener: () => void): void;
@@ -80,26 +80,26 @@ export interface StopSignal {
 }
 
 export interface EngineExploreOptions extends TimeLimit {
-  /** The checks to make (default: all). */
+  /** What to check. The default is everything. */
   readonly check?: CheckOptions;
-  /** Keeps all steps to other states: 4 bytes for each. */
+  /** Records the state graph, at 4 bytes per transition. Stuttering steps are omitted. */
   readonly steps?: boolean | undefined;
   /**
-   * With `steps`, is given the graph found so far, at the end of a level: first at 100,000 states, then whenever their number has grown
-   * eightfold. Returning false cancels the exploration. It is not called for a model with side effects.
+   * With `steps`, receives the graph found so far, at the end of a level: first at 100,000 states, then whenever their
+   * number has grown eightfold. Returning false cancels the search. It is not called for a model with side effects.
    */
   readonly onPartialGraph?: ((graph: FoundGraph) => boolean) | undefined;
-  /** Ends the exploration when more states than this have been found. */
+  /** Stops the search once it has found more states than this. */
   readonly limit?: number;
-  /** The most bytes for states: unless given, half of the machine's memory. */
+  /** The memory limit for the seen set, in bytes. The default is half of the machine's memory. */
   readonly memory?: number;
-  /** Ends the exploration: what was found until then is given. */
+  /** Cancels the search. The result has the counts so far. */
   readonly signal?: StopSignal;
-  /** Called some times a second. */
+  /** Called several times per second. */
   readonly onProgress?: (progress: ExplorationProgress) => void;
-  /** Is given what `Print` and `PrintT` print meanwhile, each time that they are evaluated. */
+  /** Receives the output of `Print` and `PrintT`, each time they are evaluated. */
   readonly onPrint?: (text: string) => void;
-  /** More threads than this one, for what is large. What is found does not depend on them. */
+  /** Worker threads for a large search. The result does not depend on them. */
   readonly threads?: ThreadOptions;
 }
 
@@ -107,19 +107,24 @@ export interface ExplorationProgress {
   readonly distinct: number;
   readonly generated: number;
   readonly depth: number;
-  /** States that have not been expanded. */
+  /** The size of the frontier: states that have not been expanded yet. */
   readonly queue: number;
 }
 
 export interface ThreadOptions {
-  /** How many there are, this one included. */
+  /** The number of threads, including the main one. */
   readonly count: number;
-  /** The URL of a module, whose {@link LoadEngine} `load` makes the engine again from what can be cloned. */
+  /**
+   * The URL of a module that exports a {@link LoadEngine} named `load`. Each worker calls it with a clone of `from`.
+   */
   readonly module: string;
   readonly from: unknown;
-  /** They are started when there are so many states; unless given, when the search has used three seconds of a processor. With 0 they are waited for. */
+  /**
+   * Workers start once there are this many states. By default they start after three seconds of CPU time. With 0, the
+   * search waits for them.
+   */
   readonly worth?: number;
 }
 
-/** Makes an engine, in whatever thread: its words are the same in all. */
+/** Creates an engine in any thread. All of them must use the same state encoding. */
 export type LoadEngine = (from: unknown) => Engine | Promise<Engine>;

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { figures, grid, predicate, toyEngine, word } from '../../../test/toy-engine.js';
 import { exploreEngine } from './explore-engine.js';
 
-describe('exploring an engine', () => {
-  it('counts states, generated states and levels as TLC does', async () => {
+describe('exploreEngine', () => {
+  it('counts distinct states, generated states and depth as TLC does', async () => {
     expect(await figures(toyEngine(grid(4)))).toEqual(['complete', 16, 1 + 2 * 4 * 3, 7]);
   });
 
-  it('counts a successor as often as it is found, and steps that change nothing', async () => {
+  it('counts duplicate successors and stuttering steps as generated', async () => {
     const engine = toyEngine({
       start: [
         [0, 0],
@@ -23,16 +23,16 @@ describe('exploring an engine', () => {
     expect(await figures(engine)).toEqual(['complete', 2, 2 + 6, 2]);
   });
 
-  it('counts a successor as often as the engine says', async () => {
+  it("counts a successor with the engine's multiplicity", async () => {
     const engine = { ...toyEngine(grid(2)), multiplicity: 3 };
     expect(await figures(engine)).toEqual(['complete', 4, 15, 3]);
   });
 
-  it('finds nothing where there is no initial state', async () => {
+  it('finds no states if there is no initial state', async () => {
     expect(await figures(toyEngine({ start: [], steps: () => [] }))).toEqual(['complete', 0, 0, 1]);
   });
 
-  it('has room for more states than it began with, in levels larger than that', async () => {
+  it('handles levels that are larger than a segment of the seen set', async () => {
     const many = Array.from({ length: 70_000 }, (_, x) => [x, 0]);
     const engine = toyEngine({
       start: many,
@@ -41,8 +41,8 @@ describe('exploring an engine', () => {
     expect(await figures(engine)).toEqual(['complete', 210_000, 280_000, 3]);
   });
 
-  // More of this: test/explore-threads.long.test.ts.
-  it('finds with two threads what it finds with one', async () => {
+  // See also test/explore-threads.long.test.ts.
+  it('gives the same result with two threads as with one', async () => {
     const module = new URL('../../../test/toy-grid.mjs', import.meta.url).href;
     const { load } = (await import(module)) as { readonly load: (from: object) => Promise<Engine> };
     const from = { size: 24, wrong: 5040 };
@@ -54,9 +54,9 @@ describe('exploring an engine', () => {
     expect(await two).toMatchObject({ ending, distinct, generated, depth, threads: 2 });
   });
 
-  it('leaves out what is outside CONSTRAINT, but checks it', async () => {
+  it('checks states outside CONSTRAINT, but does not count or expand them', async () => {
     const constraints = [predicate('Small', (x) => x < 2)];
-    // Of each of the 4 rows, the state behind the edge is generated and neither counted nor expanded.
+    // In each of the 4 rows, the state past the boundary is generated, but neither counted nor expanded.
     expect(await figures(toyEngine({ ...grid(4), constraints }))).toEqual(['complete', 8, 1 + 8 + 6, 5]);
     const invariants = [predicate('Never', (x) => x < 2)];
     const { ending } = await exploreEngine(toyEngine({ ...grid(4), constraints, invariants }));
@@ -72,12 +72,12 @@ describe('exploring an engine', () => {
     });
   });
 
-  it('leaves out an initial state that is outside CONSTRAINT', async () => {
+  it('excludes an initial state that is outside CONSTRAINT', async () => {
     const constraints = [predicate('Small', (x) => x > 0)];
     expect(await figures(toyEngine({ ...grid(4), constraints }))).toEqual(['complete', 0, 1, 1]);
   });
 
-  it('leaves out steps that ACTION_CONSTRAINT does not want; a state may be reached by another', async () => {
+  it('excludes steps that violate ACTION_CONSTRAINT, but not their target states', async () => {
     const actionConstraints = [
       {
         name: 'UpLast',
@@ -88,8 +88,8 @@ describe('exploring an engine', () => {
     expect(await figures(toyEngine({ ...grid(4), actionConstraints }))).toEqual(['complete', 7, 10, 7]);
   });
 
-  it('finds a state by a step that ACTION_CONSTRAINT allows just after one that it does not', async () => {
-    // 0 leads to 1, and to 2 where it must not; 1 leads to 2, where it may.
+  it('reaches a state by an allowed step right after an excluded step to it', async () => {
+    // 0 leads to 1, and by an excluded step to 2. 1 leads to 2 by an allowed step.
     const next: readonly (readonly number[])[] = [[1, 2], [2], []];
     const engine = toyEngine({
       variables: ['x'],
@@ -102,13 +102,13 @@ describe('exploring an engine', () => {
     expect(await figures(engine)).toEqual(['complete', 3, 4, 3]);
   });
 
-  it('takes states of one view for one, the first', async () => {
+  it('keeps the first of the states that have the same view', async () => {
     const view = (states: Int32Array, at: number): number => word(states, at, 0) + word(states, at, 1);
     // (0, 0), (1, 0), (2, 0), (3, 0), then up: (3, 1), …
     expect(await figures(toyEngine({ ...grid(4), view }))).toEqual(['complete', 7, 1 + 3 * 2 + 3, 7]);
   });
 
-  it('takes states for one that permutations make the same', async () => {
+  it('merges symmetric states', async () => {
     const representative = (states: Int32Array, at: number, target: Int32Array, targetAt: number): void => {
       const [x, y] = [word(states, at, 0), word(states, at, 1)];
       target[targetAt] = Math.min(x, y);
@@ -118,7 +118,7 @@ describe('exploring an engine', () => {
     expect(await figures(symmetric)).toEqual(['complete', 10, 1 + 15, 7]);
     const invariants = [predicate('NotThere', (x, y) => x + y < 3)];
     const { ending } = await exploreEngine(toyEngine({ ...grid(4), representative, invariants }));
-    // A path of states that were found, and not of those that stand for them.
+    // The path consists of the states that were found, not of their representatives.
     expect(ending).toMatchObject({
       name: 'NotThere',
       path: [
@@ -130,7 +130,7 @@ describe('exploring an engine', () => {
     });
   });
 
-  it('ends with a state without a step, if that is an error', async () => {
+  it('reports a deadlock if deadlock checking is on', async () => {
     const engine = toyEngine({ ...grid(3), checkDeadlock: true });
     const { ending, depth } = await exploreEngine(engine);
     expect(ending).toEqual({
@@ -145,7 +145,7 @@ describe('exploring an engine', () => {
     });
     expect(depth).toBe(5);
     expect(await figures(engine, { check: { deadlock: false } })).toEqual(['complete', 9, 13, 5]);
-    // Steps that lead out of CONSTRAINT are steps.
+    // A step that leaves CONSTRAINT still prevents a deadlock.
     const constraints = [predicate('Small', (x, y) => x < 2 && y < 2)];
     expect(await figures(toyEngine({ ...grid(3), constraints, checkDeadlock: true }))).toEqual([
       'complete',
@@ -155,7 +155,7 @@ describe('exploring an engine', () => {
     ]);
   });
 
-  it('ends with the first of several states that are wrong, in the order in which they are found', async () => {
+  it('reports the first violation in the order of generation', async () => {
     const invariants = [predicate('First', (x) => x < 3), predicate('Second', (_, y) => y < 2)];
     const { ending } = await exploreEngine(toyEngine({ ...grid(9), invariants }));
     expect(ending).toMatchObject({
@@ -169,7 +169,7 @@ describe('exploring an engine', () => {
     });
   });
 
-  it('says nothing of what it is told not to look at', async () => {
+  it('skips the checks that are turned off', async () => {
     const invariants = [predicate('Never', () => false)];
     const properties = [{ name: 'P', initial: () => false, always: () => false, step: () => false }];
     const engine = toyEngine({ ...grid(2), invariants, properties, checkDeadlock: true });
@@ -184,14 +184,14 @@ describe('exploring an engine', () => {
   });
 });
 
-describe('what was generated when something is wrong', () => {
-  it('is what was generated with it, whatever was looked ahead for', async () => {
+describe('the generated count at a violation', () => {
+  it('stops at the violating state, regardless of batching', async () => {
     const invariants = [predicate('Inv', (_, y) => y < 1)];
     // (0, 0); from it (1, 0) and (0, 1).
     expect(await figures(toyEngine({ ...grid(9), invariants }))).toEqual(['invariant', 3, 3, 2]);
   });
 
-  it('has the steps that change nothing before it', async () => {
+  it('includes earlier stuttering steps', async () => {
     const steps = ([x = 0]: readonly number[]): (readonly [string, readonly number[]])[] => [
       ['Stay', [x, 0]],
       ['Go', [x + 1, 0]],
@@ -203,14 +203,14 @@ describe('what was generated when something is wrong', () => {
   });
 });
 
-describe('the properties of an engine', () => {
+describe('properties', () => {
   const holds = { initial: () => true, always: undefined, step: undefined };
   const endingWith = async (property: object) => {
     const properties = [{ name: 'P', ...holds, ...property }];
     return (await exploreEngine(toyEngine({ ...grid(3), properties }))).ending;
   };
 
-  it('are looked at initially, in every state, and over every step', async () => {
+  it('are checked initially, in every state, and over every step', async () => {
     expect(await endingWith({})).toEqual({ type: 'complete' });
     expect(await endingWith({ initial: () => false })).toEqual({
       type: 'property',
@@ -238,8 +238,8 @@ describe('the properties of an engine', () => {
     });
   });
 
-  it('are looked at over steps to states that are known', async () => {
-    // (1, 1) is found from (1, 0) first; the step to it from (0, 1) is the one that is wrong.
+  it('are checked over steps to states that have been seen', async () => {
+    // (1, 1) is first reached from (1, 0). The violating step is the later one from (0, 1).
     const step = (from: Int32Array, at: number, to: Int32Array, toAt: number): boolean =>
       word(from, at, 1) !== 1 || word(to, toAt, 0) === 0;
     expect(await endingWith({ step })).toMatchObject({

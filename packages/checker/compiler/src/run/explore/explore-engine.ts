@@ -1,87 +1,97 @@
-import { node } from '../../values/files.js';
-import { type Engine, SearchAgain } from '../engine.js';
+import { nodeProcess } from '../../values/files.js';
+import { type Engine, RestartSearch } from '../engine.js';
 import type { EngineExploration, EngineExploreOptions } from './exploration.js';
-import { type During, inSlices, inTime, warned } from './in-time.js';
-import { Moment } from './moment.js';
-import { falseAssumption } from './problem.js';
-import { Search } from './search.js';
-import { Team } from './team.js';
-
-/** A search that has used so much time of a processor is worth other threads, each of which learns for itself. Microseconds. */
-const worthThreads = 3_000_000;
+import { collectWarnings, type InContext, inTime, runTimeSliced } from './in-time.js';
+import { TlcRuntime } from './moment.js';
+import { checkAssumptions } from './problem.js';
+import { BreadthFirstSearch } from './search.js';
+import { WorkerPool } from './team.js';
 
 /**
- * Explores a compiled model breadth first, and checks it as TLC does: assumptions; initial states against what properties say of
- * them; new states against invariants, those outside CONSTRAINT too; every step against action properties; states without a step.
- * The first that is wrong ends it, with a shortest path.
+ * Workers start after this much CPU time. Starting earlier does not pay off, because each must fill its own memo
+ * tables.
+ */
+const workerStartCpuMicros = 3_000_000;
+
+/**
+ * Model-checks a compiled model by breadth-first search, as TLC does. It checks assumptions, the initial conditions of
+ * properties, invariants in every new state (even outside CONSTRAINT), action properties over every step, and deadlock.
+ * It stops at the first violation, with a shortest counterexample.
  *
- * The result is the same with any number of threads: one of them puts all results in the order in which it would have found them.
+ * The result is the same with any number of threads, because the main thread merges their results in single-threaded
+ * order.
  *
- * @throws what is not a mistake of the specification
+ * @throws any exception other than an evaluation error, which is reported in `ending`
  */
 export async function exploreEngine(
   engine: Engine,
   options: EngineExploreOptions = {},
 ): Promise<EngineExploration> {
-  const moment = new Moment(engine);
-  return warned({ print: options.onPrint, ...moment.surroundings }, async (during) => {
-    const assumed = during(() => inTime(options)(() => falseAssumption(engine)));
-    const unmet = assumed === undefined ? ({ type: 'cancelled' } as const) : assumed.value;
-    if (unmet !== undefined) {
-      return { ending: unmet, distinct: 0, generated: 0, depth: 0, threads: 1, bytes: 0 };
+  const tlcRuntime = new TlcRuntime(engine);
+  return collectWarnings({ print: options.onPrint, ...tlcRuntime.context }, async (inContext) => {
+    const assumed = inContext(() => inTime(options)(() => checkAssumptions(engine)));
+    const earlyEnding = assumed === undefined ? ({ type: 'cancelled' } as const) : assumed.value;
+    if (earlyEnding !== undefined) {
+      return { ending: earlyEnding, distinct: 0, generated: 0, depth: 0, threads: 1, bytes: 0 };
     }
-    if (engine.forSearch === undefined) return search(engine, options, during, moment);
-    const { threads: _, limit = Number.POSITIVE_INFINITY, ...alone } = options;
-    const few = await search(engine, { ...alone, limit: Math.min(limit, fewStates) }, during, moment);
-    if (few.ending.type !== 'limit' || limit <= fewStates) return few;
-    for (let faster = during(engine.forSearch); ; ) {
+    if (engine.forSearch === undefined) return search(engine, options, inContext, tlcRuntime);
+    const { threads: _, limit = Number.POSITIVE_INFINITY, ...singleThreaded } = options;
+    const small = await search(
+      engine,
+      { ...singleThreaded, limit: Math.min(limit, smallModelStates) },
+      inContext,
+      tlcRuntime,
+    );
+    if (small.ending.type !== 'limit' || limit <= smallModelStates) return small;
+    for (let memoizing = inContext(engine.forSearch); ; ) {
       try {
-        return await search(faster, options, during, moment);
+        return await search(memoizing, options, inContext, tlcRuntime);
       } catch (error) {
-        if (!(error instanceof SearchAgain)) throw error;
-        faster = during(error.engine);
+        if (!(error instanceof RestartSearch)) throw error;
+        memoizing = inContext(error.engine);
       }
     }
   });
 }
 
-/** With more states than this, an engine that remembers what it has found is worth its start. */
-const fewStates = 300;
+/** Above this many states, the memoizing engine is worth its start-up cost. */
+const smallModelStates = 300;
 
 async function search(
   engine: Engine,
   options: EngineExploreOptions,
-  during: During,
-  moment: Moment,
+  inContext: InContext,
+  tlcRuntime: TlcRuntime,
 ): Promise<EngineExploration> {
-  const began = node?.cpuUsage();
-  const run = new Search(engine, options, moment);
-  const before = async (): Promise<void> => {
-    const { table, generated, depth, queue } = run;
-    if (depth > 0) options.onProgress?.({ distinct: table.rows, generated, depth, queue });
-    if (node !== undefined) run.team ??= await teamFor(run, engine, options, node.cpuUsage(began).user);
-    if (run.team?.failure !== undefined) throw run.team.failure.error;
+  const startUsage = nodeProcess?.cpuUsage();
+  const run = new BreadthFirstSearch(engine, options, tlcRuntime);
+  const beforeSlice = async (): Promise<void> => {
+    const { seen, generated, depth, queue } = run;
+    if (depth > 0) options.onProgress?.({ distinct: seen.rows, generated, depth, queue });
+    if (nodeProcess !== undefined)
+      run.pool ??= await maybeStartWorkers(run, engine, options, nodeProcess.cpuUsage(startUsage).user);
+    if (run.pool?.failure !== undefined) throw run.pool.failure.error;
   };
   try {
-    return run.result(await inSlices(options, during, () => run.step(), before));
+    return run.result(await runTimeSliced(options, inContext, () => run.step(), beforeSlice));
   } finally {
-    await run.team?.end();
+    await run.pool?.end();
   }
 }
 
-/** Other threads, as soon as they are worth it. */
-async function teamFor(
-  run: Search,
+/** Starts the worker pool once the search is large enough. */
+async function maybeStartWorkers(
+  run: BreadthFirstSearch,
   { view, share, hasEffects = false }: Engine,
   { threads, check, steps = false }: EngineExploreOptions,
-  used: number,
-): Promise<Team | undefined> {
-  // The values of a VIEW have numbers of their own in each thread.
+  cpuMicros: number,
+): Promise<WorkerPool | undefined> {
+  // Each thread numbers the values of a VIEW differently.
   if (threads === undefined || threads.count < 2 || view !== undefined || hasEffects) return undefined;
   const { worth } = threads;
-  if (worth === undefined ? used < worthThreads : run.table.rows < worth) return undefined;
+  if (worth === undefined ? cpuMicros < workerStartCpuMicros : run.seen.rows < worth) return undefined;
   const from = share === undefined ? threads.from : { ...(threads.from as object), joined: share() };
-  const team = new Team({ ...threads, from }, { check, steps }, run.table);
-  if (worth === 0) await team.start;
-  return team;
+  const pool = new WorkerPool({ ...threads, from }, { check, steps }, run.seen);
+  if (worth === 0) await pool.started;
+  return pool;
 }

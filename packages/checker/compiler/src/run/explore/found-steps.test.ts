@@ -4,8 +4,8 @@ import { figures, grid, predicate, toyEngine, word } from '../../../test/toy-eng
 import type { Engine, EngineProperty } from '../engine.js';
 import { exploreEngine } from './explore-engine.js';
 
-/** Round and round: 0, 1, 2, and 0 again. */
-const round = {
+/** A cycle: 0, 1, 2, and back to 0. */
+const cycle = {
   start: [[0, 0]],
   steps: ([x = 0]: readonly number[]): readonly (readonly ['Go', readonly number[]])[] => [
     ['Go', [(x + 1) % 3, 0]],
@@ -19,16 +19,16 @@ const without = (name: string, from: number, to: number): EngineProperty => ({
   step: (s, at, t, toAt) => word(s, at, 0) !== from || word(t, toAt, 0) !== to,
 });
 
-describe('every step is held against', () => {
-  it('what a property says of it, also one back to where all began', async () => {
-    const { ending } = await exploreEngine(toyEngine({ ...round, properties: [without('P', 2, 0)] }));
+describe('every step is checked against', () => {
+  it('an action property, even a step back to the initial state', async () => {
+    const { ending } = await exploreEngine(toyEngine({ ...cycle, properties: [without('P', 2, 0)] }));
     expect(ending).toMatchObject({ type: 'property', name: 'P', part: 'step' });
     expect('path' in ending && ending.path.map(([x]) => x)).toEqual([0, 1, 2, 0]);
   });
 
   it('every property', async () => {
     const properties = [without('P', 5, 5), without('Q', 1, 2), without('R', 2, 0)];
-    expect((await exploreEngine(toyEngine({ ...round, properties }))).ending).toMatchObject({ name: 'Q' });
+    expect((await exploreEngine(toyEngine({ ...cycle, properties }))).ending).toMatchObject({ name: 'Q' });
   });
 
   it('every action constraint', async () => {
@@ -37,11 +37,11 @@ describe('every step is held against', () => {
       holds: (s, at) => word(s, at, 0) !== from,
     });
     const actionConstraints = [within(2), within(1)];
-    expect(await exploreEngine(toyEngine({ ...round, actionConstraints }))).toMatchObject({ distinct: 2 });
+    expect(await exploreEngine(toyEngine({ ...cycle, actionConstraints }))).toMatchObject({ distinct: 2 });
   });
 });
 
-describe('a state that is wrong goes before what is wrong in the next one of its level', () => {
+describe('a violation takes precedence over a failure in the next state of the same level', () => {
   const never = (): never => {
     throw new EvaluationError('later');
   };
@@ -51,7 +51,7 @@ describe('a state that is wrong goes before what is wrong in the next one of its
     ['a broken rule', never, false],
     ['a state without a step', () => [], true],
   ])('%s', async (_, second, checkDeadlock) => {
-    const steps = ([x = 0]: readonly number[]): ReturnType<typeof round.steps> =>
+    const steps = ([x = 0]: readonly number[]): ReturnType<typeof cycle.steps> =>
       x === 0 ? [['Go', [5, 0]]] : second();
     const start = [
       [0, 0],
@@ -62,7 +62,7 @@ describe('a state that is wrong goes before what is wrong in the next one of its
   });
 });
 
-describe('steps that are kept', () => {
+describe('the recorded state graph', () => {
   const toy = {
     start: [[0, 0]],
     steps: ([x = 0]: readonly number[]): readonly (readonly [string, readonly number[]])[] => [
@@ -75,7 +75,7 @@ describe('steps that are kept', () => {
     constraints: [predicate('Small', (x) => x < 3)],
   };
 
-  it('are those to other states, once', async () => {
+  it('has each transition once, and no stuttering steps', async () => {
     const { graph } = await exploreEngine(toyEngine(toy), { steps: true });
     expect(graph).toMatchObject({ size: 3, initial: [0] });
     expect([[...(graph?.offsets ?? [])], [...(graph?.targets ?? [])]]).toEqual([
@@ -86,14 +86,14 @@ describe('steps that are kept', () => {
     expect(graph?.isCut(0)).toBe(true);
   });
 
-  it('are those of the engine that the search has ended with', async () => {
+  it('refers to the engine that the search finished with', async () => {
     const faster = toyEngine(grid(60));
     const engine = { ...toyEngine(grid(60)), forSearch: () => faster };
     expect((await exploreEngine(engine, { steps: true })).graph?.engine).toBe(faster);
     expect((await exploreEngine(faster, { steps: true })).graph?.engine).toBe(faster);
   });
 
-  it('are many, of more states than there was room for', async () => {
+  it('grows beyond its initial capacity', async () => {
     const { graph } = await exploreEngine(toyEngine(grid(60)), { steps: true });
     expect([graph?.size, graph?.targets.length]).toEqual([3600, 2 * 60 * 59]);
     const last = 3599;
@@ -101,7 +101,7 @@ describe('steps that are kept', () => {
   });
 });
 
-describe('a state that is looked for', () => {
+describe('a goal', () => {
   const operator = (value: (x: number, y: number) => TlaValue): Partial<Engine> => ({
     operator: (name) =>
       name === 'Wanted'
@@ -113,13 +113,13 @@ describe('a state that is looked for', () => {
   it.each([
     ['TRUE', (x: number, y: number): TlaValue => x === 2 && y === 1],
     ['a set with elements', (x: number, y: number): TlaValue => set(x === 2 && y === 1 ? [7] : [])],
-  ])('ends the search with a shortest way there: %s', async (_, value) => {
+  ])('stops the search with a shortest path to it: %s', async (_, value) => {
     const found = await exploreEngine(toyEngine({ ...grid(9), ...operator(value) }), { check });
     expect(found.ending).toMatchObject({ type: 'reached', name: 'Wanted' });
     expect('path' in found.ending && found.ending.path.length).toBe(4);
   });
 
-  it('may not be there, or cannot be told', async () => {
+  it('may be unreachable, ill-typed or undefined', async () => {
     expect(await figures(toyEngine({ ...grid(2), ...operator(() => false) }), { check })).toEqual([
       'complete',
       4,

@@ -1,34 +1,34 @@
 import { IntList, withRoom } from '@synod/spec';
 import type { Engine } from '../engine.js';
-import type { StateTable } from './state-table.js';
+import type { SeenSet } from './state-table.js';
 
 /**
- * The states and steps of a search that has ended, for searches that come after. States are numbered from 0, in the order in which
- * they were found. What constraints leave out is not there.
+ * The state graph that a search found, for later analyses such as liveness checking. States are numbered from 0 in the
+ * order in which they were found. States and steps that violate a constraint are omitted.
  */
 export interface FoundGraph {
   readonly size: number;
   readonly initial: readonly number[];
-  /** The steps from a state are those at the indices from `offsets[state]` up to `offsets[state + 1]`. */
+  /** The successors of a state are `targets` from index `offsets[state]` up to `offsets[state + 1]`. */
   readonly offsets: Int32Array;
   readonly targets: Int32Array;
-  /** The engine that the words of states are of: a search may have gone on with another one than it began with. */
+  /** The engine that can decode the states. It may differ from the one that the search started with. */
   readonly engine: Engine;
-  /** A state's words lie in this array, from the index `at(state)` on. */
+  /** The array that holds a state's words, starting at index `at(state)`. */
   words(state: number): Int32Array;
   at(state: number): number;
-  /** Whether constraints leave out a step from a state. */
+  /** Whether a constraint excluded a step from this state. */
   isCut(state: number): boolean;
 }
 
-/** Keeps steps to other states in the order in which a search finds them, each once. */
-export class Steps {
+/** Records transitions in the order in which a search finds them, without duplicates and stuttering steps. */
+export class GraphRecorder {
   readonly #targets = new IntList();
   readonly #offsets = new IntList();
   readonly #cut = new Set<number>();
   #initial = 0;
 
-  /** @param from -1 for an initial state, @param to -1 for a state that constraints leave out */
+  /** `from` is -1 for an initial state, and `to` is -1 for a state that a constraint excludes. */
   add(from: number, to: number): void {
     if (from < 0) {
       this.#initial = Math.max(this.#initial, to + 1);
@@ -46,27 +46,27 @@ export class Steps {
     return from === to;
   }
 
-  graph(engine: Engine, table: StateTable): FoundGraph {
-    const offsets = new Int32Array(table.rows + 1).fill(this.#targets.length);
+  graph(engine: Engine, seen: SeenSet): FoundGraph {
+    const offsets = new Int32Array(seen.rows + 1).fill(this.#targets.length);
     offsets.set(this.#offsets.toArray());
     return {
-      size: table.rows,
+      size: seen.rows,
       initial: Array.from({ length: this.#initial }, (_, state) => state),
       offsets,
       targets: this.#targets.toArray(),
       engine,
-      words: (state) => table.segment(state),
-      at: (state) => table.start(state) + table.layout.stateAt,
+      words: (state) => seen.segment(state),
+      at: (state) => seen.start(state) + seen.layout.stateAt,
       isCut: (state) => this.#cut.has(state),
     };
   }
 }
 
 /**
- * The rows that states were first found from. A later state never has an earlier parent, so that a few bits are enough for each:
- * a 1 for each state, and before it a 0 for each row that is no parent any more.
+ * The parent of each state, for reconstructing counterexamples. In breadth-first order parents never decrease, so they
+ * are stored as unary-coded deltas: a 0 bit for each row that the parent advances, then a 1 bit for the state.
  */
-export class Parents {
+export class ParentLinks {
   #bits: Int32Array = new Int32Array(1024);
   #end = 0;
   #rows = 0;
@@ -76,7 +76,7 @@ export class Parents {
     return this.#end / 8;
   }
 
-  /** Of the next row. @param parent -1 for an initial state; never less than the one before */
+  /** Records the parent of the next row. @param parent -1 for an initial state; never less than the previous parent */
   add(parent: number): void {
     this.#end += parent - this.#parent;
     this.#parent = parent;
@@ -86,15 +86,15 @@ export class Parents {
     this.#rows++;
   }
 
-  /** The rows on the shortest way to one, from an initial state on: none for row -1. */
+  /** The rows of a shortest path from an initial state to this row. Empty for row -1. */
   pathTo(row: number): readonly number[] {
     const path: number[] = [];
-    let [wanted, last, parent] = [row, this.#rows - 1, this.#parent];
-    for (let bit = this.#end - 1; wanted >= 0; bit--) {
+    let [target, last, parent] = [row, this.#rows - 1, this.#parent];
+    for (let bit = this.#end - 1; target >= 0; bit--) {
       if (((this.#bits[bit >>> 5] as number) & (1 << (bit & 31))) === 0) parent--;
-      else if (last-- === wanted) {
-        path.push(wanted);
-        wanted = parent;
+      else if (last-- === target) {
+        path.push(target);
+        target = parent;
       }
     }
     return path.toReversed();

@@ -1,18 +1,18 @@
-import { node } from '../../values/files.js';
+import { nodeProcess } from '../../values/files.js';
 import type { Engine } from '../engine.js';
-import { checksOf, noChecks, noConstraints } from './checks.js';
-import { type Expander, expander } from './expand.js';
+import { noChecks, noConstraints, selectChecks } from './checks.js';
+import { createExpander, type Expander } from './expand.js';
 import type { EngineExploration, EngineExploreOptions, PathState } from './exploration.js';
-import { Parents, Steps } from './found-steps.js';
-import type { Moment } from './moment.js';
-import { endingOf, type Problem } from './problem.js';
-import { entry, type Settle, settler } from './settle.js';
-import { keysOf, StateTable } from './state-table.js';
-import type { Ahead, Team } from './team.js';
+import { GraphRecorder, ParentLinks } from './found-steps.js';
+import type { TlcRuntime } from './moment.js';
+import { outcomeOf, type SearchFailure } from './problem.js';
+import { batchEntry, createInserter, type InsertAndCheck } from './settle.js';
+import { SeenSet, stateKeys } from './state-table.js';
+import type { BatchResult, WorkerPool } from './team.js';
 
-/** Rows are expanded so many at a time that it takes about a millisecond. */
-const firstPiece = 16;
-const largestPiece = 1024;
+/** The batch size adapts so that expanding a batch takes about a millisecond. */
+const initialBatchRows = 16;
+const maxBatchRows = 1024;
 
 /** The sizes at which the partial graph is offered grow geometrically, so checking them all takes linear time. */
 const firstCheckpoint = 100_000;
@@ -20,107 +20,108 @@ const checkpointGrowth = 8;
 
 type Highest = NonNullable<EngineExploration['highest']>;
 
-/** A search through all states, breadth first. It can be interrupted, and goes on from there. */
-export class Search {
-  readonly table: StateTable;
-  readonly #parents: Parents = new Parents();
-  readonly #steps: Steps | undefined;
-  /** The level that is expanded. The initial states are the first. */
+/** A breadth-first search that advances in small steps. Its frontier is the rows of the seen set from `#next` on. */
+export class BreadthFirstSearch {
+  readonly seen: SeenSet;
+  readonly #parents: ParentLinks = new ParentLinks();
+  readonly #recorder: GraphRecorder | undefined;
+  /** The level that is being expanded. The initial states are level 1. */
   depth = 0;
   readonly #engine: Engine;
-  readonly #hand: Expander;
-  readonly #add: Settle;
-  /** States generated before what the hand has generated last. */
+  readonly #expander: Expander;
+  readonly #insertFromWorker: InsertAndCheck;
+  /** The states generated before the expander's last call. */
   #generated = 0;
-  /** The rows of the level that are still to be expanded. The initial states are found from row -1. */
+  /** The rows of this level that remain to be expanded. Row -1 generates the initial states. */
   #next = -1;
   #end = 0;
   /** The first row of each level. */
   readonly #levelStarts: number[] = [0];
-  #piece = firstPiece;
-  /** Where what is found depends on the moment, rows are expanded one by one. */
-  readonly #moment: Moment | undefined;
+  #batchRows = initialBatchRows;
+  /** Set if the model has side effects, in which case rows are expanded one at a time. */
+  readonly #tlcRuntime: TlcRuntime | undefined;
   readonly #onPartialGraph: EngineExploreOptions['onPartialGraph'];
   #checkpoint = firstCheckpoint;
-  /** Others that help where there is enough to do. */
-  team: Team | undefined;
+  /** The worker threads, once the search is large enough. */
+  pool: WorkerPool | undefined;
 
-  constructor(model: Engine, options: EngineExploreOptions, moment: Moment) {
-    const engine = moment.engineFor(model);
-    moment.search = this;
-    this.#moment = model.hasEffects === true ? moment : undefined;
+  constructor(model: Engine, options: EngineExploreOptions, tlcRuntime: TlcRuntime) {
+    const engine = tlcRuntime.engineFor(model);
+    tlcRuntime.search = this;
+    this.#tlcRuntime = model.hasEffects === true ? tlcRuntime : undefined;
     this.#engine = engine;
     this.#onPartialGraph = model.hasEffects === true ? undefined : options.onPartialGraph;
-    const keys = keysOf(engine);
-    const checks = checksOf(engine, options.check);
-    const table = new StateTable(keys.layout);
-    this.table = table;
-    const makeRoom = (): boolean => {
-      const isRoom = hasMemory(table, options.memory);
-      if (isRoom) table.grow();
-      return isRoom;
+    const keys = stateKeys(engine);
+    const checks = selectChecks(engine, options.check);
+    const seen = new SeenSet(keys.layout);
+    this.seen = seen;
+    const grow = (): boolean => {
+      const canGrow = hasMemory(seen, options.memory);
+      if (canGrow) seen.grow();
+      return canGrow;
     };
-    const take = (entries: Int32Array, at: number): number => {
-      const row = table.add(entries, at + entry.row, entries[at + entry.hash] as number);
-      if (row >= 0) this.#parents.add(entries[at + entry.parent] as number);
+    const insert = (entries: Int32Array, at: number): number => {
+      const row = seen.add(entries, at + batchEntry.row, entries[at + batchEntry.hash] as number);
+      if (row >= 0) this.#parents.add(entries[at + batchEntry.parent] as number);
       return row;
     };
     const { limit, steps = false } = options;
-    this.#steps = steps ? new Steps() : undefined;
-    const taking = { take, makeRoom, limit, steps: this.#steps };
-    // Where every step counts, this thread finds out which of them constraints leave out.
-    const unchecked = checksOf(steps ? engine : { ...engine, ...noConstraints }, noChecks);
-    this.#add = settler(table, unchecked, taking);
-    this.#hand = expander(engine, table, keys.write, checks, taking);
+    this.#recorder = steps ? new GraphRecorder() : undefined;
+    const insertOptions = { insert, grow, limit, recorder: this.#recorder };
+    // When the graph is recorded, workers ignore constraints and this thread applies them, so that it sees the excluded
+    // steps.
+    const unchecked = selectChecks(steps ? engine : { ...engine, ...noConstraints }, noChecks);
+    this.#insertFromWorker = createInserter(seen, unchecked, insertOptions);
+    this.#expander = createExpander(engine, seen, keys.write, checks, insertOptions);
   }
 
-  /** States generated so far: initial ones and successors, each as often as it was found. */
+  /** The number of states generated so far, including initial states and duplicates. */
   get generated(): number {
-    return this.#generated + this.#hand.generated;
+    return this.#generated + this.#expander.generated;
   }
 
-  /** States that have not been expanded. */
+  /** The size of the frontier. */
   get queue(): number {
-    return this.table.rows - this.#next;
+    return this.seen.rows - this.#next;
   }
 
-  /** The states on the shortest way to a row, from an initial one on: none for row -1. */
+  /** The states of a shortest path from an initial state to this row. Empty for row -1. */
   pathTo(row: number): readonly PathState[] {
     return this.#parents.pathTo(row).map((at) => this.#stateAt(at));
   }
 
   #stateAt(row: number): PathState {
-    const { table } = this;
-    return this.#engine.decode(table.segment(row), table.start(row) + table.layout.stateAt);
+    const { seen } = this;
+    return this.#engine.decode(seen.segment(row), seen.start(row) + seen.layout.stateAt);
   }
 
-  /** All that was found until it ended. */
-  result(end: Problem | 'complete' | 'cancelled'): EngineExploration {
-    const { table, generated, depth } = this;
+  /** The result of the search so far. */
+  result(end: SearchFailure | 'complete' | 'cancelled'): EngineExploration {
+    const { seen, generated, depth } = this;
     const { hasBehaviour, uncounted = [] } = this.#engine;
     const ending =
-      typeof end === 'string' ? { type: end } : endingOf(this.#engine, end, this.pathTo(end.row));
-    const lastLevel = depth + (table.rows > this.#end ? 1 : 0);
-    // Where something is wrong, TLC tells the level of the state that it found last. Where there is no state, it says 1, and 0 of a
-    // model without a behaviour, which is there for its assumptions.
+      typeof end === 'string' ? { type: end } : outcomeOf(this.#engine, end, this.pathTo(end.row));
+    const lastLevel = depth + (seen.rows > this.#end ? 1 : 0);
+    // After a violation, TLC reports the level of the last state that it found. With no states it reports 1, or 0 for a
+    // model that has only assumptions.
     const levels =
       'path' in ending
         ? Math.max(lastLevel, Math.min(ending.path.length, 1))
         : Math.max(depth, end === 'complete' && hasBehaviour !== false ? 1 : 0);
     return {
       ending,
-      distinct: table.rows,
+      distinct: seen.rows,
       generated,
       depth: levels,
-      threads: 1 + (this.team?.ready ?? 0),
-      bytes: table.bytes + this.#parents.bytes,
+      threads: 1 + (this.pool?.ready ?? 0),
+      bytes: seen.bytes + this.#parents.bytes,
       ...(uncounted.length > 0 && { uncounted }),
-      ...(end === 'complete' && this.#steps && { graph: this.#steps.graph(this.#engine, table) }),
-      ...this.#moment?.told,
-      // The specification may have ended the search by itself.
-      ...(this.#moment?.isOver === true && { left: this.queue, depth: lastLevel }),
-      ...(this.#moment && {
-        furthest: () => this.pathTo(table.rows - 1),
+      ...(end === 'complete' && this.#recorder && { graph: this.#recorder.graph(this.#engine, seen) }),
+      ...this.#tlcRuntime?.resultFields,
+      // The specification may have stopped the search with `TLCSet("exit", TRUE)`.
+      ...(this.#tlcRuntime?.exitRequested === true && { left: this.queue, depth: lastLevel }),
+      ...(this.#tlcRuntime && {
+        furthest: () => this.pathTo(seen.rows - 1),
         highest: (score, count) => this.#highest(score, count),
       }),
     };
@@ -130,7 +131,7 @@ export class Search {
     let best: ReturnType<Highest>[number][] = [];
     let highest = Number.NEGATIVE_INFINITY;
     let level = this.#levelStarts.length;
-    for (let row = this.table.rows - 1; row >= 0; row--) {
+    for (let row = this.seen.rows - 1; row >= 0; row--) {
       while (row < (this.#levelStarts[level - 1] as number)) level--;
       const state = this.#stateAt(row);
       const value = score(state, level);
@@ -140,88 +141,88 @@ export class Search {
     return best;
   }
 
-  /** Expands some states. @returns how it ends, if all are expanded or something is wrong */
-  step(): Problem | 'complete' | 'cancelled' | undefined {
+  /** Expands some states. @returns the outcome, once the search is over */
+  step(): SearchFailure | 'complete' | 'cancelled' | undefined {
     if (this.#next === this.#end) {
-      this.#end = this.table.rows;
+      this.#end = this.seen.rows;
       if (this.#next === this.#end) return 'complete';
       if (!this.#passesCheckpoint()) return 'cancelled';
       this.depth++;
       this.#levelStarts.push(this.#end);
     }
-    return this.#moment === undefined ? this.#together() : this.#inItsMoment(this.#moment);
+    return this.#tlcRuntime === undefined ? this.#expandBatch() : this.#expandOne(this.#tlcRuntime);
   }
 
   #passesCheckpoint(): boolean {
-    const { table } = this;
-    if (table.rows < this.#checkpoint || this.#steps === undefined) return true;
-    this.#checkpoint = table.rows * checkpointGrowth;
-    return this.#onPartialGraph?.(this.#steps.graph(this.#engine, table)) ?? true;
+    const { seen } = this;
+    if (seen.rows < this.#checkpoint || this.#recorder === undefined) return true;
+    this.#checkpoint = seen.rows * checkpointGrowth;
+    return this.#onPartialGraph?.(this.#recorder.graph(this.#engine, seen)) ?? true;
   }
 
-  #inItsMoment(moment: Moment): Problem | 'complete' | undefined {
+  #expandOne(tlcRuntime: TlcRuntime): SearchFailure | 'complete' | undefined {
     const row = this.#next;
     const problem = this.#expand(row + 1);
     if (problem !== undefined || row < 0) return problem;
-    const { table } = this;
-    const what = moment.after(table.segment(row), table.start(row) + table.layout.stateAt);
-    if (what !== undefined) return { what, row, generated: this.#hand.generated };
-    return moment.isOver ? 'complete' : undefined;
+    const { seen } = this;
+    const violation = tlcRuntime.checkExpanded(seen.segment(row), seen.start(row) + seen.layout.stateAt);
+    if (violation !== undefined) return { reason: violation, row, generated: this.#expander.generated };
+    return tlcRuntime.exitRequested ? 'complete' : undefined;
   }
 
-  #expand(end: number): Problem | undefined {
-    this.#generated += this.#hand.generated;
+  #expand(end: number): SearchFailure | undefined {
+    this.#generated += this.#expander.generated;
     const from = this.#next;
     this.#next = end;
-    return this.#hand.expand(from, end);
+    return this.#expander.expand(from, end);
   }
 
-  /** Expands the next rows, or takes what others have found of them. */
-  #together(): Problem | undefined {
-    const began = performance.now();
-    this.team?.give(this.#next, this.#end, this.#piece);
-    const { from, end } = this.team?.next ?? { from: this.#end, end: this.#end };
+  /** Expands the next batch of rows, or merges a worker's result for it. */
+  #expandBatch(): SearchFailure | undefined {
+    const startedAt = performance.now();
+    this.pool?.dispatch(this.#next, this.#end, this.#batchRows);
+    const { from, end } = this.pool?.next ?? { from: this.#end, end: this.#end };
     if (this.#next === from) {
-      const ahead = this.team?.take();
-      return ahead === undefined ? this.#expand(end) : this.#takeAhead(ahead, end);
+      const result = this.pool?.takeResult();
+      return result === undefined ? this.#expand(end) : this.#mergeWorkerResult(result, end);
     }
-    const problem = this.#expand(Math.min(this.#next + this.#piece, from));
-    const milliseconds = performance.now() - began;
-    if (milliseconds < 0.5) this.#piece = Math.min(this.#piece * 2, largestPiece);
-    else if (milliseconds > 2) this.#piece = Math.ceil(this.#piece / 2);
+    const problem = this.#expand(Math.min(this.#next + this.#batchRows, from));
+    const elapsedMs = performance.now() - startedAt;
+    if (elapsedMs < 0.5) this.#batchRows = Math.min(this.#batchRows * 2, maxBatchRows);
+    else if (elapsedMs > 2) this.#batchRows = Math.ceil(this.#batchRows / 2);
     return problem;
   }
 
-  #takeAhead({ generated, entries }: Ahead, end: number): Problem | undefined {
+  #mergeWorkerResult({ generated, entries }: BatchResult, end: number): SearchFailure | undefined {
     this.#next = end;
-    const some = atOnce * (entry.row + this.table.layout.stride);
-    let problem: Problem | undefined;
-    for (let from = 0; from < entries.length && problem === undefined; from += some) {
-      const part = entries.subarray(from, from + some);
-      problem = this.#add(part, part.length);
+    const chunkWords = mergeChunkStates * (batchEntry.row + this.seen.layout.stride);
+    let problem: SearchFailure | undefined;
+    for (let from = 0; from < entries.length && problem === undefined; from += chunkWords) {
+      const part = entries.subarray(from, from + chunkWords);
+      problem = this.#insertFromWorker(part, part.length);
     }
     this.#generated += problem?.generated ?? generated;
     return problem;
   }
 }
 
-/** How many states that others have found are looked up at a time. */
-const atOnce = 256;
+/** The number of a worker's states that are looked up at a time. */
+const mergeChunkStates = 256;
 
-/** Whether there is memory for the table to grow, and for what the engine itself keeps: its values. */
-function hasMemory(table: StateTable, most = machineMemory() / 2): boolean {
-  const { used_heap_size: used, heap_size_limit: limit } = node
+/** Whether there is enough memory for the seen set to grow, and enough heap for the engine's interned values. */
+function hasMemory(seen: SeenSet, maxBytes = machineMemory() / 2): boolean {
+  const { used_heap_size: used, heap_size_limit: limit } = nodeProcess
     ?.getBuiltinModule('node:v8')
     .getHeapStatistics() ?? { used_heap_size: 0, heap_size_limit: 1 };
-  return table.bytesGrown <= most && used < limit * 0.9;
+  return seen.bytesAfterGrowing <= maxBytes && used < limit * 0.9;
 }
 
-/** A container may have less than its machine; 0 or a number without meaning says that it has not. */
+/** A container may have a lower limit than its machine. Without one, Node reports 0 or a huge number. */
 function machineMemory(): number {
-  // A browser does not say how much it has.
-  if (node === undefined) return 2 ** 31;
+  // Browsers do not report their memory.
+  if (nodeProcess === undefined) return 2 ** 31;
   return Math.min(
-    node.getBuiltinModule('node:os').totalmem(),
-    node.constrainedMemory() || Number.POSITIVE_INFINITY,
+    nodeProcess.getBuiltinModule('node:os').totalmem(),
+    nodeProcess.constrainedMemory() || Number.POSITIVE_INFINITY,
   );
 }

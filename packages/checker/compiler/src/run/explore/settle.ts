@@ -1,69 +1,72 @@
 import type { Checks, Complaint, Reached } from './checks.js';
-import type { Steps } from './found-steps.js';
-import { failure, type Problem } from './problem.js';
+import type { GraphRecorder } from './found-steps.js';
+import { failureFromError, type SearchFailure } from './problem.js';
 import type { Rows } from './state-table.js';
 
-/** Where in a state that was found what stands: before its row, as it is in the table. */
-export const entry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
+/** The layout of a generated state in a batch: three header words, followed by its row as the seen set stores it. */
+export const batchEntry = { hash: 0, parent: 1, generated: 2, row: 3 } as const;
 
-/** Takes states that were found, in their order, until something is wrong. They lie in an array up to `end`, as {@link entry} says. */
-export type Settle = (entries: Int32Array, end: number) => Problem | undefined;
+/**
+ * Inserts and checks a batch of generated states in order, up to the first failure. The batch ends at `end`; see {@link
+ * batchEntry}.
+ */
+export type InsertAndCheck = (entries: Int32Array, end: number) => SearchFailure | undefined;
 
-export interface SettleOptions {
-  /** Takes a state. @returns its row if it is new, `~row` if it is known */
-  readonly take: (entries: Int32Array, at: number) => number;
-  /** Lets the table grow, and says whether it could. */
-  readonly makeRoom?: () => boolean;
-  /** The most states. */
+export interface InsertOptions {
+  /** Inserts a state. @returns its row if it is new, or `~row` if it has been seen */
+  readonly insert: (entries: Int32Array, at: number) => number;
+  /** Grows the seen set. Returns false if there is not enough memory. */
+  readonly grow?: () => boolean;
+  /** The maximum number of states. */
   readonly limit?: number | undefined;
-  /** Where steps are kept, if they are. */
-  readonly steps?: Steps | undefined;
+  /** Records the state graph, if it is wanted. */
+  readonly recorder?: GraphRecorder | undefined;
 }
 
-/** Takes states, and checks them: new ones, those outside CONSTRAINT too, and the steps to all. */
-export function settler(
-  table: Rows,
+/** Checks every new state, even outside CONSTRAINT, and every step, even to a state that has been seen. */
+export function createInserter(
+  seen: Rows,
   { initial, always, step, constraints, actionConstraints }: Checks,
-  { take, makeRoom, limit = Number.POSITIVE_INFINITY, steps }: SettleOptions,
-): Settle {
-  const { stateAt, stride } = table.layout;
-  const width = entry.row + stride;
+  { insert, grow, limit = Number.POSITIVE_INFINITY, recorder }: InsertOptions,
+): InsertAndCheck {
+  const { stateAt, stride } = seen.layout;
+  const width = batchEntry.row + stride;
   let row = 0;
 
-  /** Takes a state, if constraints let it, and says what is wrong with it. */
+  /** Inserts a state if it satisfies the constraints, and returns the first violation. */
   const check = (entries: Int32Array, at: number, parent: number): Complaint | Reached | undefined => {
-    const from = parent < 0 ? undefined : table.segment(parent);
-    const fromAt = parent < 0 ? 0 : table.start(parent) + stateAt;
-    const toAt = at + entry.row + stateAt;
-    const isWithin =
+    const from = parent < 0 ? undefined : seen.segment(parent);
+    const fromAt = parent < 0 ? 0 : seen.start(parent) + stateAt;
+    const toAt = at + batchEntry.row + stateAt;
+    const satisfiesConstraints =
       constraints.every(({ holds }) => holds(entries, toAt)) &&
       (from === undefined || actionConstraints.every(({ holds }) => holds(from, fromAt, entries, toAt)));
-    row = isWithin ? take(entries, at) : 0;
-    steps?.add(parent, isWithin ? Math.max(row, ~row) : -1);
-    const ofState = parent < 0 ? initial : always;
-    const broken =
-      (row < 0 ? undefined : ofState.find(({ holds }) => !holds(entries, toAt))) ??
+    row = satisfiesConstraints ? insert(entries, at) : 0;
+    recorder?.add(parent, satisfiesConstraints ? Math.max(row, ~row) : -1);
+    const stateChecks = parent < 0 ? initial : always;
+    const violated =
+      (row < 0 ? undefined : stateChecks.find(({ holds }) => !holds(entries, toAt))) ??
       (from && step.find(({ holds }) => !holds(from, fromAt, entries, toAt)));
-    return broken?.complaint;
+    return violated?.violation;
   };
   return (entries, end) => {
     let at = 0;
-    const here = (): Omit<Problem, 'what'> => ({
-      row: entries[at + entry.parent] as number,
-      state: entries.slice(at + entry.row + stateAt, at + width),
-      generated: entries[at + entry.generated] as number,
+    const here = (): Omit<SearchFailure, 'reason'> => ({
+      row: entries[at + batchEntry.parent] as number,
+      state: entries.slice(at + batchEntry.row + stateAt, at + width),
+      generated: entries[at + batchEntry.generated] as number,
     });
-    while (table.rows + end / width > table.room)
-      if (makeRoom?.() !== true) return { ...here(), what: { type: 'memory' } };
-    for (let i = 0; i < end; i += width) table.touch(entries[i] as number);
+    while (seen.rows + end / width > seen.capacity)
+      if (grow?.() !== true) return { ...here(), reason: { type: 'memory' } };
+    for (let i = 0; i < end; i += width) seen.prefetch(entries[i] as number);
     try {
       for (; at < end; at += width) {
-        const complaint = check(entries, at, entries[at + entry.parent] as number);
-        if (complaint !== undefined) return { ...here(), what: complaint };
-        if (row >= limit) return { ...here(), what: { type: 'limit' } };
+        const violation = check(entries, at, entries[at + batchEntry.parent] as number);
+        if (violation !== undefined) return { ...here(), reason: violation };
+        if (row >= limit) return { ...here(), reason: { type: 'limit' } };
       }
     } catch (error) {
-      return failure(error, here());
+      return failureFromError(error, here());
     }
     return undefined;
   };

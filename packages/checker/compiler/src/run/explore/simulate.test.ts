@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { grid, predicate, toyEngine, word } from '../../../test/toy-engine.js';
 import { simulateEngine } from './simulate.js';
 
-/** Up for ever, by one or by two. */
-const endless = {
+/** Counts up forever, by one or by two. */
+const infinite = {
   start: [
     [0, 0],
     [1, 0],
@@ -17,18 +17,18 @@ const endless = {
 };
 
 describe('random walks', () => {
-  it('are as many and as long as they may be, and never say that the model was checked', async () => {
-    expect(await simulateEngine(toyEngine(endless), { walks: 7, depth: 30 })).toEqual({
+  it('respect the limits on walks and depth, and never report a complete check', async () => {
+    expect(await simulateEngine(toyEngine(infinite), { walks: 7, depth: 30 })).toEqual({
       ending: { type: 'walked' },
       walks: 7,
       states: 210,
-      // Two initial states, and three steps from all but the last of a walk.
+      // Two initial states, and three successors of each state of a walk but the last.
       generated: 2 + 7 * 29 * 3,
       depth: 30,
     });
   });
 
-  it('end where there is no step', async () => {
+  it('end at a state without successors', async () => {
     const found = await simulateEngine(toyEngine(grid(4)), { walks: 5 });
     expect(found).toMatchObject({ ending: { type: 'walked' }, walks: 5, states: 35, depth: 7 });
     const none = await simulateEngine(toyEngine({ start: [], steps: () => [] }));
@@ -37,30 +37,30 @@ describe('random walks', () => {
 
   it('are the same for the same seed', async () => {
     const invariants = [predicate('Low', (x) => x % 50 !== 49)];
-    const ways = await Promise.all(
+    const endings = await Promise.all(
       [1, 1, 2].map(
-        async (seed) => (await simulateEngine(toyEngine({ ...endless, invariants }), { seed })).ending,
+        async (seed) => (await simulateEngine(toyEngine({ ...infinite, invariants }), { seed })).ending,
       ),
     );
-    expect(ways[0]).toMatchObject({ type: 'invariant', name: 'Low' });
-    expect(ways[1]).toEqual(ways[0]);
-    expect(ways[2]).not.toEqual(ways[0]);
+    expect(endings[0]).toMatchObject({ type: 'invariant', name: 'Low' });
+    expect(endings[1]).toEqual(endings[0]);
+    expect(endings[2]).not.toEqual(endings[0]);
   });
 
-  it('show the states that led to what is wrong', async () => {
+  it('report the walk that led to a violation', async () => {
     const invariants = [predicate('Low', (x) => x < 9)];
-    const { ending } = await simulateEngine(toyEngine({ ...endless, invariants }));
+    const { ending } = await simulateEngine(toyEngine({ ...infinite, invariants }));
     const path = 'path' in ending ? ending.path.map(([x]) => x as number) : [];
     expect(path.at(-1)).toBeGreaterThanOrEqual(9);
     expect(path.slice(1).every((x, i) => [1, 2].includes(x - (path[i] as number)))).toBe(true);
   });
 
-  it('stay within the constraints, and look at what is outside', async () => {
+  it('stay within the constraints, but check the states outside them', async () => {
     const constraints = [predicate('Small', (x) => x < 5)];
-    const { depth } = await simulateEngine(toyEngine({ ...endless, constraints }));
+    const { depth } = await simulateEngine(toyEngine({ ...infinite, constraints }));
     expect(depth).toBe(5);
     const invariants = [predicate('Low', (x) => x < 6)];
-    const { ending } = await simulateEngine(toyEngine({ ...endless, constraints, invariants }));
+    const { ending } = await simulateEngine(toyEngine({ ...infinite, constraints, invariants }));
     expect(ending).toMatchObject({ name: 'Low' });
   });
 
@@ -96,15 +96,15 @@ describe('random walks', () => {
       { assumptions: [{ name: 'A', holds: () => false }] },
       { type: 'assumption', name: 'A' },
     ],
-  ])('find %s that is wrong', async (_, toy, ending) => {
-    expect((await simulateEngine(toyEngine({ ...endless, ...toy }))).ending).toMatchObject(ending);
+  ])('detect a failure: %s', async (_, toy, ending) => {
+    expect((await simulateEngine(toyEngine({ ...infinite, ...toy }))).ending).toMatchObject(ending);
   });
 
-  it('end when they are told to, and when the time is over', async () => {
+  it('stop on an abort signal and at the deadline', async () => {
     const cancelled = { ending: { type: 'cancelled' }, walks: 0 };
-    expect(await simulateEngine(toyEngine(endless), { signal: AbortSignal.abort() })).toMatchObject(
+    expect(await simulateEngine(toyEngine(infinite), { signal: AbortSignal.abort() })).toMatchObject(
       cancelled,
     );
-    expect(await simulateEngine(toyEngine(endless), { deadline: 0 })).toMatchObject(cancelled);
+    expect(await simulateEngine(toyEngine(infinite), { deadline: 0 })).toMatchObject(cancelled);
   });
 });

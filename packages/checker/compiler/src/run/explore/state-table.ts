@@ -3,51 +3,53 @@ import { SharedMemory } from '../../remember/state-words.js';
 import type { Engine } from '../engine.js';
 
 /**
- * The states that an exploration has found, numbered from 0 in the order in which one thread finds them. A state's row is its key
- * (what tells it from others), and its words where they are not the key. Rows lie in segments, so that nothing is copied when there
- * are more. The hash table has a number for each: that of its row, and above it those bits of the hash that did not choose the slot,
- * so that a row is hardly ever read in vain.
+ * The seen set: the states that a search has found, numbered from 0 in single-threaded order. Unlike TLC's fingerprint
+ * set it stores whole states, so a hash collision cannot hide one.
  *
- * One thread adds. Others may look for states meanwhile: they see a state, or do not see it yet.
+ * A state's row holds its key, followed by its words if they differ from the key. Rows are stored in segments, so
+ * growing copies nothing. Each slot of the hash table holds a row number and, above it, the hash bits that did not
+ * select the slot, so a lookup rarely reads a row that does not match.
+ *
+ * Only one thread inserts. Others may look states up concurrently, and may miss the newest.
  */
-export class StateTable {
+export class SeenSet {
   readonly layout: RowLayout;
-  /** How many there are. Only the thread that adds knows. */
+  /** The number of states. Only the inserting thread keeps it up to date. */
   rows = 0;
-  /** For how many there is room. */
-  room = 0;
-  /** The sum of values that were read only to bring them near. It is kept so that the compiler does not remove the reads. */
-  ahead = 0;
+  /** The number of states that fit without growing. */
+  capacity = 0;
+  /** Accumulates the prefetched words, so that the JIT compiler does not remove the reads. */
+  prefetchSink = 0;
   #segments: Int32Array[] = [];
   #slots: Int32Array = new Int32Array(0);
   #mask = 0;
 
-  /** @param memory what another thread's table lies in; a new table without it */
-  constructor(layout: RowLayout, memory?: TableMemory) {
+  /** @param memory the memory of another thread's set, to attach to */
+  constructor(layout: RowLayout, memory?: SeenSetMemory) {
     this.layout = layout;
-    if (memory === undefined) this.#reserve(firstSlots);
+    if (memory === undefined) this.#reserve(initialSlots);
     else this.attach(memory);
   }
 
-  /** The bytes that rows and hash table take. What lies behind the last row is reserved and not used. */
+  /** The bytes that the rows and the hash table use, excluding reserved but unused rows. */
   get bytes(): number {
     return (this.rows * this.layout.stride + this.#slots.length) * 4;
   }
 
-  /** The bytes that it would take after growing, were every row used. */
-  get bytesGrown(): number {
-    return (this.room * 2 * this.layout.stride + this.#slots.length * 2) * 4;
+  /** The bytes that it would use after growing, when full. */
+  get bytesAfterGrowing(): number {
+    return (this.capacity * 2 * this.layout.stride + this.#slots.length * 2) * 4;
   }
 
-  get memory(): TableMemory {
+  get memory(): SeenSetMemory {
     return {
       slots: this.#slots.buffer as SharedArrayBuffer,
       segments: this.#segments.map(({ buffer }) => buffer as SharedArrayBuffer),
     };
   }
 
-  /** Goes on with the memory that another thread's table has grown to. */
-  attach(memory: TableMemory): void {
+  /** Switches to the memory of another thread's set, after that has grown. */
+  attach(memory: SeenSetMemory): void {
     this.#segments = memory.segments.map((buffer) => new Int32Array(buffer));
     this.#setSlots(new Int32Array(memory.slots));
   }
@@ -60,25 +62,28 @@ export class StateTable {
     return (row & segmentMask) * this.layout.stride;
   }
 
-  /** Reads the slot of a state with this hash, so that it is near when the state is looked for. */
-  touch(hash: number): void {
-    this.ahead |= this.#slots[hash & this.#mask] as number;
+  /** Loads the slot for this hash into the CPU cache, ahead of the lookup. */
+  prefetch(hash: number): void {
+    this.prefetchSink |= this.#slots[hash & this.#mask] as number;
   }
 
-  /** The row of a state; below 0 if there is none. @param hash {@link hashOf} its key, which lies at this index */
+  /**
+   * The row of a state, or a negative number if it is absent. @param hash {@link hashOf} its key, which starts at index
+   * `at`
+   */
   find(source: Int32Array, at: number, hash: number): number {
     const slots = this.#slots;
     const mask = this.#mask;
     let slot = hash & mask;
     for (let entry = slots[slot] as number; entry !== 0; entry = slots[slot] as number) {
-      if (((entry ^ hash) & ~mask) === 0 && this.#same((entry & mask) - 1, source, at))
+      if (((entry ^ hash) & ~mask) === 0 && this.#hasKey((entry & mask) - 1, source, at))
         return (entry & mask) - 1;
       slot = (slot + 1) & mask;
     }
     return ~slot;
   }
 
-  /** Adds a state, for which there must be room. @returns its row if it is new, `~row` if it is there */
+  /** Inserts a state. There must be capacity for it. @returns its row if it is new, or `~row` if it has been seen */
   add(source: Int32Array, at: number, hash: number): number {
     const found = this.find(source, at, hash);
     if (found >= 0) return ~found;
@@ -87,12 +92,12 @@ export class StateTable {
     const start = this.start(row);
     const { stride } = this.layout;
     for (let i = 0; i < stride; i++) segment[start + i] = source[at + i] as number;
-    // So written, it is seen by no thread before its words are.
+    // The atomic store publishes the slot only after the row has been written.
     Atomics.store(this.#slots, ~found, (hash & ~this.#mask) | (row + 1));
     return row;
   }
 
-  /** Twice the room. Threads that look for states go on in the old slots until they attach to the new ones. */
+  /** Doubles the capacity. Other threads keep reading the old slots until they reattach. */
   grow(): void {
     this.#reserve(this.#slots.length * 2);
     const { keyWidth } = this.layout;
@@ -107,10 +112,10 @@ export class StateTable {
   }
 
   #reserve(slots: number): void {
-    // The old one is let go of first: it is made anew from the rows.
+    // Release the old slots first. The new ones are rebuilt from the rows.
     this.#slots = new Int32Array(0);
     this.#setSlots(new Int32Array(new SharedMemory(slots * 4)));
-    while (this.#segments.length << segmentBits < this.room) {
+    while (this.#segments.length << segmentBits < this.capacity) {
       this.#segments.push(new Int32Array(new SharedMemory((this.layout.stride << segmentBits) * 4)));
     }
   }
@@ -118,10 +123,10 @@ export class StateTable {
   #setSlots(slots: Int32Array): void {
     this.#slots = slots;
     this.#mask = slots.length - 1;
-    this.room = Math.floor(slots.length * fullest);
+    this.capacity = Math.floor(slots.length * maxLoadFactor);
   }
 
-  #same(row: number, source: Int32Array, at: number): boolean {
+  #hasKey(row: number, source: Int32Array, at: number): boolean {
     const segment = this.segment(row);
     const start = this.start(row);
     const { keyWidth } = this.layout;
@@ -130,30 +135,30 @@ export class StateTable {
   }
 }
 
-/** The parts of a table that serve to find successors of rows, and to take them. */
-export type Rows = Pick<StateTable, 'layout' | 'rows' | 'room' | 'segment' | 'start' | 'touch'>;
+/** The part of a seen set that expanding and inserting states needs. */
+export type Rows = Pick<SeenSet, 'layout' | 'rows' | 'capacity' | 'segment' | 'start' | 'prefetch'>;
 
-/** The parts of a row: the key from 0 on, and the state's words from `stateAt` on. */
+/** The layout of a row: the key starts at 0, and the state's words at `stateAt`. */
 export interface RowLayout {
   readonly keyWidth: number;
   readonly stateAt: number;
   readonly stride: number;
 }
 
-/** The memory of a table. It can be sent to other threads, which attach to it. */
-export interface TableMemory {
+/** The memory of a seen set. It can be sent to other threads, which attach to it. */
+export interface SeenSetMemory {
   readonly slots: SharedArrayBuffer;
   readonly segments: readonly SharedArrayBuffer[];
 }
 
-/** Room for 430,000 states: most searches need no more, and memory that is not used costs nothing. */
-const firstSlots = 1 << 19;
-/** How much of the slots may be taken. Few rows are read in vain, so that it may be much. */
-const fullest = 5 / 6;
+/** Enough for 430,000 states, which covers most searches. Untouched memory costs nothing. */
+const initialSlots = 1 << 19;
+/** It can be high, because probing rarely reads a row. */
+const maxLoadFactor = 5 / 6;
 const segmentBits = 16;
 const segmentMask = (1 << segmentBits) - 1;
 
-/** A hash of words: of all their bits, in all its bits. */
+/** Hashes a range of words. Every input bit affects every output bit. */
 export function hashOf(words: Int32Array, at: number, width: number): number {
   let hash = 0;
   for (let i = at; i < at + width; i++) {
@@ -166,22 +171,23 @@ export function hashOf(words: Int32Array, at: number, width: number): number {
 export type WriteKey = NonNullable<Engine['representative']>;
 
 /**
- * The key that tells states apart: their words, unless there is a SYMMETRY or a VIEW. Then it has to be written.
+ * The row layout for an engine. A state's key is its words, unless there is a SYMMETRY or a VIEW, in which case `write`
+ * computes it.
  *
- * As TLC does it: of several states that are the same, the one found first is kept, and is the one that is expanded.
+ * As in TLC, the first state found with a given key is the one that is kept and expanded.
  */
-export function keysOf(engine: Engine): { readonly layout: RowLayout; readonly write?: WriteKey } {
+export function stateKeys(engine: Engine): { readonly layout: RowLayout; readonly write?: WriteKey } {
   const { width, representative, view } = engine;
-  if (view !== undefined) return { layout: separate(1, width), write: viewKey(engine, view) };
-  if (representative !== undefined) return { layout: separate(width, width), write: representative };
+  if (view !== undefined) return { layout: withSeparateKey(1, width), write: viewKey(engine, view) };
+  if (representative !== undefined) return { layout: withSeparateKey(width, width), write: representative };
   return { layout: { keyWidth: width, stateAt: 0, stride: width } };
 }
 
-function separate(keyWidth: number, width: number): RowLayout {
+function withSeparateKey(keyWidth: number, width: number): RowLayout {
   return { keyWidth, stateAt: keyWidth, stride: keyWidth + width };
 }
 
-/** The number of the state's view: that of its representative, where there is SYMMETRY as well. */
+/** The key is the number of the state's view or, with SYMMETRY, of its representative's view. */
 function viewKey({ width, representative }: Engine, view: NonNullable<Engine['view']>): WriteKey {
   const numbers = new Map<string, number>();
   const scratch = new Int32Array(width);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { toyEngine, word } from '../../../test/toy-engine.js';
 import { exploreEngine } from './explore-engine.js';
 
-/** All pairs of two numbers; of a pair and the pair turned round, the one in order stands for both. */
+/** All pairs of numbers from 0 to 2. The sorted pair represents both orders. */
 const pairs = {
   start: [0, 1, 2].flatMap((x) => [0, 1, 2].map((y) => [x, y])),
   steps: () => [],
@@ -17,13 +17,13 @@ it.each([
   ['neither', {}, 9],
   ['SYMMETRY', { representative }, 6],
   ['VIEW', { view }, 3],
-  // (2, 1) is looked at as (1, 2) is, and so are (1, 1) and (1, 2); (0, 2) as (0, 0).
+  // (2, 1) has the view of (1, 2), and so has (1, 1). (0, 2) has the view of (0, 0).
   ['both: what VIEW sees of the state that stands for it', { representative, view }, 3],
-])('states are told apart by %s', async (_, more, distinct) => {
+])('states are distinguished by %s', async (_, more, distinct) => {
   expect(await exploreEngine(toyEngine({ ...pairs, ...more }))).toMatchObject({ distinct, generated: 9 });
 });
 
-it('of states that VIEW would tell apart, those that SYMMETRY takes for each other are one', async () => {
+it('SYMMETRY merges states that VIEW alone would distinguish', async () => {
   const start = [
     [0, 1],
     [1, 0],

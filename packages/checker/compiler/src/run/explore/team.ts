@@ -1,136 +1,140 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { EngineExploreOptions, ThreadOptions } from './exploration.js';
-import type { StateTable, TableMemory } from './state-table.js';
+import type { SeenSet, SeenSetMemory } from './state-table.js';
 
-export interface WorkerStart {
+export interface WorkerData {
   readonly options: ThreadOptions;
   readonly search: { readonly check: EngineExploreOptions['check'] | undefined; readonly steps: boolean };
   readonly port: MessagePort;
-  /** Changes with each result. */
+  /** Incremented for each result, so that the main thread can wait on it. */
   readonly results: Int32Array;
-  readonly table: TableMemory;
+  readonly seen: SeenSetMemory;
 }
 
-/** Rows that a thread is to expand. */
-export interface Piece {
+/** Rows for a worker to expand. */
+export interface WorkBatch {
   readonly from: number;
   readonly end: number;
-  /** The memory that the table has grown to, if it has. */
-  readonly table?: TableMemory | undefined;
+  /** The new memory of the seen set, if it has grown. */
+  readonly seen?: SeenSetMemory | undefined;
 }
 
-/** The successors of a piece's rows that were not known yet, or all if steps are kept, as {@link entry} says. */
-export interface Ahead {
+/** The unseen successors of a batch, or all of them if the graph is recorded, in the layout of `batchEntry`. */
+export interface BatchResult {
   readonly generated: number;
   readonly entries: Int32Array;
 }
 
-interface Member {
-  readonly worker: Worker;
+interface PoolWorker {
+  readonly thread: Worker;
   readonly port: MessagePort;
-  /** The room of the table that it knows. */
-  room: number;
-  /** How many results were not waited for. */
-  late: number;
+  /** The capacity of the seen set that it is attached to. */
+  capacity: number;
+  /** The number of its pending results that the main thread has given up on. */
+  abandoned: number;
 }
 
-/** As long as it takes to expand a piece. Milliseconds. */
-const soon = 2;
+/** How long to wait for a result: about the time that expanding the batch takes. */
+const resultTimeoutMs = 2;
 
-/** Not imported, so that the package can be bundled for a browser, where no team is made. */
+/** Not imported statically, so that the package can be bundled for browsers, which start no workers. */
 const threads = (): typeof import('node:worker_threads') => process.getBuiltinModule('node:worker_threads');
 
-/** Whether a thread is still at work on rows that were not waited for. */
-function isLate(member: Member): boolean {
-  while (member.late > 0 && threads().receiveMessageOnPort(member.port) !== undefined) member.late--;
-  return member.late > 0;
+/** Discards abandoned results, and returns whether the worker is still busy with an abandoned batch. */
+function isBehind(worker: PoolWorker): boolean {
+  while (worker.abandoned > 0 && threads().receiveMessageOnPort(worker.port) !== undefined)
+    worker.abandoned--;
+  return worker.abandoned > 0;
 }
 
 /**
- * Other threads, which expand rows of a level ahead of their turn. One thread takes what they found in the order of the rows, so that it
- * does not matter who found it, or when.
+ * Worker threads that expand rows of the current level speculatively. The main thread merges their results in row
+ * order, so the outcome does not depend on scheduling.
  */
-export class Team {
-  /** Resolves when all are ready. */
-  readonly start: Promise<unknown>;
-  /** The error that has ended one of them. */
+export class WorkerPool {
+  /** Resolves when all workers are ready. */
+  readonly started: Promise<unknown>;
+  /** The error that terminated a worker. */
   failure: { readonly error: unknown } | undefined;
-  readonly #table: StateTable;
-  readonly #members: Member[];
-  readonly #ready: Member[] = [];
-  /** The pieces that are at work, or wait for it, in the order of the rows, and who has them. */
-  readonly #given: (Piece & { readonly member: Member })[] = [];
+  readonly #seen: SeenSet;
+  readonly #workers: PoolWorker[];
+  readonly #ready: PoolWorker[] = [];
+  /** The batches that are running or queued, in row order. */
+  readonly #pending: (WorkBatch & { readonly worker: PoolWorker })[] = [];
   readonly #results = new Int32Array(new SharedArrayBuffer(4));
-  #pieces = 0;
+  #dispatched = 0;
 
-  constructor(options: ThreadOptions, search: WorkerStart['search'], table: StateTable) {
+  constructor(options: ThreadOptions, search: WorkerData['search'], seen: SeenSet) {
     const { MessageChannel, Worker } = threads();
-    this.#table = table;
-    this.#members = Array.from({ length: options.count - 1 }, () => {
+    this.#seen = seen;
+    this.#workers = Array.from({ length: options.count - 1 }, () => {
       const { port1, port2 } = new MessageChannel();
-      const data: WorkerStart = { options, search, port: port2, results: this.#results, table: table.memory };
+      const data: WorkerData = { options, search, port: port2, results: this.#results, seen: seen.memory };
       const url = new URL('./worker.js', import.meta.url);
-      const worker = new Worker(url, { workerData: data, transferList: [port2] });
-      worker.on('error', (error) => {
+      const thread = new Worker(url, { workerData: data, transferList: [port2] });
+      thread.on('error', (error) => {
         this.failure ??= { error };
       });
-      return { worker, port: port1, room: table.room, late: 0 };
+      return { thread, port: port1, capacity: seen.capacity, abandoned: 0 };
     });
-    this.start = Promise.allSettled(
-      this.#members.map(async (member) => {
-        await process.getBuiltinModule('node:events').once(member.worker, 'message');
-        this.#ready.push(member);
+    this.started = Promise.allSettled(
+      this.#workers.map(async (worker) => {
+        await process.getBuiltinModule('node:events').once(worker.thread, 'message');
+        this.#ready.push(worker);
       }),
     );
   }
 
-  /** How many of them are ready. */
+  /** The number of workers that are ready. */
   get ready(): number {
     return this.#ready.length;
   }
 
-  /** The next rows that others expand. */
-  get next(): Piece | undefined {
-    return this.#given[0];
+  /** The next batch that a worker is expanding. */
+  get next(): WorkBatch | undefined {
+    return this.#pending[0];
   }
 
   /**
-   * Gives rows of a level away, so many in a piece: each thread has one at work and one that waits. After a piece for each of them, one is
-   * left out for the thread that asks.
+   * Distributes rows of a level in batches of `size`, so that each worker has one running and one queued. After each
+   * round, one batch is skipped and left to the main thread.
    */
-  give(next: number, end: number, size: number): void {
-    const members = this.#ready;
-    // It must be worth to wake them.
-    if (members.length === 0 || (this.#given.length === 0 && end - next < 4 * size)) return;
-    while (this.#given.length < 2 * members.length) {
-      const turn = this.#pieces % members.length;
-      const from = (this.#given.at(-1)?.end ?? next) + (turn === 0 ? size : 0);
+  dispatch(next: number, end: number, size: number): void {
+    const workers = this.#ready;
+    // Do not wake the workers for only a few rows.
+    if (workers.length === 0 || (this.#pending.length === 0 && end - next < 4 * size)) return;
+    while (this.#pending.length < 2 * workers.length) {
+      const turn = this.#dispatched % workers.length;
+      const from = (this.#pending.at(-1)?.end ?? next) + (turn === 0 ? size : 0);
       if (from >= end) return;
-      const member = members[turn] as Member;
-      if (isLate(member)) return;
-      const piece: Piece = { from, end: Math.min(from + size, end) };
-      const isGrown = member.room !== this.#table.room;
-      member.port.postMessage(isGrown ? { ...piece, table: this.#table.memory } : piece);
-      member.room = this.#table.room;
-      this.#given.push({ ...piece, member });
-      this.#pieces++;
+      const worker = workers[turn] as PoolWorker;
+      if (isBehind(worker)) return;
+      const batch: WorkBatch = { from, end: Math.min(from + size, end) };
+      const isGrown = worker.capacity !== this.#seen.capacity;
+      worker.port.postMessage(isGrown ? { ...batch, seen: this.#seen.memory } : batch);
+      worker.capacity = this.#seen.capacity;
+      this.#pending.push({ ...batch, worker });
+      this.#dispatched++;
     }
   }
 
-  /** The successors of the next rows; undefined if they must be expanded now: it is not there soon, or something is to be said of them. */
-  take(): Ahead | undefined {
-    const { member } = this.#given.shift() as { readonly member: Member };
+  /**
+   * The result of the next batch. Undefined if the main thread must expand it itself: the result is late, or the batch
+   * fails or has output.
+   */
+  takeResult(): BatchResult | undefined {
+    const { worker } = this.#pending.shift() as { readonly worker: PoolWorker };
     const before = Atomics.load(this.#results, 0);
-    let received = isLate(member) ? undefined : threads().receiveMessageOnPort(member.port);
-    if (received === undefined && member.late === 0) {
-      Atomics.wait(this.#results, 0, before, soon);
-      received = threads().receiveMessageOnPort(member.port);
+    let received = isBehind(worker) ? undefined : threads().receiveMessageOnPort(worker.port);
+    if (received === undefined && worker.abandoned === 0) {
+      Atomics.wait(this.#results, 0, before, resultTimeoutMs);
+      received = threads().receiveMessageOnPort(worker.port);
     }
-    if (received === undefined) member.late++;
-    return received?.message as Ahead | undefined;
+    if (received === undefined) worker.abandoned++;
+    return received?.message as BatchResult | undefined;
   }
 
   async end(): Promise<void> {
-    await Promise.all(this.#members.map(async ({ worker }) => worker.terminate()));
+    await Promise.all(this.#workers.map(async ({ thread }) => thread.terminate()));
   }
 }

@@ -8,44 +8,44 @@ import {
   type TlaValue,
 } from '@synod/tla';
 import type { Span } from '../../parse/syntax.js';
-import { type Item, LazySet, type Value } from '../../values/item.js';
+import { type InternedValue, LazySet, type Value } from '../../values/item.js';
 import { elementsOf, fromTla, isIn, setOf, sizeOf, toTla } from '../../values/set.js';
 import { show } from '../../values/show.js';
 import { sortedSet, textOf } from '../../values/store.js';
 
-/** The knowledge of a value before a step is looked for. */
+/** What is known about a value before its step is generated. */
 export interface KnownValue {
-  /** It is one of these. */
+  /** The candidate values. */
   readonly values: readonly TlaValue[];
-  /** Whether that is so only if it has no more arguments or fields than are known. */
+  /** Whether the value may have more arguments or fields than the candidates. */
   readonly partial: boolean;
-  /** The same of its value for an argument; missing where `values` tell. */
+  /** What is known about its entry for an argument. If absent, it is derived from `values`. */
   readonly at?: (argument: TlaValue) => KnownValue | undefined;
-  /** Hears the elements of the set that it is taken from, if these are few. */
+  /** Receives the elements of the set that the value is drawn from, if that set is small. */
   readonly range?: (elements: readonly TlaValue[]) => void;
 }
 
-/** A question for the engine of {@link askable}: steps that may be left out are those that do not fit what is told. */
+/** A query for an engine compiled with the `asked` option. The engine may omit steps that contradict it. */
 export interface AskedSteps {
-  /** The index of the action among those of the engine; undefined for the steps of all. */
+  /** The index of the action in `Engine.actions`, or undefined for all actions. */
   readonly action: number | undefined;
-  /** The knowledge of the action's parameters, in their order. */
+  /** What is known about each parameter of the action. */
   readonly parameters: readonly (KnownValue | undefined)[];
-  /** The knowledge of the variables after the step, in their order. */
+  /** What is known about each variable in the next state. */
   readonly after: readonly (KnownValue | undefined)[];
-  /** Some of the steps are enough: so many elements of sets are gone through, and of sets without an end none. */
+  /** If a sample of the steps is enough: the total number of set elements to enumerate. Infinite sets are skipped. */
   readonly some?: number | undefined;
-  /** Takes down why there are not more steps. */
+  /** Collects the reasons why there are no further steps. */
   readonly notes?: StepNotes | undefined;
 }
 
-/** Why steps that were asked for were not found. */
+/** Why a query did not find more steps. */
 export interface StepNotes {
-  /** Whether there are sets that were not gone through. */
+  /** Whether some sets were not enumerated. */
   leftOut: boolean;
   /**
-   * Values that were told, by where the specification takes them from a set; undefined where that set has one. A set may be gone through in
-   * several parts.
+   * For each location at which the specification draws from a set: a known value that is not in that set, or undefined
+   * if one is. A location may be evaluated several times, with different sets.
    */
   readonly taken: Map<
     string,
@@ -53,92 +53,92 @@ export interface StepNotes {
   >;
 }
 
-interface Asking extends AskedSteps {
-  left: number;
+interface ActiveQuery extends AskedSteps {
+  budget: number;
 }
 
-let asking: Asking = { action: undefined, parameters: [], after: [], left: 0 };
+let activeQuery: ActiveQuery = { action: undefined, parameters: [], after: [], budget: 0 };
 
-/** Has an engine of {@link askable} find only the steps that are asked for, as long as `find` runs. */
+/** While `find` runs, restricts engines compiled with the `asked` option to the steps that match a query. */
 export function askFor<T>(steps: AskedSteps, find: () => T): T {
-  const outer = asking;
-  asking = { ...steps, left: steps.some ?? 0 };
+  const outer = activeQuery;
+  activeQuery = { ...steps, budget: steps.some ?? 0 };
   try {
     return find();
   } finally {
-    asking = outer;
+    activeQuery = outer;
   }
 }
 
 type Known = KnownValue | undefined;
 
-/** The operators with which {@link askable} has a plan ask what is told. */
-export type LogOperator = 'isAsked' | 'among' | 'parameter' | 'after' | 'tuple' | PartOperator;
-/** Those that give the knowledge of something that a value is made of. */
+/** The operators through which a specialized plan reads the query. */
+export type QueryOperator = 'isAsked' | 'among' | 'parameter' | 'after' | 'tuple' | PartOperator;
+/** The operators that derive what is known about a component of a value. */
 type PartOperator = 'element' | 'negative' | 'at' | 'entry' | 'less';
 
-const operators: Readonly<Record<LogOperator, (...operands: never[]) => unknown>> = {
-  isAsked: (action: number) => action === (asking.action ?? -1),
+const operators: Readonly<Record<QueryOperator, (...operands: never[]) => unknown>> = {
+  isAsked: (action: number) => action === (activeQuery.action ?? -1),
   among,
-  parameter: (index: number) => asking.parameters[index],
-  after: (index: number) => asking.after[index],
-  tuple: tupleOf,
-  element: (told: Known) => of(told, (value) => (value instanceof TlaSet ? value.elements : [])),
-  negative: (told: Known) => of(told, (value) => difference(0, value)),
-  at: tried((told, argument) => partOf(told, toTla(argument))),
-  /** The same, but nothing if there is no such argument. */
-  entry: tried((told, argument) => {
-    const found = partOf(told, toTla(argument));
+  parameter: (index: number) => activeQuery.parameters[index],
+  after: (index: number) => activeQuery.after[index],
+  tuple: knownTuple,
+  element: (known: Known) => mapKnown(known, (value) => (value instanceof TlaSet ? value.elements : [])),
+  negative: (known: Known) => mapKnown(known, (value) => difference(0, value)),
+  at: withFallibleOperand((known, argument) => knownEntry(known, toTla(argument))),
+  /** Like `at`, but nothing is known if the argument is outside the domain. */
+  entry: withFallibleOperand((known, argument) => {
+    const found = knownEntry(known, toTla(argument));
     return found?.values.length === 0 && !found.partial ? undefined : found;
   }),
-  less: tried((told, other) => of(told, (value) => difference(value, other))),
+  less: withFallibleOperand((known, other) => mapKnown(known, (value) => difference(value, other))),
 };
 
-/** The name that an operator has in formulas, where nothing of a module can have it. */
-export function logName(name: LogOperator): string {
+/** The name of a query operator in the IR. It cannot clash with a TLA+ name. */
+export function queryOperatorName(name: QueryOperator): string {
   return `log:${name}`;
 }
 
-export const logOperations: readonly (readonly [name: string, run: (...operands: never[]) => unknown])[] =
-  Object.entries(operators).map(([name, run]) => [logName(name as LogOperator), run]);
+export const queryOperations: readonly (readonly [name: string, run: (...operands: never[]) => unknown])[] =
+  Object.entries(operators).map(([name, run]) => [queryOperatorName(name as QueryOperator), run]);
 
-/** The knowledge of an element with which there is no step, as what the step is made of has no value. */
-const stepless: KnownValue = { values: [], partial: true };
+/** The result if an operand fails to evaluate, in which case no element leads to a step. */
+const noStep: KnownValue = { values: [], partial: true };
 
-/** An operator whose second operand may have no value: a guard may stand before it. */
-function tried(know: (told: KnownValue, operand: Value) => Known) {
-  return (told: Known, operand: () => Value): Known => {
+/** Wraps an operator whose second operand may fail to evaluate, because it is evaluated ahead of its guard. */
+function withFallibleOperand(derive: (known: KnownValue, operand: Value) => Known) {
+  return (known: Known, operand: () => Value): Known => {
     try {
-      return told && know(told, operand());
+      return known && derive(known, operand());
     } catch (error) {
-      if (error instanceof EvaluationError) return stepless;
+      if (error instanceof EvaluationError) return noStep;
       throw error;
     }
   };
 }
 
-/** The same knowledge of something that the value is made of; nothing if only a part of that value is known. */
-function of(told: Known, change: (value: TlaValue) => readonly TlaValue[]): Known {
-  if (told === undefined || told.partial) return told === stepless ? told : undefined;
-  return { values: told.values.flatMap(change), partial: false };
+/** Maps the candidate values. Nothing is known if the value is only partially known. */
+function mapKnown(known: Known, change: (value: TlaValue) => readonly TlaValue[]): Known {
+  if (known === undefined || known.partial) return known === noStep ? known : undefined;
+  return { values: known.values.flatMap(change), partial: false };
 }
 
-/** @param parts what is known of each element, and a place */
-function tupleOf(...parts: readonly unknown[]): Known {
-  const known = (parts.slice(0, -1) as readonly Known[]).map((told) =>
-    told?.partial === false ? told.values : undefined,
+/** @param parts what is known about each component, followed by a span */
+function knownTuple(...parts: readonly unknown[]): Known {
+  const candidates = (parts.slice(0, -1) as readonly Known[]).map((known) =>
+    known?.partial === false ? known.values : undefined,
   );
-  return known.includes(undefined)
+  return candidates.includes(undefined)
     ? undefined
-    : { values: [...product(known as TlaValue[][])], partial: false };
+    : { values: [...product(candidates as TlaValue[][])], partial: false };
 }
 
 function difference(left: TlaValue | Value, right: TlaValue | Value): readonly TlaValue[] {
   return typeof left === 'number' && typeof right === 'number' ? [left - right] : [];
 }
 
-function partOf(told: KnownValue, argument: TlaValue): Known {
-  return told.at === undefined ? of(told, (value) => valueAt(value, argument)) : told.at(argument);
+function knownEntry(known: KnownValue, argument: TlaValue): Known {
+  return known.at === undefined ? mapKnown(known, (value) => valueAt(value, argument)) : known.at(argument);
 }
 
 function valueAt(value: TlaValue, argument: TlaValue): readonly TlaValue[] {
@@ -153,50 +153,50 @@ function valueAt(value: TlaValue, argument: TlaValue): readonly TlaValue[] {
   return found === undefined ? [] : [found];
 }
 
-/** More elements than this are not gone through where it is known what is looked for. */
-const many = 10_000;
+/** Larger sets are not enumerated if something is known about the element. */
+const maxScannedElements = 10_000;
 
 /**
- * The elements of a set that a step may be taken with.
+ * The elements of a set that may lead to a matching step.
  *
- * @param name what the element is called in the specification
- * @param rest what is known of it, from several sources, and the place of the set
- * @throws InputError `limit` if the set is too large to go through it, and nothing tells the element
+ * @param name the name of the bound variable
+ * @param rest what is known about it from each source, followed by the span of the set
+ * @throws InputError `limit` if the set is too large to enumerate and the element cannot be inferred
  */
 function among(name: Value, set: Value, ...rest: readonly unknown[]): Value {
   const span = rest.at(-1) as Span;
-  const told = (rest.slice(0, -1) as readonly Known[]).filter((one) => one !== undefined);
-  const whole = told.find(({ partial }) => !partial);
-  if (whole !== undefined) return membersIn(whole.values, name, set, span);
-  const size = set instanceof LazySet ? set.known.size() : elementsOf(set, span).length;
-  const [part] = told;
-  if (size <= many) part?.range?.(elementsOf(set, span).map((element) => toTla(element)));
-  if (part !== undefined && part.range === undefined && size > many) {
+  const known = (rest.slice(0, -1) as readonly Known[]).filter((source) => source !== undefined);
+  const exact = known.find(({ partial }) => !partial);
+  if (exact !== undefined) return membersIn(exact.values, name, set, span);
+  const size = set instanceof LazySet ? set.description.size() : elementsOf(set, span).length;
+  const [part] = known;
+  if (size <= maxScannedElements) part?.range?.(elementsOf(set, span).map((element) => toTla(element)));
+  if (part !== undefined && part.range === undefined && size > maxScannedElements) {
     const found = membersIn(part.values, name, set, span);
-    const isWhole = part.values.length > 0 && !part.values.some((value) => mayHaveMore(value, set, span));
-    // Of a set that cannot be gone through, an element that is as the log says is the one that it means.
-    if (isWhole || (found.items.length > 0 && size > mostListed)) return found;
+    const isExact = part.values.length > 0 && !part.values.some((value) => mayHaveMore(value, set, span));
+    // If the set cannot be enumerated, assume that an element equal to the recorded value is the intended one.
+    if (isExact || (found.items.length > 0 && size > maxEnumeratedElements)) return found;
   }
-  if (asking.some !== undefined) return few(set, size);
-  if (size <= mostListed) return set;
-  if (told.includes(stepless)) return sortedSet([]);
+  if (activeQuery.some !== undefined) return withinBudget(set, size);
+  if (size <= maxEnumeratedElements) return set;
+  if (known.includes(noStep)) return sortedSet([]);
   const length = Number.isNaN(size)
     ? 'may have no end'
     : size < Infinity
       ? `has ${size} elements`
       : 'has no end';
-  const whose = `${textOf(name as Item)} is one of ${show(set)}, which ${length}`;
+  const description = `${textOf(name as InternedValue)} is one of ${show(set)}, which ${length}`;
   const advice =
     part === undefined
       ? 'log it with the parameters, or the state that it leads to'
       : 'log all of it, not a part';
-  throw new InputError('limit', `${whose}: ${advice}.`);
+  throw new InputError('limit', `${description}: ${advice}.`);
 }
 
-/** Whether a value may be a part of an element of a set that has more arguments or fields, here or further within. */
+/** Whether a value may be a partial record of an element of the set, with arguments or fields missing at any depth. */
 function mayHaveMore(value: TlaValue, set: Value, span: Span): boolean {
   if (!(value instanceof TlaFunction)) return false;
-  const { parts, ranges: rangesOf } = set instanceof LazySet ? set.known : {};
+  const { parts, ranges: rangesOf } = set instanceof LazySet ? set.description : {};
   if (parts !== undefined) return parts.some((part) => mayHaveMore(value, part, span));
   if (rangesOf === undefined) return true;
   const ranges = rangesOf();
@@ -208,35 +208,35 @@ function mayHaveMore(value: TlaValue, set: Value, span: Span): boolean {
   return isPart && !isMember(value, set, span);
 }
 
-/** As many elements as TLC lists. */
-const mostListed = 1_000_000;
+/** TLC's limit on enumerated sets. */
+const maxEnumeratedElements = 1_000_000;
 
-/** All of a set, as long as there is room for it; then nothing, so that a search of nested sets comes to an end. */
-function few(set: Value, size: number): Value {
-  const isRoom = size <= asking.left;
-  if (isRoom) asking.left -= size;
-  else if (asking.notes !== undefined) asking.notes.leftOut = true;
-  return isRoom ? set : sortedSet([]);
+/** The whole set while the budget lasts, and the empty set after that, so that nested enumeration terminates. */
+function withinBudget(set: Value, size: number): Value {
+  const fits = size <= activeQuery.budget;
+  if (fits) activeQuery.budget -= size;
+  else if (activeQuery.notes !== undefined) activeQuery.notes.leftOut = true;
+  return fits ? set : sortedSet([]);
 }
 
-/** Those of the values that are in a set. */
-function membersIn(values: readonly TlaValue[], name: Value, set: Value, span: Span): Item {
+/** The values that are members of a set. */
+function membersIn(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
   const found = values.filter((value) => isMember(value, set, span)).map((value) => fromTla(value, span));
   const [value] = values;
-  if (value !== undefined && asking.notes !== undefined) {
-    const { taken } = asking.notes;
-    const text = textOf(name as Item);
-    const place = `${text} ${span.line}:${span.column}`;
-    if (found.length > 0) taken.set(place, undefined);
-    else if (!taken.has(place)) taken.set(place, { name: text, value, span });
+  if (value !== undefined && activeQuery.notes !== undefined) {
+    const { taken } = activeQuery.notes;
+    const text = textOf(name as InternedValue);
+    const location = `${text} ${span.line}:${span.column}`;
+    if (found.length > 0) taken.set(location, undefined);
+    else if (!taken.has(location)) taken.set(location, { name: text, value, span });
   }
   return setOf(found, span);
 }
 
 /**
- * Whether a value is in a set. One that cannot be compared with its elements is not.
+ * Whether a value is in a set. A value that is incomparable with its elements is not.
  *
- * @throws InputError `limit` if it has an integer that is larger than those of TLC, which are held here too
+ * @throws InputError `limit` if the value has an integer beyond 32 bits, which neither TLC nor this checker supports
  */
 function isMember(value: TlaValue, set: Value, span: Span): boolean {
   try {
