@@ -21,8 +21,8 @@ const entries = {
   'node-process': 'tools/trace/dist/cluster/local/node-process.js',
   'member-process': 'tools/selfcheck/trials/dist/member-process.js',
   'server-process': 'tools/trace/dist/cluster/serve/server-process.js',
-  'explore-worker': 'packages/checker/compiler/dist/run/explore/worker.js',
-  'load-program': 'packages/checker/compiler/dist/code/load-program.js',
+  'explore-worker': 'packages/checker/compiler/dist/search/worker.js',
+  'load-program': 'packages/checker/compiler/dist/load-program.js',
 };
 
 const { outputFiles } = await build({

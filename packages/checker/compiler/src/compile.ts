@@ -1,15 +1,15 @@
 import { type Config, InputError } from '@synod/tla';
-import { load, type ModelPrograms } from './code/load-program.js';
-import { emitProgram } from './code/program-code.js';
-import { constant } from './formula/formula.js';
-import { lower } from './formula/lower.js';
-import type { Lowered } from './formula/lower-specification.js';
-import { readsTlcGet, rejectChangingConstants } from './formula/search-figures.js';
+import { emitProgram } from './codegen/program.js';
+import type { AskedOperator, Engine } from './engine.js';
+import { constant } from './ir/formula.js';
+import type { Lowered } from './ir/model.js';
+import { load, type ModelPrograms } from './load-program.js';
+import { lower } from './lower/model.js';
+import { readsTlcGet, rejectChangingConstants } from './lower/tlc-get.js';
+import { askable } from './plan/query/specialize.js';
 import type { Modules } from './resolve/load-modules.js';
-import type { AskedOperator, Engine } from './run/engine.js';
-import type { ThreadOptions } from './run/explore/exploration.js';
-import { askable } from './steps/asked/askable.js';
-import { nowhere } from './values/show.js';
+import type { ThreadOptions } from './search/types.js';
+import { nowhere } from './values/errors.js';
 import { symmetryOfConstants } from './values/symmetry.js';
 
 /** The model to compile, and options for compiling it. */
@@ -110,7 +110,7 @@ function queueProperties({ properties }: Lowered): readonly string[] {
 }
 
 /** The module that loads a program in a worker thread. Computed on demand, because a browser bundle may have no URL. */
-const loaderUrl = (): string => new URL('./code/load-program.js', import.meta.url).href;
+const loaderUrl = (): string => new URL('./load-program.js', import.meta.url).href;
 
 /** Adds the symmetry of the constants. @throws InputError `symmetry` if they have none */
 function inferSymmetry(lowered: Lowered): Lowered {

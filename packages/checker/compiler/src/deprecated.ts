@@ -1,19 +1,20 @@
 import { key } from '@synod/tla';
-import type { Definition, Formula, FormulaBound } from './formula/formula.js';
-import { type ActionName, enclosingLabels, type Plan, subformulas, subplans } from './steps/step-plan.js';
+import type { Definition, Formula, FormulaBound } from './ir/formula.js';
+import { type ActionName, enclosingLabels, type Plan } from './ir/plan.js';
+import { subformulas, subplans } from './ir/traverse.js';
 
 // Exports that are kept for compatibility. `index.ts` names their replacements.
 
-export { loadProgram as loadValues } from './code/load-program.js';
-export { emitProgram as emitValues } from './code/program-code.js';
-export { askable } from './steps/asked/askable.js';
+export { emitProgram as emitValues } from './codegen/program.js';
+export { loadProgram as loadValues } from './load-program.js';
+export { askable } from './plan/query/specialize.js';
 
 export type Ir = Formula;
 export type IrBound = FormulaBound;
 export type IrDefinition = Definition;
 export type LoweredAction = ActionName;
 
-export type { EngineTable, TableColumn } from './run/engine.js';
+export type { EngineTable, TableColumn } from './engine.js';
 
 export function printIr(formula: Formula, variables: readonly string[] = []): string {
   const parts = subformulas(formula).map((part) => printIr(part, variables));

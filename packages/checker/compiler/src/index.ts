@@ -1,5 +1,4 @@
-export { load as loadEngine } from './code/load-program.js';
-export type { EmitOptions } from './code/program-code.js';
+export type { EmitOptions } from './codegen/program.js';
 export {
   /** @deprecated Use the `asked` option of `compileModel`. */
   askable,
@@ -26,6 +25,17 @@ export {
   /** @deprecated No engine has a table. Use `Engine.operator`. */
   type TableColumn,
 } from './deprecated.js';
+export type { Atoms, Behaviour, Temporal } from './engine.js';
+export {
+  type AskedOperator,
+  type BoundOperator,
+  type Emit,
+  type EngineOperator,
+  type EngineProperty,
+  type StatePredicate,
+  type StepPredicate,
+  searching,
+} from './engine.js';
 export * from './explain/evaluator.js';
 export type {
   Conjunct,
@@ -34,13 +44,14 @@ export type {
   Side,
   StepExplanation,
   ValueExplanation,
-} from './explain/explain.js';
+} from './explain/explainers.js';
 export * from './explore.js';
-export type { Formula, Local } from './formula/formula.js';
-export { lower } from './formula/lower.js';
-export type { LoweredOperator, Named, Property } from './formula/lower-specification.js';
-export * from './next/step-formulas.js';
-export { parseModule } from './parse/parse-module.js';
+export type { Formula, Local } from './ir/formula.js';
+export type { LoweredOperator, Named, Property } from './ir/model.js';
+export type { Plan, PlanLabel } from './ir/plan.js';
+export { load as loadEngine } from './load-program.js';
+export { lower } from './lower/model.js';
+export { parseModule } from './parse/module.js';
 export type { Constants, Instance, Statement, Unit, Variables } from './parse/syntax.js';
 export {
   type Application,
@@ -56,18 +67,7 @@ export {
   type Span,
   subexpressions,
 } from './parse/syntax.js';
-export { standardModules } from './resolve/load-modules.js';
+export { type AskedSteps, askFor, type KnownValue, type StepNotes } from './plan/query/operators.js';
+export * from './print/step-formulas.js';
 export type { Overrides } from './resolve/override.js';
-export type { Atoms, Behaviour, Temporal } from './run/engine.js';
-export {
-  type AskedOperator,
-  type BoundOperator,
-  type Emit,
-  type EngineOperator,
-  type EngineProperty,
-  type StatePredicate,
-  type StepPredicate,
-  searching,
-} from './run/engine.js';
-export { type AskedSteps, askFor, type KnownValue, type StepNotes } from './steps/asked/known-value.js';
-export type { Plan, PlanLabel } from './steps/step-plan.js';
+export { standardModules } from './resolve/standard-modules.js';

@@ -1,8 +1,8 @@
 import { compileModel, type Engine, exploreEngine, loadModules } from '@synod/compiler';
 import { parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { load } from '../src/code/load-program.js';
-import type { SharedEncoding } from '../src/remember/state-words.js';
+import { load } from '../src/load-program.js';
+import type { SharedEncoding } from '../src/memo/shared-values.js';
 
 // States have strings, sets, records, sequences and large integers that are met for the first time by either thread.
 const text = `---- MODULE Values ----

@@ -1,9 +1,9 @@
 import { InputError } from '@synod/tla';
 import { expect, it } from 'vitest';
+import { operations } from '../src/builtins/table.js';
 import { parseModule } from '../src/index.js';
-import { operations } from '../src/values/builtins.js';
-import { concrete, elementsOf } from '../src/values/set.js';
-import { enterTable, InternTable } from '../src/values/store.js';
+import { enterTable, InternTable } from '../src/values/intern-table.js';
+import { concrete, elementsOf } from '../src/values/primitives.js';
 import { compiledUnits } from './support.js';
 
 // What takes a specification of a size that nobody writes by hand.

@@ -1,5 +1,5 @@
-import type { Emit, Engine, StatePredicate } from '../src/run/engine.js';
-import { exploreEngine } from '../src/run/explore/explore-engine.js';
+import type { Emit, Engine, StatePredicate } from '../src/engine.js';
+import { exploreEngine } from '../src/search/explore.js';
 
 type State = readonly number[];
 

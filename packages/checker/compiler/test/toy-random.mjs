@@ -1,7 +1,7 @@
 // An engine of random steps between some thousand states, for threads of their own. The seed decides what is wrong with it, and where.
 import { EvaluationError } from '@synod/tla';
-import { warn } from '../dist/values/show.js';
-import { tlcOperations } from '../dist/values/tlc.js';
+import { tlcOperations } from '../dist/builtins/tlc.js';
+import { warn } from '../dist/values/context.js';
 
 const span = (line) => ({ file: 'Toy.tla', line, column: 1, endLine: 1, endColumn: 1, text: '' });
 

@@ -1,6 +1,6 @@
-import { boundSetsCode, elementFunction } from '../code/collections.js';
-import { callWithArrayArguments } from '../code/definition-code.js';
-import { arrayCode, asValue, type CodeWriter, objectCode } from '../code/writer.js';
+import { boundSetsCode, elementFunction } from '../codegen/collections.js';
+import { callWithArrayArguments } from '../codegen/definitions.js';
+import { arrayCode, asValue, type CodeWriter, objectCode } from '../codegen/writer.js';
 import {
   call,
   constant,
@@ -11,12 +11,12 @@ import {
   localUse,
   newDefinition,
   newLocal,
-} from '../formula/formula.js';
-import { componentsOf, substitute } from '../formula/place.js';
+} from '../ir/formula.js';
+import { componentsOf, substitute } from '../ir/substitute.js';
 import type { Span } from '../parse/syntax.js';
-import { variableIn } from '../steps/planning.js';
+import { variableIn } from '../plan/effects.js';
 import type { ActionTree, Node } from './nearest-step.js';
-import { type Binding, boundExplainerCode, loadQueryCode, type QueryContext } from './question.js';
+import { type Binding, boundExplainerCode, loadQueryCode, type QueryContext } from './query.js';
 
 /** An action, and the constraints that restrict its steps. */
 export interface ConstrainedAction {

@@ -1,22 +1,24 @@
 import { type Config, EvaluationError, InputError, key, type Place, type TlaValue } from '@synod/tla';
-import { tableRunner } from '../code/load-program.js';
-import { lowerDefinition, lowerExpression } from '../formula/expression.js';
-import { type Definition, type Formula, getOrCompute } from '../formula/formula.js';
-import { prepareLowering } from '../formula/lower.js';
-import { nextStateRelation, splitProperty } from '../formula/lower-specification.js';
-import { moduleEnvironment } from '../formula/place.js';
-import { catchStackOverflow, placeOf, type Span, startOf, unsupportedAt } from '../parse/syntax.js';
+import { truth } from '../builtins/table.js';
+import { getOrCompute } from '../cache.js';
+import { tableRunner } from '../codegen/run.js';
+import type { Definition, Formula } from '../ir/formula.js';
+import { moduleEnvironment } from '../lower/environment.js';
+import { lowerDefinition, lowerExpression } from '../lower/expression.js';
+import { prepareLowering } from '../lower/model.js';
+import { nextStateRelation, splitProperty } from '../lower/specification.js';
+import { catchStackOverflow, unsupportedAt } from '../parse/errors.js';
+import { placeOf, type Span, startOf } from '../parse/syntax.js';
 import type { Modules } from '../resolve/load-modules.js';
-import { lookUp } from '../resolve/look-up.js';
+import { lookUp } from '../resolve/lookup.js';
 import type { Overrides } from '../resolve/override.js';
 import { callOf, type Scope, unknownName } from '../resolve/scope.js';
-import type { EngineExploration } from '../run/explore/exploration.js';
-import { tlcGetValues } from '../run/explore/moment.js';
-import { truth } from '../values/builtins.js';
-import type { ConcreteValue } from '../values/item.js';
-import { fromTla, toTla } from '../values/set.js';
-import { withContext } from '../values/show.js';
-import { InternTable } from '../values/store.js';
+import { tlcGetValues } from '../search/tlc-runtime.js';
+import type { EngineExploration } from '../search/types.js';
+import { withContext } from '../values/context.js';
+import { fromTla, toTla } from '../values/convert.js';
+import { InternTable } from '../values/intern-table.js';
+import type { ConcreteValue } from '../values/types.js';
 import { compileActionTree } from './action-tree.js';
 import {
   type Conjunct,
@@ -26,7 +28,7 @@ import {
   MissingStateError,
   type StepExplanation,
   type ValueExplanation,
-} from './explain.js';
+} from './explainers.js';
 import {
   type ActionTree,
   byNearness,
@@ -41,7 +43,7 @@ import {
   compileQuery,
   type QueryContext,
   type QueryInputs,
-} from './question.js';
+} from './query.js';
 
 /** A state: the value of each variable of the root module. */
 export type State = { readonly [variable: string]: TlaValue };

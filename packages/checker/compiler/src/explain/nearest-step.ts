@@ -5,12 +5,14 @@
  * `\E`. Unlike TLC, the search continues past a false condition, because the rest of the path shows whether it is the
  * step that the event describes.
  */
+
 import { EvaluationError, InputError, product, type TlaValue } from '@synod/tla';
 import type { Span } from '../parse/syntax.js';
-import { type ConcreteValue, LazySet, type Value } from '../values/item.js';
-import { elementsOf, sizeOf, toTla } from '../values/set.js';
-import { evaluationContext, withContext } from '../values/show.js';
-import { type Conjunct, type Explainer, explain, inPrintOrder, type Verdict } from './explain.js';
+import { evaluationContext, withContext } from '../values/context.js';
+import { toTla } from '../values/convert.js';
+import { elementsOf, sizeOf } from '../values/primitives.js';
+import { type ConcreteValue, LazySet, type Value } from '../values/types.js';
+import { type Conjunct, type Explainer, explain, inPrintOrder, type Verdict } from './explainers.js';
 
 /** The variables that a formula reads in the current and in the next state, by index. */
 export interface VariableReads {

@@ -1,20 +1,19 @@
 import type { Config, Place as TextPlace } from '@synod/tla';
-import { getOrCompute } from '../formula/formula.js';
+import { operations } from '../builtins/table.js';
+import { getOrCompute } from '../cache.js';
+import { catchStackOverflow, errorAt } from '../parse/errors.js';
 import {
   type Application,
   boundBy,
-  catchStackOverflow,
   type Definition,
   type Expression,
-  errorAt,
   isTemporalConstruct,
   type Let,
   placeOf,
   subexpressions,
 } from '../parse/syntax.js';
 import { type Linked, liftDefinition } from '../resolve/link.js';
-import { type Level, languageOperators } from '../resolve/load-modules.js';
-import { asLambda, binderBody, lookUp } from '../resolve/look-up.js';
+import { asLambda, lookUp } from '../resolve/lookup.js';
 import {
   arityError,
   type BindingScope,
@@ -29,7 +28,8 @@ import {
   sourceName,
   unknownName,
 } from '../resolve/scope.js';
-import { operations } from '../values/builtins.js';
+import { type Level, languageOperators } from '../resolve/standard-modules.js';
+import { binderBody } from '../resolve/subexpression.js';
 import {
   builtinOperator,
   checkJunction,
@@ -47,7 +47,7 @@ import {
   type Operand,
   rejectActionInTemporal,
   requireLevel,
-} from './level.js';
+} from './rules.js';
 
 /**
  * Checks the levels of every definition, ASSUME and INSTANCE, as SANY does, and of the formulas that the cfg file

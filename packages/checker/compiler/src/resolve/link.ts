@@ -1,10 +1,10 @@
 import { counted, InputError } from '@synod/tla';
-import { getOrCompute } from '../formula/formula.js';
+import { getOrCompute } from '../cache.js';
+import { errorAt } from '../parse/errors.js';
 import {
   boundBy,
   type Definition,
   type Expression,
-  errorAt,
   type Instance,
   type Module,
   type Parameter,
@@ -14,8 +14,7 @@ import {
   type Unit,
 } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
-import { isUnsupportedOperator, standardModules, standardOperators } from './load-modules.js';
-import { asLambda, namesIn } from './look-up.js';
+import { asLambda, namesIn } from './lookup.js';
 import { declaredBy, type Overrides, override } from './override.js';
 import {
   type Constant,
@@ -35,6 +34,7 @@ import {
   sourceName,
   unknownName,
 } from './scope.js';
+import { isUnsupportedOperator, standardModules, standardOperators } from './standard-modules.js';
 
 /** A module with all its names resolved. */
 export interface Linked {

@@ -1,8 +1,8 @@
 import { type Config, counted, InputError, type Place, type Substitution } from '@synod/tla';
 import { type Expression, type Module, type Parameter, startOf } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
-import { standardModules, standardOperators } from './load-modules.js';
 import { arityOf, type Constant, callOf, type Entity, newDefinition, newScope, type Scope } from './scope.js';
+import { standardModules, standardOperators } from './standard-modules.js';
 
 /**
  * The replacements that a cfg file makes for constants and definitions. A `Config` of `@synod/tla` is one.

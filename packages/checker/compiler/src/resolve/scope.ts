@@ -1,15 +1,15 @@
 import { counted, InputError } from '@synod/tla';
-import {
-  type Application,
-  type Bound,
-  type Definition,
-  type Expression,
-  errorAt,
-  type Instance,
-  type Module,
-  type Parameter,
-  type Span,
-  type Statement,
+import { errorAt } from '../parse/errors.js';
+import type {
+  Application,
+  Bound,
+  Definition,
+  Expression,
+  Instance,
+  Module,
+  Parameter,
+  Span,
+  Statement,
 } from '../parse/syntax.js';
 import type { Modules } from './load-modules.js';
 import {
@@ -17,7 +17,7 @@ import {
   type StandardOperator,
   standardModules,
   standardOperators,
-} from './load-modules.js';
+} from './standard-modules.js';
 
 /** What a module-level name refers to. */
 export type Entity =

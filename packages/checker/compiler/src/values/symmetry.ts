@@ -1,20 +1,22 @@
-import { type TlaValue } from '@synod/tla';
-import { getOrCompute } from '../formula/formula.js';
-import { requireFunction } from './functions.js';
+import type { TlaValue } from '@synod/tla';
+import { requireFunction } from '../builtins/functions.js';
+import { requireSet } from '../builtins/sets.js';
+import { getOrCompute, lazily } from '../cache.js';
+import { fromTla, toTla } from './convert.js';
+import { fail, nowhere } from './errors.js';
+import { show } from './format.js';
+import type { WithTable } from './intern-table.js';
+import { positionIn, valueOf, wordOf } from './intern-table.js';
+import { compose, invert, type Permutation, PermutationGroup } from './permutation-group.js';
+import { elementsOf, functionOf, setOf } from './primitives.js';
 import {
   type ConcreteValue,
   type InternedValue,
   isEnumerated,
   isFunction,
   isModel,
-  lazily,
   type Value,
-} from './item.js';
-import { compose, invert, type Permutation, PermutationGroup } from './permutation-group.js';
-import { elementsOf, fromTla, functionOf, setOf, toTla } from './set.js';
-import { requireSet } from './sets.js';
-import { fail, nowhere, show } from './show.js';
-import { positionIn, valueOf, wordOf } from './store.js';
+} from './types.js';
 
 /**
  * Maps values to their images under a permutation. It starts with the moved model values, and caches every image that
@@ -59,7 +61,7 @@ interface Coset {
 export function createCanonicalizer(
   symmetry: () => Value,
   width: number,
-  withTable: <T>(work: () => T) => T,
+  withTable: WithTable,
 ): (states: Int32Array, index: number, target: Int32Array, targetAt: number) => void {
   const action = lazily(() => new GroupAction(symmetry()));
   return (states, index, target, targetAt) =>

@@ -1,12 +1,13 @@
 import { EvaluationError, InputError, key, parseValue, type TlaValue } from '@synod/tla';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { apply } from '../builtins/functions.js';
+import { functionSet, productOf, recordSet } from '../builtins/sets.js';
+import { operations } from '../builtins/table.js';
 import type { Span } from '../parse/syntax.js';
-import { operations } from './builtins.js';
-import { apply } from './functions.js';
-import type { InternedValue, Value } from './item.js';
-import { elementsOf, fromTla, setOf, toTla } from './set.js';
-import { functionSet, productOf, recordSet } from './sets.js';
-import { enterTable, InternTable, internString, valueOf, wordOf } from './store.js';
+import { fromTla, toTla } from './convert.js';
+import { enterTable, InternTable, internString, valueOf, wordOf } from './intern-table.js';
+import { elementsOf, setOf } from './primitives.js';
+import type { InternedValue, Value } from './types.js';
 
 const span: Span = { file: 'M.tla', line: 3, column: 5, endLine: 3, endColumn: 9, text: 'here' };
 let previous: InternTable;

@@ -1,8 +1,8 @@
 import { EvaluationError, key, type TlaValue } from '@synod/tla';
-import type { Engine } from '../../src/run/engine.js';
-import type { CheckOptions } from '../../src/run/explore/checks.js';
-import { exploreEngine } from '../../src/run/explore/explore-engine.js';
-import { stateKeys } from '../../src/run/explore/state-table.js';
+import type { Engine } from '../../src/engine.js';
+import type { CheckOptions } from '../../src/search/checks.js';
+import { exploreEngine } from '../../src/search/explore.js';
+import { stateKeys } from '../../src/search/state-keys.js';
 import { thrown } from './answer.js';
 import { endingOf } from './figures.js';
 import { type Behaviour, type Edge, endingText, type Judgement } from './judgement.js';

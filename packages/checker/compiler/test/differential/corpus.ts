@@ -3,7 +3,7 @@ import { EvaluationError, InputError, parseConfig } from '@synod/tla';
 import type { Tlc } from '../../../tlc/src/index.js';
 import { compileModel } from '../../src/compile.js';
 import { loadModules } from '../../src/resolve/load-modules.js';
-import { exploreEngine } from '../../src/run/explore/explore-engine.js';
+import { exploreEngine } from '../../src/search/explore.js';
 import { thrown, tlcError, told } from './answer.js';
 import { endingOf, type Figures, figuresOfRun } from './figures.js';
 import { tlcRun } from './tlc/tlc.js';

@@ -1,8 +1,8 @@
 import { type Config, InputError, key, parseConfig, type TlaValue } from '@synod/tla';
 import { compileModel } from '../../src/compile.js';
-import type { Lowered } from '../../src/formula/lower-specification.js';
+import type { Engine } from '../../src/engine.js';
+import type { Lowered } from '../../src/ir/model.js';
 import { loadModules, type Modules } from '../../src/resolve/load-modules.js';
-import type { Engine } from '../../src/run/engine.js';
 import { type Answer, thrown } from './answer.js';
 import { endedBy, judgedBy } from './behaviour.js';
 import { expressionModel } from './expressions.js';

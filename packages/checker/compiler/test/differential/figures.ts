@@ -1,4 +1,4 @@
-import type { Ending } from '../../src/run/explore/exploration.js';
+import type { Ending } from '../../src/search/types.js';
 import { thrown, told } from './answer.js';
 import type { TlcRun } from './tlc/tlc.js';
 

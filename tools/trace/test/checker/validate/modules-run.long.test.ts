@@ -24,12 +24,12 @@ function modulesRun(args: readonly string[], folder: string, run: string): reado
   return [...new Set(urls)];
 }
 
-it('validates with fewer than 135 modules, and the second time without the parser of TLA+', () =>
+it('validates with fewer than 165 modules, and the second time without the parser of TLA+', () =>
   withFolder(async (folder) => {
     const args = ['validate', 'traces/executions/paxos-forgotten-promise.ndjson', '--model', 'MCPaxosTiny'];
-    const parser = expect.stringContaining('/parse-module.js');
+    const parser = expect.stringContaining('/parse/module.js');
     const first = modulesRun(args, folder, 'first');
-    expect(first.length).toBeLessThan(135);
+    expect(first.length).toBeLessThan(165);
     expect(first).toContainEqual(parser);
     expect(modulesRun(args, folder, 'second')).not.toContainEqual(parser);
   }));

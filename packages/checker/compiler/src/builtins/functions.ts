@@ -1,0 +1,209 @@
+import { EvaluationError } from '@synod/tla';
+import { type Operations, predicate, pure } from '../builtins/operation.js';
+import type { Span } from '../parse/syntax.js';
+import { warn } from '../values/context.js';
+import { fail, requireInteger } from '../values/errors.js';
+import { show } from '../values/format.js';
+import {
+  internFunction,
+  internString,
+  internTable,
+  positionIn,
+  textOf,
+  tupleOf,
+} from '../values/intern-table.js';
+import { applyLazy, concrete, equal, forceFunction, functionOf, isIn, sizeOf } from '../values/primitives.js';
+import {
+  type ConcreteValue,
+  type InternedValue,
+  infiniteSet,
+  isFunction,
+  isString,
+  isTuple,
+  LazyFunction,
+  type Shape,
+  type Value,
+} from '../values/types.js';
+import { requireSet } from './sets.js';
+
+export function requireFunction(operator: string, value: Value, span: Span): InternedValue {
+  const f = forceFunction(value, span);
+  return isFunction(f) ? f : fail(span, `${operator} needs a function, not ${show(value)}`);
+}
+
+/** `f[argument]` */
+export function apply(f: Value, argument: Value, span: Span): Value {
+  const key = concrete(argument, span);
+  if (isFunction(f)) {
+    const index = positionIn(f.shape, key);
+    if (index >= 0) return f.items[index] as ConcreteValue;
+    checkArgument(f, key, span);
+  } else if (f instanceof LazyFunction) {
+    if (f.cache.has(key) || isIn(key, f.domain, span)) return applyLazy(f, key);
+  } else fail(span, `only a function can be applied, not ${show(f)}`);
+  return fail(span, `${show(argument)} is outside the domain of ${show(f)}`);
+}
+
+/**
+ * Fails if TLC could not compare the argument with the elements of the domain. It does not compare for tuples and
+ * records.
+ */
+function checkArgument({ shape }: InternedValue, argument: Value, span: Span): void {
+  if (shape.kind === 'general') for (const other of shape.domain) equal(other, argument, span);
+}
+
+/** `r.name` */
+export function field(f: Value, name: InternedValue, span: Span): Value {
+  if (f instanceof LazyFunction) return apply(f, name, span);
+  if (!isFunction(f)) return fail(span, `only a record has fields, not ${show(f)}`);
+  const index = positionIn(f.shape, name);
+  return index < 0
+    ? fail(span, `${show(f)} has no field ${textOf(name)}`)
+    : (f.items[index] as ConcreteValue);
+}
+
+/** The function that EXCEPT updates. It stays lazy if its domain cannot be enumerated. */
+export function updatable(value: Value, span: Span): InternedValue | LazyFunction {
+  if (value instanceof LazyFunction && !Number.isFinite(sizeOf(value.domain))) return value;
+  return requireFunction('EXCEPT', value, span);
+}
+
+/**
+ * The index of the entry that EXCEPT updates (0 for a lazy function), or -1 outside the domain, where EXCEPT changes
+ * nothing. It is an error if the argument is of a different kind than the elements of a non-empty domain.
+ */
+export function indexForUpdate(f: InternedValue | LazyFunction, argument: Value, span: Span): number {
+  if (f instanceof LazyFunction) return isIn(argument, f.domain, span) ? 0 : -1;
+  const { kind, size } = f.shape;
+  const index = positionIn(f.shape, concrete(argument, span));
+  if (index >= 0) return index;
+  if (size > 0 && kind === 'tuple' && typeof argument !== 'number')
+    fail(span, `EXCEPT needs an integer for ${show(f)}, not ${show(argument)}`);
+  if (size > 0 && kind === 'record' && !isString(argument))
+    fail(span, `EXCEPT needs a field for ${show(f)}, not ${show(argument)}`);
+  checkArgument(f, argument, span);
+  warn(span, () => `EXCEPT changes nothing: ${show(argument)} is outside the domain of ${show(f)}`);
+  return index;
+}
+
+/** The value of `@`, at the index from {@link indexForUpdate}. */
+export function itemAt(f: InternedValue | LazyFunction, index: number, argument: Value, span: Span): Value {
+  return f instanceof LazyFunction
+    ? applyLazy(f, concrete(argument, span))
+    : (f.items[index] as ConcreteValue);
+}
+
+/** A copy of the function with a new value at that index. */
+export function withItem(
+  f: InternedValue | LazyFunction,
+  index: number,
+  argument: Value,
+  value: Value,
+  span: Span,
+): Value {
+  if (f instanceof LazyFunction) {
+    const updated = concrete(argument, span);
+    return new LazyFunction(f.domain, (other) => (other === updated ? value : applyLazy(f, other)));
+  }
+  const item = concrete(value, span);
+  return f.items[index] === item ? f : internFunction(f.shape, f.items.with(index, item));
+}
+
+/** A record whose fields may be functions over infinite sets. If one cannot be evaluated, the record is lazy too. */
+export function recordWithLazyFields(shape: Shape, fields: readonly Value[], span: Span): Value {
+  try {
+    const items = fields.map((value) => concrete(value, span));
+    return internFunction(shape, items);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    return new LazyFunction(
+      internTable.values[shape.id] as InternedValue,
+      (name) => fields[positionIn(shape, name)] as Value,
+    );
+  }
+}
+
+export function requireSequence(operator: string, value: Value, span: Span): readonly ConcreteValue[] {
+  const item = forceFunction(value, span);
+  return isTuple(item) ? item.items : fail(span, `${operator} needs a sequence, not ${show(value)}`);
+}
+
+type Items = string | readonly ConcreteValue[];
+
+/** Like {@link requireSequence}, but also accepts a string. */
+function itemsOf(operator: string, value: Value, span: Span): Items {
+  return isString(value) ? textOf(value) : requireSequence(operator, value, span);
+}
+
+function sequenceOf(items: Items): InternedValue {
+  return typeof items === 'string' ? internString(items) : tupleOf(items);
+}
+
+export const functionOperations: Operations = {
+  DOMAIN: pure.unary((f, span) => {
+    if (f instanceof LazyFunction) return f.domain;
+    return internTable.values[requireFunction('DOMAIN', f, span).shape.id] as InternedValue;
+  }),
+  ':>': pure.binary((argument, value, span) =>
+    functionOf(new Map([[concrete(argument, span), value]]), span),
+  ),
+  // The left operand wins where both are defined.
+  '@@': pure.binary((left, right, span) => {
+    const values = new Map<ConcreteValue, ConcreteValue>();
+    for (const { shape, items } of [requireFunction('@@', right, span), requireFunction('@@', left, span)])
+      for (const [index, argument] of shape.domain.entries())
+        values.set(argument, items[index] as ConcreteValue);
+    return functionOf(values, span);
+  }),
+  // If several arguments have the same value, the first is taken, as CHOOSE would.
+  AntiFunction: pure.unary((f, span) => {
+    const { shape, items } = requireFunction('AntiFunction', f, span);
+    const pairs = items.map((value, index) => [value, shape.domain[index] as ConcreteValue] as const);
+    return functionOf(new Map(pairs.toReversed()), span);
+  }),
+  // A bag maps each of its elements to a positive count.
+  IsABag: predicate.unary((value, span) => {
+    const f = forceFunction(value, span);
+    return isFunction(f) && f.items.every((count) => typeof count === 'number' && count > 0);
+  }),
+  Seq: pure.unary((base, span) => {
+    const set = requireSet('Seq', base, span);
+    const has = (value: Value, at: Span): boolean =>
+      (value as InternedValue).items.every((element) => isIn(element, set, at));
+    return infiniteSet(() => `Seq(${show(set)})`, isTuple, has);
+  }),
+  Len: pure.unary((value, span) => itemsOf('Len', value, span).length),
+  '\\o': pure.binary((left, right, span) => {
+    if (isString(left) && isString(right)) return internString(textOf(left) + textOf(right));
+    return tupleOf([...requireSequence('\\o', left, span), ...requireSequence('\\o', right, span)]);
+  }),
+  Append: pure.binary((value, last, span) =>
+    tupleOf([...requireSequence('Append', value, span), concrete(last, span)]),
+  ),
+  Head: pure.unary((value, span) => {
+    const [first] = itemsOf('Head', value, span);
+    if (first === undefined) return fail(span, 'the empty sequence has no Head');
+    return typeof first === 'string' ? internString(first) : first;
+  }),
+  Tail: pure.unary((value, span) => {
+    const items = itemsOf('Tail', value, span);
+    return items.length > 0 ? sequenceOf(items.slice(1)) : fail(span, 'the empty sequence has no Tail');
+  }),
+  SubSeq: pure.ternary((value, from, to, span) => {
+    const items = itemsOf('SubSeq', value, span);
+    const start = requireInteger('SubSeq', from, span);
+    const end = requireInteger('SubSeq', to, span);
+    if (start > end) return sequenceOf(items.slice(0, 0));
+    if (start >= 1 && end <= items.length) return sequenceOf(items.slice(start - 1, end));
+    return fail(span, `SubSeq from ${start} to ${end} is outside ${show(value)}`);
+  }),
+  SelectSeq: {
+    run: (value: Value, test: (element: Value) => boolean, span: Span) => {
+      const items = itemsOf('SelectSeq', value, span);
+      const elements = typeof items === 'string' ? items.split('').map(internString) : items;
+      return tupleOf(elements.filter((element) => test(element)));
+    },
+    arities: [0, 1],
+    takesPredicates: true,
+  },
+};

@@ -1,0 +1,151 @@
+import { type TlaValue, whyUnreadable } from '@synod/tla';
+import { effectful, effectfulPredicate, type Operations, pure } from '../builtins/operation.js';
+import { unsupportedAt } from '../parse/errors.js';
+import type { Span } from '../parse/syntax.js';
+import { nodeProcess } from '../platform.js';
+import { warn } from '../values/context.js';
+import { fromTla } from '../values/convert.js';
+import { fail, requireString } from '../values/errors.js';
+import { formatValue, show } from '../values/format.js';
+import { internString, textOf, tupleOf } from '../values/intern-table.js';
+import { concrete } from '../values/primitives.js';
+import { type ConcreteValue, isEnumerated, isModel, isString, isTuple, type Value } from '../values/types.js';
+import { apply, requireSequence } from './functions.js';
+
+/** The text of `ToJson(value)`: tuples and sets are arrays, other functions objects, and model values strings. */
+function jsonOf(value: Value, span: Span): string {
+  const item = concrete(value, span);
+  if (typeof item !== 'object') return String(item);
+  if (isString(item) || isModel(item)) return JSON.stringify(textOf(item));
+  const texts = item.items.map((element) => jsonOf(element, span));
+  if (isEnumerated(item) || isTuple(item)) return `[${texts.join(',')}]`;
+  const keys = item.shape.domain.map((element) =>
+    JSON.stringify(isString(element) ? textOf(element) : formatValue(element)),
+  );
+  return `{${texts.map((text, index) => `${keys[index]}:${text}`).join(',')}}`;
+}
+
+function parseJson(text: string, file: Value, span: Span): ConcreteValue {
+  const checked = (_key: string, json: unknown): unknown => {
+    if (json === null) fail(span, `${show(file)} has a null, for which TLA+ has no value`);
+    if (typeof json !== 'number') return json;
+    // TLC truncates the fraction, and keeps the low 32 bits.
+    const truncated = json | 0;
+    if (truncated !== json) warn(span, () => `TLA+ has no ${json} here: it is ${truncated}, as for TLC`);
+    return truncated;
+  };
+  try {
+    return fromTla(JSON.parse(text, checked) as TlaValue, span);
+  } catch (error) {
+    if (error instanceof SyntaxError) fail(span, `${show(file)} is not JSON: ${error.message}`);
+    throw error;
+  }
+}
+
+type FileSystem = typeof import('node:fs');
+
+function files(span: Span): FileSystem {
+  const found = nodeProcess?.getBuiltinModule('node:fs');
+  if (found === undefined) throw unsupportedAt('reading and writing files in a browser', span);
+  return found;
+}
+
+function read(operator: string, file: Value, span: Span): string {
+  const name = requireString(operator, file, span);
+  try {
+    return files(span).readFileSync(name, 'utf8');
+  } catch (error) {
+    return fail(span, `${operator} cannot read ${name}: ${whyUnreadable(error)}`);
+  }
+}
+
+function write(operator: string, file: Value, text: string, span: Span, flag = 'w'): true {
+  const name = requireString(operator, file, span);
+  const { mkdirSync, writeFileSync } = files(span);
+  try {
+    const directory = name.slice(0, Math.max(name.lastIndexOf('/'), 0));
+    if (directory !== '') mkdirSync(directory, { recursive: true });
+    writeFileSync(name, text, { flag });
+    return true;
+  } catch (error) {
+    return fail(span, `${operator} cannot write ${name}: ${whyUnreadable(error)}`);
+  }
+}
+
+function jsonLines(operator: string, values: Value, span: Span): string {
+  const lines = requireSequence(operator, values, span).map((value) => `${jsonOf(value, span)}\n`);
+  return lines.join('');
+}
+
+/** Reports success or failure in the record format of IOUtils. */
+function outcome(work: () => string): Value {
+  try {
+    return fromTla({ exitValue: 0, stdout: work(), stderr: '' });
+  } catch (error) {
+    return fromTla({ exitValue: 1, stdout: '', stderr: (error as Error).message });
+  }
+}
+
+export const fileOperations: Operations = {
+  ToJson: pure.unary((value, span) => internString(jsonOf(value, span))),
+  // Like ToJson, but a tuple becomes an object with the keys 0, 1 and so on.
+  ToJsonObject: pure.unary((value, span) => {
+    const item = concrete(value, span);
+    if (!isTuple(item)) return internString(jsonOf(item, span));
+    const fields = item.items.map((field, index) => `"${index}":${jsonOf(field, span)}`);
+    return internString(`{${fields.join(',')}}`);
+  }),
+  IOEnv: pure.nullary(() => fromTla({ ...nodeProcess?.env } as TlaValue)),
+  // Input files are assumed not to change during a search.
+  JsonDeserialize: pure.unary((file, span) => parseJson(read('JsonDeserialize', file, span), file, span)),
+  ndJsonDeserialize: pure.unary((file, span) => {
+    const lines = read('ndJsonDeserialize', file, span).split('\n');
+    return tupleOf(lines.filter((line) => line.trim() !== '').map((line) => parseJson(line, file, span)));
+  }),
+  JsonSerialize: effectfulPredicate.binary((file, value, span) => {
+    return write('JsonSerialize', file, jsonOf(value, span), span);
+  }),
+  ndJsonSerialize: effectfulPredicate.binary((file, values, span) => {
+    return write('ndJsonSerialize', file, jsonLines('ndJsonSerialize', values, span), span);
+  }),
+  // Writes a string, or one line of JSON for each value of a sequence.
+  Serialize: effectful.ternary((value, file, options, span) => {
+    const option = (name: string): Value => apply(options, internString(name), span);
+    const format = requireString('Serialize', option('format'), span);
+    const openOptions = requireSequence('Serialize', option('openOptions'), span);
+    const open = new Set(openOptions.map((name) => requireString('Serialize', name, span)));
+    const flag = open.has('APPEND') ? 'a' : open.has('CREATE_NEW') ? 'wx' : 'w';
+    if (format === 'NDJSON') return write('Serialize', file, jsonLines('Serialize', value, span), span, flag);
+    if (format !== 'TXT') return fail(span, `Serialize has the formats "TXT" and "NDJSON", not "${format}"`);
+    return outcome(() => {
+      write('Serialize', file, requireString('Serialize', value, span), span, flag);
+      return '';
+    });
+  }),
+  Deserialize: effectful.binary((file, _options, span) => outcome(() => read('Deserialize', file, span))),
+  // Appends a line, in which `%1$s`, or the first `%s`, stands for the first value.
+  CSVWrite: effectfulPredicate.ternary((template, values, file, span) => {
+    const texts = requireSequence('CSVWrite', values, span).map((value) => formatValue(value));
+    let next = 0;
+    const line = requireString('CSVWrite', template, span).replace(
+      /%(?:%|(?:(\d+)\$)?s)/g,
+      (placeholder, index) =>
+        placeholder === '%%' ? '%' : (texts[index === undefined ? next++ : Number(index) - 1] ?? 'null'),
+    );
+    return write('CSVWrite', file, `${line}\n`, span, 'a');
+  }),
+  // One record of strings for each line. Empty if the file does not exist.
+  CSVRead: effectful.ternary((columns, delimiter, file, span) => {
+    const names = requireSequence('CSVRead', columns, span).map((name) =>
+      requireString('CSVRead', name, span),
+    );
+    const separator = new RegExp(requireString('CSVRead', delimiter, span));
+    if (!files(span).existsSync(requireString('CSVRead', file, span))) return tupleOf([]);
+    const lines = read('CSVRead', file, span).split(/\r?\n/);
+    if (lines.at(-1) === '') lines.pop();
+    const rows = lines.map((line) => line.split(separator));
+    return fromTla(
+      rows.map((row) => Object.fromEntries(names.map((name, column) => [name, row[column] ?? '']))),
+    );
+  }),
+};

@@ -1,0 +1,315 @@
+import { randomNumbers } from '@synod/spec';
+import { effectful, type Operations, predicate, pure } from '../builtins/operation.js';
+import { getOrCompute, lazily } from '../cache.js';
+import type { Span } from '../parse/syntax.js';
+import { fail, requireInteger } from '../values/errors.js';
+import { show } from '../values/format.js';
+import {
+  integersFrom,
+  internFunction,
+  internTable,
+  shapeOn,
+  sortedSet,
+  textOf,
+  tupleOf,
+} from '../values/intern-table.js';
+import {
+  concrete,
+  elementsOf,
+  equal,
+  insert,
+  isIn,
+  maxEnumeratedSize,
+  multiplySizes,
+  setOf,
+  sizeOf,
+} from '../values/primitives.js';
+import {
+  type ConcreteValue,
+  type InternedValue,
+  integers,
+  isEnumerated,
+  isFunction,
+  LazySet,
+  naturals,
+  type Value,
+} from '../values/types.js';
+
+export function requireSet(operator: string, value: Value, span: Span): InternedValue | LazySet {
+  if (isEnumerated(value) || value instanceof LazySet) return value;
+  return fail(span, `${operator} needs a set, not ${show(value)}`);
+}
+
+/** Whether a set exceeds the enumeration limit, or may be infinite. */
+function isTooLarge(set: Value): boolean {
+  return !(sizeOf(set) <= maxEnumeratedSize);
+}
+
+/**
+ * A lazy set that is derived from others. It is enumerated only if none of them is too large.
+ *
+ * @param inheritsInfinity whether it is infinite if one of them is
+ */
+function derivedSet(
+  sets: readonly Value[],
+  inheritsInfinity: boolean,
+  description: Omit<LazySet['description'], 'size' | 'enumerate'> & {
+    readonly enumerate: () => readonly ConcreteValue[];
+  },
+  span: Span,
+): LazySet {
+  const size = (): number => {
+    if (inheritsInfinity && sets.some((set) => sizeOf(set) === Infinity)) return Infinity;
+    return sets.some(isTooLarge)
+      ? Number.NaN
+      : (derived.enumerated ??= setOf(description.enumerate(), span)).items.length;
+  };
+  const derived: LazySet = new LazySet({ ...description, size });
+  return derived;
+}
+
+/** `{x \in set : holds(x)}`. Filtering a lazy set gives a lazy set. */
+export function filterOf(
+  set: Value,
+  holds: (element: Value) => boolean,
+  span: Span,
+  name: () => string = () => `a part of ${show(set)}`,
+  inheritsInfinity = false,
+): Value {
+  if (set instanceof LazySet) {
+    const enumerate = (): readonly ConcreteValue[] => elementsOf(set, span).filter(holds);
+    const has = (value: Value, at: Span): boolean => isIn(value, set, at) && holds(value);
+    return derivedSet([set], inheritsInfinity, { name, has, enumerate }, span);
+  }
+  const elements = elementsOf(set, span);
+  const kept = elements.filter(holds);
+  return kept.length === elements.length ? set : sortedSet(kept);
+}
+
+/**
+ * `UNION {A, B}` and `UNION {e : x \in S}`. A membership test does not enumerate lazy parts.
+ *
+ * @param testOrder the parts in the order in which membership is tested
+ */
+export function unionOfParts(
+  parts: readonly Value[],
+  span: Span,
+  name: () => string = () => `UNION of ${parts.length} sets, each to be asked`,
+  testOrder: readonly Value[] = parts,
+): Value {
+  for (const part of parts) requireSet('UNION', part, span);
+  const enumerate = (): readonly ConcreteValue[] => parts.flatMap((part) => elementsOf(part, span));
+  if (parts.every(isEnumerated)) return setOf(enumerate(), span);
+  const has = (value: Value, at: Span): boolean => testOrder.some((part) => isIn(value, part, at));
+  return derivedSet(parts, true, { name, has, enumerate, parts }, span);
+}
+
+/** `left \cup right` */
+function union(left: Value, right: Value, span: Span): Value {
+  if (left === right && isEnumerated(left)) return left;
+  const parts = [requireSet('\\cup', left, span), requireSet('\\cup', right, span)];
+  // TLC tests the enumerated operand first.
+  const testOrder = isEnumerated(right) ? parts.toReversed() : parts;
+  return unionOfParts(parts, span, () => parts.map(show).join(' \\cup '), testOrder);
+}
+
+/** `set \cup {value}` */
+export function addElement(set: Value, value: Value, span: Span): Value {
+  const element = concrete(value, span);
+  return isEnumerated(set) ? insert(set, element, span) : union(set, sortedSet([element]), span);
+}
+
+/** `left \subseteq right` */
+function isSubsetOf(left: Value, right: Value, span: Span): boolean {
+  const a = requireSet('\\subseteq', left, span);
+  const b = requireSet('\\subseteq', right, span);
+  if (a === b) return true;
+  if (a instanceof LazySet && b instanceof LazySet) {
+    const { bounds, powersetOf } = a.description;
+    const isConvex = b === naturals || b === integers || b.description.bounds !== undefined;
+    if (bounds !== undefined && isConvex) return isIn(bounds.low, b, span) && isIn(bounds.high, b, span);
+    if (powersetOf !== undefined && b.description.powersetOf !== undefined)
+      return isSubsetOf(powersetOf, b.description.powersetOf, span);
+  }
+  for (const element of elementsOf(a, span)) if (!isIn(element, b, span)) return false;
+  return true;
+}
+
+/** `left..right`. @param maxEagerSize larger intervals are lazy */
+export function interval(left: Value, right: Value, span: Span, maxEagerSize = 64): Value {
+  const low = requireInteger('..', left, span);
+  const high = requireInteger('..', right, span);
+  const count = Math.max(0, high - low + 1);
+  if (count <= maxEagerSize)
+    return getOrCompute(internTable.intervals, low * 128 + count, () => sortedSet(integersFrom(low, count)));
+  return new LazySet({
+    name: () => `${low}..${high}`,
+    size: () => count,
+    isComparable: (value) => typeof value === 'number',
+    has: (value) => (value as number) >= low && (value as number) <= high,
+    enumerate: () => integersFrom(low, count),
+    random: () => low + randomBelow(count),
+    ...(count > 0 && { bounds: { low, high } }),
+  });
+}
+
+/**
+ * The set of functions with one domain, in which each argument has its own range.
+ *
+ * @param kind the kind of functions that are comparable with its elements, or 'general' if all are
+ * @param rangesOf the range for each argument, in the order of the domain
+ */
+function functionsInto(
+  name: () => string,
+  kind: InternedValue['shape']['kind'],
+  rangesOf: () => ReadonlyMap<ConcreteValue, Value>,
+  span: Span,
+): LazySet {
+  const ranges = lazily(rangesOf);
+  const domain = lazily(() => sortedSet([...ranges().keys()]));
+  const sets = lazily(() => [...ranges().values()]);
+  return new LazySet({
+    name,
+    size: () => sets().reduce<number>((size, set) => (size === 0 ? 0 : multiplySizes(size, sizeOf(set))), 1),
+    isComparable: (value) =>
+      isFunction(value) && (kind === 'general' || value.shape.kind === kind || value.items.length === 0),
+    has: (value, at) => {
+      const { shape, items } = value as InternedValue;
+      const hasDomain = equal(internTable.values[shape.id] as InternedValue, domain(), at);
+      return hasDomain && items.every((item, index) => isIn(item, sets()[index] as Value, at));
+    },
+    enumerate: () => {
+      let all: ConcreteValue[][] = [[]];
+      for (const set of sets()) {
+        const elements = elementsOf(set, span);
+        all = all.flatMap((start) => elements.map((element) => [...start, element]));
+      }
+      return all.map((values) => internFunction(shapeOn(domain()), values));
+    },
+    ranges,
+    random: () => {
+      const values = sets().map((set) => randomElement(set, span));
+      return internFunction(shapeOn(domain()), values);
+    },
+  });
+}
+
+/** `A \X B \X …` */
+export function productOf(factors: readonly Value[], span: Span): Value {
+  const sets = factors.map((factor, index) => [index + 1, requireSet('\\X', factor, span)] as const);
+  const name = (): string => factors.map(show).join(' \\X ');
+  return functionsInto(name, 'tuple', () => new Map(sets), span);
+}
+
+/** `[domain -> range]` */
+export function functionSet(domain: Value, range: Value, span: Span): Value {
+  const from = requireSet('[S -> T]', domain, span);
+  const to = requireSet('[S -> T]', range, span);
+  const name = (): string => `[${show(from)} -> ${show(to)}]`;
+  const sets = (): [ConcreteValue, Value][] =>
+    elementsOf(concrete(from, span), span).map((argument) => [argument, to]);
+  return functionsInto(name, 'general', () => new Map(sets()), span);
+}
+
+/** `[a : S, b : T]`, given the sorted field names and their sets. */
+export function recordSet(names: readonly InternedValue[], values: readonly Value[], span: Span): Value {
+  const sets = names.map(
+    (name, index) => [name, requireSet('[a : S]', values[index] as Value, span)] as const,
+  );
+  const name = (): string => `[${sets.map(([field, set]) => `${textOf(field)} : ${show(set)}`).join(', ')}]`;
+  return functionsInto(name, 'record', () => new Map(sets), span);
+}
+
+/** The seed is fixed, so that results are reproducible. */
+const random = randomNumbers(1);
+
+function randomBelow(end: number): number {
+  return Math.floor(random() * end);
+}
+
+/** The sampler of a set that is too large to enumerate, if it has one. */
+function samplerOf(set: Value): LazySet['description']['random'] {
+  return set instanceof LazySet && set.description.size() > maxEnumeratedSize
+    ? set.description.random
+    : undefined;
+}
+
+/** `RandomElement(set)` */
+function randomElement(set: Value, span: Span): ConcreteValue {
+  const sample = samplerOf(set);
+  if (sample !== undefined) return sample();
+  const elements = elementsOf(set, span);
+  return elements[randomBelow(elements.length)] ?? fail(span, 'nothing can be taken from an empty set');
+}
+
+export const setOperations: Operations = {
+  '\\subseteq': predicate.binary(isSubsetOf),
+  '\\cup': pure.binary(union),
+  // Filters the operand that can be enumerated by membership in the other.
+  '\\cap': pure.binary((left, right, span) => {
+    const a = requireSet('\\cap', left, span);
+    const b = requireSet('\\cap', right, span);
+    const [from, other] = a instanceof LazySet && (isEnumerated(b) || isTooLarge(a)) ? [b, a] : [a, b];
+    const name = (): string => `${show(from)} \\cap ${show(other)}`;
+    return filterOf(from, (element) => isIn(element, other, span), span, name);
+  }),
+  '\\': pure.binary((left, right, span) => {
+    const from = requireSet('\\', left, span);
+    const removed = requireSet('\\', right, span);
+    const name = (): string => `${show(from)} \\ ${show(removed)}`;
+    return filterOf(from, (element) => !isIn(element, removed, span), span, name, isEnumerated(removed));
+  }),
+  SUBSET: pure.unary((base, span) => {
+    const set = requireSet('SUBSET', base, span);
+    return new LazySet({
+      name: () => `SUBSET ${show(set)}`,
+      size: () => {
+        const size = sizeOf(set);
+        return size < Infinity ? Math.min(2 ** size, Number.MAX_VALUE) : size;
+      },
+      powersetOf: set,
+      has: (value, at) => isSubsetOf(requireSet('\\in SUBSET', value, at), set, at),
+      enumerate: () => {
+        const elements = (concrete(set, span) as InternedValue).items;
+        // In TLC's order: by size, then by element.
+        const subsets: (readonly ConcreteValue[])[] = [[]];
+        for (const subset of subsets)
+          for (let i = elements.indexOf(subset.at(-1) as ConcreteValue) + 1; i < elements.length; i++)
+            subsets.push([...subset, elements[i] as ConcreteValue]);
+        return subsets.map(sortedSet);
+      },
+      random: () =>
+        setOf(
+          elementsOf(set, span).filter(() => randomBelow(2) === 1),
+          span,
+        ),
+    });
+  }),
+  UNION: pure.unary((sets, span) => unionOfParts(elementsOf(requireSet('UNION', sets, span), span), span)),
+  '..': pure.binary(interval),
+  SetToSeq: pure.unary((set, span) => tupleOf(elementsOf(set, span))),
+  Cardinality: pure.unary((set, span) => {
+    const size = sizeOf(requireSet('Cardinality', set, span));
+    // The size is unknown until the set is enumerated.
+    if (Number.isNaN(size)) return elementsOf(set, span).length;
+    return size > 0x7fffffff ? fail(span, `${show(set)} is not a finite set that can be counted`) : size;
+  }),
+  IsFiniteSet: predicate.unary((set, span) => {
+    const size = sizeOf(requireSet('IsFiniteSet', set, span));
+    return Number.isNaN(size)
+      ? fail(span, `whether ${show(set)} is finite cannot be told`)
+      : size !== Infinity;
+  }),
+  RandomElement: effectful.unary(randomElement),
+  // A set that is too large to enumerate is sampled.
+  RandomSubset: effectful.binary((count, set, span) => {
+    if (typeof count !== 'number' || count < 0)
+      return fail(span, `RandomSubset needs a number from 0 on, not ${show(count)}`);
+    const elements =
+      samplerOf(set) !== undefined && count < maxEnumeratedSize ? undefined : elementsOf(set, span);
+    const size = Math.min(count, elements?.length ?? count);
+    const drawn = new Set<ConcreteValue>();
+    while (drawn.size < size) drawn.add(elements?.[randomBelow(elements.length)] ?? randomElement(set, span));
+    return setOf([...drawn], span);
+  }),
+};

@@ -1,0 +1,104 @@
+import { type Operation, predicate, pure } from '../builtins/operation.js';
+import type { Span } from '../parse/syntax.js';
+import { queryOperations } from '../plan/query/operators.js';
+import { fail, overflow, requireInteger } from '../values/errors.js';
+import { show } from '../values/format.js';
+import { sortedSet, textOf } from '../values/intern-table.js';
+import { elementsOf, equal, isIn } from '../values/primitives.js';
+import { anything, type InternedValue, integers, naturals, strings, type Value } from '../values/types.js';
+import { combinatorialOperations } from './combinatorics.js';
+import { apply, functionOperations } from './functions.js';
+import { fileOperations } from './io.js';
+import { setOperations } from './sets.js';
+import { tlcOperations } from './tlc.js';
+
+/** Returns a Boolean value, and fails for any other. */
+export function truth(value: Value, span: Span): boolean {
+  return typeof value === 'boolean' ? value : fail(span, `TRUE or FALSE is needed here, not ${show(value)}`);
+}
+
+function arithmetic(symbol: string, compute: (a: number, b: number, span: Span) => number): Operation {
+  return pure.binary((left, right, span) => {
+    const a = requireInteger(symbol, left, span);
+    const b = requireInteger(symbol, right, span);
+    const result = compute(a, b, span);
+    // `| 0` also normalizes -0.
+    return result === (result | 0) ? result | 0 : overflow(`${a} ${symbol} ${b}`, span);
+  });
+}
+
+function comparison(symbol: string, holds: (a: number, b: number) => boolean): Operation {
+  return predicate.binary((left, right, span) =>
+    holds(requireInteger(symbol, left, span), requireInteger(symbol, right, span)),
+  );
+}
+
+type FoldStep = (element: Value, accumulator: Value) => Value;
+
+/** Folds over the elements of a set, in order. */
+function foldSet(step: FoldStep, base: Value, set: Value, span: Span): Value {
+  return elementsOf(set, span).reduce<Value>((accumulator, element) => step(element, accumulator), base);
+}
+
+/** The operators of the language and of the standard modules, by the names that the parser gives them. */
+export const operations: ReadonlyMap<string, Operation> = new Map(
+  Object.entries({
+    ...setOperations,
+    ...functionOperations,
+    ...combinatorialOperations,
+    ...tlcOperations,
+    ...fileOperations,
+    BOOLEAN: pure.nullary(() => sortedSet([false, true])),
+    STRING: pure.nullary(() => strings),
+    Nat: pure.nullary(() => naturals),
+    Int: pure.nullary(() => integers),
+    Any: pure.nullary(() => anything),
+    // Not a TLA+ operator: the planner substitutes it for a read of an unassigned variable.
+    'unassigned variable': pure.unary((name, span) =>
+      fail(span, `${textOf(name as InternedValue)} is used before it has been given a value`),
+    ),
+    '~': predicate.unary((value, span) => !truth(value, span)),
+    '=>': predicate.binary((left, right, span) => !truth(left, span) || truth(right, span)),
+    '<=>': predicate.binary((left, right, span) => truth(left, span) === truth(right, span)),
+    '=': predicate.binary(equal),
+    '#': predicate.binary((left, right, span) => !equal(left, right, span)),
+    '\\in': predicate.binary(isIn),
+    '\\notin': predicate.binary((value, set, span) => !isIn(value, set, span)),
+    '<': comparison('<', (a, b) => a < b),
+    '>': comparison('>', (a, b) => a > b),
+    '<=': comparison('<=', (a, b) => a <= b),
+    '>=': comparison('>=', (a, b) => a >= b),
+    '+': arithmetic('+', (a, b) => a + b),
+    '-': arithmetic('-', (a, b) => a - b),
+    '*': arithmetic('*', (a, b) => a * b),
+    '-.': pure.unary((value, span) => {
+      const number = requireInteger('-', value, span);
+      return number === -0x80000000 ? overflow(`0 - ${number}`, span) : 0 - number;
+    }),
+    '\\div': arithmetic('\\div', (a, b, span) =>
+      b === 0 ? fail(span, `${a} \\div 0 has no value`) : Math.floor(a / b),
+    ),
+    '%': arithmetic('%', (a, b, span) =>
+      b <= 0 ? fail(span, `the right side of % must be above 0, not ${b}`) : ((a % b) + b) % b,
+    ),
+    '^': arithmetic('^', (a, b, span) => {
+      if (b < 0) fail(span, `the exponent must not be negative: ${b}`);
+      return a === 0 && b === 0 ? fail(span, '0^0 has no value') : a ** b;
+    }),
+    '&': arithmetic('&', (a, b) => a & b),
+    shiftR: arithmetic('shiftR', (a, b) => (a >>> b) | 0),
+    FoldSet: { run: foldSet, arities: [2, 0, 0] },
+    // Folds over the values of a function at these arguments.
+    FoldFunctionOnSet: {
+      run: (step: FoldStep, base: Value, of: Value, set: Value, span: Span) =>
+        foldSet((argument, accumulator) => step(apply(of, argument, span), accumulator), base, set, span),
+      arities: [2, 0, 0, 0],
+    },
+    ...Object.fromEntries(
+      queryOperations.map(([name, run]): [string, Operation] => [
+        name,
+        { run, arities: new Array<number>(run.length).fill(0), hasEffects: true },
+      ]),
+    ),
+  }),
+);

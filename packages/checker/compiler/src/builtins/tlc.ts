@@ -1,0 +1,150 @@
+import { EvaluationError, key, type Place } from '@synod/tla';
+import { effectful, effectfulPredicate, type Operations, predicate, pure } from '../builtins/operation.js';
+import { unsupportedAt } from '../parse/errors.js';
+import { placeOf, type Span } from '../parse/syntax.js';
+import { evaluationContext, warn } from '../values/context.js';
+import { fromTla, toTla } from '../values/convert.js';
+import { fail, requireString } from '../values/errors.js';
+import { formatValue, show } from '../values/format.js';
+import {
+  internFunction,
+  internModelValue,
+  internString,
+  shapeOn,
+  sortedSet,
+  textOf,
+  tupleOf,
+} from '../values/intern-table.js';
+import { concrete, elementsOf, functionOf, setOf } from '../values/primitives.js';
+import {
+  type ConcreteValue,
+  InternedValue,
+  isEnumerated,
+  isString,
+  LazySet,
+  type Value,
+} from '../values/types.js';
+import { requireSequence } from './functions.js';
+
+/** A failed Assert. It is a violation that the specification itself reports, and not an ordinary evaluation error. */
+export class FailedAssertion extends EvaluationError {
+  readonly assertion: string;
+
+  constructor(message: string, place: Place) {
+    super(`Assert: ${message}`, place);
+    this.assertion = message;
+  }
+}
+
+/** The value of a `TLCSet` register, if it has been set. */
+function readRegister(name: Value, span: Span): Value | undefined {
+  const known = evaluationContext.registers.get(key(toTla(name, span)));
+  return known === undefined ? undefined : fromTla(known, span);
+}
+
+/** `TLCGet("all")`: maps each numbered register to the sequence of its values in all workers, of which there is one. */
+function allRegisters(span: Span): Value {
+  const numbered = [...evaluationContext.registers].filter(([name]) => /^\d+$/.test(name));
+  return functionOf(new Map(numbered.map(([name, value]) => [Number(name), fromTla([value], span)])), span);
+}
+
+/**
+ * The full text of a value. A lazy interval is printed as `a..b`, but an enumerated set does not record that it was an
+ * interval.
+ */
+function printedText(value: Value, span: Span): string {
+  const isInterval = value instanceof LazySet && /^-?\d+\.\.-?\d+$/.test(value.description.name());
+  return formatValue(isInterval ? value : concrete(value, span));
+}
+
+function hasInterval(value: ConcreteValue): boolean {
+  if (typeof value !== 'object') return false;
+  const isInterval = isEnumerated(value) && value.items.length > 0 && !Number.isNaN(shapeOn(value).low);
+  return isInterval || value.items.some(hasInterval);
+}
+
+/** The operators of the modules TLC and TLCExt, and a few related ones. */
+export const tlcOperations: Operations = {
+  // A construct that TLC supports and this checker does not.
+  unsupported: pure.unary((what, span) => {
+    throw unsupportedAt(isString(what) ? textOf(what) : show(what), span);
+  }),
+  // An evaluation error that the compiler inserts.
+  fail: pure.unary((message, span) => fail(span, requireString('fail', message, span))),
+  Assert: predicate.binary((value, message, span) => {
+    if (value === true) return true;
+    if (value !== false) fail(span, `Assert needs TRUE or FALSE, not ${show(value)}`);
+    throw new FailedAssertion(isString(message) ? textOf(message) : show(message), placeOf(span));
+  }),
+  // Prints on every evaluation, as TLC does.
+  PrintT: effectfulPredicate.unary((value, span) => {
+    evaluationContext.print?.(printedText(value, span));
+    return true;
+  }),
+  Print: effectful.binary((shown, value, span) => {
+    evaluationContext.print?.(`${printedText(shown, span)}  ${printedText(value, span)}`);
+    return value;
+  }),
+  TLCGet: effectful.unary((name, span) => {
+    const known = readRegister(name, span);
+    if (known !== undefined) return known;
+    if (!isString(name)) return fail(span, `TLCGet(${show(name)}): nothing was put there by TLCSet`);
+    const statistic = evaluationContext.tlcGet?.(textOf(name));
+    if (typeof statistic === 'number' && textOf(name) === 'level' && evaluationContext.isPrimed === true)
+      return statistic + 1;
+    if (statistic !== undefined) return fromTla(statistic, span);
+    if (textOf(name) === 'all' && evaluationContext.tlcGet !== undefined) return allRegisters(span);
+    // Specifications with `A \cdot B` ask whether TLC was started with what it needs for that.
+    if (textOf(name) === '-Dtlc2.tool.impl.Tool.cdot') return internString('true');
+    throw unsupportedAt(`\`TLCGet(${show(name)})\` in this place`, span);
+  }),
+  TLCGetOrDefault: effectful.binary((name, value, span) => readRegister(name, span) ?? value),
+  TLCSet: effectfulPredicate.binary((name, value, span) => {
+    evaluationContext.registers.set(key(toTla(name, span)), toTla(value, span));
+    return true;
+  }),
+  TLCEval: pure.unary(concrete),
+  TLCModelValue: pure.unary((name, span) => internModelValue(requireString('TLCModelValue', name, span))),
+  JavaTime: effectful.nullary(() => Math.floor(Date.now() / 1000) % 0x80000000),
+  // The bijections from a set onto itself.
+  Permutations: pure.unary((set, span) => {
+    const elements = elementsOf(set, span);
+    if (elements.length > 9) fail(span, `${show(set)} has too many permutations`);
+    let orders: ConcreteValue[][] = [[]];
+    for (const last of elements)
+      orders = orders.flatMap((order) => [last, ...order].map((_, index) => order.toSpliced(index, 0, last)));
+    const shape = shapeOn(sortedSet(elements));
+    const functions = orders.map((order) => internFunction(shape, order));
+    return setOf(functions, span);
+  }),
+  // Insertion sort, as in TLC.
+  SortSeq: {
+    run: (value: Value, before: (a: Value, b: Value) => boolean, span: Span) => {
+      const sorted: ConcreteValue[] = [];
+      for (const element of requireSequence('SortSeq', value, span))
+        sorted.splice(sorted.findLastIndex((other) => !before(element, other)) + 1, 0, element);
+      return tupleOf(sorted);
+    },
+    arities: [0, 2],
+    takesPredicates: true,
+  },
+  ToString: pure.unary((value, span) => {
+    if (value instanceof InternedValue && hasInterval(value))
+      warn(span, () => `TLC may write the integers in ${show(value)} as an interval, a..b`);
+    return internString(printedText(value, span));
+  }),
+  atoi: pure.unary((text, span) => {
+    const number = isString(text) && /^[+-]?\d+$/.test(textOf(text)) ? Number(textOf(text)) : Number.NaN;
+    if (number === (number | 0)) return number;
+    return fail(span, `atoi needs the text of an integer, not ${show(text)}`);
+  }),
+  // The position of the n-th of m points on a circle.
+  NodeOfRingNetwork: {
+    run: (cx: Value, cy: Value, r: Value, n: Value, m: Value) => {
+      const angle = (2 * Math.PI * Number(n)) / Number(m);
+      const x = Math.trunc(Number(cx) + Number(r) * Math.cos(angle));
+      return fromTla({ x, y: Math.trunc(Number(cy) + Number(r) * Math.sin(angle)) });
+    },
+    arities: [0, 0, 0, 0, 0],
+  },
+};

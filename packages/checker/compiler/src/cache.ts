@@ -1,0 +1,23 @@
+interface Cache<K, V> {
+  readonly get: (key: K) => V | undefined;
+  readonly set: (key: K, value: V) => unknown;
+}
+
+/**
+ * Returns the cached value for a key, computing it on first use. @param provisional returned to recursive calls during
+ * the computation
+ */
+export function getOrCompute<K, V>(cache: Cache<K, V>, key: K, compute: () => V, provisional?: V): V {
+  const found = cache.get(key);
+  if (found !== undefined) return found;
+  if (provisional !== undefined) cache.set(key, provisional);
+  const value = compute();
+  cache.set(key, value);
+  return value;
+}
+
+/** Returns a thunk that evaluates on its first call, and caches the result. */
+export function lazily<T>(evaluate: () => T): () => T {
+  let value: T | undefined;
+  return () => (value ??= evaluate());
+}

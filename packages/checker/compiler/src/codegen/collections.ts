@@ -1,0 +1,239 @@
+import { builtin, constant, type Formula, type FormulaBound, splitBounds } from '../ir/formula.js';
+import { subformulas } from '../ir/traverse.js';
+import { declareLocal } from './definitions.js';
+import { arrayCode, asConcrete, asValue, type CodeWriter, type Render } from './writer.js';
+
+export function elementsCode(w: CodeWriter, set: Formula): string {
+  return w.call('elementsOf', w.value(set), set.span);
+}
+
+/** One expression for each bound name or tuple pattern: the set that it ranges over. */
+export function boundSetsCode(
+  w: CodeWriter,
+  bounds: readonly FormulaBound[],
+  render: Render,
+): readonly string[] {
+  return bounds.flatMap(({ set, locals, tuple }) => {
+    const code = w.temporary(render(w, set), 's');
+    return tuple ? [code] : locals.map(() => code);
+  });
+}
+
+function bindElement(w: CodeWriter, { locals, tuple, span }: FormulaBound, element: string): void {
+  const items = tuple && w.temporary(w.call('elementsOfTuple', element, String(locals.length), span));
+  for (const [index, local] of locals.entries())
+    w.push(`const ${declareLocal(w, local)} = ${items === false ? element : `${items}[${index}]`};`);
+}
+
+/**
+ * Writes nested loops over the bounds in TLC's order: the sets are evaluated first, and the first name varies fastest.
+ *
+ * @param write receives the innermost element, and a label with which `break` leaves all the loops
+ */
+export function writeLoops(
+  w: CodeWriter,
+  bounds: readonly FormulaBound[],
+  write: (element: string, label: string) => void,
+): void {
+  const lists = boundSetsCode(w, bounds, elementsCode);
+  const label = w.fresh('loop');
+  let element = '';
+  w.push(`${label}: {`);
+  for (const [position, bound] of [...splitBounds(bounds).entries()].toReversed()) {
+    const [list, index] = [lists[position], w.fresh('i')];
+    w.push(`for (let ${index} = 0; ${index} < ${list}.length; ${index}++) {`);
+    element = `${list}[${index}]`;
+    bindElement(w, bound, element);
+  }
+  write(element, label);
+  w.push(...lists.map(() => '}'), '}');
+}
+
+/**
+ * A function that takes one element for each bound name or tuple pattern. With `isTuple`, it takes them as a single
+ * tuple.
+ */
+export function elementFunction(
+  w: CodeWriter,
+  bounds: readonly FormulaBound[],
+  write: (inner: CodeWriter) => string,
+  isTuple: boolean = false,
+): string {
+  const patterns = splitBounds(bounds);
+  const elements = patterns.map((_, index) => (isTuple ? `tuple.items[${index}]` : w.fresh('element')));
+  return w.function(isTuple ? ['tuple'] : elements, (inner) => {
+    for (const [index, bound] of patterns.entries()) bindElement(inner, bound, elements[index] as string);
+    return write(inner);
+  });
+}
+
+export function writeQuantifier(w: CodeWriter, { op, bounds, body }: Formula<'forall' | 'exists'>): string {
+  const isForAll = op === 'forall';
+  const result = w.fresh('b');
+  w.push(`let ${result} = ${isForAll};`);
+  writeLoops(w, bounds, (_, label) =>
+    w.push(
+      `if (${isForAll ? '!' : ''}${w.boolean(body)}) {`,
+      `${result} = ${!isForAll};`,
+      `break ${label};`,
+      '}',
+    ),
+  );
+  return result;
+}
+
+/** `CHOOSE x \in S : P` */
+export function writeChoose(w: CodeWriter, { bound, body, span }: Formula<'choose'>): string {
+  const result = w.fresh('chosen');
+  w.push(`let ${result};`);
+  writeLoops(w, [bound], (element, label) =>
+    w.push(`if (${w.boolean(body)}) {`, `${result} = ${element};`, `break ${label};`, '}'),
+  );
+  const failure = w.call('fail', span, `'no element satisfies what CHOOSE asks for'`);
+  w.push(`if (${result} === undefined) ${failure};`);
+  return result;
+}
+
+/** `{a, b}`, `<<a, b>>`, `A \X B` */
+export function writeEnumeration(
+  w: CodeWriter,
+  { op, elements, span }: Formula<'set' | 'tuple' | 'product'>,
+): string {
+  if (op === 'set' && elements.some((element) => element.op === 'builtin' && infiniteSets.has(element.name)))
+    return w.value(builtin('unsupported', [constant('a set that contains an infinite set', span)], span));
+  const codes = arrayCode(
+    elements.map((element) => (op === 'product' ? w.value(element) : w.concrete(element))),
+  );
+  if (op === 'product') return w.call('productOf', codes, span);
+  if (op === 'tuple') return w.call('tupleOf', codes);
+  return elements.length < 2 ? w.call('sortedSet', codes) : w.call('setOf', codes, span);
+}
+
+/** `{x \in S : P}` */
+export function writeFilter(w: CodeWriter, { bound, body, span }: Formula<'filter'>): string {
+  const test = elementFunction(w, [bound], (inner) => inner.boolean(body));
+  return w.call('filterOf', w.value(bound.set), test, span);
+}
+
+/** An array of the members of `{a, b}` or `{e : x \in S}`. By default, lazy sets among them are not enumerated. */
+export function writeMembers(
+  w: CodeWriter,
+  formula: Formula<'set' | 'tuple' | 'product' | 'map'>,
+  render: Render = asValue,
+): string {
+  if (formula.op !== 'map') return arrayCode(formula.elements.map((element) => render(w, element)));
+  const list = w.fresh('list');
+  w.push(`const ${list} = [];`);
+  writeLoops(w, formula.bounds, () => w.push(`${list}.push(${render(w, formula.body)});`));
+  return list;
+}
+
+const recursiveFunctions = new WeakSet<object>();
+
+/** `[x \in S |-> e]`. A recursive function, or one whose domain may be infinite, is evaluated lazily. */
+export function writeFunction(w: CodeWriter, formula: Formula<'function'>): string {
+  const { bounds, self, span, body } = formula;
+  const sets = boundSetsCode(w, bounds, asValue);
+  const isTuple = sets.length > 1;
+  const domain = isTuple ? w.call('productOf', arrayCode(sets), span) : (sets[0] as string);
+  const isLazy =
+    self !== undefined ||
+    bounds.some(({ set }) => mayBeInfinite(set)) ||
+    [...w.facts.free(formula)].some((name) => recursiveFunctions.has(name));
+  const name = w.fresh(self?.name ?? 'f');
+  if (self !== undefined) {
+    recursiveFunctions.add(self);
+    w.locals.set(self, { name, mayBeThunk: false });
+  }
+  const compute = elementFunction(
+    w,
+    bounds,
+    (inner) => (isLazy ? asValue : asConcrete)(inner, body),
+    isTuple,
+  );
+  w.push(`const ${name} = ${w.call(isLazy ? 'lazyFunction' : 'functionFrom', domain, compute, span)};`);
+  return name;
+}
+
+export const infiniteSets: ReadonlySet<string> = new Set(['Nat', 'Int', 'STRING', 'Seq']);
+
+/** Whether a set may be infinite, judging by its syntax. */
+function mayBeInfinite(formula: Formula): boolean {
+  if (formula.op === 'filter') return mayBeInfinite(formula.bound.set);
+  if (formula.op === 'call')
+    return (
+      formula.arguments.length === 0 && !formula.definition.inner && mayBeInfinite(formula.definition.body)
+    );
+  if (formula.op === 'builtin' && infiniteSets.has(formula.name)) return true;
+  const isSetConstructor = ['builtin', 'product', 'functionSet', 'recordSet'].includes(formula.op);
+  return isSetConstructor && subformulas(formula).some(mayBeInfinite);
+}
+
+/** `f[x]` and `r.name` */
+export function writeApply(w: CodeWriter, { function: f, argument, span }: Formula<'apply'>): string {
+  const isField = argument.op === 'constant' && typeof argument.value === 'string';
+  return w.call(isField ? 'field' : 'apply', w.value(f), w.value(argument), span);
+}
+
+/** `[f EXCEPT ![a].b = e]`. Outside the domain the function is unchanged, and `e` is not evaluated. */
+export function writeExcept(w: CodeWriter, formula: Formula<'except'>): string {
+  const { span } = formula;
+  let current = w.temporary(w.value(formula.function), 'f');
+  for (const { path, old, value } of formula.updates) {
+    const result = w.fresh('f');
+    w.push(`let ${result};`);
+    const update = (f: string, [argument, ...deeper]: readonly Formula[], target: string): void => {
+      if (argument === undefined) {
+        w.locals.set(old, { name: f, mayBeThunk: false });
+        return w.push(`${target} = ${w.value(value)};`);
+      }
+      const item = w.fresh('f');
+      w.push(`const ${item} = ${target} = ${w.call('updatable', f, span)};`);
+      const key = w.temporary(w.value(argument), 'key');
+      const position = w.temporary(w.call('indexForUpdate', item, key, span), 'k');
+      w.block(`if (${position} >= 0)`, () => {
+        const [before, after] = [
+          w.temporary(w.call('itemAt', item, position, key, span), 'old'),
+          w.fresh('new'),
+        ];
+        w.push(`let ${after};`);
+        update(before, deeper, after);
+        w.push(`${target} = ${w.call('withItem', item, position, key, after, span)};`);
+      });
+    };
+    update(current, path, result);
+    current = result;
+  }
+  return current;
+}
+
+/** `[a |-> e]` or `[a : S]` */
+export function writeRecord(w: CodeWriter, { op, fields, span }: Formula<'record' | 'recordSet'>): string {
+  const isSet = op === 'recordSet';
+  const mayBeLazy = !isSet && fields.some(({ value }) => mayBeInfiniteFunction(w, value));
+  const render = isSet || mayBeLazy ? asValue : asConcrete;
+  const codes = new Map(fields.map(({ name, value }) => [name, render(w, value)]));
+  const names = [...codes.keys()].toSorted(w.order);
+  const keys = arrayCode(names.map((name) => w.constant(name)));
+  const items = arrayCode(names.map((name) => codes.get(name)));
+  if (isSet) return w.call('recordSet', keys, items, span);
+  if (mayBeLazy) return w.call('recordWithLazyFields', shapeCode(w, keys), items, span);
+  return w.call('internFunction', shapeCode(w, keys), items);
+}
+
+/** Whether a formula is written as a function over a set that may be infinite, or as a record that contains one. */
+function mayBeInfiniteFunction(w: CodeWriter, formula: Formula): boolean {
+  if (formula.op === 'function') return formula.bounds.some(({ set }) => mayBeInfinite(set));
+  if (formula.op === 'record') return formula.fields.some(({ value }) => mayBeInfiniteFunction(w, value));
+  if (formula.op === 'except') return mayBeInfiniteFunction(w, formula.function);
+  if (formula.op !== 'call' || formula.arguments.length > 0) return false;
+  return !w.facts.isRecursive(formula.definition) && mayBeInfiniteFunction(w, formula.definition.body);
+}
+
+/** The shape of records with these fields, created once per program. */
+function shapeCode(w: CodeWriter, keys: string): string {
+  const shape = w.emitted.get(keys) ?? w.fresh('shape');
+  if (!w.emitted.has(keys)) w.top.push(`const ${shape} = ${w.call('shapeOn', w.call('sortedSet', keys))};`);
+  w.emitted.set(keys, shape);
+  return shape;
+}

@@ -1,0 +1,265 @@
+import { cacheSlots } from '../codegen/runtime.js';
+import { definitionsIn, reachable } from '../ir/analysis.js';
+import { call, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
+import { subformulas } from '../ir/traverse.js';
+import { readsTlcGet } from '../lower/tlc-get.js';
+import { unsupportedAt } from '../parse/errors.js';
+import {
+  asConcrete,
+  type CodeWriter,
+  type LetDefinition,
+  type Lines,
+  type LocalVariable,
+  type Render,
+  topLevelStates,
+} from './writer.js';
+
+export function writeLocal(w: CodeWriter, { local }: Formula<'local'>): string {
+  const { name, mayBeThunk } = localCode(w, local);
+  return mayBeThunk ? `(typeof ${name} === 'function' ? ${name}() : ${name})` : name;
+}
+
+function localCode(w: CodeWriter, local: Local): LocalVariable {
+  const { name, mayBeThunk, primed } = w.locals.get(local) as LocalVariable;
+  return { name: primed?.now === w.states.now ? primed.name : name, mayBeThunk };
+}
+
+/** `F(a)`, where the parameter F is a JavaScript function. */
+export function writeOperatorUse(w: CodeWriter, { local, arguments: operands }: Formula<'operator'>): string {
+  return `${localCode(w, local).name}(${operands.map((operand) => lazyArgumentCode(w, operand)).join(', ')})`;
+}
+
+export function writeCall(w: CodeWriter, { definition, arguments: operands }: Formula<'call'>): string {
+  const { body, parameters, inner } = definition;
+  if (inner) {
+    const text = letDefinitionCode(w, definition);
+    return parameters.length === 0 ? text : `${text}(${argumentsCode(w, definition, operands).join(', ')})`;
+  }
+  if (parameters.length === 0 && (body.op === 'constant' || body.op === 'variable')) return w.value(body);
+  // This runs the analysis that finds the primed parameters, so it must come first.
+  const variables = variableArguments(w, definition);
+  const codes = argumentsCode(w, definition, operands);
+  return `${definitionFunction(w, definition)}(${[...codes, ...variables].join(', ')})`;
+}
+
+function variableArguments(w: CodeWriter, definition: Definition): readonly string[] {
+  const { now, next } = w.facts.readsOf(definition);
+  return [
+    ...Array.from(now, (index) => w.states.now + index),
+    ...Array.from(next, (index) => `${w.states.next}${index}`),
+  ];
+}
+
+/** A call of a definition that takes its arguments from the array `v` of the generated code. */
+export function callWithArrayArguments(w: CodeWriter, definition: Definition): Formula<'call'> {
+  const { span } = definition.body;
+  const operands = definition.parameters.map((parameter, index) => {
+    const local = newLocal(w.lowering, parameter.name);
+    w.locals.set(local, { name: `v[${index}]`, mayBeThunk: false });
+    return localUse(local, span);
+  });
+  return call(definition, span, operands);
+}
+
+/** The code of a call's arguments. An argument whose parameter is primed is passed twice, once for each state. */
+export function argumentsCode(
+  w: CodeWriter,
+  definition: Definition,
+  operands: readonly Formula[],
+): readonly string[] {
+  return operands.flatMap((operand, index) => {
+    const parameter = definition.parameters[index] as Local;
+    if (operand.op === 'lambda') return [writeLambda(w, operand)];
+    const text = w.facts.isStrict(definition, parameter) ? w.value(operand) : lazyArgumentCode(w, operand);
+    if (!w.facts.isPrimed(parameter)) return [text];
+    if (w.states.next === undefined) return [text, text];
+    if (!readsLevel(w, operand)) return [text, lazyArgumentCode(w.primed(), operand)];
+    return [text, lazyArgumentCode(w, { op: 'prime', of: operand, span: operand.span })];
+  });
+}
+
+/** Writes `formula'`. `TLCGet("level")` is not a variable, so a run-time flag marks it as primed. */
+export function writePrimed(w: CodeWriter, formula: Formula, render: Render): string {
+  if (!readsLevel(w, formula)) return render(w.primed(), formula);
+  return w.call('atNextLevel', w.primed().thunk(formula, render), formula.span);
+}
+
+function readsLevel({ facts }: CodeWriter, formula: Formula): boolean {
+  return facts.hasEffects(formula) && readsTlcGet(formula, 'level');
+}
+
+/**
+ * An argument passed by name. It is evaluated eagerly if that is free and cannot fail, and passed as a thunk otherwise.
+ */
+export function lazyArgumentCode(w: CodeWriter, formula: Formula): string {
+  if (formula.op === 'local') return localCode(w, formula.local).name;
+  if (isTrivial(formula)) return w.value(formula);
+  return w.call('lazily', w.thunk(formula));
+}
+
+function isTrivial(formula: Formula): boolean {
+  if (formula.op === 'tuple') return formula.elements.every(isTrivial);
+  return formula.op === 'constant' || formula.op === 'variable';
+}
+
+/** An operator passed as an argument. @param render the form of its result */
+export function writeLambda(w: CodeWriter, lambda: Formula<'lambda'>, render: Render = asConcrete): string {
+  const { parameters, body, span } = lambda;
+  if (parameters.some((local) => w.facts.isPrimed(local)))
+    throw unsupportedAt('an operator as an argument that primes its parameter', span);
+  const names = parameters.map((local) => declareLocal(w, local, true));
+  return w.function(names, (inner) => render(inner, body));
+}
+
+/** Allocates a JavaScript variable for a local. */
+export function declareLocal(w: CodeWriter, local: Local, mayBeThunk: boolean = false): string {
+  const text = w.fresh(local.name);
+  w.locals.set(local, { name: text, mayBeThunk });
+  return text;
+}
+
+/** Allocates the parameters of a definition's function, in calling order. */
+export function bindParameters(w: CodeWriter, definition: Definition): readonly LocalVariable[] {
+  return definition.parameters.flatMap((local) => {
+    const mayBeThunk = local.arity === 0 && !w.facts.isStrict(definition, local);
+    const name = declareLocal(w, local, mayBeThunk);
+    if (local.arity > 0 || !w.facts.isPrimed(local)) return [{ name, mayBeThunk }];
+    const primed = w.fresh(`${local.name}_next`);
+    w.locals.set(local, { name, mayBeThunk: true, primed: { name: primed, now: w.states.next ?? '' } });
+    return [name, primed].map((variable) => ({ name: variable, mayBeThunk: true }));
+  });
+}
+
+/** The name of the function for a module-level definition, which is generated on first use. */
+function definitionFunction(outer: CodeWriter, definition: Definition): string {
+  const known = outer.emitted.get(definition);
+  if (known !== undefined) return known;
+  const w = outer.with({ states: topLevelStates });
+  const name = w.fresh(definition.name);
+  w.emitted.set(definition, name);
+  if (w.facts.isRecursive(definition)) w.recursions.set(name, definition.body.span);
+  const variables = variableArguments(w, definition);
+  const parameters = [
+    ...bindParameters(w, definition),
+    ...variables.map((variable) => ({ name: variable, mayBeThunk: false })),
+  ];
+  const write = (inner: CodeWriter): string => inner.value(definition.body);
+  const body = w.body(
+    shouldCache(w, definition, parameters.length) ? cached(w, w.top, parameters, write) : write,
+  );
+  w.top.push(`function ${name}(${parameters.map((parameter) => parameter.name).join(', ')}) {`, ...body, '}');
+  return name;
+}
+
+export function writeLet(w: CodeWriter, { definitions, body }: Formula<'let'>, render: Render): string {
+  return withDefinitions(w, definitions, (inner) => render(inner, body));
+}
+
+/**
+ * Writes code with LET definitions in scope. @param assigned the prefix of the state whose variables that code assigns
+ */
+export function withDefinitions<Result>(
+  w: CodeWriter,
+  definitions: readonly Definition[],
+  write: (inner: CodeWriter) => Result,
+  assigned?: string,
+): Result {
+  const start: Lines = [];
+  for (const definition of definitions)
+    w.inner.set(definition, { variants: new Map(), declarations: start, assigned });
+  const inner = w.with({});
+  const result = write(inner);
+  w.push(...start, ...inner.out);
+  return result;
+}
+
+/** The code that refers to a LET definition in the writer's states: a value, or a function if it has parameters. */
+function letDefinitionCode(w: CodeWriter, definition: Definition): string {
+  const entry = w.inner.get(definition) as LetDefinition;
+  const { variants, declarations } = entry;
+  const { body, parameters } = definition;
+  const key = `${w.states.now} ${w.states.next}`;
+  const known = variants.get(key);
+  if (known !== undefined) return known;
+  const isValue = parameters.length === 0;
+  if (isValue && ['constant', 'variable', 'local'].includes(body.op)) return w.value(body);
+  const name = w.fresh(definition.name);
+  const use = isValue ? `${name}()` : name;
+  // Registered before the body is written, so that recursive calls find it.
+  variants.set(key, use);
+  if (w.facts.isRecursive(definition)) w.recursions.set(name, body.span);
+  const write = (inner: CodeWriter): string => inner.value(body);
+  const names = bindParameters(w, definition).map((parameter) => parameter.name);
+  const isStable = isValue && !mayChange(w, definition, entry);
+  declarations.push(
+    `const ${name} = ${w.function(names, isStable ? cached(w, declarations, [], write) : write)};`,
+  );
+  return use;
+}
+
+/** Whether a LET definition reads variables that are reassigned while it is in scope. */
+function mayChange(w: CodeWriter, definition: Definition, { assigned }: LetDefinition): boolean {
+  const { now, next } = w.facts.readsOf(definition);
+  // The intermediate state of `A \cdot B` is reassigned too.
+  const isReassigned = (state: string | undefined): boolean =>
+    state !== undefined && (state === assigned || state.startsWith('between'));
+  return (isReassigned(w.states.now) && now.size > 0) || (isReassigned(w.states.next) && next.size > 0);
+}
+
+/** A definition is cached only if its arguments and the variables that it reads are no more than this. */
+const maxCacheKeys = 6;
+const loops: ReadonlySet<string> = new Set('forall exists filter map choose function'.split(' '));
+
+/** Whether to cache a definition's results: they are expensive to recompute, and depend on few values. */
+function shouldCache({ facts, memo }: CodeWriter, definition: Definition, keyCount: number): boolean {
+  const { parameters, body } = definition;
+  if (facts.isOnce(definition)) return true;
+  if (!memo || facts.hasEffects(body) || keyCount > maxCacheKeys || parameters.some(({ arity }) => arity > 0))
+    return false;
+  return (
+    parameters.length === 0 ||
+    [definition, ...reachable(definitionsIn(body))].some((used) => hasLoop(used.body))
+  );
+}
+
+function hasLoop(formula: Formula): boolean {
+  return loops.has(formula.op) || subformulas(formula).some(hasLoop);
+}
+
+/**
+ * Wraps a function body in a cache: a single value if there are no parameters, and a direct-mapped table otherwise.
+ *
+ * @param declarations receives the declaration of the cache
+ * @param parameters a call that passes an unevaluated thunk bypasses the cache
+ */
+export function cached(
+  w: CodeWriter,
+  declarations: Lines,
+  parameters: readonly LocalVariable[],
+  write: (inner: CodeWriter) => string,
+): (inner: CodeWriter) => string {
+  const cache = w.fresh('known');
+  if (parameters.length === 0) {
+    declarations.push(`let ${cache};`);
+    return (inner) => {
+      inner.push(`if (${cache} !== undefined) return ${cache};`);
+      return `${cache} = ${write(inner)}`;
+    };
+  }
+  const names = parameters.map(({ name }) => name);
+  const width = names.length + 1;
+  declarations.push(`const ${cache} = new Array(${cacheSlots * width}).fill(null);`);
+  const matches = names.map((name, index) => `${cache}[slot + ${index}] === ${name}`);
+  const isThunk = parameters
+    .filter(({ mayBeThunk }) => mayBeThunk)
+    .map(({ name }) => `typeof ${name} === 'function'`);
+  return (inner) => {
+    const row = `${inner.call('cacheSlot', ...names)} * ${width}`;
+    inner.push(`const slot = ${isThunk.length === 0 ? row : `${isThunk.join(' || ')} ? -1 : ${row}`};`);
+    inner.push(`if (${matches.join(' && ')}) return ${cache}[slot + ${names.length}];`);
+    inner.push(`const value = ${write(inner)};`);
+    if (isThunk.length > 0) inner.push('if (slot < 0) return value;');
+    inner.push(...[...names, 'value'].map((name, index) => `${cache}[slot + ${index}] = ${name};`));
+    return 'value';
+  };
+}

@@ -1,0 +1,64 @@
+import { getOrCompute } from '../cache.js';
+import { contains } from '../ir/analysis.js';
+import type { Definition, Formula } from '../ir/formula.js';
+import { bindInstanceVariables } from '../ir/instance-variables.js';
+import { namedArguments, substitute } from '../ir/substitute.js';
+import { unsupportedAt } from '../parse/errors.js';
+import { writeEnabled } from './plan.js';
+import type { CodeWriter } from './writer.js';
+
+/** `ENABLED A`, with the variables of the enclosing instances added to those of the model. */
+export function writeModuleEnabled(w: CodeWriter, formula: Formula<'enabled'>): string {
+  const first = w.variables.length;
+  const { action, variables } = bindInstanceVariables(formula.action, first, w.lowering);
+  for (const index of variables.keys()) w.emitted.set(`substituted in ${first + index}`, w.states.now);
+  const names = [...w.variables, ...variables.map(({ name }) => name)];
+  return writeEnabled(w.with({ variables: names, out: w.out }), { ...formula, action });
+}
+
+/** The variable has the substituted value in the state where ENABLED is evaluated, and its own value in the states that ENABLED tries. */
+export function writeInstanceVariable(w: CodeWriter, { index, value }: Formula<'instanceVariable'>): string {
+  return w.emitted.get(`substituted in ${index}`) === w.states.now
+    ? w.value(value)
+    : `${w.states.now}${index}`;
+}
+
+const hasEnabled = (formula: Formula): boolean => contains(formula, ({ op }) => op === 'enabled');
+
+const containsEnabled = new WeakMap<Definition, boolean>();
+
+/**
+ * Inlines a call whose arguments reach an ENABLED. ENABLED evaluates its operand in states that it generates, so it
+ * cannot take an argument by value.
+ *
+ * @returns the body with the arguments substituted, or undefined if the call need not be inlined
+ * @throws InputError `tla-unsupported` for a recursive operator that would need inlining
+ */
+export function inlinedForEnabled(
+  { facts, lowering }: CodeWriter,
+  formula: Formula<'call'>,
+): Formula | undefined {
+  const { definition, arguments: operands, span } = formula;
+  const { name, parameters, body } = definition;
+  if (parameters.length === 0) return undefined;
+  const isNeeded =
+    getOrCompute(containsEnabled, definition, () => hasEnabled(body)) ||
+    operands.some((operand) => operand.op === 'lambda' && hasEnabled(operand));
+  if (!isNeeded) return undefined;
+  if (!facts.isRecursive(definition)) {
+    const { values, definitions } = namedArguments(parameters, operands, lowering);
+    return { op: 'let', definitions, body: substitute(body, values, lowering), span };
+  }
+  facts.readsOf(definition);
+  const isByName = parameters.some((parameter, index) => {
+    const operand = operands[index] as Formula;
+    if (!facts.isPrimed(parameter))
+      return contains(operand, ({ op }) => op === 'prime' || op === 'unchanged');
+    return contains(operand, ({ op, replaces }) => op === 'variable' || replaces !== undefined);
+  });
+  if (!isByName) return undefined;
+  throw unsupportedAt(
+    `\`${name}\`, a recursive operator that passes an action or a variable to ENABLED,`,
+    span,
+  );
+}

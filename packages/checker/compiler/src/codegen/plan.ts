@@ -1,0 +1,221 @@
+import type { Formula, Local } from '../ir/formula.js';
+import type { Plan, PlanLabel } from '../ir/plan.js';
+import { isSymbolicSet } from '../plan/generated-count.js';
+import { buildPlan } from '../plan/planner.js';
+import { infiniteSets, writeLoops } from './collections.js';
+import { declareLocal, lazyArgumentCode, withDefinitions } from './definitions.js';
+import { arrayCode, type CodeWriter, declarationCode } from './writer.js';
+
+/** The context in which the code of a plan is generated. */
+export interface PlanContext {
+  /** Its last state is the one that the plan assigns. */
+  readonly w: CodeWriter;
+  /** Writes the code that handles a completed state. That code may return true to stop the enumeration. */
+  readonly onState: (w: CodeWriter, label: PlanLabel | undefined) => void;
+  /** Inside `A \cdot B`: the enclosing context. */
+  readonly outer?: PlanContext;
+  /** Allows an action to leave variables unassigned. Those in this set then keep their values. */
+  readonly keptVariables?: ReadonlySet<number>;
+}
+
+/** The prefix of the state that a plan assigns. */
+export function assignedPrefix({ states }: CodeWriter): string {
+  return states.next ?? states.now;
+}
+
+export function writePlan(context: PlanContext, plan: Plan): void {
+  const { w, onState } = context;
+  const assigned = assignedPrefix(w);
+  switch (plan.step) {
+    case 'when':
+      return w.block(`if (${w.boolean(plan.condition)})`, () => writePlan(context, plan.next));
+    case 'assign':
+      w.push(`${assigned}${plan.variable} = ${w.concrete(plan.value)};`);
+      return writePlan(context, plan.next);
+    case 'each':
+      return writeLoops(w, [plan.bound], () => writePlan(context, plan.next));
+    case 'every':
+      return writeEvery(context, plan);
+    case 'either':
+      for (const branch of plan.branches) w.block('', () => writePlan(context, branch));
+      return;
+    case 'branch':
+      w.block(`if (${w.boolean(plan.condition)})`, () => writePlan(context, plan.consequent));
+      return w.block('else', () => writePlan(context, plan.alternative));
+    case 'bind':
+      return withDefinitions(
+        w,
+        plan.definitions,
+        (inner) => writePlan({ ...context, w: inner }, plan.next),
+        assigned,
+      );
+    case 'join': {
+      const name = w.fresh('rest');
+      const parameters = plan.parameters.map((local) => declareLocal(w, local, true));
+      w.block(`function ${name}(${parameters.join(', ')})`, () => writePlan(context, plan.rest));
+      w.emitted.set(`goto ${plan.id}`, name);
+      return writePlan(context, plan.body);
+    }
+    case 'goto': {
+      const operands = plan.arguments.map((operand) => lazyArgumentCode(w, operand));
+      return w.push(`if (${w.emitted.get(`goto ${plan.id}`)}(${operands.join(', ')})) return true;`);
+    }
+    case 'between':
+      return writeComposeStep(context, plan);
+    case 'successor':
+      return onState(w, plan.label);
+    case 'incomplete':
+      return writeIncomplete(context, plan);
+  }
+}
+
+function writeIncomplete(context: PlanContext, plan: Plan<'incomplete'>): void {
+  const { w, onState, keptVariables } = context;
+  const { variables, label, message, span } = plan;
+  if (message === undefined && keptVariables !== undefined) {
+    const kept = variables.filter((index) => keptVariables.has(index));
+    copyVariables(w, kept, w.states.now);
+    return onState(w, label);
+  }
+  const missing = variables.map((index) => w.variables[index]).join(', ');
+  const when = w.states.next === undefined ? 'an initial state' : 'the next state';
+  const text = message ?? `${missing} ${variables.length === 1 ? 'has' : 'have'} no value in ${when}`;
+  const action = label === undefined ? '' : ` (${label.action})`;
+  w.push(`${w.call('fail', span, JSON.stringify(text + action))};`);
+}
+
+/** Assigns variables the values that they have in another state. */
+function copyVariables(w: CodeWriter, variables: readonly number[], from: string): void {
+  w.push(...variables.map((index) => `${assignedPrefix(w)}${index} = ${from}${index};`));
+}
+
+/**
+ * `\A` as a conjunction over all elements: a recursive function runs the body for one element, and continues with the
+ * next.
+ */
+function writeEvery(context: PlanContext, plan: Plan<'every'>): void {
+  const { w } = context;
+  const [name, index, all] = [w.fresh('every'), w.fresh('i'), w.fresh('all')];
+  const locals = plan.bounds.flatMap((bound) => bound.locals);
+  w.push(`const ${all} = [];`);
+  writeLoops(w, plan.bounds, () => {
+    w.push(`${all}.push(${arrayCode(locals.map((local) => w.locals.get(local)?.name))});`);
+  });
+  w.block(`function ${name}(${index})`, () => {
+    w.block(`if (${index} === ${all}.length)`, () => {
+      writePlan(context, plan.next);
+      w.push('return false;');
+    });
+    w.push(`const ${arrayCode(locals.map((local) => declareLocal(w, local)))} = ${all}[${index}];`);
+    w.emitted.set(`goto ${plan.id}`, `(() => ${name}(${index} + 1))`);
+    writePlan(context, plan.body);
+  });
+  w.push(`if (${name}(0)) return true;`);
+}
+
+/** `A \cdot B`: A leads from the current state to an intermediate one, and B from there to the next state. */
+function writeComposeStep(context: PlanContext, { next, part, kept = [] }: Plan<'between'>): void {
+  const { w, outer = context } = context;
+  if (part === 'first') {
+    const states = { now: w.states.now, next: declareIntermediateState(w) };
+    return writePlan({ ...context, w: w.with({ states, out: w.out }), outer: context }, next);
+  }
+  if (part === 'last') return writePlan({ ...outer, w: outer.w.with({ out: w.out }) }, next);
+  copyVariables(w, kept, outer.w.states.now);
+  const states = { now: assignedPrefix(w), next: outer.w.states.next };
+  writePlan({ ...outer, w: w.with({ states, out: w.out }), outer }, next);
+}
+
+/** Declares the variables of an intermediate state, and returns their prefix. */
+function declareIntermediateState(w: CodeWriter): string {
+  const middle = `${w.fresh('between')}_`;
+  // They are declared at the top level, because an enclosing LET definition may be evaluated in this state.
+  w.top.push(...declarationCode(w.state(middle)));
+  return middle;
+}
+
+/** An expression that is true if the plan reaches a state for which `onState` returns true. */
+function reachesCode(
+  w: CodeWriter,
+  plan: Plan,
+  target: Pick<PlanContext, 'onState' | 'keptVariables'>,
+  variables: readonly string[] = [],
+): string {
+  const text = w.function([], (inner) => {
+    inner.push(...declarationCode(variables));
+    writePlan({ w: inner, ...target }, plan);
+    return 'false';
+  });
+  return `(${text})()`;
+}
+
+/** `ENABLED A`: whether A has a successor state. */
+export function writeEnabled(w: CodeWriter, { action }: Formula<'enabled'>): string {
+  const prefix = `${w.fresh('e')}_`;
+  const plan = buildPlan(action, w, 'ENABLED', true);
+  const steps = w.with({ states: { now: w.states.now, next: prefix } });
+  return reachesCode(
+    steps,
+    plan,
+    { onState: (body) => body.push('return true;'), keptVariables: new Set() },
+    w.state(prefix),
+  );
+}
+
+/** `A \cdot B` over a given step: whether A leads to a state from which B leads to the next state. */
+export function writeCompose(w: CodeWriter, { left, right }: Formula<'compose'>): string {
+  const plan = buildPlan(left, w, '\\cdot');
+  const middle = declareIntermediateState(w);
+  const states = { now: middle, next: w.states.next };
+  const onState: PlanContext['onState'] = ({ out }) => {
+    const then = w.with({ states, out });
+    then.push(`if (${then.boolean(right)}) return true;`);
+  };
+  const steps = w.with({ states: { now: w.states.now, next: middle } });
+  return reachesCode(steps, plan, { onState, keptVariables: w.facts.reads(right).now });
+}
+
+/** The names that are bound to constants. */
+export type Constants = ReadonlySet<Local>;
+
+/**
+ * Splits a next-state relation into leaves: one for each disjunct and each value of its parameters that range over
+ * constant sets. `\E a \in Acceptor : Phase1b(a) \/ Phase2b(a)` has two leaves per acceptor. The generated code passes
+ * each leaf's successor function and read set to `add`.
+ */
+export function writeLeaves(
+  w: CodeWriter,
+  plan: Plan,
+  onState: PlanContext['onState'],
+  readSetCode: (inner: CodeWriter, plan: Plan, constants: Constants) => string,
+  constants: Constants = new Set(),
+): void {
+  const isConstant = (formula: Formula): boolean => w.facts.isFixed(formula, constants);
+  if (plan.step === 'either') {
+    for (const branch of plan.branches) writeLeaves(w, branch, onState, readSetCode, constants);
+  } else if (plan.step === 'each' && isConstant(plan.bound.set) && isSmallSet(plan.bound.set)) {
+    const bound = new Set([...constants, ...plan.bound.locals]);
+    writeLoops(w, [plan.bound], () => writeLeaves(w, plan.next, onState, readSetCode, bound));
+  } else if (plan.step === 'when' && isConstant(plan.condition)) {
+    w.block(`if (${w.boolean(plan.condition)})`, () =>
+      writeLeaves(w, plan.next, onState, readSetCode, constants),
+    );
+  } else if (plan.step === 'bind' && plan.definitions.every(({ body }) => isConstant(body))) {
+    withDefinitions(w, plan.definitions, (inner) =>
+      writeLeaves(inner, plan.next, onState, readSetCode, constants),
+    );
+  } else {
+    const write = (inner: CodeWriter): undefined => {
+      inner.push(...declarationCode(w.state('y')));
+      const steps = inner.with({ states: { now: 'x', next: 'y' }, out: inner.out });
+      writePlan({ w: steps, onState }, plan);
+    };
+    w.push(`add(${w.stateFunction(write, ['from', 'at', 'emit'])}, ${readSetCode(w, plan, constants)});`);
+  }
+}
+
+/** False for the kinds of sets that tend to be large or infinite. */
+function isSmallSet(set: Formula): boolean {
+  if (set.op === 'call') return isSmallSet(set.definition.body);
+  return !isSymbolicSet(set) && (set.op !== 'builtin' || !infiniteSets.has(set.name));
+}

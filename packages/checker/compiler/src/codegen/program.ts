@@ -1,0 +1,212 @@
+import { InputError } from '@synod/tla';
+import { behaviourCode } from '../codegen/temporal.js';
+import type { Engine } from '../engine.js';
+import { StaticAnalysis } from '../ir/analysis.js';
+import type { Formula } from '../ir/formula.js';
+import type { Lowered, LoweredOperator, Named, Property } from '../ir/model.js';
+import type { Plan, PlanLabel } from '../ir/plan.js';
+import { subformulas, subplans } from '../ir/traverse.js';
+import { computeReadSet, growingSets } from '../memo/read-set.js';
+import { stringOrder } from '../values/intern-table.js';
+import { callWithArrayArguments } from './definitions.js';
+import { createWriter } from './formula.js';
+import { readSetCode, termsCode, writeChecks } from './memo.js';
+import { assignedPrefix, type PlanContext, writeLeaves, writePlan } from './plan.js';
+import {
+  arrayCode,
+  assemble,
+  type Code,
+  type CodeData,
+  type CodeWriter,
+  declarationCode,
+  objectCode,
+} from './writer.js';
+
+/** A specification compiled to JavaScript, with the data that the code refers to. It can be sent to a worker thread. */
+export interface Program {
+  /** Always `values`. */
+  readonly tier: 'values' | 'packed';
+  /** The generated JavaScript, indented for reading. */
+  readonly code: string;
+  readonly data: unknown;
+}
+
+/** The contents of `Program.data`. */
+export interface ProgramData extends CodeData, Pick<Lowered, 'texts'> {
+  readonly engine: Pick<Engine, 'name' | 'variables' | 'actions' | 'uncounted' | 'checkDeadlock'>;
+  /** Whether the code has the read sets of its actions and checks. */
+  readonly isMemoized: boolean;
+  /** The variables that are growing sets. */
+  readonly sets: readonly number[];
+  /** The variables that invariants apply as functions. */
+  readonly functions: readonly number[];
+  /**
+   * The operators that can be looked up by name. Their code is generated on the first lookup, or when the program is
+   * copied to a thread.
+   */
+  readonly operators: Code;
+}
+
+export interface EmitOptions {
+  /** Whether steps are labelled with their action and its parameters. */
+  readonly labels: boolean;
+  /** Whether results are memoized by read set. The default is true. */
+  readonly memo?: boolean | undefined;
+}
+
+/**
+ * Compiles a specification to JavaScript: plans become nested loops, and definitions become functions.
+ *
+ * @throws InputError `tla-unsupported` if it uses an unsupported construct
+ */
+export function emitProgram(lowered: Lowered, { labels, memo = true }: EmitOptions): Program {
+  const { name, variables, texts, init, next, lowering, actions, uncounted, checkDeadlock } = lowered;
+  const effects = hasEffects(lowered);
+  // Side effects, VIEW and SYMMETRY make the result depend on the order of evaluation, so they rule out memoization.
+  const isMemoized = memo && !effects && lowered.view === undefined && lowered.symmetry === undefined;
+  const sets = isMemoized && next !== undefined ? growingSets([init, next]) : new Set<number>();
+  const readSetContext = { lowering, variables, sets, order: stringOrder(texts) };
+  const applied = (isMemoized ? lowered.invariants : []).flatMap(
+    ({ body }) => computeReadSet(body, readSetContext, new Set()).applied,
+  );
+  const write = (generate: (w: CodeWriter) => string): Code => {
+    const writer = createWriter({ lowering, variables, sets, texts, memo });
+    const text = generate(writer);
+    // Drop the cached analysis, which would only take up memory during the search.
+    lowering.facts = new StaticAnalysis();
+    return assemble(writer, [`return ${text};`], { read: variables.length, write: variables.length });
+  };
+  const { code, data } = write((w) => engineCode(w, lowered, labels, isMemoized, effects));
+  const engine = { name, variables, actions, uncounted, checkDeadlock };
+  const names = variables.map((variable, index) => `x${index} ${variable}`).join(', ');
+  let operators: Code | undefined;
+  return {
+    tier: 'values',
+    code: `// ${name}: its variables are ${names}; p0 is x0', and so is y0 while it is found.\n${code}`,
+    data: {
+      ...data,
+      engine,
+      texts,
+      isMemoized,
+      sets: [...sets],
+      functions: applied.map(({ variable }) => variable),
+      get operators() {
+        return (operators ??= write((w) =>
+          arrayCode([...lowered.operators.values()].flatMap((item) => operatorCode(w, item, isMemoized))),
+        ));
+      },
+    } satisfies ProgramData,
+  };
+}
+
+/** Whether anything that the search evaluates has side effects: it prints, or its value varies between evaluations. */
+function hasEffects(lowered: Lowered): boolean {
+  const { facts } = lowered.lowering;
+  const { init, next, invariants, constraints, actionConstraints, properties, view } = lowered;
+  // The generic traversal of plans works on any object that contains formulas.
+  const formulasIn = (root: object): readonly Formula[] => [
+    ...subformulas(root as Plan),
+    ...subplans(root as Plan).flatMap(formulasIn),
+  ];
+  return [init, next ?? [], invariants, constraints, actionConstraints, properties, view ?? []]
+    .flat()
+    .some((root) => formulasIn(root).some((formula) => facts.hasEffects(formula)));
+}
+
+/** The code of the object that the engine is built from. */
+function engineCode(
+  w: CodeWriter,
+  lowered: Lowered,
+  labels: boolean,
+  isMemoized: boolean,
+  effects: boolean,
+): string {
+  const { init, next, invariants, properties, view, symmetry } = lowered;
+  const numbers = new Map(lowered.actions.map(({ name }, index) => [name, index]));
+  const onState: PlanContext['onState'] = (out, label) => {
+    const labelCode = ({ action, parameters }: PlanLabel): string => {
+      const tuple = [String(numbers.get(action)), ...parameters.map((item) => out.concrete(item))];
+      return out.call('wordOf', out.call('tupleOf', arrayCode(tuple)));
+    };
+    const text = labels && label !== undefined ? labelCode(label) : '-1';
+    out.push(
+      ...w.variables.map((_, index) => `write${index}(${assignedPrefix(out)}${index});`),
+      `emit(${text});`,
+    );
+  };
+  const start = w.function(['emit'], (inner) => {
+    inner.push(...declarationCode(w.state('x')));
+    const out = inner.with({ states: { now: 'x', next: undefined }, out: inner.out });
+    writePlan({ w: out, onState }, init);
+    return undefined;
+  });
+  const named = ({ name, body }: Named, more = {}): string =>
+    objectCode({ name: JSON.stringify(name), holds: w.predicate(body), ...more });
+  const all = (list: readonly Named[]): string => arrayCode(list.map((item) => named(item)));
+  const viewCode = view && w.stateFunction((inner) => inner.call('toTla', inner.value(view.body)));
+  return objectCode({
+    init: w.call('withTable', start),
+    leaves:
+      next &&
+      w.function(['add'], (inner) => {
+        writeLeaves(inner, next, onState, isMemoized ? readSetCode : () => 'undefined');
+      }),
+    invariants: arrayCode(
+      invariants.map((item) => named(item, isMemoized ? { tests: checksCode(w, item.body) } : {})),
+    ),
+    constraints: all(lowered.constraints),
+    actionConstraints: all(lowered.actionConstraints),
+    assumptions: all(lowered.assumptions),
+    properties: arrayCode(properties.map((item) => propertyCode(w, item, isMemoized))),
+    view: viewCode && w.call('withTable', viewCode),
+    symmetry: symmetry && w.thunk(symmetry.body),
+    behaviour: behaviourCode(w, lowered),
+    hasEffects: effects,
+  });
+}
+
+function checksCode(w: CodeWriter, formula: Formula): string {
+  return w.function(['add', 'each'], (inner) => {
+    writeChecks(inner, formula);
+  });
+}
+
+function propertyCode(w: CodeWriter, property: Property, isMemoized: boolean): string {
+  const { name, initial, always, steps, span } = property;
+  const all = (items: readonly Formula[]): Formula => ({ op: 'and', items, span });
+  const boxed = steps.map((step): Formula => ({ op: 'or', items: [step.action, step.unchanged], span }));
+  return objectCode({
+    name: JSON.stringify(name),
+    initial: w.predicate(all(initial)),
+    always: always.length === 0 ? undefined : w.predicate(all(always)),
+    step: steps.length === 0 ? undefined : w.predicate(all(boxed)),
+    ...(isMemoized ? { tests: checksCode(w, all(always)), terms: termsCode(w, steps) } : {}),
+  });
+}
+
+/** The code of an operator that can be looked up by name. Empty if the operator is not supported. */
+function operatorCode(
+  w: CodeWriter,
+  { name, formals, definition: lower }: LoweredOperator,
+  isMemoized: boolean,
+): readonly string[] {
+  try {
+    const formula = callWithArrayArguments(w, lower());
+    const value = w.stateFunction((inner) => inner.value(formula), ['from', 'at', 'v']);
+    const parameters = new Set(
+      formula.arguments.flatMap((item) => (item.op === 'local' ? [item.local] : [])),
+    );
+    const reads = isMemoized && w.function(['v'], (inner) => readSetCode(inner, formula, parameters));
+    return [
+      objectCode({
+        name: JSON.stringify(name),
+        formals: JSON.stringify(formals),
+        value,
+        ...(reads && { reads }),
+      }),
+    ];
+  } catch (error) {
+    if (error instanceof InputError) return [];
+    throw error;
+  }
+}

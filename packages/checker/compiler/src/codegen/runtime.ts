@@ -1,0 +1,117 @@
+import { EvaluationError } from '@synod/tla';
+import {
+  apply,
+  field,
+  indexForUpdate,
+  itemAt,
+  recordWithLazyFields,
+  updatable,
+  withItem,
+} from '../builtins/functions.js';
+import {
+  addElement,
+  filterOf,
+  functionSet,
+  interval,
+  productOf,
+  recordSet,
+  requireSet,
+  unionOfParts,
+} from '../builtins/sets.js';
+import { operations, truth } from '../builtins/table.js';
+import { lazily } from '../cache.js';
+import type { Span } from '../parse/syntax.js';
+import { withContext } from '../values/context.js';
+import { toTla } from '../values/convert.js';
+import { fail } from '../values/errors.js';
+import { show } from '../values/format.js';
+import { internFunction, shapeOn, sortedSet, tupleOf, wordOf } from '../values/intern-table.js';
+import { concrete, elementsOf, equal, isIn, setOf } from '../values/primitives.js';
+import {
+  type ConcreteValue,
+  type InternedValue,
+  isTuple,
+  LazyFunction,
+  type Value,
+} from '../values/types.js';
+
+function elementsOfTuple(value: ConcreteValue, length: number, span: Span): readonly ConcreteValue[] {
+  if (isTuple(value) && value.items.length === length) return value.items;
+  return fail(span, `a tuple of ${length} elements is needed here, not ${show(value)}`);
+}
+
+/** `value \in low..high` */
+function isBetween(value: Value, low: Value, high: Value, span: Span): boolean {
+  if (typeof value === 'number' && typeof low === 'number' && typeof high === 'number')
+    return value >= low && value <= high;
+  return isIn(value, interval(low, high, span), span);
+}
+
+/**
+ * `[x \in domain |-> compute(x)]`. As in TLC, if `compute` fails for some arguments, the function can still be applied
+ * to the others.
+ */
+function functionFrom(domain: Value, compute: (argument: ConcreteValue) => ConcreteValue, span: Span): Value {
+  const from = requireSet('[x \\in S |-> e]', concrete(domain, span), span) as InternedValue;
+  try {
+    return internFunction(shapeOn(from), from.items.map(compute));
+  } catch (error) {
+    if (error instanceof EvaluationError) return new LazyFunction(from, compute);
+    throw error;
+  }
+}
+
+/** The number of slots in a definition's cache: few enough to stay in the CPU cache. */
+export const cacheSlots = 256;
+
+/** The cache slot for these arguments. */
+function cacheSlot(...values: readonly ConcreteValue[]): number {
+  let hash = 0;
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i] as ConcreteValue;
+    hash = Math.imul(hash ^ (typeof value === 'object' ? value.id : Number(value)), 0x9e3779b1);
+    hash ^= hash >>> 15;
+  }
+  return hash & (cacheSlots - 1);
+}
+
+/** The functions that generated code calls. The code generator refers to them by name, in strings. */
+export const runtime: Readonly<Record<string, unknown>> = {
+  addElement,
+  apply,
+  concrete,
+  elementsOf,
+  equal,
+  field,
+  filterOf,
+  functionSet,
+  indexForUpdate,
+  internFunction,
+  interval,
+  isIn,
+  itemAt,
+  productOf,
+  recordSet,
+  recordWithLazyFields,
+  setOf,
+  shapeOn,
+  sortedSet,
+  toTla,
+  tupleOf,
+  updatable,
+  withItem,
+  wordOf,
+  run: Object.fromEntries(Array.from(operations, ([name, operation]) => [name, operation.run])),
+  truth,
+  fail,
+  unionOfParts,
+  lazily,
+  // A lazy value would be evaluated after the prime has ended.
+  atNextLevel: (evaluate: () => Value, span: Span) =>
+    withContext({ isPrimed: true }, () => concrete(evaluate(), span)),
+  elementsOfTuple,
+  isBetween,
+  lazyFunction: (domain: Value, compute: LazyFunction['compute']) => new LazyFunction(domain, compute),
+  functionFrom,
+  cacheSlot,
+};

@@ -1,0 +1,192 @@
+import type { Label } from '@synod/spec';
+import type { TlaValue } from '@synod/tla';
+import type { Span } from './parse/syntax.js';
+
+/**
+ * A compiled transition system. A state is encoded as `width` 32-bit words, which are meaningful only to the engine
+ * that produced them. To avoid copying, a state is passed as an array and the index of its first word.
+ *
+ * Its functions throw `EvaluationError`, with the location and the values involved, if an expression has no value.
+ */
+export interface Engine {
+  /** @deprecated Always absent. Use `decode`. */
+  readonly variableBits?: readonly Int32Array[];
+  /** @deprecated Always absent. Use `operator`. */
+  readonly table?: EngineTable;
+  /** The root module. */
+  readonly name: string;
+  /** @deprecated Always `values`. */
+  readonly tier: 'values' | 'packed';
+  readonly variables: readonly string[];
+  /** The actions that label steps. */
+  readonly actions: readonly { readonly name: string; readonly formals: readonly string[] }[];
+  readonly width: number;
+  /** The buffer in which `init` and `next` put a state before each call of `emit`. */
+  readonly successor: Int32Array;
+  /** During a call of `emit`: how many times in a row that state is generated. The default is 1. */
+  readonly multiplicity?: number;
+  /**
+   * The reasons why TLC's count of generated states may differ from that of `init` and `next`. The distinct states are
+   * the same.
+   */
+  readonly uncounted?: readonly string[];
+  /** If this engine does not generate states in TLC's order, returns one that does. */
+  readonly inOrder?: () => Engine;
+  /**
+   * Returns a memoizing engine for the same model, with a different state encoding, that is faster for large searches.
+   * Use it through {@link searching}, because the search may have to restart.
+   */
+  readonly forSearch?: () => Engine;
+  /** Returns what another thread needs to use the same state encoding, as `joined` of `ModelPrograms`. */
+  readonly share?: () => object;
+  init(emit: Emit): void;
+  /** Emits every successor that TLC would generate, including those that violate a constraint. */
+  next(states: Int32Array, at: number, emit: Emit): void;
+  /** Decodes a label number that was passed to `emit`. */
+  label(number: number): Label;
+  readonly invariants: readonly StatePredicate[];
+  /** As in TLC, a state that violates one is checked, but neither counted nor expanded. */
+  readonly constraints: readonly StatePredicate[];
+  readonly actionConstraints: readonly StepPredicate[];
+  readonly properties: readonly EngineProperty[];
+  /** The fairness conditions of the specification, and the liveness parts of the properties. */
+  readonly behaviour?: () => Behaviour;
+  /** The value of the cfg file's VIEW, which identifies a state. */
+  readonly view: ((states: Int32Array, at: number) => TlaValue) | undefined;
+  /** Writes the canonical representative of a state under SYMMETRY to `target`, starting at `targetAt`. */
+  readonly representative:
+    | ((states: Int32Array, at: number, target: Int32Array, targetAt: number) => void)
+    | undefined;
+  readonly checkDeadlock: boolean;
+  /** The properties that read `TLCGet("queue")`, also through definitions. They can be checked only during the search. */
+  readonly queueProperties?: readonly string[];
+  /** Whether anything that the search evaluates prints, or depends on when it is evaluated (`TLCGet`). */
+  readonly hasEffects?: boolean;
+  /** Whether the model has an initial predicate and a next-state relation. The default is true. */
+  readonly hasBehaviour?: boolean;
+  /** The ASSUMEs, evaluated on demand. */
+  readonly assumptions?: readonly { readonly name: string; readonly holds: () => boolean }[];
+  /** The values of the variables, in declaration order. */
+  decode(states: Int32Array, at: number): readonly TlaValue[];
+  /** Encodes a state into `successor`. Returns false if one of the values cannot occur in a state of the model. */
+  encode(values: readonly TlaValue[]): boolean;
+  /**
+   * Looks up an operator by name, such as `SafeAt` or `V!chosen`. Undefined unless it exists and has constant or state
+   * level.
+   */
+  operator(name: string): EngineOperator | undefined;
+}
+
+/** An operator with the argument lists for which it will be evaluated. */
+export interface AskedOperator {
+  readonly name: string;
+  readonly parameters: readonly (readonly TlaValue[])[];
+}
+
+/**
+ * Receives each state in {@link Engine.successor}. `label` is the number of the step's label, or -1 if labels are off.
+ */
+export type Emit = (label: number) => void;
+
+export interface StatePredicate {
+  readonly name: string;
+  readonly holds: (states: Int32Array, at: number) => boolean;
+}
+
+export interface StepPredicate {
+  readonly name: string;
+  readonly holds: (from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean;
+}
+
+/** A PROPERTY: what must hold initially, in every state, and over every step. */
+export interface EngineProperty {
+  readonly name: string;
+  readonly initial: (states: Int32Array, at: number) => boolean;
+  readonly always: ((states: Int32Array, at: number) => boolean) | undefined;
+  readonly step: ((from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean) | undefined;
+}
+
+export interface EngineOperator {
+  readonly formals: readonly string[];
+  readonly value: (states: Int32Array, at: number, parameters: readonly TlaValue[]) => TlaValue;
+  /** Prepares the operator for evaluating many argument lists together. Only memoizing engines have it. */
+  readonly bind?: (parameters: readonly (readonly TlaValue[])[]) => BoundOperator;
+}
+
+/** An operator bound to a list of argument lists. Its results are numbered, and equal values have the same number. */
+export interface BoundOperator {
+  /**
+   * Evaluates it in a state, and writes the number of the result for each argument list to `target`, starting at
+   * `targetAt`.
+   */
+  readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
+  readonly value: (number: number) => TlaValue;
+}
+
+/** Thrown by a memoizing engine that cannot encode a state. The search must restart with the new engine. */
+export class RestartSearch extends Error {
+  readonly engine: () => Engine;
+
+  constructor(engine: () => Engine) {
+    super('a state has no room for another element of a set');
+    this.engine = engine;
+  }
+}
+
+/**
+ * Runs `work` with the engine's `forSearch` variant, if it has one. `work` is restarted whenever the state encoding has
+ * to change.
+ */
+export function searching<Result>(engine: Engine, work: (engine: Engine) => Result): Result {
+  for (let make = engine.forSearch ?? ((): Engine => engine); ; ) {
+    try {
+      return work(make());
+    } catch (error) {
+      if (!(error instanceof RestartSearch)) throw error;
+      make = error.engine;
+    }
+  }
+}
+
+/** A temporal formula over numbered atoms. `=>`, `~>`, `<=>` and quantifiers over constant sets are expanded. */
+export type Temporal =
+  /** A state predicate. */
+  | { readonly type: 'state'; readonly atom: number; readonly span: Span }
+  /** An action. For `[A]_v`, the atom includes the subscript. */
+  | { readonly type: 'step'; readonly atom: number; readonly span: Span }
+  /** Whether the atom's action is enabled. */
+  | { readonly type: 'enabled'; readonly atom: number; readonly span: Span }
+  | { readonly type: 'always' | 'eventually' | 'not'; readonly of: Temporal; readonly span: Span }
+  | { readonly type: 'and' | 'or'; readonly items: readonly Temporal[]; readonly span: Span }
+  /** `WF_v(A)`, `SF_v(A)`: the atom is `<<A>>_v`. */
+  | { readonly type: 'fair'; readonly kind: 'weak' | 'strong'; readonly atom: number; readonly span: Span };
+
+/** Evaluates the atoms of a specification's temporal formulas. */
+export interface Atoms {
+  readonly state: (atom: number, states: Int32Array, at: number) => boolean;
+  readonly step: (atom: number, from: Int32Array, fromAt: number, to: Int32Array, toAt: number) => boolean;
+  readonly enabled: (atom: number, states: Int32Array, at: number) => boolean;
+}
+
+/** The temporal formulas of a model. */
+export interface Behaviour {
+  readonly atoms: Atoms;
+  /** The temporal conjuncts of the specification other than `[][Next]_vars`. */
+  readonly fairness: readonly Temporal[];
+  /** The part of each PROPERTY that cannot be checked on single states and steps, if it has one. */
+  readonly liveness: readonly { readonly name: string; readonly formula: Temporal }[];
+}
+
+/** The type of the deprecated `Engine.table`: operators that were evaluated together. */
+export interface EngineTable {
+  readonly width: number;
+  readonly evaluate: (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void;
+  column(asked: object): TableColumn | undefined;
+}
+
+/** The position of one operator's value in an `EngineTable`. */
+export interface TableColumn {
+  readonly from: number;
+  readonly words: number;
+  readonly value: (words: Int32Array, at: number) => TlaValue;
+}

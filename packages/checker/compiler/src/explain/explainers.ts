@@ -1,0 +1,328 @@
+import { EvaluationError, key, type Place, product, set, type TlaValue } from '@synod/tla';
+import { getOrCompute } from '../cache.js';
+import type { Formula } from '../ir/formula.js';
+import { placeOf, type Span } from '../parse/syntax.js';
+import { fromTla, toTla } from '../values/convert.js';
+import { show } from '../values/format.js';
+import { type ConcreteValue, LazyFunction, LazySet, type Value } from '../values/types.js';
+
+/** A conjunct, or another subformula, that determines the value of a formula. */
+export interface Conjunct {
+  /** Its source text, on one line and without comments. For `\E` and `\A`, the text up to the colon. */
+  readonly text: string;
+  readonly place: Place;
+  /** Its full source range and original text. */
+  readonly span: Span;
+  /** The values of the bound variables and operator parameters in scope. */
+  readonly bindings: { readonly [name: string]: TlaValue };
+  /** A short remark, such as `no element of msgs`, `maxBal changes` or `left is 1, right is 2`. */
+  readonly note?: string;
+  /** For a comparison, its two operands. */
+  readonly sides?: readonly Side[];
+  /** For a call of a user-defined operator, the conjuncts of its body that determine its value. Otherwise empty. */
+  readonly because: readonly Conjunct[];
+}
+
+/** An operand of a comparison: its source text, and its value truncated to 200 characters. */
+export interface Side {
+  readonly text: string;
+  readonly value: string;
+}
+
+/** Whether a step satisfies an action and, if not, the false conjuncts for the closest witnesses. */
+export type StepExplanation =
+  | { readonly holds: true }
+  | { readonly holds: false; readonly conjuncts: readonly Conjunct[] };
+
+/** Why a formula is TRUE or FALSE. */
+export interface ValueExplanation {
+  readonly holds: boolean;
+  readonly conjuncts: readonly Conjunct[];
+}
+
+/** Whether the guards of an action hold in a state and, if not, the false guards for the closest witnesses. */
+export interface GuardExplanation extends ValueExplanation {
+  /** The number of conjuncts that hold. Of several explanations, the one with the highest number is the closest. */
+  readonly satisfied: number;
+}
+
+/**
+ * Why an action cannot take a recorded step: the false conditions, for the witnesses that best fit the recorded state.
+ */
+export interface EventExplanation extends GuardExplanation {
+  /** The number of differences between the recorded state and the state that these witnesses would lead to. */
+  readonly mismatches: number;
+}
+
+/** An explanation, with a measure of how close the formula is to TRUE. */
+export interface Verdict extends GuardExplanation {
+  /** The number of conjuncts before the first false one. */
+  readonly reached: number;
+}
+
+interface ExplainContext {
+  readonly bindings: Conjunct['bindings'];
+  /** Whether there is no next state, so that conditions on it count as true. */
+  readonly guardsOnly: boolean;
+}
+
+/**
+ * Explains the value of a subformula. Generated code builds one for each subformula, by calling the functions of this
+ * file by name.
+ */
+export type Explainer = (context: ExplainContext) => Verdict;
+
+/** The maximum number of elements that are explained in the search for the closest witness. */
+const maxWitnesses = 10_000;
+
+/** Thrown when a formula reads a variable of a state that was not given. */
+export class MissingStateError extends EvaluationError {
+  /** `x` or `x'`. */
+  readonly variable: string;
+
+  constructor(variable: string) {
+    super(`\`${variable}\` needs a ${variable.endsWith("'") ? 'next ' : ''}state, and there is none here`);
+    this.variable = variable;
+  }
+}
+
+/** Runs an explainer. If only guards are checked, a formula that reads the next state counts as true. */
+export function explain(explainer: Explainer, context: ExplainContext): Verdict {
+  try {
+    return explainer(context);
+  } catch (error) {
+    if (!context.guardsOnly || !(error instanceof MissingStateError)) throw error;
+    return { holds: true, conjuncts: [], satisfied: 0, reached: 0 };
+  }
+}
+
+/** Runs an explainer with additional bindings to show. @public */
+export function explainWithBindings(
+  context: ExplainContext,
+  names: readonly (readonly [name: string, value: () => Value])[],
+  explainer: Explainer,
+): Verdict {
+  const bindings = { ...context.bindings };
+  for (const [name, value] of names) {
+    try {
+      bindings[name] = toTla(value());
+    } catch (error) {
+      // Omit an argument that cannot be evaluated or enumerated.
+      if (!(error instanceof EvaluationError)) throw error;
+    }
+  }
+  return explain(explainer, { ...context, bindings });
+}
+
+type Detail = readonly [of: Formula, value: () => Value];
+
+/** Explains a formula that is not split into parts. @public */
+export function explainAtomic(
+  context: ExplainContext,
+  of: Formula,
+  holds: boolean,
+  ...details: readonly Detail[]
+): Verdict {
+  if (holds) return verdict(true, conjunctOf(of, context));
+  const sides = of.op === 'unchanged' ? [] : details.map(sideOf);
+  const conjunct = conjunctOf(of, context, noteOn(of, details, sides));
+  return verdict(false, sides.length === 0 ? conjunct : { ...conjunct, sides });
+}
+
+function sideOf([{ span }, value]: Detail): Side {
+  return { text: oneLine(span.text), value: formatValue(value()) };
+}
+
+function verdict(holds: boolean, conjunct: Conjunct): Verdict {
+  const count = holds ? 1 : 0;
+  return { holds, conjuncts: [conjunct], satisfied: count, reached: count };
+}
+
+function conjunctOf(
+  { span }: Formula,
+  { bindings }: ExplainContext,
+  note?: string,
+  because: readonly Conjunct[] = [],
+): Conjunct {
+  const rest = note === undefined ? { because } : { note, because };
+  return { text: oneLine(span.text), place: placeOf(span), span, bindings, ...rest };
+}
+
+/** Removes comments, and collapses whitespace outside strings. */
+function oneLine(text: string): string {
+  return text
+    .replace(/("(?:[^"\\\n]|\\.)*")|(?:\\\*.*|\(\*[\s\S]*?\*\)|\s)+/g, (_, quoted?: string) => quoted ?? ' ')
+    .trim();
+}
+
+/** A short note on why an equation or an UNCHANGED is false. */
+function noteOn(of: Formula, details: readonly Detail[], [left, right]: readonly Side[]): string | undefined {
+  if (of.op === 'unchanged') {
+    const changed = details.filter(([, isSame]) => isSame() === false);
+    return changed.map(([component]) => `${oneLine(component.span.text)} changes`).join(', ');
+  }
+  const isEquation = of.op === 'builtin' && of.name === '=';
+  return isEquation && left && right ? `left is ${left.value}, right is ${right.value}` : undefined;
+}
+
+/** The text of a value, truncated. */
+function formatValue(value: Value): string {
+  if (value instanceof LazySet || value instanceof LazyFunction) return show(value);
+  const text = key(toTla(value));
+  return text.length > 200 ? `${text.slice(0, 200)}...` : text;
+}
+
+/**
+ * Reports all false conjuncts, not only the first. After a false conjunct, one that cannot be evaluated is skipped,
+ * because the false one may be its guard. @public
+ */
+export function explainConjunction(
+  context: ExplainContext,
+  _: Formula,
+  ...items: readonly Explainer[]
+): Verdict {
+  const verdicts: Verdict[] = [];
+  let reached = 0;
+  let holds = true;
+  for (const item of items) {
+    try {
+      const result = explain(item, context);
+      verdicts.push(result);
+      if (holds) reached += result.reached;
+      holds &&= result.holds;
+    } catch (error) {
+      if (holds || !(error instanceof EvaluationError)) throw error;
+    }
+  }
+  return {
+    holds,
+    conjuncts: verdicts.flatMap((result) => (result.holds === holds ? result.conjuncts : [])),
+    satisfied: verdicts.reduce((sum, { satisfied }) => sum + satisfied, 0),
+    reached,
+  };
+}
+
+/** Reports the first true disjunct, or else what fails in each disjunct. @public */
+export function explainDisjunction(
+  context: ExplainContext,
+  _: Formula,
+  ...items: readonly Explainer[]
+): Verdict {
+  const verdicts: Verdict[] = [];
+  for (const item of items) {
+    const result = explain(item, context);
+    if (result.holds) return result;
+    verdicts.push(result);
+  }
+  return { ...verdicts.reduce(closer), conjuncts: verdicts.flatMap((result) => result.conjuncts) };
+}
+
+/** The verdict that is closer to TRUE: it has more true conjuncts or, in a tie, fails later. */
+function closer(a: Verdict, b: Verdict): Verdict {
+  return (b.satisfied - a.satisfied || b.reached - a.reached) > 0 ? b : a;
+}
+
+/**
+ * For `\E`, reports the witness, or the element that comes closest to being one. For `\A`, reports the first
+ * counterexample.
+ *
+ * @param sets the elements for each bound name or tuple pattern
+ * @public
+ */
+export function explainQuantifier(
+  context: ExplainContext,
+  of: Formula<'forall' | 'exists'>,
+  sets: readonly (readonly ConcreteValue[])[],
+  holds: (...elements: readonly ConcreteValue[]) => boolean,
+  enter: (...elements: readonly ConcreteValue[]) => Explainer,
+): Verdict {
+  const isForAll = of.op === 'forall';
+  let best: Verdict | undefined;
+  let tried = 0;
+  for (const elements of product(sets.map(inPrintOrder))) {
+    tried += 1;
+    if ((isForAll || tried > maxWitnesses) && holds(...elements) === isForAll) continue;
+    const result = enter(...elements)(context);
+    // A `\A` that partly holds ranks no closer to TRUE than one that does not hold at all.
+    if (isForAll) return { ...result, satisfied: 0, reached: 0 };
+    if (result.holds) return result;
+    best = best === undefined ? result : closer(best, result);
+  }
+  return best ?? verdict(isForAll, quantifierHead(of, context, tried === 0));
+}
+
+const ordered = new WeakMap<readonly ConcreteValue[], readonly ConcreteValue[]>();
+
+/** Sorts elements in the order in which they are printed. Of equally close witnesses, the first is reported. */
+export function inPrintOrder(elements: readonly ConcreteValue[]): readonly ConcreteValue[] {
+  return getOrCompute(ordered, elements, () =>
+    set(elements.map((element) => toTla(element))).elements.map((value) => fromTla(value)),
+  );
+}
+
+/** The quantifier itself, without its body. */
+function quantifierHead(
+  of: Formula<'forall' | 'exists'>,
+  context: ExplainContext,
+  isEmpty: boolean,
+): Conjunct {
+  const { bounds, span } = of;
+  const last = bounds.at(-1)?.span as Span;
+  const head = span.text.slice(0, span.text.indexOf(last.text) + last.text.length);
+  const sets = bounds.map((bound) => oneLine(bound.set.span.text));
+  const note = isEmpty ? `no element of ${sets.join(' or of ')}` : undefined;
+  return { ...conjunctOf(of, context, note), text: oneLine(head) };
+}
+
+/** The kinds of formulas that are explained by their parts. */
+const compoundKinds: ReadonlySet<string> = new Set('and or forall exists if case let =>'.split(' '));
+
+/** @public */
+export function explainImplication(
+  context: ExplainContext,
+  of: Formula<'builtin'>,
+  premise: boolean,
+  conclusion: Explainer,
+): Verdict {
+  if (!premise) return verdict(true, conjunctOf(of, context));
+  const right = explain(conclusion, context);
+  const [only, second] = right.conjuncts;
+  const inner = of.arguments[1] as Formula;
+  // A compound conclusion is reported by its own conjuncts.
+  const isCompound = compoundKinds.has(inner.op === 'builtin' ? inner.name : inner.op);
+  if (isCompound || only === undefined || second !== undefined) return right;
+  const { bindings, note, because } = only;
+  return { ...right, conjuncts: [conjunctOf(of, { ...context, bindings }, note, because)] };
+}
+
+/** @public */
+export function explainCall(context: ExplainContext, of: Formula<'call'>, definition: Explainer): Verdict {
+  // The body of a LET definition can refer to the names that are bound around it.
+  const inner = definition(of.definition.inner ? context : { ...context, bindings: {} });
+  const [only, second] = inner.conjuncts;
+  // Do not repeat the name of an operator that calls itself, or its namesake in an instance.
+  const isSame = second === undefined && only?.text === oneLine(of.span.text);
+  const because = isSame ? only.because : inner.conjuncts;
+  return { ...inner, conjuncts: [conjunctOf(of, context, undefined, because)] };
+}
+
+/** Reports `~ P` as a whole, with the bindings that make P true. @public */
+export function explainNegation(context: ExplainContext, of: Formula, operand: Explainer): Verdict {
+  // A condition on the next state counts as true, which the negation would turn into false. So `guardsOnly` is not
+  // passed down.
+  const inner = explain(operand, { ...context, guardsOnly: false });
+  const bindings = inner.holds ? (inner.conjuncts[0]?.bindings ?? context.bindings) : context.bindings;
+  return verdict(!inner.holds, conjunctOf(of, { ...context, bindings }));
+}
+
+/** Explains a false ENABLED by the false guards of its action. @public */
+export function explainEnabled(
+  context: ExplainContext,
+  of: Formula,
+  holds: boolean,
+  action: Explainer,
+): Verdict {
+  if (holds) return verdict(true, conjunctOf(of, context));
+  const guards = explain(action, { ...context, guardsOnly: true });
+  return verdict(false, conjunctOf(of, context, undefined, guards.holds ? [] : guards.conjuncts));
+}

@@ -1,0 +1,341 @@
+import { operations } from '../builtins/table.js';
+import { getOrCompute } from '../cache.js';
+import { boundBy, type Name, subformulas } from '../ir/traverse.js';
+import type { Definition, Formula, Local } from './formula.js';
+
+/** The indices of the variables that a formula reads in the current and in the next state. */
+export interface Reads {
+  readonly now: ReadonlySet<number>;
+  readonly next: ReadonlySet<number>;
+}
+
+/**
+ * Everything that a formula depends on: its free names, its variables (`x3` in the current state, `p3` in the next),
+ * and these flags: `effects`, `asserts`, `asks` (it calls `TLCGet`) and `temporal`.
+ */
+export type Dependencies = ReadonlySet<Name | string>;
+
+const none: Dependencies = new Set();
+const booleanKinds: ReadonlySet<string> = new Set(
+  'and or forall exists unchanged enabled compose'.split(' '),
+);
+
+/** Static analysis of formulas. Results are cached. */
+export class StaticAnalysis {
+  readonly #formulas = new WeakMap<Formula, Dependencies>();
+  readonly #definitions = new Map<Definition, Dependencies>();
+  readonly #exposed = new Map<Definition, Dependencies>();
+  readonly #primed = new Set<Local>();
+  readonly #recursive = new Map<Definition, boolean>();
+  readonly #booleans = new Map<Definition, boolean>();
+  readonly #strict = new WeakMap<Formula, Dependencies>();
+
+  reads(formula: Formula): Reads {
+    return readsIn(this.#dependencies(formula));
+  }
+
+  readsOf(definition: Definition): Reads {
+    return readsIn(this.#definitionDependencies(definition));
+  }
+
+  /** Whether it has side effects: it prints, or its value varies between evaluations. */
+  hasEffects(formula: Formula): boolean {
+    return this.#dependencies(formula).has('effects');
+  }
+
+  /** Whether a parameter is also evaluated in the next state, as in `Op(v) == v' = 1`. */
+  isPrimed(parameter: Local): boolean {
+    return this.#primed.has(parameter);
+  }
+
+  isRecursive(definition: Definition): boolean {
+    const find = (): boolean => reachable(definitionsIn(definition.body)).has(definition);
+    return getOrCompute(this.#recursive, definition, find);
+  }
+
+  /** The free names of a formula: locals and LET definitions. */
+  free(formula: Formula): ReadonlySet<Name> {
+    return new Set([...this.#dependencies(formula)].filter((dependency) => typeof dependency !== 'string'));
+  }
+
+  /** Whether a formula is constant, given that the names in `constants` are. */
+  isFixed(formula: Formula, constants: ReadonlySet<Name> = none as ReadonlySet<Name>): boolean {
+    return [...this.#dependencies(formula)].every((dependency) =>
+      typeof dependency === 'string' ? !/^[xp]|^effects/.test(dependency) : constants.has(dependency),
+    );
+  }
+
+  /** Whether a formula is known to be Boolean. */
+  isTruth(formula: Formula): boolean {
+    if (formula.op === 'constant') return typeof formula.value === 'boolean';
+    if (formula.op === 'builtin') return operations.get(formula.name)?.isBoolean === true;
+    if (formula.op === 'if') return this.isTruth(formula.consequent) && this.isTruth(formula.alternative);
+    if (formula.op === 'let') return this.isTruth(formula.body);
+    if (formula.op === 'prime') return this.isTruth(formula.of);
+    if (formula.op !== 'call') return booleanKinds.has(formula.op);
+    const { definition } = formula;
+    // A recursive call counts as unknown.
+    return getOrCompute(this.#booleans, definition, () => this.isTruth(definition.body), false);
+  }
+
+  /** Whether it contains a temporal operator, directly or through definitions. */
+  isTemporal(formula: Formula): boolean {
+    return this.#dependencies(formula).has('temporal');
+  }
+
+  /** Whether a definition is a constant that is evaluated only once, as it is in TLC. */
+  isOnce(definition: Definition): boolean {
+    const dependencies = this.#definitionDependencies(definition);
+    const isConstant = ![...dependencies].some(
+      (dependency) => typeof dependency === 'string' && /^[xp]|^asks/.test(dependency),
+    );
+    return definition.parameters.length === 0 && !definition.inner && isConstant;
+  }
+
+  #dependencies(formula: Formula): Dependencies {
+    return getOrCompute(this.#formulas, formula, () =>
+      this.#find(formula, (part) => this.#dependencies(part)),
+    );
+  }
+
+  /** Iterates to a fixed point, because definitions may be recursive. */
+  #definitionDependencies(definition: Definition): Dependencies {
+    const known = this.#definitions.get(definition);
+    if (known !== undefined) return known;
+    const pending = [...reachable([definition])]
+      .filter((member) => !this.#definitions.has(member))
+      .toReversed();
+    for (const member of pending) this.#definitions.set(member, none);
+    const find = (formula: Formula): Dependencies => this.#find(formula, find);
+    const size = (): number =>
+      pending.reduce((sum, member) => sum + this.#definitionDependencies(member).size, this.#primed.size);
+    let before: number;
+    do {
+      before = size();
+      for (const member of pending) this.#definitions.set(member, find(member.body));
+    } while (size() > before);
+    return this.#definitionDependencies(definition);
+  }
+
+  #find(formula: Formula, of: (part: Formula) => Dependencies): Dependencies {
+    const dependencies = new Set(subformulas(formula).flatMap((part) => [...of(part)]));
+    for (const name of boundBy(formula)) dependencies.delete(name);
+    switch (formula.op) {
+      case 'variable':
+        return dependencies.add(`x${formula.index}`);
+      case 'instanceVariable':
+        // Under a prime the substituted expression is not evaluated.
+        return new Set(
+          [...dependencies].filter(
+            (dependency) => typeof dependency !== 'string' || !dependency.startsWith('x'),
+          ),
+        ).add(`x${formula.index}`);
+      case 'local':
+      case 'operator':
+        return dependencies.add(formula.local);
+      case 'prime':
+        return this.#inNextState(dependencies);
+      case 'unchanged':
+        return new Set([...dependencies, ...this.#inNextState(dependencies)]);
+      case 'enabled':
+        return withoutNext(dependencies);
+      case 'compose':
+        return new Set([...withoutNext(of(formula.left)), ...of(formula.right)]);
+      case 'always':
+      case 'eventually':
+      case 'fair':
+        return dependencies.add('temporal');
+      case 'builtin':
+        if (operations.get(formula.name)?.hasEffects === true) dependencies.add('effects');
+        if (formula.name === 'Assert') dependencies.add('asserts');
+        return formula.name.startsWith('TLCGet') ? dependencies.add('asks') : dependencies;
+      case 'call':
+        return this.#findCall(formula, of);
+      default:
+        return dependencies;
+    }
+  }
+
+  #findCall(
+    { definition, arguments: operands }: Formula<'call'>,
+    of: (part: Formula) => Dependencies,
+  ): Dependencies {
+    const { inner, parameters } = definition;
+    const dependencies = new Set(this.#definitionDependencies(definition));
+    const fromArguments = new Set<Name | string>();
+    if (this.isOnce(definition)) dependencies.delete('effects');
+    for (const [index, parameter] of parameters.entries()) {
+      dependencies.delete(parameter);
+      const operand = of(operands[index] as Formula);
+      const exposed = this.#outsideEnabled(definition);
+      for (const dependency of exposed.has(parameter) ? operand : withoutNext(operand))
+        fromArguments.add(dependency);
+      if (!this.#primed.has(parameter)) continue;
+      const primed = this.#inNextState(operand);
+      if (exposed.has('prime')) for (const dependency of primed) fromArguments.add(dependency);
+    }
+    for (const dependency of fromArguments) dependencies.add(dependency);
+    if (isCache(definition) && of(operands[1] as Formula).size === 0) dependencies.delete('asks');
+    return inner ? dependencies.add(definition) : dependencies;
+  }
+
+  /** The locals that a definition uses outside ENABLED, and `prime` if it has a prime there. Only these can reach the caller's next state. */
+  #outsideEnabled(definition: Definition): Dependencies {
+    const visit = (formula: Formula): readonly (Name | string)[] => {
+      if (formula.op === 'enabled') return [];
+      if (formula.op === 'let') return visit(formula.body);
+      if (formula.op === 'call') {
+        const inner = this.#outsideEnabled(formula.definition);
+        const { parameters } = formula.definition;
+        return [
+          ...inner,
+          ...formula.arguments.filter((_, index) => inner.has(parameters[index] as Local)).flatMap(visit),
+        ];
+      }
+      const own =
+        'local' in formula
+          ? [formula.local]
+          : ['prime', 'unchanged', 'fair'].includes(formula.op)
+            ? ['prime']
+            : [];
+      return [...own, ...subformulas(formula).flatMap(visit)];
+    };
+    return getOrCompute(this.#exposed, definition, () => {
+      if (!this.isRecursive(definition)) return new Set(visit(definition.body));
+      const bodies = Array.from(reachable([definition]), ({ body }) => body);
+      return new Set<Name | string>(['prime', ...definition.parameters, ...bodies.flatMap(localsIn)]);
+    });
+  }
+
+  /** Under a prime, arguments are evaluated in the next state too. */
+  #inNextState(dependencies: Dependencies): Dependencies {
+    for (const dependency of dependencies)
+      if (typeof dependency === 'object' && 'arity' in dependency) this.#primed.add(dependency);
+    return toNextState(dependencies);
+  }
+
+  /**
+   * The names and variables (`x3`, `p3`) that every evaluation of a formula evaluates: its strictness. An argument or
+   * LET definition among them can be evaluated eagerly, although it is passed by name.
+   */
+  surely(formula: Formula): Dependencies {
+    // A recursive call adds nothing.
+    return getOrCompute(this.#strict, formula, () => this.#findStrict(formula), none);
+  }
+
+  /**
+   * Whether an argument can be evaluated before the call, because the definition always evaluates it. An Assert or a side effect in the
+   * definition may have to come first.
+   */
+  isStrict(definition: Definition, parameter: Local): boolean {
+    const dependencies = this.#definitionDependencies(definition);
+    return (
+      !dependencies.has('effects') &&
+      !dependencies.has('asserts') &&
+      this.surely(definition.body).has(parameter)
+    );
+  }
+
+  #findStrict(formula: Formula): Dependencies {
+    const strictIn = (parts: readonly Formula[]): (Name | string)[] =>
+      parts.flatMap((part) => [...this.surely(part)]);
+    const names = new Set(strictIn(strictOperands(formula)));
+    switch (formula.op) {
+      case 'variable':
+        return names.add(`x${formula.index}`);
+      case 'local':
+        return names.add(formula.local);
+      case 'prime':
+      case 'unchanged': {
+        // Names are evaluated in the next state, so only the variables carry over.
+        const variables = new Set([...names].filter((name) => typeof name === 'string'));
+        return new Set([...(formula.op === 'prime' ? [] : names), ...toNextState(variables)]);
+      }
+      case 'if': {
+        const either = this.surely(formula.alternative);
+        const both = strictIn([formula.consequent]).filter((name) => either.has(name));
+        return new Set([...names, ...both]);
+      }
+      case 'call': {
+        const { definition, arguments: operands } = formula;
+        const inner = this.surely(definition.body);
+        const strict = operands.filter((_, index) => inner.has(definition.parameters[index] as Local));
+        return new Set([definition, ...inner, ...strictIn(strict)]);
+      }
+      default:
+        return names;
+    }
+  }
+}
+
+/** Whether it is the library's `TLCCache`. With a constant key, TLC evaluates the cached expression once, even if it reads registers. */
+function isCache({ name, action, inner }: Definition): boolean {
+  return name === 'TLCCache' && action === undefined && !inner;
+}
+
+function localsIn(formula: Formula): readonly Local[] {
+  return [...('local' in formula ? [formula.local] : []), ...subformulas(formula).flatMap(localsIn)];
+}
+
+function toNextState(dependencies: Dependencies): Dependencies {
+  return new Set(
+    [...dependencies].map((dependency) =>
+      typeof dependency === 'string' ? dependency.replace(/^x/, 'p') : dependency,
+    ),
+  );
+}
+
+/** Removes the next-state variables, for a formula that quantifies over the next state. */
+function withoutNext(dependencies: Dependencies): Dependencies {
+  return new Set(
+    [...dependencies].filter((dependency) => typeof dependency !== 'string' || !dependency.startsWith('p')),
+  );
+}
+
+function readsIn(dependencies: Dependencies): Reads {
+  const texts = [...dependencies].filter((dependency) => typeof dependency === 'string');
+  const variables = (letter: string): ReadonlySet<number> =>
+    new Set(texts.filter((text) => text.startsWith(letter)).map((text) => Number(text.slice(1))));
+  return { now: variables('x'), next: variables('p') };
+}
+
+const calledDefinitions = new WeakMap<Formula, ReadonlySet<Definition>>();
+
+/** The definitions that a formula calls directly, including from its own LET definitions. */
+export function definitionsIn(formula: Formula): ReadonlySet<Definition> {
+  return getOrCompute(calledDefinitions, formula, () => {
+    const found = new Set(subformulas(formula).flatMap((part) => [...definitionsIn(part)]));
+    return formula.op === 'call' ? found.add(formula.definition) : found;
+  });
+}
+
+/** The transitive closure of the call graph from some definitions. */
+export function reachable(from: Iterable<Definition>): ReadonlySet<Definition> {
+  const found = new Set(from);
+  for (const definition of found) for (const next of definitionsIn(definition.body)) found.add(next);
+  return found;
+}
+
+/** The kinds of formulas that evaluate all their operands. */
+const strictKinds: ReadonlySet<string> = new Set(
+  'set tuple product functionSet record recordSet apply prime unchanged'.split(' '),
+);
+/** The kinds of formulas that are only certain to evaluate their first operand. */
+const shortCircuitKinds: ReadonlySet<string> = new Set('and or choose filter except if case'.split(' '));
+
+/** The direct subformulas that every evaluation of a formula evaluates. */
+export function strictOperands(formula: Formula): readonly Formula[] {
+  if (strictKinds.has(formula.op)) return subformulas(formula);
+  if (shortCircuitKinds.has(formula.op)) return subformulas(formula).slice(0, 1);
+  if ('bounds' in formula) return formula.bounds.map(({ set }) => set);
+  if (formula.op === 'let') return [formula.body];
+  if (formula.op !== 'builtin') return [];
+  const takes = formula.name === '=>' ? [0] : operations.get(formula.name)?.arities;
+  return formula.arguments.filter((_, index) => takes?.[index] === 0);
+}
+
+/** Whether a formula, or a definition that it uses, has a subformula that satisfies the predicate. */
+export function contains(formula: Formula, test: (part: Formula) => boolean): boolean {
+  const visit = (part: Formula): boolean => test(part) || subformulas(part).some(visit);
+  return visit(formula) || [...reachable(definitionsIn(formula))].some(({ body }) => visit(body));
+}

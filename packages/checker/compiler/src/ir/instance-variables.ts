@@ -1,0 +1,109 @@
+import { getOrCompute } from '../cache.js';
+import { inlineCall, substitute } from '../ir/substitute.js';
+import { mapChildren } from '../ir/traverse.js';
+import type { Lowering } from '../lower/environment.js';
+import { unsupportedAt } from '../parse/errors.js';
+import { contains } from './analysis.js';
+import type { Definition, Formula } from './formula.js';
+
+/** An action in which the variables of instantiated modules are variables again. */
+export interface BoundAction {
+  readonly action: Formula;
+  /** One use of each such variable, in the order of their indexes. */
+  readonly variables: readonly { readonly name: string; readonly value: Formula }[];
+}
+
+/** Whether a call stays within a parameterized instance and passes its parameters on. Only their names contain a `!`. */
+function passesInstanceParameters({ definition, enters, replaces }: Formula<'call'>): boolean {
+  return (
+    enters === undefined && replaces === undefined && definition.parameters[0]?.name.includes('!') === true
+  );
+}
+
+/**
+ * Undoes the substitutions of the instances around an ENABLED, which quantifies over the next values of its own module's variables.
+ * Substitutions of instances that the action itself enters stay in place. The definitions that depend on the new variables, and LET
+ * definitions from outside that read the state, are copied into a LET around the action, where its next state is in scope.
+ *
+ * @param firstIndex the index of the first new variable
+ */
+export function bindInstanceVariables(root: Formula, firstIndex: number, lowering: Lowering): BoundAction {
+  const { facts, nextId } = lowering;
+  const variables = new Map<string, BoundAction['variables'][number] & { readonly index: number }>();
+  const copies = new Map<string, Definition>();
+  const copied = new Set<Definition>();
+  const freshCopy = (formula: Formula): Formula =>
+    substitute(formula, new Map(), { nextId, count: () => undefined });
+
+  const definitionFor = (definition: Definition, entered: readonly number[]): Definition => {
+    if (copied.has(definition)) return definition;
+    return getOrCompute(copies, `${definition.id} ${entered.join()}`, () => {
+      const { parameters, body, inner } = definition;
+      const isBound = ({ replaces = [] }: Formula): boolean =>
+        replaces.some(({ instance }) => !entered.includes(instance));
+      const { now, next } = facts.readsOf(definition);
+      if (!(inner && now.size + next.size > 0) && !contains(body, isBound)) return definition;
+      const fresh = freshCopy({ op: 'lambda', parameters, body, span: body.span }) as Formula<'lambda'>;
+      const copy = { ...definition, id: nextId(), parameters: fresh.parameters, inner: true };
+      // A recursive definition refers to its copy.
+      copies.set(`${definition.id} ${entered.join()}`, copy);
+      copied.add(copy);
+      copy.body = convert(fresh.body, entered);
+      return copy;
+    });
+  };
+
+  const convert = (formula: Formula, entered: readonly number[]): Formula => {
+    const { replaces = [], span } = formula;
+    const at = replaces.findIndex(({ instance }) => !entered.includes(instance));
+    const replaced = replaces[at];
+    if (replaced !== undefined) {
+      const { instance, name } = replaced;
+      const value = convert({ ...formula, replaces: replaces.slice(at + 1) }, entered);
+      const { index } = getOrCompute(variables, `${instance} ${name}`, () => ({
+        name,
+        value,
+        index: firstIndex + variables.size,
+      }));
+      return { op: 'instanceVariable', index, value, replaces: replaces.slice(0, at), span };
+    }
+    if (formula.op === 'call') {
+      // Under a prime, the parameters of the instance would otherwise seem to be read in the next state.
+      if (passesInstanceParameters(formula) && !facts.isRecursive(formula.definition))
+        return convert(inlineCall(formula.definition, formula.arguments, lowering), entered);
+      const inside = [...new Set([...entered, ...(formula.enters ?? [])])].toSorted((a, b) => a - b);
+      const operands = formula.arguments.map((operand) => convert(operand, entered));
+      return { ...formula, definition: definitionFor(formula.definition, inside), arguments: operands };
+    }
+    if (formula.op === 'let') {
+      // These definitions belong to a fresh copy, so they can be changed in place.
+      for (const definition of formula.definitions) copied.add(definition);
+      for (const definition of formula.definitions) definition.body = convert(definition.body, entered);
+    }
+    return mapChildren(formula, (part) => ('op' in part ? convert(part, entered) : part));
+  };
+
+  const body = convert(freshCopy(root), []);
+  const definitions = [...copies.values()].filter((definition) => copied.has(definition));
+  const action: Formula = definitions.length === 0 ? body : { op: 'let', definitions, body, span: root.span };
+  return { action, variables: [...variables.values()] };
+}
+
+/**
+ * The intermediate state of `A \cdot B` ranges over the variables of its own module. The model's variables can stand in for them only if
+ * the instance just renames them.
+ *
+ * @throws InputError `tla-unsupported` otherwise
+ */
+export function checkComposition(formula: Formula<'compose'>, lowering: Lowering): void {
+  // The indexes only need to differ from those of all existing variables.
+  const { variables } = bindInstanceVariables(formula, 2 ** 20, lowering);
+  const indexes = variables.map(({ value }) =>
+    value.op === 'variable' || value.op === 'instanceVariable' ? value.index : undefined,
+  );
+  if (!indexes.includes(undefined) && new Set(indexes).size === indexes.length) return;
+  throw unsupportedAt(
+    '`\\cdot` in an instance whose variables are not mapped to distinct variables',
+    formula.span,
+  );
+}

@@ -1,0 +1,102 @@
+import type { Span } from '../parse/syntax.js';
+import type { Definition, Formula, FormulaBound, Local } from './formula.js';
+
+/**
+ * A procedure that generates the states satisfying an initial predicate or a next-state relation: nested loops, tests
+ * and assignments in source order, as TLC evaluates them. Each path that reaches `successor` is one generated state,
+ * and two paths may yield the same state.
+ *
+ * A plan for Next assigns the next state, and may read `x'` after assigning it. A plan for Init assigns and reads `x`.
+ */
+export type Plan<Step extends Kinds['step'] = Kinds['step']> = { readonly span: Span } & Extract<
+  Kinds,
+  { readonly step: Step }
+>;
+
+type Kinds =
+  /** Continues if the condition is TRUE. `x' = e` is a condition if x' is already assigned. */
+  | { readonly step: 'when'; readonly condition: Formula; readonly next: Plan }
+  /** `x' = e`, if x' is not yet assigned on this path. */
+  | { readonly step: 'assign'; readonly variable: number; readonly value: Formula; readonly next: Plan }
+  /**
+   * `\E` and `x' \in S`: continues once for each element. Several bound names become nested loops, with the last
+   * outermost.
+   */
+  | { readonly step: 'each'; readonly bound: FormulaBound; readonly next: Plan }
+  /** `\/`: runs every branch. */
+  | { readonly step: 'either'; readonly branches: readonly Plan[] }
+  /** IF, and CASE as a chain of these. */
+  | {
+      readonly step: 'branch';
+      readonly condition: Formula;
+      readonly consequent: Plan;
+      readonly alternative: Plan;
+    }
+  /** LET, and the arguments of an action: definitions that are in scope in `next`. */
+  | { readonly step: 'bind'; readonly definitions: readonly Definition[]; readonly next: Plan }
+  /**
+   * A `\A` whose body contains `\/` or `\E`, which TLC treats as a conjunction. `body` runs for the first element, each
+   * `goto` with this id continues with the following element, and `next` runs after the last. The body assigns no
+   * variable. Several locals range over all combinations. Any other `\A` is a `when`.
+   */
+  | {
+      readonly step: 'every';
+      readonly id: number;
+      readonly bounds: readonly FormulaBound[];
+      readonly body: Plan;
+      readonly next: Plan;
+    }
+  /**
+   * Several paths in `body` share the continuation `rest`. Each ends in a `goto` with its id and an argument for each
+   * parameter.
+   */
+  | ({ readonly step: 'join'; readonly body: Plan } & SharedPlan)
+  | { readonly step: 'goto'; readonly id: number; readonly arguments: readonly Formula[] }
+  /**
+   * `A \cdot B`. After `first`, A assigns an intermediate state. After `second`, B leads from there to the next state.
+   * After `last`, the current state is the original one again. The variables in `kept`, which A does not mention and
+   * whose next values are already known, keep their current values in the intermediate state.
+   */
+  | {
+      readonly step: 'between';
+      readonly part: 'first' | 'second' | 'last';
+      readonly kept?: readonly number[];
+      readonly next: Plan;
+    }
+  /** A complete state. For Init there is no label. */
+  | { readonly step: 'successor'; readonly label: PlanLabel | undefined }
+  /** An error if it is reached: these variables are unassigned, or there is another `message`. */
+  | {
+      readonly step: 'incomplete';
+      readonly variables: readonly number[];
+      readonly label: PlanLabel | undefined;
+      /** The message of any other error, such as a CASE without a true arm. */
+      readonly message?: string;
+    };
+
+/** A continuation that several paths share. It is compiled to a function. */
+export interface SharedPlan {
+  readonly id: number;
+  readonly parameters: readonly Local[];
+  readonly rest: Plan;
+}
+
+/** The action that a step belongs to: the name of its definition, and the arguments of the call. */
+export interface PlanLabel {
+  readonly action: string;
+  readonly formals: readonly string[];
+  readonly parameters: readonly Formula[];
+  /** The enclosing action: `Fill(n)` for the `Change(n)` in `Fill(n) == n > 0 /\ Change(n)`. */
+  readonly within?: PlanLabel | undefined;
+}
+
+/** The label of a step, followed by those of its enclosing actions. */
+export function enclosingLabels(label: PlanLabel | undefined): readonly PlanLabel[] {
+  return label === undefined ? [] : [label, ...enclosingLabels(label.within)];
+}
+
+/** An action that labels steps, with the names of its parameters. */
+export interface ActionName {
+  readonly name: string;
+  readonly formals: readonly string[];
+}

@@ -1,0 +1,275 @@
+import { InputError, type Place } from '@synod/tla';
+import { errorAt, truncate } from '../parse/errors.js';
+import {
+  type Application,
+  type Expression,
+  isTemporalConstruct,
+  placeOf,
+  type Span,
+  subexpressions,
+} from '../parse/syntax.js';
+import type { Context } from '../resolve/scope.js';
+import { type Level, languageOperators } from '../resolve/standard-modules.js';
+
+/** The constraints on an operator's argument, inferred from the operator's body. */
+export interface ParameterConstraint {
+  maxLevel: Level;
+  /** Whether the argument must not be an action, although it may be temporal. */
+  excludesActions: boolean;
+}
+
+/** The level of an expression, and its cause: a variable, a prime or a temporal operator. */
+export interface LevelInfo {
+  readonly level: Level;
+  readonly cause: Span | undefined;
+  /** The parameters that it depends on. Its level is at least that of their arguments. */
+  readonly from: ReadonlySet<ParameterConstraint>;
+}
+
+export const constantLevel: LevelInfo = { level: 0, cause: undefined, from: new Set() };
+
+const names: readonly string[] = ['a constant', 'a state', 'an action', 'a temporal formula'];
+
+/** `an action (level 2)` */
+export function describeLevel(level: Level): string {
+  return `${names[level]} (level ${level})`;
+}
+
+/** The highest of some levels, with the cause of the first that has it. */
+export function highest(found: readonly LevelInfo[]): LevelInfo {
+  const top = found.reduce((a, b) => (b.level > a.level ? b : a), constantLevel);
+  const others = found.filter(({ from }) => from.size > 0);
+  return others.length === 0 ? top : { ...top, from: new Set(others.flatMap(({ from }) => [...from])) };
+}
+
+/** A level error that names the violated rule and the cause. */
+export function levelError(
+  what: string,
+  place: Place,
+  { level, cause }: Omit<LevelInfo, 'from'>,
+): InputError {
+  const because =
+    cause === undefined
+      ? ''
+      : `: \`${truncate(cause.text, 40, '...')}\` in line ${cause.line} of ${cause.file}`;
+  return new InputError('tla-level', `${what}, and this has ${describeLevel(level)}${because}`, place);
+}
+
+/** Requires an expression to have at most this level, and constrains the parameters that it depends on. */
+export function requireLevel(
+  found: LevelInfo,
+  span: Span,
+  level: Level,
+  what: string,
+  requirement: string = `${describeLevel(level)} at most`,
+): LevelInfo {
+  if (found.level > level) throw levelError(`${what} must be ${requirement}`, placeOf(span), found);
+  for (const parameter of found.from) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
+  return found;
+}
+
+/** Checks an argument against the constraints of its parameter. */
+function checkArgument(
+  found: LevelInfo,
+  { maxLevel, excludesActions }: ParameterConstraint,
+  span: Span,
+  what: string,
+): void {
+  requireLevel(found, span, excludesActions && found.level === 2 ? 1 : maxLevel, what);
+  if (excludesActions) for (const parameter of found.from) parameter.excludesActions = true;
+}
+
+/**
+ * Rejects a mix of temporal formulas and actions. An action may occur in a temporal formula only as `[][A]_v` or
+ * `<><<A>>_v`.
+ */
+export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, what: string): void {
+  const isTemporal = items.some(({ level }) => level === 3);
+  const action = items.find(({ level }) => level === 2);
+  if (isTemporal && action !== undefined) throw levelError(what, placeOf(span), action);
+  for (const parameter of items.flatMap(({ from }) => [...from])) {
+    if (isTemporal) parameter.excludesActions = true;
+    if (action !== undefined) parameter.maxLevel = Math.min(parameter.maxLevel, 2) as Level;
+  }
+}
+
+/** The level signature of an operator. */
+export interface Operator {
+  /** The arity of each parameter. */
+  readonly arities: readonly number[];
+  /** The level of an application. @throws InputError `tla-level` if the level of an argument is too high */
+  readonly apply: (operands: readonly Operand[], span: Span) => LevelInfo;
+}
+
+/** The level signature of a definition. */
+export interface DefinedOperator extends Operator {
+  /**
+   * The level of its body if all arguments are constants. @throws InputError `tla-level` if the body violates a rule
+   */
+  readonly body: () => LevelInfo;
+  /** The constraints on each argument. Complete once `body` has been called. */
+  readonly parameters: readonly ParameterConstraint[];
+}
+
+/** What a name or an argument denotes. */
+export type Operand = LevelInfo | Operator;
+
+export function isOperator(operand: Operand): operand is Operator {
+  return 'apply' in operand;
+}
+
+/**
+ * The level signature of a built-in operator.
+ *
+ * @param takes the number of operands, or the arity of each
+ * @param maxLevel the highest level allowed for its operands
+ * @param minLevel the lowest level of its result
+ * @param requirement how an error message describes the allowed operands
+ */
+export function builtinOperator(
+  name: string,
+  takes: number | readonly number[],
+  maxLevel: Level = 3,
+  minLevel: Level = 0,
+  requirement?: string,
+): Operator {
+  const arities = typeof takes === 'number' ? new Array<number>(takes).fill(0) : takes;
+  const isUnary = arities.length === 1 && requirement === undefined;
+  return {
+    arities,
+    apply: (operands, span) => {
+      const found = operands.map((operand, index) => {
+        if (isOperator(operand)) {
+          const constants = operand.arities.map(() => constantLevel);
+          return operand.apply(constants, span);
+        }
+        const what = isUnary ? `what \`${name}\` is applied to` : `argument ${index + 1} of \`${name}\``;
+        return requireLevel(operand, span, maxLevel, what, requirement);
+      });
+      const itself = { ...constantLevel, level: minLevel, cause: span };
+      return name === 'ENABLED' ? itself : highest([...found, itself]);
+    },
+  };
+}
+
+/**
+ * The level signature of a definition. The body is analysed once to infer the constraints on the parameters, and again
+ * for each application with operator arguments. A recursive body is analysed until a fixed point is reached.
+ *
+ * @param analyse computes the level of the body from the levels of the arguments
+ */
+export function definedOperator(
+  name: string,
+  arities: readonly number[],
+  analyse: (operands: readonly Operand[]) => LevelInfo,
+): DefinedOperator {
+  const parameters = arities.map((): ParameterConstraint => ({ maxLevel: 3, excludesActions: false }));
+  const formals = parameters.map((parameter, index): Operand => {
+    const arity = arities[index] as number;
+    return arity === 0 ? { ...constantLevel, from: new Set([parameter]) } : builtinOperator('', arity);
+  });
+  let [found, isAnalysing, isRecursive] = [constantLevel, false, false];
+  let isKnown = false;
+  const body = (): LevelInfo => {
+    isRecursive ||= isAnalysing;
+    if (isAnalysing || isKnown) return found;
+    isAnalysing = true;
+    let [before, now] = ['', ''];
+    do {
+      before = now;
+      found = analyse(formals);
+      if (isRecursive) now = JSON.stringify([found.level, found.from.size, parameters]);
+    } while (now !== before);
+    [isAnalysing, isKnown] = [false, true];
+    return found;
+  };
+  return {
+    arities,
+    parameters,
+    body,
+    apply: (operands, span) => {
+      const { from, ...bodyLevel } = body();
+      if (!isAnalysing && operands.some(isOperator)) {
+        isAnalysing = true;
+        const result = withArguments(name, span, () => analyse(operands));
+        isAnalysing = false;
+        return result;
+      }
+      const actuals = operands.flatMap((operand, index) => {
+        const parameter = parameters[index] as ParameterConstraint;
+        if (isOperator(operand)) return [];
+        checkArgument(operand, parameter, span, `argument ${index + 1} of \`${name}\``);
+        return from.has(parameter) ? [operand] : [];
+      });
+      const outer = new Set([...from].filter((parameter) => !parameters.includes(parameter)));
+      return highest([...actuals, { ...bodyLevel, from: outer }]);
+    },
+  };
+}
+
+function withArguments(name: string, span: Span, analyse: () => LevelInfo): LevelInfo {
+  try {
+    return analyse();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.code !== 'tla-level') throw error;
+    throw errorAt(span, `\`${name}\` cannot have these arguments: ${error.message}`, 'tla-level');
+  }
+}
+
+/** The kinds of expressions that may contain temporal formulas, except in the sets of their bound variables. */
+const temporalContainers = /^(?:conjunction|disjunction|if|case|record|opaque|all|exists|function)$/;
+
+/** The highest level allowed for a subexpression, and its description for an error message. */
+export function maxLevelOfPart(part: Expression, expression: Expression): readonly [Level, string] {
+  const { type } = expression;
+  const step = type === 'opaque' ? expression.fairness : expression;
+  if (step !== undefined && 'subscript' in step) {
+    const what = type === 'opaque' ? 'a fairness condition' : 'a step';
+    return part === step.subscript ? [1, `the subscript of ${what}`] : [2, `the action of ${what}`];
+  }
+  const binds = 'bounds' in expression || 'bound' in expression;
+  if (binds && part !== expression.body) return [2, 'the set of a bound variable'];
+  if (temporalContainers.test(type)) return [3, ''];
+  if (type === 'choose') return [2, 'what CHOOSE asks for'];
+  return [2, binds ? 'what a set is made of' : 'a part of a value'];
+}
+
+/** Whether an instantiated module is a constant module: it has no variables, primes or temporal formulas. */
+export function isConstantModule(context: Context): boolean {
+  const units = [...context.scopes.values()].flatMap(({ module }) => module.units);
+  const inner = context.instances.filter(({ around: outer }) => outer.context === context);
+  return (
+    !units.some(({ type }) => type === 'variables') &&
+    !units.some((unit) => unit.type === 'definition' && isNonConstant(unit.body)) &&
+    inner.every(isConstantModule)
+  );
+}
+
+function isNonConstant(expression: Expression): boolean {
+  const { type } = expression;
+  if (type === 'box' || type === 'angle' || (type === 'opaque' && isTemporalConstruct(expression)))
+    return true;
+  const rule =
+    type === 'apply' && expression.path.length === 0 ? languageOperators.get(expression.name) : undefined;
+  return (rule?.minLevel ?? 0) > 0 || subexpressions(expression).some(isNonConstant);
+}
+
+/** `[]` accepts no action but `[A]_v`, `<>` none but `<<A>>_v`, and the other temporal operators none at all. */
+export function checkTemporal(
+  { name, arguments: actuals, span }: Application,
+  operands: readonly LevelInfo[],
+): void {
+  const what =
+    { '[]': '`[]` takes of actions `[A]_v` only', '<>': '`<>` takes of actions `<<A>>_v` only' }[name] ??
+    `\`${name}\` takes no action`;
+  const form = { '[]': 'box', '<>': 'angle' }[name];
+  operands.forEach((operand, index) => {
+    if (actuals[index]?.type !== form)
+      rejectActionInTemporal([operand, { ...constantLevel, level: 3 }], span, what);
+  });
+}
+
+export function checkJunction(operator: string, items: readonly LevelInfo[], span: Span): void {
+  const what = `what \`${operator}\` joins with a temporal formula must be ${describeLevel(1)} or temporal itself`;
+  rejectActionInTemporal(items, span, what);
+}

@@ -1,0 +1,241 @@
+import { labelKey } from '@synod/spec';
+import { EvaluationError, type TlaValue } from '@synod/tla';
+import { lazily } from './cache.js';
+import type { Program, ProgramData } from './codegen/program.js';
+import { runCode, tableRunner } from './codegen/run.js';
+import { runtime } from './codegen/runtime.js';
+import type { CodeData } from './codegen/writer.js';
+import type {
+  Behaviour,
+  Engine,
+  EngineOperator,
+  EngineProperty,
+  StatePredicate,
+  StepPredicate,
+} from './engine.js';
+import type { LoweredOperator } from './ir/model.js';
+import { type MemoizableProgram, memoizeChecks } from './memo/checks.js';
+import { createSearchEngine } from './memo/engine.js';
+import { Memoizer, memoizeWords, type ReadSet } from './memo/memoizer.js';
+import type { SharedEncoding } from './memo/shared-values.js';
+import { LayoutOverflow, type StateLayout } from './memo/state-layout.js';
+import type { Leaf } from './memo/successors.js';
+import { fromTla, toTla } from './values/convert.js';
+import { nowhere } from './values/errors.js';
+import { InternTable, valueOf, type WithTable, wordOf } from './values/intern-table.js';
+import { concrete } from './values/primitives.js';
+import { createCanonicalizer } from './values/symmetry.js';
+import type { ConcreteValue, Value } from './values/types.js';
+
+/** A compiled model as plain data, which can be sent to another thread. */
+export interface ModelPrograms {
+  readonly values: Program;
+  /** @deprecated Always undefined. Use `values`. */
+  readonly packed: Program | undefined;
+  /** For a worker thread: the state layout and the values that it shares with the other threads of the search. */
+  readonly joined?: SharedEncoding;
+}
+
+/** Creates the engine of a compiled model, in any thread. */
+export function load({ values, joined }: ModelPrograms): Engine {
+  return loadProgram(values, joined);
+}
+
+/** The object that the generated code returns. Its property names appear as strings in the code generator. */
+interface GeneratedEngine
+  extends Omit<MemoizableProgram, 'leaves'>,
+    Pick<Engine, 'init' | 'constraints' | 'actionConstraints' | 'view' | 'hasEffects'>,
+    Required<Pick<Engine, 'assumptions'>> {
+  readonly leaves?: (add: (run: Leaf['run'], reads: ReadSet) => void) => void;
+  readonly invariants: readonly (StatePredicate & MemoizableProgram['invariants'][number])[];
+  readonly properties: readonly (EngineProperty & MemoizableProgram['properties'][number])[];
+  readonly symmetry?: () => Value;
+  readonly behaviour: (
+    atom: (test: StepPredicate['holds'], enabled?: StepPredicate['holds']) => number,
+  ) => Omit<Behaviour, 'atoms'>;
+}
+
+/** A generated operator: its value in a state, and its read set. */
+interface OperatorCode extends Pick<LoweredOperator, 'name' | 'formals'> {
+  readonly value: (states: Int32Array, at: number, values: readonly Value[]) => Value;
+  /** Absent if memoization is off. */
+  readonly reads?: (values: readonly ConcreteValue[]) => ReadSet;
+}
+
+/**
+ * Creates the engine of a program. The engine owns its interned values, which live as long as it does.
+ *
+ * @param shared makes the engine use the same state encoding as a search in another thread
+ * @throws EvaluationError from any of the engine's functions, if an expression cannot be evaluated
+ */
+export function loadProgram(program: Program, shared?: SharedEncoding): Engine {
+  const data = program.data as ProgramData;
+  const withTable = tableRunner(new InternTable(data.texts));
+  const engineWith = (
+    layout: Memoizer['layout'],
+    getMemoizer: () => Memoizer,
+  ): ReturnType<typeof createEngine> => createEngine(program.code, data, withTable, layout, getMemoizer);
+  const layout = unpackedLayout(data.engine.variables.length);
+  const plainMemoizer = lazily(() => new Memoizer(layout));
+  const { engine, parts } = engineWith(layout, plainMemoizer);
+  if (!data.isMemoized) return engine;
+  const search = (): Engine => {
+    const applied = parts.leaves.flatMap(({ reads }) => reads.applied.map(({ variable }) => variable));
+    const packable = { sets: data.sets, functions: [...data.functions, ...applied] };
+    return createSearchEngine(
+      engine,
+      packable,
+      withTable,
+      (getMemoizer) => engineWith(getMemoizer.layout, () => getMemoizer),
+      shared,
+    );
+  };
+  if (shared !== undefined) return search();
+  const checks = withTable(() => memoizeChecks(engine, parts, plainMemoizer(), withTable));
+  return { ...engine, ...checks, forSearch: search };
+}
+
+function unpackedLayout(width: number): Memoizer['layout'] {
+  const out = new Int32Array(width);
+  const indices = Array.from({ length: width }, (_, index) => index);
+  return {
+    width,
+    out,
+    read: indices.map((index) => (states, at) => valueOf(states[at + index] as number)),
+    write: indices.map((index) => (value) => void (out[index] = wordOf(value))),
+    words: indices.map((index) => [index]),
+    bits: indices.map(() => 32),
+    sets: [],
+    functions: [],
+  };
+}
+
+function createEngine(
+  source: string,
+  data: ProgramData,
+  withTable: WithTable,
+  layout: Memoizer['layout'],
+  getMemoizer: () => Memoizer,
+): { readonly engine: Engine; readonly parts: MemoizableProgram } {
+  const { width, out, read, write } = layout;
+  const bindToTable =
+    <Result>(run: (...states: [Int32Array, number, Int32Array, number]) => Result): typeof run =>
+    (from, at, to, toAt) =>
+      withTable(() => run(from, at, to, toAt));
+  const run = (code: string, codeData: CodeData): unknown =>
+    withTable(() => runCode(code, codeData, { ...runtime, toTla, withTable: bindToTable }, { read, write }));
+  const code = run(source, data) as GeneratedEngine;
+  let leaves: readonly Leaf[] | undefined;
+  const parts: MemoizableProgram = {
+    ...code,
+    get leaves() {
+      return (leaves ??= withTable(() => splitNext(code)));
+    },
+  };
+  let operators: readonly OperatorCode[] | undefined;
+  const engine: Engine = {
+    ...data.engine,
+    ...code,
+    // oxlint-disable-next-line typescript/no-deprecated -- kept for compatibility
+    tier: 'values',
+    width,
+    successor: out,
+    next: (states, at, emit) =>
+      withTable(() => {
+        for (const leaf of parts.leaves) leaf.run(states, at, emit);
+      }),
+    label: (number) => {
+      // A label is encoded as the word of a tuple: the action's index, then its parameters.
+      const tuple = number < 0 ? [] : (withTable(() => toTla(valueOf(number))) as readonly TlaValue[]);
+      const [index, ...parameters] = tuple;
+      const action = data.engine.actions[index as number]?.name;
+      if (action === undefined) throw new RangeError(`${number} is the number of no label`);
+      return { action, parameters, key: labelKey(action, parameters) };
+    },
+    behaviour: () => createBehaviour(code, withTable),
+    representative: code.symmetry && createCanonicalizer(code.symmetry, width, withTable),
+    hasBehaviour: code.leaves !== undefined,
+    decode: (states, at) => withTable(() => read.map((readVariable) => toTla(readVariable(states, at)))),
+    encode: (values) => withTable(() => encode(values, write)),
+    operator: (operatorName) => {
+      operators ??= run(data.operators.code, data.operators.data) as readonly OperatorCode[];
+      const found = operators.find(({ name }) => name === operatorName);
+      return found && createOperator(found, getMemoizer, withTable);
+    },
+  };
+  return { engine, parts };
+}
+
+/** Splitting Next evaluates its constant guards and bounds. An error in one is thrown after the successors of the disjuncts before it. */
+function splitNext(code: GeneratedEngine): readonly Leaf[] {
+  const leaves: Leaf[] = [];
+  try {
+    code.leaves?.((run, reads) => leaves.push({ run, reads }));
+  } catch (error) {
+    const run = (): never => {
+      throw error;
+    };
+    leaves.push({ run, reads: { whole: [], parts: [], applied: [] } });
+  }
+  return leaves;
+}
+
+function createBehaviour(code: GeneratedEngine, withTable: WithTable): Behaviour {
+  const tests: Parameters<Parameters<GeneratedEngine['behaviour']>[0]>[] = [];
+  const formulas = withTable(() => code.behaviour((...test) => tests.push(test) - 1));
+  const none = new Int32Array(0);
+  return {
+    ...formulas,
+    atoms: {
+      state: (atom, states, at) => tests[atom]?.[0](states, at, none, 0) === true,
+      step: (atom, ...states) => tests[atom]?.[0](...states) === true,
+      enabled: (atom, states, at) => tests[atom]?.[1]?.(states, at, none, 0) === true,
+    },
+  };
+}
+
+/**
+ * Encodes a state. Returns false for a value that TLC does not have, such as an integer beyond 32 bits or a set of
+ * mixed kinds.
+ */
+function encode(values: readonly TlaValue[], write: StateLayout['write']): boolean {
+  try {
+    for (const [index, value] of values.entries()) write[index]?.(fromTla(value));
+    return true;
+  } catch (error) {
+    if (error instanceof EvaluationError || error instanceof LayoutOverflow) return false;
+    throw error;
+  }
+}
+
+function internAll(parameters: readonly TlaValue[]): readonly ConcreteValue[] {
+  return parameters.map((parameter) => fromTla(parameter));
+}
+
+function createOperator(
+  { formals, value, reads }: OperatorCode,
+  getMemoizer: () => Memoizer,
+  withTable: WithTable,
+): EngineOperator {
+  const operator: EngineOperator = {
+    formals,
+    value: (states, at, parameters) => withTable(() => toTla(value(states, at, internAll(parameters)))),
+  };
+  if (reads === undefined) return operator;
+  return {
+    ...operator,
+    bind: (parameters) => {
+      const find = withTable(() => {
+        const requests = parameters.map(internAll).map((tuple) => ({
+          reads: reads(tuple),
+          word: (states: Int32Array, at: number) => wordOf(concrete(value(states, at, tuple), nowhere)),
+        }));
+        return memoizeWords(getMemoizer(), requests);
+      });
+      return {
+        evaluate: (states, at, target, targetAt) => withTable(() => find(states, at, target, targetAt)),
+        value: (number) => withTable(() => toTla(valueOf(number))),
+      };
+    },
+  };
+}

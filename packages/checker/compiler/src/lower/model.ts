@@ -1,0 +1,205 @@
+import { type Config, InputError, type TlaValue } from '@synod/tla';
+import { contains } from '../ir/analysis.js';
+import { constant, type Formula } from '../ir/formula.js';
+import type { Lowered, LoweredOperator, Named } from '../ir/model.js';
+import { labelsIn } from '../ir/traverse.js';
+import { checkLevels } from '../level/check.js';
+import { stringsInTlcOrder } from '../lower/string-order.js';
+import { catchStackOverflow, unsupportedAt } from '../parse/errors.js';
+import { isUntranslated, staleTranslationWarning } from '../parse/pluscal.js';
+import { type Definition as DefinitionSyntax, placeOf, startOf } from '../parse/syntax.js';
+import { uncountedReasons } from '../plan/generated-count.js';
+import { buildPlan } from '../plan/planner.js';
+import { type Linked, link } from '../resolve/link.js';
+import type { Modules } from '../resolve/load-modules.js';
+import type { Overrides } from '../resolve/override.js';
+import { arityError, callOf, type Scope } from '../resolve/scope.js';
+import { createLowering, type Lowering, moduleEnvironment } from './environment.js';
+import { lowerDefinition, lowerExpression } from './expression.js';
+import { describeFormula, type Specification, splitProperty, splitSpecification } from './specification.js';
+
+/**
+ * Lowers a specification and its cfg file to the intermediate representation (IR).
+ *
+ * @param modules the result of {@link loadModules}
+ * @throws InputError `tla-unsupported` for an unsupported construct, with its location; `cfg` for a name in the cfg
+ * file that the module does not define; `tla-constant` for a constant without a value; `tla-too-large` if inlining does
+ * not terminate or makes the specification too large
+ */
+export function lower(modules: Modules, root: string, config: Config): Lowered {
+  const file = modules.get(root)?.file ?? `${root}.tla`;
+  return catchStackOverflow({ file }, () => {
+    const { linked, levelOf, lowering, texts } = prepareLowering(modules, root, config, config);
+    const { scope, variables } = linked;
+    const named = (name: string): Named => {
+      const { span } = definitionNamed(name, scope, config);
+      const body = lowerExpression(
+        callOf(name, [], { ...span, text: name }),
+        moduleEnvironment(lowering, scope),
+      );
+      return { name, body, span };
+    };
+    const optional = (name: string | undefined): Named | undefined =>
+      name === undefined ? undefined : named(name);
+    const specified = optional(config.specification);
+    const specification = specified && splitSpecification(specified, variables, lowering);
+    const behaviour = modelBehaviour(config, specification, (name) => named(name).body, linked);
+    // Like newer versions of TLC, require these to be definitions without parameters. They do not affect the search.
+    for (const name of [config.alias ?? [], config.postconditions ?? []].flat())
+      definitionNamed(name, scope, config);
+    const properties = config.properties.map((name) => splitProperty(named(name), lowering));
+    for (const formula of [...behaviour.fairness, ...properties.flatMap(({ temporal }) => temporal)])
+      rejectRecursiveTemporal(formula, lowering);
+    const init = buildPlan(behaviour.init, { lowering, variables }, undefined);
+    const next = behaviour.next && buildPlan(behaviour.next, { lowering, variables }, behaviour.nextName);
+    const labels = next === undefined ? [] : labelsIn(next);
+    const actions = labels.map(({ action, formals }) => [action, { name: action, formals }] as const);
+    return {
+      name: root,
+      variables,
+      init,
+      next,
+      actions: [...new Map(actions).values()],
+      invariants: config.invariants.map(named),
+      constraints: config.constraints.map(named),
+      actionConstraints: config.actionConstraints.map(named),
+      properties,
+      fairness: behaviour.fairness,
+      view: optional(config.view),
+      symmetry: optional(config.symmetry),
+      operators: stateOperators(lowering, levelOf),
+      assumptions: linked.assumptions.map(({ scope: assumptionScope, statement: { name, body, span } }) => ({
+        name: name ?? `the assumption on line ${span.line}`,
+        body: lowerExpression(body, moduleEnvironment(lowering, assumptionScope)),
+        span,
+      })),
+      checkDeadlock: config.checkDeadlock && variables.length > 0,
+      ignored: config.periodic === undefined ? [] : [`_PERIODIC ${config.periodic}`],
+      warnings: [
+        ...[...modules.values()].flatMap((module) => staleTranslationWarning(module) ?? []),
+        ...scope.context.warnings,
+        ...behaviour.warnings,
+      ],
+      unchecked: properties
+        .filter(({ temporal }) => temporal.length > 0)
+        .map(({ name, temporal }) => ({ name, parts: temporal.map(describeFormula) })),
+      uncounted: uncountedReasons(
+        [init, next ?? []].flat(),
+        lowering.facts,
+        new Set(config.substitutions.map((replaced) => replaced.constant)),
+      ),
+      texts,
+      constants: lowering.constants,
+      lowering,
+    };
+  });
+}
+
+/** @throws InputError `tla-unsupported` for a recursive temporal operator, whose expansion would not end */
+function rejectRecursiveTemporal(formula: Formula, { facts }: Lowering): void {
+  contains(formula, (part) => {
+    if (part.op !== 'call' || !facts.isTemporal(part.definition.body) || !facts.isRecursive(part.definition))
+      return false;
+    throw unsupportedAt(`\`${part.definition.name}\`, a recursive temporal operator,`, part.span);
+  });
+}
+
+/** The behaviour of a model: its SPECIFICATION, or else its INIT and NEXT. */
+function modelBehaviour(
+  config: Config,
+  specification: Specification | undefined,
+  use: (name: string) => Formula,
+  linked: Linked,
+): Specification {
+  const { scope, variables } = linked;
+  const { init, next, file } = config;
+  const rest = { fairness: [], warnings: [] };
+  const checked = [config.invariants, config.properties, config.constraints, config.actionConstraints].flat();
+  const hasInit = specification?.init.op === 'and' && specification.init.items.length > 0;
+  if (
+    !hasInit &&
+    init === undefined &&
+    next === undefined &&
+    checked.length === 0 &&
+    variables.length === 0
+  ) {
+    // A model without a behaviour only checks its assumptions, and has no states.
+    const span = startOf(scope.module.file);
+    return { init: constant(false, span), next: undefined, nextName: 'Next', ...rest };
+  }
+  if (specification !== undefined) return specification;
+  if (init === undefined || next === undefined) {
+    const has =
+      init === next ? 'neither SPECIFICATION nor INIT and NEXT' : init === undefined ? 'no INIT' : 'no NEXT';
+    const message = `the cfg has ${has}: it does not say how the model moves`;
+    throw new InputError('cfg', message, { file });
+  }
+  return { init: use(init), next: use(next), nextName: next, ...rest };
+}
+
+/** Prepares a specification for lowering: resolves its names, checks its levels, and gives its constants values. */
+export function prepareLowering(
+  modules: Modules,
+  root: string,
+  overrides: Overrides & Pick<Config, 'constants' | 'texts'>,
+  config?: Config,
+): Prepared {
+  const linked = link(modules, root, overrides);
+  const levelOf = checkLevels(linked, config);
+  const lowering = createLowering(constantValues(linked, overrides), linked.scope, lowerExpression);
+  return { linked, levelOf, lowering, texts: stringsInTlcOrder(modules, root, overrides.texts) };
+}
+
+interface Prepared {
+  readonly linked: Linked;
+  readonly levelOf: ReturnType<typeof checkLevels>;
+  readonly lowering: Lowering;
+  readonly texts: readonly string[];
+}
+
+function constantValues(
+  linked: Linked,
+  { constants }: Pick<Config, 'constants'>,
+): ReadonlyMap<string, TlaValue> {
+  const values = new Map<string, TlaValue>();
+  for (const { name, arity, span } of linked.constants) {
+    if (Object.hasOwn(constants, name)) values.set(name, constants[name] as TlaValue);
+    else if (arity === 0) {
+      throw new InputError('tla-constant', `the constant ${name} has no value in the cfg`, placeOf(span));
+    }
+  }
+  return values;
+}
+
+/** A definition without parameters that the cfg names. */
+export function definitionNamed(
+  name: string,
+  { names, module }: Scope,
+  { places }: Pick<Config, 'places'>,
+): DefinitionSyntax {
+  const entity = names.get(name);
+  if (entity?.type !== 'definition') {
+    const hint = isUntranslated(module) ? ': its PlusCal algorithm has not been translated' : '';
+    const message = `the cfg names ${name}, which module ${module.name} does not define${hint}`;
+    throw new InputError('cfg', message, places.get(name));
+  }
+  const { parameters, span } = entity.definition;
+  if (parameters.length > 0) throw arityError({ ...span, text: name }, parameters.length, 0);
+  return entity.definition;
+}
+
+/** The operators that can be looked up by name: those of constant or state level. */
+function stateOperators(
+  lowering: Lowering,
+  levelOf: Prepared['levelOf'],
+): ReadonlyMap<string, LoweredOperator> {
+  const operators = new Map<string, LoweredOperator>();
+  for (const [entity, name] of lowering.names) {
+    if (entity.type !== 'definition') continue;
+    const { parameters } = entity.definition;
+    if (parameters.some(({ arity }) => arity > 0) || levelOf(entity) > 1) continue;
+    const formals = parameters.map((parameter) => parameter.name);
+    operators.set(name, { name, formals, definition: () => lowerDefinition(entity, lowering) });
+  }
+  return operators;
+}

@@ -1,0 +1,142 @@
+import { definitionsIn, reachable } from '../ir/analysis.js';
+import { builtin, constant, type Formula } from '../ir/formula.js';
+import type { Named, Property } from '../ir/model.js';
+import { componentsOf, inlineCall } from '../ir/substitute.js';
+import { errorAt, truncate, unsupportedAt } from '../parse/errors.js';
+import type { Lowering } from './environment.js';
+
+/** The parts of a formula such as `Init /\ [][Next]_vars /\ WF_vars(Next)`. */
+export interface Specification {
+  readonly init: Formula;
+  readonly next: Formula | undefined;
+  /** The label of steps that belong to no named action. */
+  readonly nextName: string;
+  readonly fairness: readonly Formula[];
+  /** One warning for each variable that the subscript of `[Next]_vars` omits. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Splits a specification into its parts, as TLC does.
+ *
+ * @throws InputError `tla-unsupported` unless it has exactly one `[][Next]_vars`
+ */
+export function splitSpecification(
+  specified: Named,
+  variables: readonly string[],
+  lowering: Lowering,
+): Specification {
+  const property = splitProperty(specified, lowering);
+  const { name, span, initial, temporal } = property;
+  for (const { span: location } of property.always) {
+    const message = `\`${location.text}\` as a part of the specification ${name} is not supported: make it a PROPERTY or a CONSTRAINT`;
+    throw errorAt(location, message, 'tla-unsupported');
+  }
+  const { action, unchanged, within } = nextStateRelation(property);
+  const subscript = unchanged.op === 'unchanged' ? componentsOf(unchanged.of, lowering) : [];
+  const missing = variables.filter(
+    (_, index) => !subscript.some((component) => component.op === 'variable' && component.index === index),
+  );
+  const { text, file, line } = unchanged.span;
+  return {
+    init: {
+      op: 'and',
+      items: initial.map((conjunct) => failIfConstantFalse(conjunct, name, lowering)),
+      span,
+    },
+    next: action,
+    nextName:
+      (action.op === 'call' && action.arguments.length === 0 ? action.definition.action : within) ?? name,
+    fairness: temporal,
+    warnings: missing.map(
+      (variable) =>
+        `the subscript \`${text}\` of ${name} (${file}, line ${line}) lacks the variable ${variable}`,
+    ),
+  };
+}
+
+/** A constant definition that is FALSE leaves no behaviours, so every check would pass vacuously. TLC also reports it as an error. */
+function failIfConstantFalse(conjunct: Formula, specification: string, { facts }: Lowering): Formula {
+  if (conjunct.op !== 'call' || conjunct.arguments.length > 0 || facts.reads(conjunct).now.size > 0)
+    return conjunct;
+  const { span } = conjunct;
+  const message = `the specification ${specification} is trivially false, because ${span.text} is FALSE`;
+  const alternative = builtin('fail', [constant(message, span)], span);
+  return { op: 'if', condition: conjunct, consequent: constant(true, span), alternative, span };
+}
+
+/** The one `[][Next]_vars` of a specification. @throws InputError `tla-unsupported` if there is none, or more than one */
+export function nextStateRelation({ name, span, steps }: Property): Property['steps'][number] {
+  const [found, second] = steps;
+  if (found === undefined || second !== undefined) {
+    const count = found === undefined ? 'there is no' : 'there is more than one';
+    const message = `${count} [][Next]_vars in ${name}, of which steps are told`;
+    throw errorAt(span, message, 'tla-unsupported');
+  }
+  if (found.unchanged.op === 'constant') throw unsupportedAt('a next-state relation within \\A', found.span);
+  return found;
+}
+
+/**
+ * Splits a temporal formula into its initial, invariant, action and liveness parts, expanding definitions and
+ * instances.
+ */
+export function splitProperty(
+  { name, body: root }: Pick<Named, 'name' | 'body'>,
+  lowering: Lowering,
+): Property {
+  const { facts } = lowering;
+  const [initial, always, temporal]: [Formula[], Formula[], Formula[]] = [[], [], []];
+  const steps: Property['steps'][number][] = [];
+  const visit = (
+    formula: Formula,
+    wrap: (inner: Formula) => Formula,
+    within: string | undefined,
+    quantified: boolean,
+  ): void => {
+    if (!facts.isTemporal(formula)) {
+      initial.push(stateFormula(name, wrap(formula), lowering));
+    } else if (formula.op === 'and') {
+      for (const item of formula.items) visit(item, wrap, within, quantified);
+    } else if (formula.op === 'let') {
+      visit(formula.body, (body) => wrap(withUsedDefinitions(formula, body)), within, quantified);
+    } else if (formula.op === 'forall') {
+      visit(formula.body, (body) => wrap({ ...formula, body }), within, true);
+    } else if (formula.op === 'call' && !facts.isRecursive(formula.definition)) {
+      const { definition, arguments: operands } = formula;
+      visit(inlineCall(definition, operands, lowering), wrap, definition.action ?? within, quantified);
+    } else if (formula.op !== 'always' || facts.isTemporal(formula.of)) {
+      temporal.push(wrap(formula));
+    } else {
+      const closed = wrap(formula.of);
+      const { span } = closed;
+      const [action, unchanged] = formula.of.op === 'or' ? formula.of.items : [];
+      if (action === undefined || unchanged?.op !== 'unchanged') always.push(closed);
+      // The unchanged part may differ for each element.
+      else if (quantified) steps.push({ action: closed, unchanged: constant(false, span), span, within });
+      else steps.push({ action: wrap(action), unchanged: wrap(unchanged), span, within });
+    }
+  };
+  visit(root, (formula) => formula, undefined, false);
+  return { name, span: root.span, initial, always, steps, temporal };
+}
+
+/** Wraps one conjunct of a LET's body in the definitions that it uses. The others may have a higher level than the conjunct. */
+function withUsedDefinitions(formula: Formula<'let'>, body: Formula): Formula {
+  const used = reachable(definitionsIn(body));
+  const definitions = formula.definitions.filter((definition) => used.has(definition));
+  return definitions.length === 0 ? body : { ...formula, definitions, body };
+}
+
+/** @throws InputError `tla-level` for an action, which is not a valid conjunct of a temporal formula */
+function stateFormula(name: string, formula: Formula, { facts }: Lowering): Formula {
+  if (facts.reads(formula).next.size === 0) return formula;
+  const text = truncate(formula.span.text, 60, '…');
+  const message = `\`${text}\` in ${name} is an action, where a formula about behaviours is needed: [][${text}]_vars is one`;
+  throw errorAt(formula.span, message, 'tla-level');
+}
+
+/** The text of a formula with its location, for a message. */
+export function describeFormula({ span: { text, file, line } }: Formula): string {
+  return `\`${truncate(text, 60, '…')}\` (${file}, line ${line})`;
+}

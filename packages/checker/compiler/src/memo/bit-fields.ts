@@ -1,0 +1,118 @@
+import { randomNumbers } from '@synod/spec';
+import type { Engine } from '../engine.js';
+import { valueOf } from '../values/intern-table.js';
+import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/types.js';
+
+/** The size of a bit-packed variable: a growing set, or a function with a fixed domain. */
+export interface BitField {
+  readonly words: number;
+  /** The bits for each entry: 1 for a set element, and more for a function value. */
+  readonly bits: number;
+  /** The size of a function's domain, or 0 for a set. */
+  readonly size: number;
+}
+
+export type BitLayout = ReadonlyMap<number, BitField>;
+
+/** A variable that needs more words than this is stored as one interned value. */
+const maxWords = { set: 32, function: 8 };
+
+/**
+ * The field for a set, or a function of this size, with this many distinct elements or values. Undefined if it would be
+ * too large.
+ */
+function fieldFor(size: number, distinct: number): BitField | undefined {
+  if (size === 0) {
+    const words = Math.ceil(distinct / 32);
+    return words > maxWords.set ? undefined : { words, bits: 1, size };
+  }
+  const bits = Math.max(2, Math.ceil(Math.log2(distinct + 1)));
+  if (bits > 31) return undefined;
+  const words = Math.ceil(size / Math.floor(32 / bits));
+  // Widen the entries to fill the words.
+  const widened = Math.min(31, Math.floor(32 / Math.ceil(size / words)));
+  return words > maxWords.function ? undefined : { words, bits: widened, size };
+}
+
+/** Widens the field of a variable that overflowed. If it cannot stay packed, it is stored as one interned value. */
+export function resizeField(bitLayout: BitLayout, variable: number, overflowed: boolean): BitLayout {
+  const { words, bits, size } = bitLayout.get(variable) as BitField;
+  const larger = overflowed ? fieldFor(size, size === 0 ? words * 64 : 2 ** (bits + 4) - 1) : undefined;
+  const others = [...bitLayout].filter(([other]) => other !== variable);
+  return new Map(larger === undefined ? others : [...others, [variable, larger]]);
+}
+
+/** The variables that the read-set analysis allows to be packed: as sets, or as functions. */
+export interface Packable {
+  readonly sets: readonly number[];
+  readonly functions: readonly number[];
+}
+
+/** Estimates the field that each variable needs from a few random walks. Also returns a sample value of each. */
+export function estimateBitLayout(
+  plain: Engine,
+  { sets, functions }: Packable,
+): { readonly bitLayout: BitLayout; readonly values: ReadonlyMap<number, InternedValue> } {
+  const distinctParts = new Map(
+    [...sets, ...functions].map((variable) => [variable, new Set<ConcreteValue>()]),
+  );
+  const values = new Map<number, InternedValue>();
+  const visit = (): void => {
+    for (const [variable, seen] of distinctParts) {
+      const value = valueOf(plain.successor[variable] as number);
+      if (isPackable(value, sets.includes(variable) ? SET : FUNCTION, values.get(variable))) {
+        values.set(variable, value);
+        for (const part of value.items) seen.add(part);
+      } else distinctParts.delete(variable);
+    }
+  };
+  try {
+    sampleStates(plain, visit);
+  } catch {
+    // The search will report the error.
+  }
+  const bitLayout = new Map<number, BitField>();
+  for (const [variable, { size: seen }] of distinctParts) {
+    const { size } = values.get(variable)?.shape ?? { size: 1 };
+    const field = size === 1 ? undefined : fieldFor(size, size === 0 ? seen * 1.2 + 4 : seen * 8 + 8);
+    if (field !== undefined) bitLayout.set(variable, field);
+  }
+  return { bitLayout, values };
+}
+
+/** Whether a value is of the expected kind and, if it is a function, has the domain of the previous one. */
+function isPackable(
+  value: ConcreteValue,
+  kind: number,
+  previous: InternedValue | undefined,
+): value is InternedValue {
+  return value instanceof InternedValue && value.kind === kind && value.shape === (previous ?? value).shape;
+}
+
+/**
+ * Takes a few random walks with a fixed seed. @param visit is called for each generated state, which is in `successor`
+ */
+function sampleStates(plain: Engine, visit: () => void): void {
+  const random = randomNumbers(1);
+  const initial: Int32Array[] = [];
+  plain.init(() => {
+    visit();
+    if (initial.length < 1000) initial.push(plain.successor.slice());
+  });
+  for (let walks = 0; walks < 4; walks++) {
+    let state = initial[Math.floor(random() * initial.length)];
+    for (let step = 0; step < 40 && state !== undefined; step++) {
+      const from: Int32Array = state;
+      // Beyond the states that the search would expand, values may grow without bound.
+      if (![...plain.constraints, ...plain.invariants].every(({ holds }) => holds(from, 0))) break;
+      let count = 0;
+      state = undefined;
+      plain.next(from, 0, () => {
+        visit();
+        if (!plain.actionConstraints.every(({ holds }) => holds(from, 0, plain.successor, 0))) return;
+        count += 1;
+        if (random() * count < 1) state = plain.successor.slice();
+      });
+    }
+  }
+}

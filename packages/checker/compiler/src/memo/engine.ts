@@ -1,0 +1,82 @@
+import { type Engine, RestartSearch } from '../engine.js';
+import { type MemoizableProgram, memoizeChecks } from '../memo/checks.js';
+import type { WithTable } from '../values/intern-table.js';
+import { sortedSet } from '../values/intern-table.js';
+import type { InternedValue } from '../values/types.js';
+import { type BitLayout, estimateBitLayout, type Packable } from './bit-fields.js';
+import { Memoizer } from './memoizer.js';
+import type { SharedEncoding } from './shared-values.js';
+import { createStateLayout, LayoutOverflow } from './state-layout.js';
+import { MemoizedSuccessors } from './successors.js';
+
+/**
+ * Creates the engine for a long search. Actions and checks are memoized by read set, and growing sets and functions are
+ * bit-packed.
+ *
+ * @param plain the engine that has one word for each variable
+ * @param make instantiates the program for a state layout
+ * @param shared the result of `share` in another thread, to use the same state encoding
+ */
+export function createSearchEngine(
+  plain: Engine,
+  packable: Packable,
+  withTable: WithTable,
+  make: (memoizer: Memoizer) => { readonly engine: Engine; readonly parts: MemoizableProgram },
+  shared?: SharedEncoding,
+): Engine {
+  const withLayout = (bitLayout: BitLayout, values: ReadonlyMap<number, InternedValue>): Engine => {
+    let memoizer: Memoizer | undefined;
+    const onElement: Parameters<typeof createStateLayout>[2] = ({ variable }, element, index) =>
+      memoizer?.onNewElement(variable, element, index);
+    const layout = createStateLayout(plain.variables.length, bitLayout, onElement, shared?.memory);
+    const { sharedValues } = layout;
+    for (const { variable } of layout.functions) {
+      const { domain } = values.get(variable)?.shape ?? {};
+      // In a worker, the domain comes from the shared values.
+      if (domain !== undefined) sharedValues.publishElement(variable, sortedSet(domain), () => false);
+    }
+    sharedValues.catchUp();
+    memoizer = new Memoizer(layout);
+    const instance = make(memoizer);
+    const successors = new MemoizedSuccessors(memoizer, instance.parts.leaves);
+    const restartOnOverflow = <T>(work: () => T): T => {
+      try {
+        return withTable(work);
+      } catch (error) {
+        if (!(error instanceof LayoutOverflow)) throw error;
+        throw new RestartSearch(() => withTable(() => withLayout(error.change(bitLayout), values)));
+      }
+    };
+    /** Wraps a function that may receive a state from another thread. */
+    const synchronized =
+      <Args extends readonly unknown[], Result>(work: (...args: Args) => Result) =>
+      (...args: Args): Result => {
+        restartOnOverflow(() => sharedValues.catchUp());
+        return work(...args);
+      };
+    const { constraints, actionConstraints, behaviour } = instance.engine;
+    return {
+      ...instance.engine,
+      constraints: constraints.map((item) => ({ ...item, holds: synchronized(item.holds) })),
+      actionConstraints: actionConstraints.map((item) => ({ ...item, holds: synchronized(item.holds) })),
+      ...(behaviour && { behaviour: synchronized(behaviour) }),
+      decode: synchronized((states: Int32Array, at: number) => instance.engine.decode(states, at)),
+      ...memoizeChecks(instance.engine, instance.parts, memoizer, withTable),
+      get multiplicity() {
+        return successors.multiplicity;
+      },
+      init: (emit) => restartOnOverflow(() => instance.engine.init(emit)),
+      next: (states, at, emit) =>
+        restartOnOverflow(() => {
+          sharedValues.catchUp();
+          successors.find(states, at, emit);
+        }),
+      share: (): SharedEncoding => ({ rooms: bitLayout, memory: sharedValues.memory }),
+    };
+  };
+  return withTable(() => {
+    if (shared !== undefined) return withLayout(shared.rooms, new Map());
+    const { bitLayout, values } = estimateBitLayout(plain, packable);
+    return withLayout(bitLayout, values);
+  });
+}

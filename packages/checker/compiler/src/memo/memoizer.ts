@@ -1,0 +1,199 @@
+import { getOrCompute } from '../cache.js';
+import { MemoTable } from '../memo/table.js';
+import { nowhere } from '../values/errors.js';
+import { maskedWord } from '../values/intern-table.js';
+import { elementsOf, sizeOf } from '../values/primitives.js';
+import type { ConcreteValue, Value } from '../values/types.js';
+import { type PackedFunction, type StateFunction, type StateLayout, speculate } from './state-layout.js';
+
+/** Functions of a state that have the same read set. */
+export interface Group<Item> {
+  readonly items: readonly Item[];
+  readonly table: MemoTable;
+}
+
+/** A bit mask within one word of a state. */
+type WordMask = readonly [word: number, bits: number];
+
+/** A read set in terms of a state layout. */
+interface PackedReadSet extends Pick<ReadSet, 'parts'> {
+  readonly fields: readonly WordMask[];
+}
+
+type Listener = Pick<ReadSet, 'parts'> & { readonly table: MemoTable };
+
+/** Creates memo tables for read sets, and widens their masks when new set elements appear. */
+export class Memoizer {
+  readonly layout: Omit<StateLayout, 'sharedValues'>;
+  readonly #listeners: Listener[] = [];
+
+  constructor(layout: Memoizer['layout']) {
+    this.layout = layout;
+  }
+
+  /** A variable that is not packed, or whose arguments are not known, is read as a whole. */
+  #packed({ whole, parts, applied }: ReadSet): PackedReadSet {
+    const { sets, functions, words } = this.layout;
+    const all = (variable: number): readonly WordMask[] => (words[variable] ?? []).map((word) => [word, -1]);
+    const isPacked = (part: ReadSet['parts'][number]): boolean =>
+      sets.some(({ variable }) => variable === part.variable);
+    const fields = [
+      ...whole.flatMap(all),
+      ...parts.flatMap((part) => (isPacked(part) ? [] : all(part.variable))),
+      ...applied.flatMap(({ variable, to }) => {
+        const f = functions.find((item) => item.variable === variable);
+        return (f && speculate(() => fieldsOf(f, to()))) ?? all(variable);
+      }),
+    ];
+    return { fields, parts: parts.filter(isPacked) };
+  }
+
+  /** Groups items by read set. */
+  groupByReadSet<Item extends { readonly reads: ReadSet }>(all: readonly Item[]): readonly Group<Item>[] {
+    const groups = new Map<string, Group<Item> & { readonly items: Item[] }>();
+    for (const item of all) {
+      const key = signatureOf(this.#packed(item.reads), this.layout.width);
+      getOrCompute(groups, key, () => ({ items: [], table: this.createTable(item.reads) })).items.push(item);
+    }
+    return [...groups.values()];
+  }
+
+  createTable(reads: ReadSet): MemoTable {
+    const table = new MemoTable(this.layout.width);
+    this.addReads(table, reads);
+    return table;
+  }
+
+  /** Adds a read set to the mask of a table. */
+  addReads(table: MemoTable, reads: ReadSet): void {
+    const { fields, parts } = this.#packed(reads);
+    for (const field of fields) table.widen(...field);
+    if (parts.length === 0) return;
+    const listener = { parts, table };
+    this.#listeners.push(listener);
+    for (const { variable, elements } of this.layout.sets)
+      for (const [index, element] of elements.entries())
+        this.#widenForElement(listener, variable, element, index);
+  }
+
+  /** Updates the masks for a set element that no state has contained before. */
+  onNewElement(variable: number, element: ConcreteValue, index: number): void {
+    for (const item of this.#listeners) this.#widenForElement(item, variable, element, index);
+  }
+
+  #widenForElement(
+    { parts, table }: Listener,
+    variable: number,
+    element: ConcreteValue,
+    index: number,
+  ): void {
+    const words = this.layout.words[variable] ?? [];
+    for (const part of parts) {
+      const isIgnored = part.variable !== variable || speculate(() => part.ignores(element));
+      if (isIgnored === false) table.widen(words[index >> 5] as number, 1 << (index & 31));
+      // Whether evaluation reaches an element that makes it fail may depend on any other element.
+      if (isIgnored === undefined) for (const word of words) table.widen(word, -1);
+    }
+  }
+
+  /** A copy of the state with everything outside the table's read set masked out. */
+  masked({ mask }: MemoTable, states: Int32Array, at: number): Int32Array {
+    const { bits } = this.layout;
+    return mask.map((read, word) =>
+      read === 0 && bits[word] === 32 ? maskedWord : (states[at + word] as number) & read,
+    );
+  }
+
+  /** Memoizes a function of the state by its read set. The function must return a positive number. */
+  part(reads: ReadSet, compute: StateFunction<number>): StateFunction<number> {
+    const table = this.createTable(reads);
+    return (states, at) => {
+      if (table.isDisabled) return compute(states, at);
+      const known = table.get(states, at);
+      if (known !== 0) return known;
+      const found = compute(this.masked(table, states, at), 0);
+      table.set(states, at, found);
+      return found;
+    };
+  }
+}
+
+/** The part of a state that a function reads. The code generator spells out these property names. */
+export interface ReadSet {
+  /** The variables that it reads as a whole. */
+  readonly whole: readonly number[];
+  /** For set variables, the elements that a filter does not ignore. Filters with the same key are equivalent. */
+  readonly parts: readonly {
+    readonly variable: number;
+    readonly ignores: (element: ConcreteValue) => boolean;
+    readonly key: readonly unknown[];
+  }[];
+  /** For function variables, a set that contains the arguments they are applied to. Evaluating it may fail. */
+  readonly applied: readonly { readonly variable: number; readonly to: () => Value }[];
+}
+
+/** More arguments than any packed function has. */
+const maxArguments = 1024;
+
+/** The fields of a function for a set of arguments; undefined unless all of them are in its domain. */
+function fieldsOf(f: PackedFunction, set: Value): readonly WordMask[] | undefined {
+  if (!(sizeOf(set) <= maxArguments)) return undefined;
+  const fields = elementsOf(set, nowhere).map((argument) => f.field(argument));
+  return fields.every((field) => field !== undefined) ? fields : undefined;
+}
+
+const identities = new WeakMap<object, number>();
+let lastIdentity = 0;
+
+function identity(value: unknown): string {
+  if (typeof value !== 'object' || value === null) return String(value);
+  const known = identities.get(value) ?? ++lastIdentity;
+  identities.set(value, known);
+  return `#${known}`;
+}
+
+/** A key that is equal for equal read sets. */
+function signatureOf({ fields, parts }: PackedReadSet, width: number): string {
+  const mask = new Int32Array(width);
+  for (const [word, bits] of fields) mask[word] = (mask[word] as number) | bits;
+  const filters = parts.map(({ variable, key }) => `${variable}:${key.map(identity).join()}`);
+  return [mask.join(), ...filters.toSorted()].join(';');
+}
+
+interface MemoizedValue {
+  readonly reads: ReadSet;
+  readonly word: StateFunction<number>;
+}
+
+/**
+ * Memoizes several values, and writes their words to a target array. Values with the same read set share one lookup.
+ */
+export function memoizeWords(
+  memoizer: Memoizer,
+  values: readonly MemoizedValue[],
+): (states: Int32Array, at: number, target: Int32Array, targetAt: number) => void {
+  const groups = memoizer.groupByReadSet(values.map((item, index) => ({ ...item, index })));
+  const found: (readonly number[])[] = [[]];
+  const find = (
+    { items, table }: Group<MemoizedValue>,
+    states: Int32Array,
+    at: number,
+  ): readonly number[] => {
+    const words = (row: Int32Array, from: number): readonly number[] =>
+      items.map(({ word }) => word(row, from));
+    if (table.isDisabled) return words(states, at);
+    const known = table.get(states, at);
+    if (known !== 0) return found[known] as readonly number[];
+    const computed = speculate(() => words(memoizer.masked(table, states, at), 0));
+    if (computed === undefined) return words(states, at);
+    table.set(states, at, found.push(computed) - 1);
+    return computed;
+  };
+  return (states, at, target, targetAt) => {
+    for (const group of groups) {
+      const words = find(group, states, at);
+      for (let i = 0; i < words.length; i++)
+        target[targetAt + (group.items[i]?.index as number)] = words[i] as number;
+    }
+  };
+}

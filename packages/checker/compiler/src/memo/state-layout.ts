@@ -1,0 +1,279 @@
+import { compare } from '../values/compare.js';
+import { nowhere } from '../values/errors.js';
+import {
+  internFunction,
+  maskedWord,
+  positionIn,
+  shapeOn,
+  sortedSet,
+  valueOf,
+} from '../values/intern-table.js';
+import { type ConcreteValue, FUNCTION, InternedValue, SET } from '../values/types.js';
+import { type BitLayout, resizeField } from './bit-fields.js';
+import { SharedValues } from './shared-values.js';
+
+/** A function of an encoded state, whose words start at index `at`. */
+export type StateFunction<Result> = (states: Int32Array, at: number) => Result;
+
+/**
+ * Thrown when a search must restart with a different state layout, because a value does not fit or packing does not pay
+ * off.
+ */
+export class LayoutOverflow extends Error {
+  /** Computes the new layout from the current one. */
+  readonly change: (bitLayout: BitLayout) => BitLayout;
+
+  constructor(change: LayoutOverflow['change']) {
+    super('states need other words');
+    this.change = change;
+  }
+}
+
+/**
+ * Evaluates something that the plain evaluator might evaluate later, on more of the state, or not at all. A failure
+ * here is not reported: the caller falls back to plain evaluation, which fails again if the error is real.
+ *
+ * @returns undefined if evaluation fails
+ */
+export function speculate<Result>(evaluate: () => Result): Result | undefined {
+  try {
+    return evaluate();
+  } catch (error) {
+    if (error instanceof LayoutOverflow) throw error;
+    return undefined;
+  }
+}
+
+/** A bit-packed variable. A growing set has one bit for each element. */
+export interface PackedVariable {
+  readonly variable: number;
+  /** The index of its first word in a state. */
+  readonly from: number;
+  readonly count: number;
+  /**
+   * The set elements or function values seen so far, by number. For a function, entry 0 is the domain, and the number 0
+   * marks a masked value.
+   */
+  readonly elements: readonly ConcreteValue[];
+}
+
+/** A bit-packed function with a fixed domain. The value for each argument occupies a bit field. */
+export interface PackedFunction extends PackedVariable {
+  /** The word and the mask of the field for an argument. Undefined outside the domain. */
+  field(argument: ConcreteValue): readonly [word: number, bits: number] | undefined;
+}
+
+/** How a search encodes states: one word for an interned variable, and one or more for a bit-packed variable. */
+export interface StateLayout {
+  readonly width: number;
+  readonly out: Int32Array;
+  readonly read: readonly StateFunction<ConcreteValue>[];
+  readonly write: readonly ((value: ConcreteValue) => void)[];
+  /** The words of each variable. */
+  readonly words: readonly (readonly number[])[];
+  /** For each word, the width of its fields in bits: 32 if it holds a whole value. */
+  readonly bits: readonly number[];
+  readonly sets: readonly PackedVariable[];
+  readonly functions: readonly PackedFunction[];
+  /** Maps words to values, consistently across threads. */
+  readonly sharedValues: SharedValues;
+}
+
+interface Codec<Kind extends PackedVariable> {
+  readonly packed: Kind;
+  readonly onNewPart: (part: ConcreteValue) => void;
+  readonly read: StateFunction<ConcreteValue>;
+  readonly write: (value: ConcreteValue) => void;
+}
+
+/**
+ * Creates the encoders and decoders for a bit layout.
+ *
+ * @param bitLayout the fields of the bit-packed variables
+ * @param onElement is called once for each new element of a packed set, with its number
+ * @param memory the shared values of another thread's search
+ */
+export function createStateLayout(
+  variables: number,
+  bitLayout: BitLayout,
+  onElement: (set: PackedVariable, element: ConcreteValue, index: number) => void,
+  memory?: SharedArrayBuffer,
+): StateLayout {
+  const bits: number[] = [];
+  const words = Array.from({ length: variables }, (_, variable) => {
+    const { words: count, bits: fieldBits } = bitLayout.get(variable) ?? { words: 1, bits: 32 };
+    return Array.from({ length: count }, () => bits.push(fieldBits) - 1);
+  });
+  const out = new Int32Array(bits.length);
+  const packedCodecs = new Map<number, Codec<PackedVariable>>();
+  const sharedValues = new SharedValues(
+    (variable, part) => packedCodecs.get(variable)?.onNewPart(part),
+    memory,
+  );
+  const [sets, functions]: [PackedVariable[], PackedFunction[]] = [[], []];
+  const codecs = words.map((variableWords, variable): Pick<Codec<PackedVariable>, 'read' | 'write'> => {
+    const [from = 0] = variableWords;
+    const fieldBits = bits[from] as number;
+    if (fieldBits === 32)
+      return {
+        read: (states, at) => sharedValues.valueOf(states[at + from] as number),
+        write: (value) => void (out[from] = sharedValues.wordOf(value)),
+      };
+    const packed = { variable, from, count: variableWords.length, elements: [] };
+    if (fieldBits === 1) {
+      const set = packedSetCodec(packed, out, sharedValues, onElement);
+      packedCodecs.set(variable, set);
+      sets.push(set.packed);
+      return set;
+    }
+    const f = packedFunctionCodec(packed, fieldBits, out, sharedValues);
+    packedCodecs.set(variable, f);
+    functions.push(f.packed);
+    return f;
+  });
+  const [read, write] = [codecs.map((codec) => codec.read), codecs.map((codec) => codec.write)];
+  return { width: bits.length, out, read, write, words, bits, sets, functions, sharedValues };
+}
+
+/** Numbers the elements of a packed variable as they appear, starting at `elements.length`. */
+function numbering(
+  { variable, elements }: PackedVariable & { readonly elements: ConcreteValue[] },
+  capacity: number,
+  sharedValues: SharedValues,
+): { readonly add: (part: ConcreteValue) => number; readonly numberOf: (part: ConcreteValue) => number } {
+  const numbers = new Map<ConcreteValue, number>();
+  return {
+    add: (part) => {
+      const number = elements.length;
+      if (number >= capacity) throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, true));
+      elements.push(part);
+      numbers.set(part, number);
+      return number;
+    },
+    numberOf: (part) => {
+      const known = numbers.get(part);
+      if (known !== undefined) return known;
+      sharedValues.publishElement(variable, part, () => numbers.has(part));
+      return numbers.get(part) as number;
+    },
+  };
+}
+
+/** Caches the most recently decoded value. */
+function cacheLast(
+  from: number,
+  count: number,
+  decode: StateFunction<ConcreteValue>,
+): StateFunction<ConcreteValue> {
+  const last = new Int32Array(count);
+  let value: ConcreteValue | undefined;
+  return (states, at) => {
+    let isLast = value !== undefined;
+    for (let i = 0; i < count; i++) if (states[at + from + i] !== last[i]) isLast = false;
+    if (!isLast) {
+      value = decode(states, at);
+      for (let i = 0; i < count; i++) last[i] = states[at + from + i] as number;
+    }
+    return value as ConcreteValue;
+  };
+}
+
+function packedSetCodec(
+  packed: PackedVariable & { readonly elements: ConcreteValue[] },
+  out: Int32Array,
+  sharedValues: SharedValues,
+  onElement: Parameters<typeof createStateLayout>[2],
+): Codec<PackedVariable> {
+  const { variable, from, count, elements } = packed;
+  const { add, numberOf } = numbering(packed, 32 * count, sharedValues);
+  /** The numbers of the elements, sorted by element. */
+  const order: number[] = [];
+  return {
+    packed,
+    onNewPart: (element) => {
+      // Incomparable elements are an error only in a state that has both, which an unpacked set detects.
+      const position = speculate(
+        () => elements.filter((other) => compare(other, element, nowhere) < 0).length,
+      );
+      if (position === undefined)
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
+      const number = add(element);
+      order.splice(position, 0, number);
+      onElement(packed, element, number);
+    },
+    read: cacheLast(from, count, (states, at) => {
+      const list = order.filter(
+        (number) => ((states[at + from + (number >> 5)] as number) >>> (number & 31)) & 1,
+      );
+      return sortedSet(list.map((number) => elements[number] as ConcreteValue));
+    }),
+    write: (value) => {
+      if (!(value instanceof InternedValue) || value.kind !== SET)
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
+      out.fill(0, from, from + count);
+      for (const element of value.items) {
+        const number = numberOf(element);
+        const word = from + (number >> 5);
+        out[word] = (out[word] as number) | (1 << (number & 31));
+      }
+    },
+  };
+}
+
+function packedFunctionCodec(
+  packed: PackedVariable & { readonly elements: ConcreteValue[] },
+  bits: number,
+  out: Int32Array,
+  sharedValues: SharedValues,
+): Codec<PackedFunction> {
+  const { variable, from, count, elements } = packed;
+  const { add, numberOf } = numbering(packed, 2 ** bits, sharedValues);
+  const fieldsPerWord = Math.floor(32 / bits);
+  const mask = 2 ** bits - 1;
+  const unread = valueOf(maskedWord);
+  let known: InternedValue['shape'] | undefined;
+  const shape = (): InternedValue['shape'] => (known ??= shapeOn(elements[0] as InternedValue));
+  return {
+    packed: {
+      ...packed,
+      field: (argument) => {
+        const index = positionIn(shape(), argument);
+        if (index < 0) return undefined;
+        return [from + Math.floor(index / fieldsPerWord), mask << ((index % fieldsPerWord) * bits)];
+      },
+    },
+    // The domain is stored without a number, because the same set may also occur as a value.
+    onNewPart: (part) => void (elements.length === 0 ? elements.push(part) : add(part)),
+    read: cacheLast(from, count, (states, at) => {
+      const domain = shape();
+      const items: ConcreteValue[] = [];
+      let isRead = false;
+      for (let word = at + from; items.length < domain.size; word++) {
+        for (
+          let [i, rest] = [0, states[word] as number];
+          i < fieldsPerWord && items.length < domain.size;
+          i++
+        ) {
+          const number = rest & mask;
+          if (number !== 0) isRead = true;
+          items.push(number === 0 ? unread : (elements[number] as ConcreteValue));
+          rest >>>= bits;
+        }
+      }
+      return isRead ? internFunction(domain, items) : unread;
+    }),
+    write: (value) => {
+      out.fill(0, from, from + count);
+      if (value === unread) return;
+      if (!(value instanceof InternedValue) || value.kind !== FUNCTION || value.shape !== shape())
+        throw new LayoutOverflow((bitLayout) => resizeField(bitLayout, variable, false));
+      const { items } = value;
+      for (let i = 0; i < items.length; i++) {
+        const part = items[i] as ConcreteValue;
+        const word = from + Math.floor(i / fieldsPerWord);
+        if (part !== unread)
+          out[word] = (out[word] as number) | (numberOf(part) << ((i % fieldsPerWord) * bits));
+      }
+    },
+  };
+}

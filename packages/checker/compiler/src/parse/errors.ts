@@ -1,0 +1,34 @@
+import { InputError, type Place } from '@synod/tla';
+import { placeOf, type Span } from './syntax.js';
+
+export function errorAt(span: Span, message: string, code = 'tla-syntax'): InputError {
+  return new InputError(code, message, placeOf(span));
+}
+
+/** An error for a construct that is valid TLA+ but not supported. */
+export function unsupportedAt(construct: string, span: Span): InputError {
+  return errorAt(span, `${construct} is not supported`, 'tla-unsupported');
+}
+
+/**
+ * Runs a recursive pass over the syntax, and converts a stack overflow to an input error. A long chain of operators
+ * counts as nesting too.
+ *
+ * @param location what is being processed, or a function that returns it after the failure
+ * @throws InputError `tla-too-large` if the input is nested too deeply
+ */
+export function catchStackOverflow<T>(location: Place | (() => Place), work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof RangeError) || !error.message.includes('call stack')) throw error;
+    const message = 'definitions or expressions are nested too deeply: take them apart';
+    const where = typeof location === 'function' ? location() : location;
+    throw new InputError('tla-too-large', message, where, { cause: error });
+  }
+}
+
+export function truncate(text: string, maxLength: number, ellipsis: string): string {
+  const line = text.replaceAll(/\s+/g, ' ');
+  return line.length > maxLength ? line.slice(0, maxLength) + ellipsis : line;
+}

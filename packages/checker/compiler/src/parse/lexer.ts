@@ -1,0 +1,142 @@
+import { endOfComment, foreignCharacter, InputError } from '@synod/tla';
+import { operators, spellingsIn } from './operators.js';
+
+export interface Token {
+  /**
+   * `name`, `number`, `string`, `step` (of a proof), `rule` (`----`) or `end`. For a keyword or symbol, its canonical
+   * spelling: `\in` for `∈`.
+   */
+  readonly type: string;
+  readonly text: string;
+  /** The offset in the file. */
+  readonly start: number;
+  readonly line: number;
+  /** 1-based, with a tab counting as one column, as in editors. */
+  readonly column: number;
+  /** The column as TLC counts it, with tab stops every 8 columns. It determines the alignment of bulleted lists. */
+  readonly indent: number;
+  /** The comments directly above it, except the rows of asterisks that frame a box. */
+  readonly comments: readonly string[];
+}
+
+/** A tokenized file. */
+export interface Source {
+  readonly file: string;
+  readonly text: string;
+  /** The text with spaces in place of comments and of everything outside the first module. */
+  readonly code: string;
+  /** The tokens of the first module, terminated by `end`. */
+  readonly tokens: readonly Token[];
+}
+
+/** Line terminators. Like TLC, this accepts CRLF and CR. */
+export const lineEnd: RegExp = /\r\n|\r|\n/g;
+
+/** Keywords and punctuation, in the same format as the operator table. */
+const keywordsAndPunctuation =
+  'ACTION, ACTIONS, ASSUME, ASSUMPTION, AXIOM, BY, CASE, CHOOSE, CONSTANT, CONSTANTS, COROLLARY, DEF, DEFINE, DEFS, ELSE, ' +
+  'EXCEPT, EXTENDS, HAVE, HIDE, IF, IN, INSTANCE, LAMBDA, LEMMA, LET, LOCAL, MODULE, NEW, OBVIOUS, OMITTED, ONLY, OTHER, PICK, ' +
+  'PROOF, PROPOSITION, PROVE, QED, RECURSIVE, STATE, SUFFICES, TAKE, TEMPORAL, TEMPORALS, THEN, THEOREM, USE, VARIABLE, ' +
+  'VARIABLES, WITH, WITNESS, WF_, SF_, _, ' +
+  '(, ), [, ], ]_, {, }, ,, :, ., !, << ⟨ 〈, >> ⟩ 〉, >>_ ⟩_ 〉_, :: ∷, == ≜, -> →, <- ←, |-> ↦, \\A ∀ \\forall, \\E ∃ \\exists, \\AA, \\EE';
+
+const types: ReadonlyMap<string, string> = new Map([
+  ...spellingsIn(keywordsAndPunctuation),
+  ...[...operators].map(([spelling, { name }]) => [spelling, name] as const),
+]);
+
+/** The types of the remaining tokens other than names, by their first character. */
+const kinds: ReadonlyMap<string | undefined, string> = new Map(
+  spellingsIn('string ", step <, number \\, rule -, ==== ='),
+);
+
+/** Matches any symbol, longest first. */
+const anySymbol = [...types.keys()]
+  .filter((type) => /^\W/.test(type))
+  .toSorted((a, b) => b.length - a.length)
+  .map((symbol) => symbol.replaceAll(/[^\w\s]/g, '\\$&'))
+  .join('|');
+
+/** Matches whitespace, the start of a comment, or a token. `WF_vars` and `SF_vars` are two tokens each. */
+const lexemePattern = new RegExp(
+  [
+    String.raw`([ \t\r\n]+)|(\(\*|\\\*[^\r\n]*)|"(?:[^"\\\r\n]|\\["\\tnfr])*"|[WS]F_|_(?=_*\b)|\d+\.\d+|\w+|[ℕℤℝ]|@(?!@)`,
+    String.raw`\\[oO][0-7]+|\\[bB][01]+|\\[hH][\dA-Fa-f]+|<(?:\d+|[*+])>(?:\w*\.*|[*-]\.*)|-{4,}|={4,}|${anySymbol}`,
+  ].join('|'),
+  'y',
+);
+
+/** Tokenizes the first module of a text, from `---- MODULE` to the matching `====`. */
+export function tokenize(text: string, file: string): Source {
+  const tokens: Token[] = [];
+  let [offset, line, lineStart, indent, depth] = [0, 1, 0, 1, 0];
+  let comments: string[] = [];
+  const advanceTo = (end: number): void => {
+    for (; offset < end; offset++) {
+      const code = text.charCodeAt(offset);
+      if (code === 10 || (code === 13 && text.charCodeAt(offset + 1) !== 10)) {
+        line += 1;
+        lineStart = offset + 1;
+        indent = 1;
+      } else indent = code === 9 ? ((indent - 1) | 7) + 2 : indent + 1;
+    }
+  };
+  const add = (type: string, raw: string): void => {
+    tokens.push({ type, text: raw, start: offset, line, column: offset - lineStart + 1, indent, comments });
+    comments = [];
+    advanceTo(offset + raw.length);
+  };
+  advanceTo(/-{4,}[ \t]*MODULE\b/.exec(text)?.index ?? text.length);
+  let code = blank(text.slice(0, offset));
+  while (offset < text.length) {
+    lexemePattern.lastIndex = offset;
+    const [lexeme, whitespace, opening] = lexemePattern.exec(text) ?? [];
+    const end = opening === '(*' ? endOfComment(text, offset) : offset + (lexeme ?? '').length;
+    if (lexeme === undefined || end === undefined) {
+      throw new InputError('tla-syntax', describeLexicalError(text, offset), {
+        file,
+        line,
+        column: offset - lineStart + 1,
+      });
+    }
+    const raw = text.slice(offset, end);
+    code += opening === undefined ? raw : blank(raw);
+    if (opening !== undefined) {
+      // A comment at the end of a line of code belongs to that code.
+      if (tokens.at(-1)?.line !== line && !/^\(\*+\)$/.test(raw)) comments.push(raw);
+    } else if (whitespace !== undefined) {
+      if ((whitespace.match(lineEnd) ?? []).length > 1) comments = [];
+    } else {
+      const type = types.get(lexeme) ?? kinds.get(lexeme[0]) ?? (/^[\d.]+$/.test(lexeme) ? 'number' : 'name');
+      if (type === 'MODULE' && tokens.at(-1)?.type === 'rule') depth += 1;
+      add(type, lexeme);
+      if (type === '====' && --depth === 0) break;
+    }
+    advanceTo(end);
+  }
+  add('end', '');
+  return { file, text, code: code + blank(text.slice(offset)), tokens };
+}
+
+function describeLexicalError(text: string, offset: number): string {
+  const character = String.fromCodePoint(text.codePointAt(offset) as number);
+  if (character === '(') return 'the comment that begins here has no end';
+  if (character === '"')
+    return 'the string that begins here has no end in its line, or a `\\` that means nothing';
+  return /[!-~]/.test(character) ? `\`${character}\` means nothing in TLA+` : foreignCharacter(character);
+}
+
+function blank(text: string): string {
+  return text.replaceAll(/[^\t\r\n]/g, ' ');
+}
+
+/** The text of the comments above a token, without delimiters and box frames. */
+export function documentationOf({ comments }: Token): string {
+  const prose = comments.map((comment) => {
+    const lines = comment.split(lineEnd).map((line) => line.trim().replaceAll(delimiters, '').trim());
+    return lines.join('\n').trim();
+  });
+  return prose.join('\n').trim();
+}
+
+const delimiters = /^\(\*+\)$|^\(\*+|^\\\*|\*+\)$/g;

@@ -1,0 +1,209 @@
+import { InputError } from '@synod/tla';
+import { catchStackOverflow, errorAt } from './errors.js';
+import { parseExpression } from './expression.js';
+import { documentationOf, lineEnd, type Token, tokenize } from './lexer.js';
+import { parseArgument, parseBound, parseParameter } from './names.js';
+import { type Operator, operators } from './operators.js';
+import { parseProof, parseStatementBody } from './proof.js';
+import type {
+  Bound,
+  Constants,
+  Definition,
+  Expression,
+  Field,
+  Instance,
+  Module,
+  Parameter,
+  Statement,
+  Unit,
+  Variables,
+} from './syntax.js';
+import { TokenCursor } from './token-cursor.js';
+
+/**
+ * Parses one module.
+ *
+ * @param text the contents of the file
+ * @param file its name, for locations in errors and reports
+ * @throws InputError `tla-syntax` or `tla-precedence` for invalid TLA+, and `tla-too-large` if it is nested too deeply;
+ * each has a file, line and column
+ */
+export async function parseModule(text: string, file: string): Promise<Module> {
+  const source = tokenize(text, file);
+  if (source.tokens.length < 2) {
+    const message = 'there is no module in this text: one begins with `---- MODULE Name ----`';
+    throw new InputError('tla-syntax', message, { file });
+  }
+  const cursor = new ModuleParser(source, 0);
+  return catchStackOverflow(
+    () => ({ file, line: cursor.peek().line }),
+    () => cursor.module(),
+  );
+}
+
+class ModuleParser extends TokenCursor {
+  override expression(before?: Operator): Expression {
+    return parseExpression(this, before);
+  }
+
+  override definition(): Definition | Instance | undefined {
+    if (!this.skip('RECURSIVE')) return definition(this);
+    this.recursive.push(...this.commaList(parseDeclaration));
+    return undefined;
+  }
+
+  module(): Module {
+    const { source } = this;
+    this.expect('rule');
+    this.expect('MODULE');
+    const name = this.word().text;
+    this.expect('rule');
+    const extended = this.skip('EXTENDS') ? this.commaList(parseLocatedName) : [];
+    const units: Unit[] = [];
+    const nested: Module['nested'][number][] = [];
+    while (!this.skip('====')) {
+      if (this.peekType() === 'rule' && this.peek(1).type === 'MODULE') {
+        const inner = new ModuleParser(source, this.position);
+        nested.push({ module: inner.module(), before: units.length });
+        this.position = inner.position;
+      } else if (!this.skip('rule')) {
+        const documentation = documentationOf(this.peek());
+        const unit = parseUnit(this);
+        if (unit !== undefined) units.push({ ...unit, documentation });
+      }
+    }
+    for (const declaration of this.recursive) {
+      if (this.defined.has(declaration)) continue;
+      throw errorAt(
+        declaration.span,
+        `\`${declaration.name}\` is declared here, and not defined below`,
+        'tla-unknown-name',
+      );
+    }
+    const nestedNames = new Set(nested.map((inner) => inner.module.name));
+    const needs = [...extended, ...this.needs, ...nested.flatMap((inner) => inner.module.needs)];
+    return {
+      name,
+      file: source.file,
+      extends: extended,
+      needs: needs.filter((needed) => !nestedNames.has(needed.name)),
+      units,
+      recursive: this.recursive,
+      nested,
+      text: source.text,
+      lines: source.text.split(lineEnd),
+      code: source.code.split(lineEnd),
+    };
+  }
+}
+
+function parseLocatedName(cursor: TokenCursor): Module['needs'][number] {
+  const first = cursor.peek();
+  return { name: cursor.name(), span: cursor.span(first) };
+}
+
+/** Parses a unit, without its comments. Returns undefined for one that is not kept, such as USE or RECURSIVE. */
+function parseUnit(
+  cursor: TokenCursor,
+): Constants | Variables | Statement | Instance | Definition | undefined {
+  const first = cursor.peek();
+  const type = cursor.peekType();
+  if (type === 'USE' || type === 'HIDE') return skipProof(cursor);
+  if (cursor.skip('LOCAL')) return { ...definition(cursor), local: true };
+  if (/^(?:ASSUM|AXIOM|THEOREM|LEMMA|PROPOSITION|COROLLARY)/.test(type)) return parseStatement(cursor);
+  if (cursor.skip('CONSTANT') || cursor.skip('CONSTANTS')) {
+    return { type: 'constants', names: cursor.commaList(parseDeclaration), span: cursor.span(first) };
+  }
+  if (!cursor.skip('VARIABLE') && !cursor.skip('VARIABLES')) return cursor.definition();
+  return { type: 'variables', names: cursor.commaList(parseLocatedName), span: cursor.span(first) };
+}
+
+/** Skips a proof, USE or HIDE. A separate parser keeps their declarations out of the module. */
+function skipProof(cursor: TokenCursor): undefined {
+  const parser = new ModuleParser(cursor.source, cursor.position);
+  parseProof(parser);
+  cursor.position = parser.position;
+}
+
+function parseDeclaration(cursor: TokenCursor): Constants['names'][number] {
+  const first = cursor.peek();
+  return { ...parseParameter(cursor), span: cursor.span(first) };
+}
+
+/** Parses an ASSUME or a theorem. An AXIOM counts as a theorem, because TLC does not evaluate it. */
+function parseStatement(cursor: TokenCursor): Statement {
+  const first = cursor.take();
+  const type = first.type.startsWith('ASSUM') ? 'assume' : 'theorem';
+  const name = cursor.peek(1).type === '==' ? cursor.name() : undefined;
+  if (name !== undefined) cursor.take();
+  const isProved = type === 'theorem' && first.type !== 'AXIOM';
+  const body = isProved ? parseStatementBody(cursor) : cursor.expression();
+  const span = cursor.span(first);
+  if (isProved) skipProof(cursor);
+  return { type, name, body, span };
+}
+
+/** `Op(a, F(_)) == e`, `f[x \in S] == e`, `a + b == e`, `-. a == e`, `a' == e` or `I(a) == INSTANCE M` */
+function definition(cursor: TokenCursor): Definition | Instance {
+  const first = cursor.peek();
+  const needed = cursor.needs.length;
+  if (cursor.peekType() === 'INSTANCE')
+    return parseInstance(cursor, first, { name: undefined, parameters: [] });
+  const isName = cursor.peekType() === 'name';
+  let name = isName ? cursor.name() : '';
+  let parameters: Parameter[] = [];
+  let bounds: readonly Bound[] | undefined;
+  if (operators.has(cursor.peekType())) {
+    if (isName) parameters.push({ name, arity: 0 });
+    name = cursor.take().type;
+    if (cursor.peekType() === 'name') parameters.push({ name: cursor.name(), arity: 0 });
+  } else if (!isName) throw cursor.unexpected('a declaration or a definition');
+  else if (cursor.skip('[')) {
+    bounds = cursor.commaList(parseBound);
+    cursor.expect(']');
+  } else parameters = cursor.inParentheses(parseParameter);
+  checkDeclared(name, parameters.length, cursor);
+  cursor.expect('==');
+  if (bounds === undefined && cursor.peekType() === 'INSTANCE')
+    return parseInstance(cursor, first, { name, parameters });
+  const body = cursor.expression();
+  const span = cursor.span(first);
+  return {
+    type: 'definition',
+    name,
+    parameters,
+    recursive: bounds !== undefined,
+    body: bounds === undefined ? body : { type: 'function', bounds, body, span },
+    span,
+    local: false,
+    ...(cursor.needs.length > needed ? { hasInstances: true } : {}),
+  };
+}
+
+/** @throws InputError `tla-arity` if RECURSIVE declared the name with a different number of parameters */
+function checkDeclared(name: string, arity: number, { recursive, defined }: TokenCursor): void {
+  const known = recursive.find((declaration) => declaration.name === name && !defined.has(declaration));
+  if (known !== undefined) defined.add(known);
+  if (known === undefined || known.arity === arity) return;
+  const message = `\`${name}\` is declared here with ${known.arity} parameters, and defined with ${arity}`;
+  throw errorAt(known.span, message, 'tla-arity');
+}
+
+/** `INSTANCE M WITH x <- e` */
+function parseInstance(
+  cursor: TokenCursor,
+  first: Token,
+  head: Pick<Instance, 'name' | 'parameters'>,
+): Instance {
+  cursor.expect('INSTANCE');
+  const module = cursor.word().text;
+  const substitution = (): Field => {
+    const name = operators.has(cursor.peekType()) ? cursor.take().type : cursor.name();
+    cursor.expect('<-');
+    return { name, value: parseArgument(cursor) };
+  };
+  const substitutions = cursor.skip('WITH') ? cursor.commaList(substitution) : [];
+  const span = cursor.span(first);
+  cursor.needs.push({ name: module, span });
+  return { type: 'instance', span, ...head, module, substitutions, local: false };
+}

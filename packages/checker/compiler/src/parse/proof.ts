@@ -1,0 +1,99 @@
+import { errorAt } from './errors.js';
+import { parseArgument, parseBoundNames, parseParameter } from './names.js';
+import { operators } from './operators.js';
+import type { Expression } from './syntax.js';
+import { TokenCursor } from './token-cursor.js';
+
+/** Parses the statement of a theorem: a formula, or `ASSUME … PROVE …`, which is opaque. */
+export function parseStatementBody(cursor: TokenCursor): Expression {
+  const first = cursor.peek();
+  const types = [0, 1, 2].map((count) => cursor.peek(count).type);
+  const [before] = /^(?:name :: |\[\] )?(?=ASSUME\b)/.exec(types.join(' ')) ?? [];
+  if (before === undefined) return cursor.expression();
+  cursor.position += before.split(' ').length;
+  cursor.commaList(parseAssumption);
+  if (before === '[] ') cursor.expect('[]');
+  cursor.expressionAfter('PROVE');
+  return { type: 'opaque', construct: 'ASSUME ... PROVE', span: cursor.span(first) };
+}
+
+/** A formula, or `NEW x \in S`, `NEW VARIABLE x`, `CONSTANT F(_)`. */
+function parseAssumption(cursor: TokenCursor): void {
+  const { position } = cursor;
+  while (/^(?:NEW|CONSTANT|VARIABLE|STATE|ACTION|TEMPORAL)$/.test(cursor.peekType())) cursor.take();
+  if (cursor.position === position) parseStatementBody(cursor);
+  else {
+    parseParameter(cursor);
+    if (cursor.skip('\\in')) cursor.expression();
+  }
+}
+
+export function parseProof(cursor: TokenCursor, outer = -1): void {
+  const hasKeyword = cursor.skip('PROOF');
+  if (cursor.skip('OBVIOUS') || cursor.skip('OMITTED')) return;
+  if (/^(?:BY|USE|HIDE)$/.test(cursor.peekType())) return parseFacts(cursor);
+  const mark = stepLevel(cursor);
+  const isDeeper = mark === '+' || (mark === '*' && (hasKeyword || outer < 0));
+  const level = isDeeper ? outer + 1 : mark === '*' || mark === undefined ? outer : Number(mark);
+  if (level <= outer && !hasKeyword) return;
+  for (let isLast = false; !isLast; ) {
+    const current = stepLevel(cursor);
+    if (current === undefined || (/\d/.test(current) && Number(current) !== level)) {
+      throw cursor.unexpected(`a step of level ${level}, up to QED,`);
+    }
+    cursor.take();
+    isLast = cursor.skip('QED');
+    if (!isLast && !/^(?:USE|HIDE)$/.test(cursor.peekType())) parseProofStep(cursor);
+    parseProof(cursor, level);
+  }
+}
+
+/** The level of the next token if it is a step: `1`, `*` or `+` in `<1>a`. */
+function stepLevel(cursor: TokenCursor): string | undefined {
+  return cursor.peekType() === 'step' ? /^<(.+?)>/.exec(cursor.peek().text)?.[1] : undefined;
+}
+
+function parseProofStep(cursor: TokenCursor): void {
+  const type = cursor.peekType();
+  if (type === 'INSTANCE' || cursor.skip('DEFINE') || isDefinitionNext(cursor)) {
+    do cursor.definition();
+    while (isDefinitionNext(cursor));
+  } else if (cursor.skip('TAKE') || cursor.skip('PICK')) {
+    cursor.commaList(() => {
+      parseBoundNames(cursor, true);
+      if (cursor.skip('\\in')) cursor.expression();
+    });
+    if (type === 'PICK') cursor.expressionAfter(':');
+  } else if (cursor.skip('WITNESS')) cursor.commaList(() => cursor.expression());
+  else {
+    if (/^(?:CASE|HAVE|SUFFICES)$/.test(type)) cursor.take();
+    parseStatementBody(cursor);
+  }
+}
+
+/** Whether the next `==` belongs to this step, and not to a LET inside it. */
+function isDefinitionNext(cursor: TokenCursor): boolean {
+  let count = 0;
+  while (!/^(?:==|LET|step|PROOF|BY|OBVIOUS|OMITTED|rule|====|end)$/.test(cursor.peek(count).type))
+    count += 1;
+  return cursor.peek(count).type === '==';
+}
+
+/** Rejects a literal or an operator expression after HIDE, as SANY does. Names in proofs are not resolved. */
+function requireFactName(fact: Expression): void {
+  const isOperation =
+    fact.type === 'apply' && fact.path.length === 0 && fact.arguments.length > 0 && operators.has(fact.name);
+  if (fact.type !== 'literal' && !isOperation) return;
+  throw errorAt(fact.span, `HIDE takes names of theorems, assumptions and steps, not \`${fact.span.text}\``);
+}
+
+/** `BY a, MODULE M DEF b`, USE and HIDE. */
+function parseFacts(cursor: TokenCursor): void {
+  const isHide = cursor.take().type === 'HIDE';
+  cursor.skip('ONLY');
+  const fact = (): unknown => (cursor.skip('MODULE') ? cursor.word() : parseArgument(cursor));
+  const hidden = (): unknown =>
+    cursor.peekType() === 'MODULE' ? fact() : requireFactName(parseArgument(cursor));
+  if (!/^DEFS?$/.test(cursor.peekType())) cursor.commaList(isHide ? hidden : fact);
+  if (cursor.skip('DEF') || cursor.skip('DEFS')) cursor.commaList(fact);
+}

@@ -1,0 +1,129 @@
+import type { InputError } from '@synod/tla';
+import { errorAt } from './errors.js';
+import type { Source, Token } from './lexer.js';
+import type { Operator } from './operators.js';
+import type { Definition, Expression, Instance, Module, Span } from './syntax.js';
+
+/** A position in the tokens of a module, with the parser's state. */
+export abstract class TokenCursor {
+  readonly source: Source;
+  /** The index of the next token. */
+  position: number;
+  /**
+   * The column of the innermost bulleted list, or 0 outside lists. The tokens of an item must be to the right of it.
+   */
+  listColumn = 0;
+  /** The RECURSIVE declarations so far, including those inside expressions. */
+  readonly recursive: Module['recursive'][number][] = [];
+  /** Those of `recursive` that have been defined. */
+  readonly defined: Set<Module['recursive'][number]> = new Set();
+  readonly needs: Module['needs'][number][] = [];
+  /**
+   * The unique names of the instances in enclosing LETs: `I 12:5` for `I`, because another LET may define its own I.
+   */
+  letInstances: ReadonlyMap<string, string> = new Map();
+
+  constructor(source: Source, position: number) {
+    this.source = source;
+    this.position = position;
+  }
+
+  /** Parses an expression, or the right operand of an operator. */
+  abstract expression(before?: Operator): Expression;
+
+  /** Parses a definition. For a RECURSIVE declaration, records its names and returns undefined. */
+  abstract definition(): Definition | Instance | undefined;
+
+  /** The token `count` positions after the next one. The final token repeats indefinitely. */
+  peek(count = 0): Token {
+    const { tokens } = this.source;
+    return (tokens[this.position + count] ?? tokens.at(-1)) as Token;
+  }
+
+  /** The type of the next token, or `outside` if its column ends the current list item. */
+  peekType(): string {
+    const { type, indent } = this.peek();
+    return indent > this.listColumn ? type : 'outside';
+  }
+
+  take(): Token {
+    const token = this.peek();
+    this.position += 1;
+    return token;
+  }
+
+  skip(type: string): boolean {
+    const isNext = this.peekType() === type;
+    if (isNext) this.position += 1;
+    return isNext;
+  }
+
+  /**
+   * Consumes a token of this type.
+   *
+   * @param opened the token that this one closes, for the error message
+   * @throws InputError `tla-syntax` if the next token has another type
+   */
+  expect(type: string, opened?: Token): Token {
+    if (this.peekType() === type) return this.take();
+    const expected = type === 'name' ? 'a name' : `\`${type}\``;
+    const to = opened === undefined ? '' : `, for the \`${opened.text}\` of line ${opened.line},`;
+    throw this.unexpected(expected + to);
+  }
+
+  expressionAfter(type: string, opened?: Token): Expression {
+    this.expect(type, opened);
+    return this.expression();
+  }
+
+  /**
+   * Parses a comma-separated list.
+   *
+   * @param end the token that follows an empty list
+   */
+  commaList<T>(parse: (cursor: this) => T, end = ''): T[] {
+    const found = this.peekType() === end ? [] : [parse(this)];
+    while (this.skip(',')) found.push(parse(this));
+    return found;
+  }
+
+  /** Parses a comma-separated list in parentheses. Returns an empty list if no parenthesis follows. */
+  inParentheses<T>(parse: (cursor: this) => T): T[] {
+    if (!this.skip('(')) return [];
+    const found = this.commaList(parse);
+    this.expect(')');
+    return found;
+  }
+
+  name(): string {
+    return this.expect('name').text;
+  }
+
+  /** Parses a field or module name, for which keywords are allowed too. */
+  word(): Token {
+    const { text } = this.peek();
+    return this.peekType() === text && /^[A-Z]/.test(text) ? this.take() : this.expect('name');
+  }
+
+  unexpected(expected: string): InputError {
+    const token = this.take();
+    const what = token.type === 'end' ? 'the text ends' : `here stands \`${token.text.slice(0, 30)}\``;
+    const isLeft = token.indent <= this.listColumn;
+    const left = isLeft ? ', and it stands left of the list item that it would belong to' : '';
+    return errorAt(this.span(token), `${what}, where ${expected} should${left}`);
+  }
+
+  /** The span from a token to the last consumed token. */
+  span({ line, column, start }: Token): Span {
+    const { file, text, tokens } = this.source;
+    const last = tokens[this.position - 1] as Token;
+    return {
+      file,
+      line,
+      column,
+      endLine: last.line,
+      endColumn: last.column + last.text.length,
+      text: text.slice(start, last.start + last.text.length),
+    };
+  }
+}

@@ -1,0 +1,86 @@
+import type { StaticAnalysis } from '../ir/analysis.js';
+import type { Formula } from '../ir/formula.js';
+import type { Plan } from '../ir/plan.js';
+import { subformulas, subplans } from '../ir/traverse.js';
+
+/**
+ * The reasons why the number of generated states may differ from TLC's. The distinct states are the same in any case.
+ *
+ * TLC may visit an element of a UNION once or several times, depending on whether it has enumerated the set. A
+ * recursive operator, or one that replaces a constant, may be TRUE in several ways. TLC also counts the intermediate
+ * states of `A \cdot B`.
+ *
+ * @param replaced the names that the cfg file overrides
+ */
+export function uncountedReasons(
+  plans: readonly Plan[],
+  facts: StaticAnalysis,
+  replaced: ReadonlySet<string>,
+): readonly string[] {
+  const found = new Set<string>();
+  const report = (reason: string, { span: { text, file, line } }: Formula | Plan): void => {
+    found.add(`${reason} \`${text.replaceAll(/\s+/g, ' ')}\` (${file}, line ${line})`);
+  };
+  const visit = (plan: Plan): void => {
+    const bounds = plan.step === 'each' ? [plan.bound] : plan.step === 'every' ? plan.bounds : [];
+    for (const { set } of bounds)
+      if (mayRepeatElements(set, facts)) report('TLC may take an element once or several times of', set);
+    if (plan.step === 'when' && hidesAlternatives(plan.condition, facts, replaced))
+      report('TLC may find several ways in which it is TRUE:', plan.condition);
+    if (plan.step === 'between' && plan.part === 'first')
+      report('TLC counts the states between the parts of', plan);
+    subplans(plan).forEach(visit);
+  };
+  plans.forEach(visit);
+  return [...found];
+}
+
+/** Whether a condition applies a recursive or overridden operator or function that contains `\/` or `\E`. */
+function hidesAlternatives(
+  condition: Formula,
+  facts: StaticAnalysis,
+  replaced: ReadonlySet<string>,
+): boolean {
+  if (condition.op === 'apply') return hidesAlternatives(condition.function, facts, replaced);
+  if (condition.op === 'function') return condition.self !== undefined && hasAlternatives(condition.body);
+  if (condition.op === 'let') return hidesAlternatives(condition.body, facts, replaced);
+  if (condition.op !== 'call') return false;
+  const { name, body } = condition.definition;
+  const isOpaque = replaced.has(name) || facts.isRecursive(condition.definition);
+  return isOpaque ? hasAlternatives(body) : hidesAlternatives(body, facts, replaced);
+}
+
+function hasAlternatives(formula: Formula): boolean {
+  return formula.op === 'or' || formula.op === 'exists' || subformulas(formula).some(hasAlternatives);
+}
+
+/** Whether a set is a union with a part that TLC may iterate over without normalizing the result. */
+function mayRepeatElements(set: Formula, facts: StaticAnalysis): boolean {
+  if (set.op === 'call')
+    return !facts.isRecursive(set.definition) && mayRepeatElements(set.definition.body, facts);
+  if (set.op === 'filter') return mayRepeatElements(set.bound.set, facts);
+  if (set.op !== 'builtin') return false;
+  const [first] = set.arguments as [Formula];
+  if (set.name === 'UNION') return !isNormalizedUnion(first);
+  if (set.name === '\\') return mayRepeatElements(first, facts);
+  return set.name === '\\cup' && set.arguments.some(isSymbolicSet);
+}
+
+/** Whether a set is of a kind that TLC keeps symbolic: `SUBSET S`, `[S -> T]`, `[a : S]` or `S \X T`. */
+export function isSymbolicSet(set: Formula): boolean {
+  return set.op === 'builtin'
+    ? set.name === 'SUBSET'
+    : ['functionSet', 'recordSet', 'product'].includes(set.op);
+}
+
+/**
+ * TLC normalizes a UNION of explicit sets. In any other UNION, an element occurs once for each set that contains it.
+ */
+function isNormalizedUnion(sets: Formula): boolean {
+  if (sets.op === 'set') return sets.elements.every(isExplicitSet);
+  return sets.op === 'constant' || sets.op === 'variable' || (sets.op === 'map' && isExplicitSet(sets.body));
+}
+
+function isExplicitSet(set: Formula): boolean {
+  return set.op === 'filter' ? isExplicitSet(set.bound.set) : ['set', 'map', 'constant'].includes(set.op);
+}

@@ -1,0 +1,157 @@
+import { getOrCompute } from '../cache.js';
+import { constant, type Definition, type Formula, type Local, localUse, newLocal } from '../ir/formula.js';
+import type { Plan, SharedPlan } from '../ir/plan.js';
+import { subformulas } from '../ir/traverse.js';
+import type { Span } from '../parse/syntax.js';
+import type { Continuation, Planner, PlanPath } from './path.js';
+
+/** The branches of a join that assign the same variables leave it through one exit. */
+interface Exit extends Omit<SharedPlan, 'rest'> {
+  readonly path: PlanPath;
+}
+
+/**
+ * Plans branches that share a continuation, which is planned only once. A branch that has been given another label gets its own copy,
+ * because the label refers to names that are bound in that branch.
+ */
+export function planJoin(
+  planner: Planner,
+  entry: PlanPath,
+  then: Continuation,
+  span: Span,
+  build: (then: Continuation) => Plan,
+): Plan {
+  const { lowering, joins, ends } = planner;
+  const enclosing = joins.get(then);
+  // Nested branches use the join around them.
+  if (enclosing !== undefined && enclosing.entry.label === entry.label) return build(then);
+  const exits = new Map<string, Exit>();
+  const next: Continuation = (end) => {
+    if (end.label !== entry.label || ends.has(then)) return then(end);
+    // Flags that were bound inside the branch are out of scope after it.
+    const passed = [...end.flags.keys()].filter((index) => end.flags.get(index) !== entry.flags.get(index));
+    const { id } = getOrCompute(exits, [[...end.assigned], [...end.flags.keys()], passed].join(' '), () => ({
+      id: lowering.nextId(),
+      ...withFlags(planner, end, passed, span),
+    }));
+    return { step: 'goto', id, arguments: flagsOf(end, passed, span), span };
+  };
+  const sharedPlans = new Map<string, SharedPlan>();
+  joins.set(next, { entry, sharedPlans });
+  if (ends.has(then)) ends.add(next);
+  const body = build(next);
+  // A shared plan is declared before those that jump to it.
+  const shared = [...planExits(planner, entry, [...exits.values()], then, span), ...sharedPlans.values()];
+  return shared.reduceRight<Plan>((inner, target) => ({ step: 'join', ...target, body: inner, span }), body);
+}
+
+/**
+ * Plans the continuation of a join. If its exits assign different variables, flags say which have values: a copy of the continuation for
+ * each exit would make n consecutive IFs cost 2^n copies.
+ */
+function planExits(
+  planner: Planner,
+  entry: PlanPath,
+  exits: readonly Exit[],
+  then: Continuation,
+  span: Span,
+): readonly SharedPlan[] {
+  const [first, second] = exits;
+  if (first === undefined) return [];
+  if (second === undefined) return [{ id: first.id, parameters: first.parameters, rest: then(first.path) }];
+  const paths = exits.map(({ path }) => path);
+  const assigned = new Set(
+    [...first.path.assigned].filter((index) => paths.every((path) => path.assigned.has(index))),
+  );
+  const differs = (index: number): boolean =>
+    paths.some((path) => path.assigned.has(index) || path.flags.get(index) !== entry.flags.get(index));
+  const touched = new Set(paths.flatMap((path) => [...path.assigned, ...path.flags.keys()]));
+  const passed = [...touched].filter((index) => !assigned.has(index) && differs(index));
+  const merged = withFlags(planner, { ...first.path, assigned, flags: entry.flags }, passed, span);
+  const id = planner.lowering.nextId();
+  return [
+    { id, parameters: merged.parameters, rest: then(merged.path) },
+    ...exits.map(
+      ({ path, ...exit }): SharedPlan => ({
+        ...exit,
+        rest: { step: 'goto', id, arguments: flagsOf(path, passed, span), span },
+      }),
+    ),
+  ];
+}
+
+const sizes = new WeakMap<Definition, number>();
+
+/** The number of nodes in the plan of a formula if every call is inlined. */
+export function inlinedSize(formula: Formula, effects: Planner['effects']): number {
+  const size = subformulas(formula).reduce((sum, part) => sum + inlinedSize(part, effects), 1);
+  if (formula.op !== 'call' || effects(formula).size === 0) return size;
+  return (
+    size + getOrCompute(sizes, formula.definition, () => inlinedSize(formula.definition.body, effects), 0)
+  );
+}
+
+/**
+ * Plans a call in one of several branches that share a continuation. In a large plan, the branches share one copy of
+ * the callee: twenty levels of definitions that each call the next twice would otherwise expand to a million paths.
+ *
+ * @param plan inlines a call
+ */
+export function planSharedCall(
+  { lowering: { facts, nextId }, isLarge, joins, effects, primed }: Planner,
+  formula: Formula<'call'>,
+  path: PlanPath,
+  then: Continuation,
+  plan: (formula: Formula<'call'>) => Plan,
+): Plan {
+  const { definition, arguments: operands, span } = formula;
+  const enclosing = joins.get(then);
+  if (!isLarge || enclosing === undefined) return plan(formula);
+  if (enclosing.entry.label !== path.label || enclosing.entry.flags !== path.flags) return plan(formula);
+  // The callee may assign a variable that is passed to it.
+  const names = operands.map((operand) => operand.op === 'variable' && `x${operand.index}`);
+  const isValue = (operand: Formula, index: number): boolean =>
+    operand.op !== 'lambda' &&
+    effects(operand).size === 0 &&
+    !facts.isPrimed(definition.parameters[index] as Local) &&
+    [...facts.reads(operand)[primed ? 'next' : 'now']].every((variable) => path.assigned.has(variable));
+  if (!operands.every((operand, index) => names[index] || isValue(operand, index))) return plan(formula);
+  const { id } = getOrCompute(
+    enclosing.sharedPlans,
+    [definition.id, path.labelDepth, [...path.assigned], names].join(' '),
+    () => {
+      const parameters = definition.parameters.map(({ name }) => newLocal({ nextId }, name));
+      const actuals = operands.map((operand, index) =>
+        names[index] ? operand : localUse(parameters[index] as Local, span),
+      );
+      return { id: nextId(), parameters, rest: plan({ ...formula, arguments: actuals }) };
+    },
+  );
+  return { step: 'goto', id, arguments: operands, span };
+}
+
+/** Whether each variable has a value, as Booleans to pass to a shared plan. */
+function flagsOf(
+  { assigned, flags }: PlanPath,
+  variables: readonly number[],
+  span: Span,
+): readonly Formula[] {
+  return variables.map((variable) => flags.get(variable) ?? constant(assigned.has(variable), span));
+}
+
+/** The path into a shared plan, which takes a flag for each of the variables as a parameter. */
+function withFlags(
+  { lowering }: Planner,
+  path: PlanPath,
+  variables: readonly number[],
+  span: Span,
+): { readonly path: PlanPath; readonly parameters: readonly Local[] } {
+  const locals = variables.map((variable) => [variable, newLocal(lowering, 'isAssigned')] as const);
+  const kept = [...path.flags].filter(([variable]) => !path.assigned.has(variable));
+  const flags = new Map([
+    ...kept,
+    ...locals.map(([variable, local]) => [variable, localUse(local, span)] as const),
+  ]);
+  const isSame = locals.length === 0 && kept.length === path.flags.size;
+  return { path: isSame ? path : { ...path, flags }, parameters: locals.map(([, local]) => local) };
+}

@@ -1,0 +1,142 @@
+import type { Formula } from '../ir/formula.js';
+import type { Lowered } from '../ir/model.js';
+import type { Plan, PlanLabel, SharedPlan } from '../ir/plan.js';
+import { unsupportedAt } from '../parse/errors.js';
+import type { Span } from '../parse/syntax.js';
+import type { Effects } from '../plan/effects.js';
+import { withCheckedReads } from './checked-reads.js';
+
+export type PlannerInput = Pick<Lowered, 'lowering' | 'variables'>;
+
+export interface Planner extends PlannerInput {
+  /** Whether the plan assigns the next state. For Init, it assigns the current state. */
+  readonly primed: boolean;
+  /** Whether the plan is for `ENABLED`, which needs only some next state and may leave variables without a value. */
+  readonly inEnabled: boolean;
+  /** Within the first action of `A \cdot B`: the variables that it may leave out, because they get their values outside the composition. */
+  readonly optional: ReadonlySet<number>;
+  readonly effects: (formula: Formula) => Effects;
+  /** The remainder of each `\A` whose first element has been peeled off. */
+  readonly remainders: Set<Formula>;
+  /** Whether inlining every call would make the plan very large. */
+  readonly isLarge: boolean;
+  /** For each join, by its continuation: the path that enters it, and the plans that its branches share. */
+  readonly joins: WeakMap<
+    Continuation,
+    { readonly entry: PlanPath; readonly sharedPlans: Map<string, SharedPlan> }
+  >;
+  /** Continuations that only end a path. They are repeated in each branch instead of being shared. */
+  readonly ends: WeakSet<Continuation>;
+}
+
+/** What is known on a path through a plan. */
+export interface PlanPath {
+  /** The variables that are certain to be assigned, in ascending order. */
+  readonly assigned: ReadonlySet<number>;
+  /**
+   * The variables that only some of the merged paths assign, each with a Boolean that says at run time whether it has a
+   * value.
+   */
+  readonly flags: ReadonlyMap<number, Formula>;
+  readonly label: PlanLabel | undefined;
+  /**
+   * The number of definitions entered so far, if an action called here labels the step. Undefined inside a fragment of
+   * an action.
+   */
+  readonly labelDepth: number | undefined;
+}
+
+/** Builds the rest of the plan for a path. */
+export type Continuation = (path: PlanPath) => Plan;
+
+/** The variables that have no value yet. */
+export function unassigned({ variables }: Planner, { assigned }: PlanPath): readonly number[] {
+  return variables.map((_, index) => index).filter((index) => !assigned.has(index));
+}
+
+/** The path after these variables have been assigned. */
+export function withAssigned(path: PlanPath, variables: readonly number[]): PlanPath {
+  const assigned = new Set([...path.assigned, ...variables].toSorted((a, b) => a - b));
+  if (!variables.some((variable) => path.flags.has(variable))) return { ...path, assigned };
+  return {
+    ...path,
+    assigned,
+    flags: new Map([...path.flags].filter(([variable]) => !assigned.has(variable))),
+  };
+}
+
+/** Continues if all of the variables have values. `otherwise` is given those that are known to have none. */
+export function requireAssigned(
+  path: PlanPath,
+  variables: readonly number[],
+  span: Span,
+  then: Continuation,
+  otherwise: (missing: readonly number[]) => Plan,
+): Plan {
+  const open = variables.filter((variable) => !path.assigned.has(variable));
+  const missing = open.filter((variable) => !path.flags.has(variable));
+  if (missing.length > 0) return otherwise(missing);
+  return open.reduceRight<Plan>(
+    (consequent, variable) => {
+      const condition = path.flags.get(variable) as Formula;
+      return { step: 'branch', condition, consequent, alternative: otherwise([variable]), span };
+    },
+    then(withAssigned(path, open)),
+  );
+}
+
+/** Plans the rest once for each combination of flags, so that it knows exactly which variables have values. */
+export function splitByFlags(path: PlanPath, span: Span, then: Continuation): Plan {
+  const [first, ...remainders] = path.flags;
+  if (first === undefined) return then(path);
+  const [variable, condition] = first;
+  const consequent = splitByFlags(withAssigned(path, [variable]), span, then);
+  const alternative = splitByFlags({ ...path, flags: new Map(remainders) }, span, then);
+  return { step: 'branch', condition, consequent, alternative, span };
+}
+
+/** The variables of the state under construction that the terms may read, and that may be unassigned. */
+export function unassignedReads(
+  { lowering: { facts }, primed }: Planner,
+  terms: readonly Formula[],
+  { assigned }: PlanPath,
+): readonly number[] {
+  const read = new Set(terms.flatMap((term) => [...facts.reads(term)[primed ? 'next' : 'now']]));
+  return [...read].filter((index) => !assigned.has(index));
+}
+
+/**
+ * Continues with a plan that evaluates the terms. Reading an unassigned variable is an error, so `then` must evaluate
+ * the terms that it receives, in which each conditional read is checked.
+ *
+ * @throws InputError `tla-unsupported` if such a read cannot be checked
+ */
+export function withReads<const Terms extends readonly Formula[]>(
+  planner: Planner,
+  terms: Terms,
+  path: PlanPath,
+  span: Span,
+  then: (path: PlanPath, terms: { readonly [Index in keyof Terms]: Formula }) => Plan,
+): Plan {
+  const { lowering, variables, primed, inEnabled } = planner;
+  const nameOf = (index: number): string => `${variables[index]}${primed ? "'" : ''}`;
+  const isRead = (index: number): boolean =>
+    terms.some((term) => lowering.facts.surely(term).has(`${primed ? 'p' : 'x'}${index}`));
+  const fail = (missing: readonly number[]): Plan => {
+    const names = missing.map(nameOf).join(', ');
+    if (!inEnabled && !missing.some((index) => isRead(index) || path.flags.has(index))) {
+      throw unsupportedAt(`\`${names}\`, which may be used before it has a value,`, span);
+    }
+    const message = `${names} ${missing.some(isRead) ? 'is' : 'may be'} used before it has been given a value`;
+    return { step: 'incomplete', variables: missing, label: path.label, message, span };
+  };
+  const evaluate: Continuation = (here) => {
+    const reads = unassignedReads(planner, terms, here);
+    const open = new Map(reads.map((index) => [index, { name: nameOf(index), flag: here.flags.get(index) }]));
+    const checked = terms.map((term) => withCheckedReads(term, open, primed, lowering));
+    type Checked = Parameters<typeof then>[1];
+    if (!checked.includes(undefined)) return then(here, checked as Checked);
+    return requireAssigned(here, reads, span, (end) => then(end, terms as Checked), fail);
+  };
+  return requireAssigned(path, unassignedReads(planner, terms, path).filter(isRead), span, evaluate, fail);
+}

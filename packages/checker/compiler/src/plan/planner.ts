@@ -1,0 +1,459 @@
+import {
+  applyToConstant,
+  builtin,
+  call,
+  constant,
+  type Definition,
+  type Formula,
+  type FormulaBound,
+  localUse,
+  newDefinition,
+  newLocal,
+  splitBounds,
+} from '../ir/formula.js';
+import { checkComposition } from '../ir/instance-variables.js';
+import type { Plan } from '../ir/plan.js';
+import { expandUnchanged, namedArguments, substitute } from '../ir/substitute.js';
+import type { Lowering } from '../lower/environment.js';
+import { unsupportedAt } from '../parse/errors.js';
+import type { Span } from '../parse/syntax.js';
+import { assignmentOperators, createEffectAnalysis, functionIn, variableIn } from '../plan/effects.js';
+import { inlinedSize, planJoin, planSharedCall } from '../plan/join.js';
+import {
+  type Continuation,
+  type Planner,
+  type PlannerInput,
+  type PlanPath,
+  requireAssigned,
+  splitByFlags,
+  unassigned,
+  unassignedReads,
+  withAssigned,
+  withReads,
+} from './path.js';
+
+/**
+ * Plans the generation of the states that satisfy a formula, in the way that TLC evaluates it.
+ *
+ * @param defaultLabel the label of steps that belong to no named action; undefined for Init
+ * @param inEnabled whether the formula is the operand of `ENABLED`
+ */
+export function buildPlan(
+  formula: Formula,
+  input: PlannerInput,
+  defaultLabel: string | undefined,
+  inEnabled = false,
+): Plan {
+  const { span } = formula;
+  const primed = defaultLabel !== undefined;
+  const effects = createEffectAnalysis(input.lowering, primed);
+  const isLarge = inlinedSize(formula, effects) > 20_000;
+  const tables = { remainders: new Set<Formula>(), joins: new WeakMap(), ends: new WeakSet<Continuation>() };
+  const optional = new Set(defaultLabel === '\\cdot' ? input.variables.keys() : []);
+  const planner: Planner = { ...input, primed, inEnabled, optional, effects, isLarge, ...tables };
+  const path: PlanPath = {
+    assigned: new Set(),
+    flags: new Map(),
+    label: primed ? { action: defaultLabel, formals: [], parameters: [] } : undefined,
+    // The next-state relation itself does not count as one of its actions, whether or not it has a name.
+    labelDepth: formula.op === 'call' ? -1 : 0,
+  };
+  const successor: Continuation = ({ label }) => ({ step: 'successor', label, span });
+  const complete: Continuation = (end) =>
+    requireAssigned(end, unassigned(planner, end), span, successor, (variables) => ({
+      step: 'incomplete',
+      variables,
+      label: end.label,
+      span,
+    }));
+  // The first action of `A \cdot B` may leave out variables, and its caller needs to know all of them.
+  const last: Continuation = inEnabled
+    ? successor
+    : defaultLabel === '\\cdot'
+      ? (end) => splitByFlags(end, span, complete)
+      : complete;
+  planner.ends.add(last);
+  return planStep(planner, formula, path, last);
+}
+
+function planStep(planner: Planner, formula: Formula, path: PlanPath, then: Continuation): Plan {
+  const { lowering } = planner;
+  const { span } = formula;
+  lowering.count(formula);
+  if (formula.op === 'and') return planConjunction(planner, formula, path, then);
+  if (isGuard(planner, formula, path)) return planGuard(planner, formula, path, then);
+  // A fragment of an action does not label the step.
+  const unnamed = { ...path, labelDepth: undefined };
+  switch (formula.op) {
+    case 'or':
+    case 'exists':
+      return planAlternatives(planner, formula, path, then);
+    case 'forall': {
+      const sets = formula.bounds.map(({ set }) => set);
+      return withReads(planner, sets, unnamed, span, (here, checked) => {
+        const bounds = formula.bounds.map((bound, index) => ({ ...bound, set: checked[index] as Formula }));
+        return planForall(planner, formula, bounds, here, then);
+      });
+    }
+    case 'if': {
+      const arms = [{ condition: formula.condition, value: formula.consequent }];
+      return planCase(planner, { op: 'case', arms, other: formula.alternative, span }, path, then);
+    }
+    case 'case':
+      return planCase(planner, formula, path, then);
+    case 'let': {
+      // A plan that is shared with outer branches cannot use the actions that this LET defines.
+      const hasActions = formula.definitions.some(({ body }) => planner.effects(body).size > 0);
+      const inner = hasActions ? { ...planner, joins: new WeakMap() } : planner;
+      return planLet(formula.definitions, planStep(inner, formula.body, path, then), span);
+    }
+    case 'call':
+      return planSharedCall(planner, formula, path, then, (use) => planCall(planner, use, path, then));
+    case 'unchanged':
+      return planStep(planner, expandUnchanged(formula, lowering), path, then);
+    case 'compose':
+      checkComposition(formula, lowering);
+      return splitByFlags(unnamed, span, (here) => planCompose(planner, formula, here, then));
+    case 'builtin':
+      return planBuiltin(planner, formula, unnamed, then);
+    case 'apply':
+      return planApply(planner, formula, unnamed, then);
+    default:
+      return planGuard(planner, formula, path, then);
+  }
+}
+
+/**
+ * Whether a formula is only tested. This includes everything after the last assignment: once the state is complete, TLC
+ * evaluates the rest as a Boolean, and does not branch.
+ */
+function isGuard(planner: Planner, formula: Formula, path: PlanPath): boolean {
+  const { variables, effects, inEnabled } = planner;
+  const { assigned } = path;
+  // ENABLED may leave variables unassigned. A condition that mentions one is taken apart, as its evaluation may not reach it.
+  if (inEnabled && unassignedReads(planner, [formula], path).length > 0) return false;
+  if (!inEnabled && assigned.size === variables.length) return true;
+  return [...effects(formula)].every((effect) => effect !== 'ways' && assigned.has(effect));
+}
+
+/** `\/` and `\E`. If the state may already be complete, the flags decide at run time whether the formula is only tested. */
+function planAlternatives(
+  planner: Planner,
+  formula: Formula<'and' | 'or' | 'forall' | 'exists'>,
+  path: PlanPath,
+  then: Continuation,
+): Plan {
+  const { span } = formula;
+  const search = (after: Continuation): Plan => {
+    if ('items' in formula) {
+      return planJoin(planner, path, after, span, (next) => ({
+        step: 'either',
+        branches: formula.items.map((item) => planStep(planner, item, path, next)),
+        span,
+      }));
+    }
+    const { bound, inner } = outermost(formula);
+    return withReads(planner, [bound.set], path, bound.span, (here, [set]) => ({
+      step: 'each',
+      bound: { ...bound, set },
+      next: planStep(planner, inner, here, after),
+      span,
+    }));
+  };
+  const open = unassigned(planner, path);
+  if (planner.inEnabled || open.some((index) => !path.flags.has(index))) return search(then);
+  return planJoin(planner, path, then, span, (next) => ({
+    step: 'branch',
+    condition: { op: 'and', items: [...path.flags.values()], span },
+    consequent: planGuard(planner, formula, withAssigned(path, open), next),
+    alternative: search(next),
+    span,
+  }));
+}
+
+/** Whether a formula may assign a variable that is still unassigned. */
+function mayAssign({ effects }: Planner, formula: Formula, { assigned }: PlanPath): boolean {
+  return [...effects(formula)].some((effect) => effect !== 'ways' && !assigned.has(effect));
+}
+
+/**
+ * A conjunct labels the step if the others are guards. Next to other primed conjuncts it is only a fragment of an
+ * action.
+ */
+function planConjunction(
+  planner: Planner,
+  { items }: Formula<'and' | 'or'>,
+  path: PlanPath,
+  then: Continuation,
+): Plan {
+  const { labelDepth } = path;
+  const actions = items.filter((item) => planner.lowering.facts.reads(item).next.size > 0);
+  const named =
+    labelDepth !== undefined && (labelDepth <= 0 || actions.length === 1) ? actions[0] : undefined;
+  const from = (index: number, here: PlanPath): Plan => {
+    const item = items[index];
+    if (item === undefined) return then(here);
+    const itemPath = { ...here, labelDepth: item === named ? labelDepth : undefined };
+    return planStep(
+      planner,
+      item,
+      itemPath,
+      index + 1 === items.length ? then : (next) => from(index + 1, next),
+    );
+  };
+  return from(0, path);
+}
+
+/**
+ * TLC treats `\A x \in S : A` as the conjunction of its instances. @param bounds those of the formula, with their reads
+ * checked
+ */
+function planForall(
+  planner: Planner,
+  formula: Formula<'forall' | 'exists'>,
+  bounds: readonly FormulaBound[],
+  path: PlanPath,
+  then: Continuation,
+): Plan {
+  const { lowering, remainders } = planner;
+  const { body, span } = formula;
+  if (!mayAssign(planner, body, path)) {
+    const id = lowering.nextId();
+    const exits: PlanPath[] = [];
+    const repeat: Continuation = (end) => {
+      exits.push(end);
+      return { step: 'goto', id, arguments: [], span };
+    };
+    planner.ends.add(repeat);
+    const each = planStep(planner, body, path, repeat);
+    // The body may still assign a variable that it passes to an operator.
+    if (exits.every(({ assigned, flags }) => assigned.size === path.assigned.size && flags === path.flags))
+      return { step: 'every', id, bounds, body: each, next: then(path), span };
+  }
+  if (remainders.has(formula)) {
+    throw unsupportedAt('a \\A that gives other variables values for one element than for another', span);
+  }
+  return planStep(planner, peelFirstElement(formula, lowering, remainders), path, then);
+}
+
+/** CASE, as a chain of branches. @param message the error if no condition is TRUE */
+function planCase(
+  planner: Planner,
+  formula: Formula<'case'>,
+  path: PlanPath,
+  then: Continuation,
+  message = 'no condition of this CASE is TRUE, and it has no OTHER',
+): Plan {
+  const { other, span } = formula;
+  const [arm, ...arms] = formula.arms;
+  if (arm === undefined) {
+    if (other !== undefined) return planStep(planner, other, path, then);
+    return { step: 'incomplete', variables: [], label: path.label, message, span };
+  }
+  const { value } = arm;
+  return withReads(planner, [arm.condition], path, span, (here, [condition]) =>
+    planJoin(planner, here, then, span, (next) => ({
+      step: 'branch',
+      condition,
+      consequent: planStep(planner, value, here, next),
+      alternative: planCase(planner, { ...formula, arms }, here, next, message),
+      span,
+    })),
+  );
+}
+
+/** Inlines a definition, with its arguments as LET definitions. */
+function planCall(planner: Planner, formula: Formula<'call'>, path: PlanPath, then: Continuation): Plan {
+  const { lowering } = planner;
+  const { facts } = lowering;
+  const { definition, arguments: operands, span } = formula;
+  const { name, action, parameters, body } = definition;
+  if (facts.isRecursive(definition)) {
+    // In an initial predicate, it may assign a variable through a parameter.
+    const isUnassigned = (operand: Formula): boolean =>
+      operand.op === 'variable' && !path.assigned.has(operand.index) && !path.flags.has(operand.index);
+    const passesUnassigned = !planner.primed && operands.some(isUnassigned);
+    if (!passesUnassigned && !mayAssign(planner, formula, path))
+      return planGuard(planner, formula, path, then);
+    throw unsupportedAt(`\`${name}\`, a recursive operator that gives values to variables,`, span);
+  }
+  const { values, definitions } = namedArguments(parameters, operands, lowering);
+  const { label, labelDepth } = path;
+  const isAction =
+    labelDepth !== undefined && action !== undefined && facts.readsOf(definition).next.size > 0;
+  const formals = parameters.map((parameter) => parameter.name);
+  const named = isAction
+    ? {
+        label: { action, formals, parameters: [...values.values()], within: label },
+        labelDepth: labelDepth + 1,
+      }
+    : {};
+  const next = planStep(planner, substitute(body, values, lowering), { ...path, ...named }, then);
+  return planLet(definitions, next, span);
+}
+
+/** `f[a]`, where the body of f assigns variables: inlines the body for that argument. */
+function planApply(planner: Planner, formula: Formula<'apply'>, path: PlanPath, then: Continuation): Plan {
+  const { span, argument } = formula;
+  const f = functionIn(formula.function, planner.lowering.facts);
+  const bounds = f?.bounds ?? [];
+  const locals = bounds.flatMap((bound) => bound.locals.map((local) => ({ local, set: bound.set })));
+  const operands = argument.op === 'tuple' && locals.length > 1 ? argument.elements : [argument];
+  if (f === undefined || operands.length !== locals.length || bounds.some(({ tuple }) => tuple))
+    return planGuard(planner, formula, path, then);
+  const names = locals.map(({ local }) => local);
+  const { values, definitions } = namedArguments(names, operands, planner.lowering);
+  const items = locals.map(({ local, set }) => builtin('\\in', [values.get(local) as Formula, set], span));
+  const message = `the argument of \`${span.text}\` is outside the domain of the function`;
+  const condition: Formula = { op: 'and', items, span };
+  const arms = [{ condition, value: substitute(f.body, values, planner.lowering) }];
+  const plan = planCase(planner, { op: 'case', arms, other: undefined, span }, path, then, message);
+  return planLet(definitions, plan, span);
+}
+
+/** `A \cdot B` */
+function planCompose(
+  planner: Planner,
+  formula: Formula<'compose'>,
+  path: PlanPath,
+  then: Continuation,
+): Plan {
+  const { left, right, span } = formula;
+  const optional = new Set([...planner.optional, ...path.assigned]);
+  const second: Continuation = (middle) => {
+    const open = unassigned(planner, middle);
+    const { now, next } = planner.lowering.facts.reads(right);
+    // A variable that the second action does not mention may get its value from a later conjunct.
+    const isNeeded = (index: number): boolean => now.has(index) || (!planner.inEnabled && next.has(index));
+    const missing = open.filter((index) => !optional.has(index) && isNeeded(index));
+    if (missing.length > 0 && planner.inEnabled) {
+      const message = `the first action of \`${span.text}\` gives no value to a variable that the second one reads`;
+      return { step: 'incomplete', variables: missing, label: path.label, message, span };
+    }
+    if (missing.length > 0) return { step: 'incomplete', variables: missing, label: path.label, span };
+    const last: Continuation = (end) => ({ step: 'between', part: 'last', next: then(end), span });
+    const kept = open.filter((index) => now.has(index));
+    return { step: 'between', part: 'second', kept, next: planStep(planner, right, path, last), span };
+  };
+  const start: PlanPath = { ...path, assigned: new Set(), label: undefined };
+  const first = planStep({ ...planner, optional }, left, start, (middle) =>
+    splitByFlags(middle, span, second),
+  );
+  return { step: 'between', part: 'first', next: first, span };
+}
+
+/** `x' = e`, `x' \in S`, `x' \subseteq S` and `P => A`. Any other operator is a guard. */
+function planBuiltin(
+  planner: Planner,
+  formula: Formula<'builtin'>,
+  path: PlanPath,
+  then: Continuation,
+): Plan {
+  const { primed } = planner;
+  const { name, span } = formula;
+  const [left, right] = formula.arguments as [Formula, Formula];
+  if (name === '=>') {
+    const arms = [{ condition: left, value: right }];
+    return planCase(planner, { op: 'case', arms, other: constant(true, span), span }, path, then);
+  }
+  if (name === '~' && left.op === 'unchanged' && planner.inEnabled) {
+    // `<<A>>_v` is enabled if A changes one component of v, even if it leaves out others: those are tested last.
+    const changes = expandUnchanged(left, planner.lowering).items.map((same) => builtin('~', [same], span));
+    const missing = (change: Formula): number => unassignedReads(planner, [change], path).length;
+    const items = changes.toSorted((a, b) => missing(a) - missing(b));
+    return planAlternatives(planner, { op: 'or', items, span }, path, then);
+  }
+  const variable = assignmentOperators.has(name) ? variableIn(left, primed) : undefined;
+  if (typeof variable !== 'number' || path.assigned.has(variable))
+    return planGuard(planner, formula, path, then);
+  const flag = path.flags.get(variable);
+  if (flag === undefined) return planAssignment(planner, variable, formula, path, then);
+  const unset = { ...path, flags: new Map([...path.flags].filter(([index]) => index !== variable)) };
+  return planJoin(planner, path, then, span, (next) => ({
+    step: 'branch',
+    condition: flag,
+    consequent: planGuard(planner, formula, withAssigned(path, [variable]), next),
+    alternative: planAssignment(planner, variable, formula, unset, next),
+    span,
+  }));
+}
+
+function planAssignment(
+  planner: Planner,
+  variable: number,
+  formula: Formula<'builtin'>,
+  path: PlanPath,
+  then: Continuation,
+): Plan {
+  const { name, span } = formula;
+  return withReads(planner, [formula.arguments[1] as Formula], path, span, (here, [right]) => {
+    const next = then(withAssigned(here, [variable]));
+    const assign = (value: Formula): Plan => ({ step: 'assign', variable, value, next, span });
+    if (name === '=') return assign(right);
+    const element = newLocal(planner.lowering, planner.variables[variable] ?? 'value');
+    const set = name === '\\in' ? right : builtin('SUBSET', [right], right.span);
+    const bound = { locals: [element], tuple: false, set, span: right.span };
+    return { step: 'each', bound, next: assign(localUse(element, span)), span };
+  });
+}
+
+/**
+ * Splits off the last bound name or tuple pattern of a quantifier. It becomes the outermost loop, because the first
+ * varies fastest.
+ */
+function outermost(formula: Formula<'forall' | 'exists'>): {
+  readonly bound: FormulaBound;
+  readonly inner: Formula;
+} {
+  const single = splitBounds(formula.bounds);
+  const bound = single.at(-1) as FormulaBound;
+  const bounds = single.slice(0, -1);
+  return { bound, inner: bounds.length === 0 ? formula.body : { ...formula, bounds } };
+}
+
+/**
+ * Rewrites a `\A` that assigns variables to `S = {} \/ A(first) /\ \A x \in S \ {first} : A(x)`. The first element
+ * assigns them, and the others only test them.
+ *
+ * @param remainders receives the `\A` over the remaining elements
+ */
+function peelFirstElement(
+  formula: Formula<'forall' | 'exists'>,
+  lowering: Lowering,
+  remainders: Set<Formula>,
+): Formula {
+  const { span } = formula;
+  const { bound, inner } = outermost(formula);
+  const { set, locals, tuple } = bound;
+  const any = { locals: [newLocal(lowering, 'element')], tuple: false, set, span: bound.span };
+  const body: Formula = { op: 'choose', bound: any, body: constant(true, span), span };
+  const definition = newDefinition(lowering, 'first', body);
+  const first = call(definition, span);
+  const values = locals.map(
+    (local, index) => [local, tuple ? applyToConstant(first, index + 1, span) : first] as const,
+  );
+  const listed = (elements: readonly Formula[]): Formula => ({ op: 'set', elements, span });
+  const rest = { ...bound, set: builtin('\\', [set, listed([first])], span) };
+  const left = substitute({ ...formula, bounds: [rest], body: inner }, new Map(), lowering);
+  remainders.add(left);
+  const items = [substitute(inner, new Map(values), lowering), left];
+  const none = { condition: builtin('=', [set, listed([])], span), value: constant(true, span) };
+  const other: Formula = { op: 'let', definitions: [definition], body: { op: 'and', items, span }, span };
+  return { op: 'case', arms: [none], other, span };
+}
+
+/** A formula that is only tested. */
+export function planGuard(planner: Planner, condition: Formula, path: PlanPath, then: Continuation): Plan {
+  if (condition.op === 'constant' && condition.value === true) return then(path);
+  const { span } = condition;
+  return withReads(planner, [condition], path, span, (here, [checked]) => ({
+    step: 'when',
+    condition: checked,
+    next: then(here),
+    span,
+  }));
+}
+
+export function planLet(definitions: readonly Definition[], next: Plan, span: Span): Plan {
+  return definitions.length === 0 ? next : { step: 'bind', definitions, next, span };
+}

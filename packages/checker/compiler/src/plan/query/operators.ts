@@ -1,0 +1,251 @@
+import {
+  EvaluationError,
+  InputError,
+  isTuple,
+  product,
+  TlaFunction,
+  TlaSet,
+  type TlaValue,
+} from '@synod/tla';
+import type { Span } from '../../parse/syntax.js';
+import { fromTla, toTla } from '../../values/convert.js';
+import { show } from '../../values/format.js';
+import { sortedSet, textOf } from '../../values/intern-table.js';
+import { elementsOf, isIn, setOf, sizeOf } from '../../values/primitives.js';
+import { type InternedValue, LazySet, type Value } from '../../values/types.js';
+
+/** What is known about a value before its step is generated. */
+export interface KnownValue {
+  /** The candidate values. */
+  readonly values: readonly TlaValue[];
+  /** Whether the value may have more arguments or fields than the candidates. */
+  readonly partial: boolean;
+  /** What is known about its entry for an argument. If absent, it is derived from `values`. */
+  readonly at?: (argument: TlaValue) => KnownValue | undefined;
+  /** Receives the elements of the set that the value is drawn from, if that set is small. */
+  readonly range?: (elements: readonly TlaValue[]) => void;
+}
+
+/** A query for an engine compiled with the `asked` option. The engine may omit steps that contradict it. */
+export interface AskedSteps {
+  /** The index of the action in `Engine.actions`, or undefined for all actions. */
+  readonly action: number | undefined;
+  /** What is known about each parameter of the action. */
+  readonly parameters: readonly (KnownValue | undefined)[];
+  /** What is known about each variable in the next state. */
+  readonly after: readonly (KnownValue | undefined)[];
+  /** If a sample of the steps is enough: the total number of set elements to enumerate. Infinite sets are skipped. */
+  readonly some?: number | undefined;
+  /** Collects the reasons why there are no further steps. */
+  readonly notes?: StepNotes | undefined;
+}
+
+/** Why a query did not find more steps. */
+export interface StepNotes {
+  /** Whether some sets were not enumerated. */
+  leftOut: boolean;
+  /**
+   * For each location at which the specification draws from a set: a known value that is not in that set, or undefined
+   * if one is. A location may be evaluated several times, with different sets.
+   */
+  readonly taken: Map<
+    string,
+    { readonly name: string; readonly value: TlaValue; readonly span: Span } | undefined
+  >;
+}
+
+interface ActiveQuery extends AskedSteps {
+  budget: number;
+}
+
+let activeQuery: ActiveQuery = { action: undefined, parameters: [], after: [], budget: 0 };
+
+/** While `find` runs, restricts engines compiled with the `asked` option to the steps that match a query. */
+export function askFor<T>(steps: AskedSteps, find: () => T): T {
+  const outer = activeQuery;
+  activeQuery = { ...steps, budget: steps.some ?? 0 };
+  try {
+    return find();
+  } finally {
+    activeQuery = outer;
+  }
+}
+
+type Known = KnownValue | undefined;
+
+/** The operators through which a specialized plan reads the query. */
+export type QueryOperator = 'isAsked' | 'among' | 'parameter' | 'after' | 'tuple' | PartOperator;
+/** The operators that derive what is known about a component of a value. */
+type PartOperator = 'element' | 'negative' | 'at' | 'entry' | 'less';
+
+const operators: Readonly<Record<QueryOperator, (...operands: never[]) => unknown>> = {
+  isAsked: (action: number) => action === (activeQuery.action ?? -1),
+  among,
+  parameter: (index: number) => activeQuery.parameters[index],
+  after: (index: number) => activeQuery.after[index],
+  tuple: knownTuple,
+  element: (known: Known) => mapKnown(known, (value) => (value instanceof TlaSet ? value.elements : [])),
+  negative: (known: Known) => mapKnown(known, (value) => difference(0, value)),
+  at: withFallibleOperand((known, argument) => knownEntry(known, toTla(argument))),
+  /** Like `at`, but nothing is known if the argument is outside the domain. */
+  entry: withFallibleOperand((known, argument) => {
+    const found = knownEntry(known, toTla(argument));
+    return found?.values.length === 0 && !found.partial ? undefined : found;
+  }),
+  less: withFallibleOperand((known, other) => mapKnown(known, (value) => difference(value, other))),
+};
+
+/** The name of a query operator in the IR. It cannot clash with a TLA+ name. */
+export function queryOperatorName(name: QueryOperator): string {
+  return `log:${name}`;
+}
+
+export const queryOperations: readonly (readonly [name: string, run: (...operands: never[]) => unknown])[] =
+  Object.entries(operators).map(([name, run]) => [queryOperatorName(name as QueryOperator), run]);
+
+/** The result if an operand fails to evaluate, in which case no element leads to a step. */
+const noStep: KnownValue = { values: [], partial: true };
+
+/** Wraps an operator whose second operand may fail to evaluate, because it is evaluated ahead of its guard. */
+function withFallibleOperand(derive: (known: KnownValue, operand: Value) => Known) {
+  return (known: Known, operand: () => Value): Known => {
+    try {
+      return known && derive(known, operand());
+    } catch (error) {
+      if (error instanceof EvaluationError) return noStep;
+      throw error;
+    }
+  };
+}
+
+/** Maps the candidate values. Nothing is known if the value is only partially known. */
+function mapKnown(known: Known, change: (value: TlaValue) => readonly TlaValue[]): Known {
+  if (known === undefined || known.partial) return known === noStep ? known : undefined;
+  return { values: known.values.flatMap(change), partial: false };
+}
+
+/** @param parts what is known about each component, followed by a span */
+function knownTuple(...parts: readonly unknown[]): Known {
+  const candidates = (parts.slice(0, -1) as readonly Known[]).map((known) =>
+    known?.partial === false ? known.values : undefined,
+  );
+  return candidates.includes(undefined)
+    ? undefined
+    : { values: [...product(candidates as TlaValue[][])], partial: false };
+}
+
+function difference(left: TlaValue | Value, right: TlaValue | Value): readonly TlaValue[] {
+  return typeof left === 'number' && typeof right === 'number' ? [left - right] : [];
+}
+
+function knownEntry(known: KnownValue, argument: TlaValue): Known {
+  return known.at === undefined ? mapKnown(known, (value) => valueAt(value, argument)) : known.at(argument);
+}
+
+function valueAt(value: TlaValue, argument: TlaValue): readonly TlaValue[] {
+  if (typeof value !== 'object' || value instanceof TlaSet) return [];
+  const found = isTuple(value)
+    ? value[Number(argument) - 1]
+    : value instanceof TlaFunction
+      ? value.values[value.indexOf(argument)]
+      : typeof argument === 'string' && Object.hasOwn(value, argument)
+        ? value[argument]
+        : undefined;
+  return found === undefined ? [] : [found];
+}
+
+/** Larger sets are not enumerated if something is known about the element. */
+const maxScannedElements = 10_000;
+
+/**
+ * The elements of a set that may lead to a matching step.
+ *
+ * @param name the name of the bound variable
+ * @param rest what is known about it from each source, followed by the span of the set
+ * @throws InputError `limit` if the set is too large to enumerate and the element cannot be inferred
+ */
+function among(name: Value, set: Value, ...rest: readonly unknown[]): Value {
+  const span = rest.at(-1) as Span;
+  const known = (rest.slice(0, -1) as readonly Known[]).filter((source) => source !== undefined);
+  const exact = known.find(({ partial }) => !partial);
+  if (exact !== undefined) return membersIn(exact.values, name, set, span);
+  const size = set instanceof LazySet ? set.description.size() : elementsOf(set, span).length;
+  const [part] = known;
+  if (size <= maxScannedElements) part?.range?.(elementsOf(set, span).map((element) => toTla(element)));
+  if (part !== undefined && part.range === undefined && size > maxScannedElements) {
+    const found = membersIn(part.values, name, set, span);
+    const isExact = part.values.length > 0 && !part.values.some((value) => mayHaveMore(value, set, span));
+    // If the set cannot be enumerated, assume that an element equal to the recorded value is the intended one.
+    if (isExact || (found.items.length > 0 && size > maxEnumeratedElements)) return found;
+  }
+  if (activeQuery.some !== undefined) return withinBudget(set, size);
+  if (size <= maxEnumeratedElements) return set;
+  if (known.includes(noStep)) return sortedSet([]);
+  const length = Number.isNaN(size)
+    ? 'may have no end'
+    : size < Infinity
+      ? `has ${size} elements`
+      : 'has no end';
+  const description = `${textOf(name as InternedValue)} is one of ${show(set)}, which ${length}`;
+  const advice =
+    part === undefined
+      ? 'log it with the parameters, or the state that it leads to'
+      : 'log all of it, not a part';
+  throw new InputError('limit', `${description}: ${advice}.`);
+}
+
+/** Whether a value may be a partial record of an element of the set, with arguments or fields missing at any depth. */
+function mayHaveMore(value: TlaValue, set: Value, span: Span): boolean {
+  if (!(value instanceof TlaFunction)) return false;
+  const { parts, ranges: rangesOf } = set instanceof LazySet ? set.description : {};
+  if (parts !== undefined) return parts.some((part) => mayHaveMore(value, part, span));
+  if (rangesOf === undefined) return true;
+  const ranges = rangesOf();
+  const isPart = value.domain.every((argument, index) => {
+    const range = ranges.get(fromTla(argument, span));
+    const inner = value.values[index] as TlaValue;
+    return range !== undefined && (isMember(inner, range, span) || mayHaveMore(inner, range, span));
+  });
+  return isPart && !isMember(value, set, span);
+}
+
+/** TLC's limit on enumerated sets. */
+const maxEnumeratedElements = 1_000_000;
+
+/** The whole set while the budget lasts, and the empty set after that, so that nested enumeration terminates. */
+function withinBudget(set: Value, size: number): Value {
+  const fits = size <= activeQuery.budget;
+  if (fits) activeQuery.budget -= size;
+  else if (activeQuery.notes !== undefined) activeQuery.notes.leftOut = true;
+  return fits ? set : sortedSet([]);
+}
+
+/** The values that are members of a set. */
+function membersIn(values: readonly TlaValue[], name: Value, set: Value, span: Span): InternedValue {
+  const found = values.filter((value) => isMember(value, set, span)).map((value) => fromTla(value, span));
+  const [value] = values;
+  if (value !== undefined && activeQuery.notes !== undefined) {
+    const { taken } = activeQuery.notes;
+    const text = textOf(name as InternedValue);
+    const location = `${text} ${span.line}:${span.column}`;
+    if (found.length > 0) taken.set(location, undefined);
+    else if (!taken.has(location)) taken.set(location, { name: text, value, span });
+  }
+  return setOf(found, span);
+}
+
+/**
+ * Whether a value is in a set. A value that is incomparable with its elements is not.
+ *
+ * @throws InputError `limit` if the value has an integer beyond 32 bits, which neither TLC nor this checker supports
+ */
+function isMember(value: TlaValue, set: Value, span: Span): boolean {
+  try {
+    return isIn(fromTla(value, span), set, span);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    if (sizeOf(set) === Infinity && error.message.includes('32 bits'))
+      throw new InputError('limit', `${error.message}: log a smaller one, such as seconds for milliseconds.`);
+    return false;
+  }
+}

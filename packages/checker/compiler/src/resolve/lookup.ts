@@ -1,0 +1,78 @@
+import { counted } from '@synod/tla';
+import { errorAt } from '../parse/errors.js';
+import { type Application, boundBy, type Expression, subexpressions } from '../parse/syntax.js';
+import { asciiName, callOf, type Entity, ofInstances, type Scope, sourceName, unknownName } from './scope.js';
+import { type Of, subexpressionEntity, unsupportedPart } from './subexpression.js';
+
+/** What a name resolves to at a use. */
+export interface Resolution {
+  readonly entity: Entity;
+  /** The use with all its operands, including the implicit ones of the enclosing instances. */
+  readonly call: Application;
+}
+
+/**
+ * Resolves a possibly qualified name in a scope.
+ *
+ * @param isBare whether the operator itself is meant, without arguments
+ * @throws InputError if an instance in the path does not exist, or takes a different number of arguments
+ */
+export function lookUp(expression: Application, scope: Scope, isBare = false): Resolution | undefined {
+  const { path, span, pathArguments = [] } = expression;
+  const implicit = scope.context.formals.map(({ name }) => name);
+  let [found, explicitCount] = [scope, 0];
+  const resolution = (entity: Entity): Resolution => {
+    const needed = entity.type === 'definition' ? entity.ofInstances : 0;
+    if (needed === explicitCount) return { entity, call: expression };
+    const operands = implicit
+      .slice(0, Math.max(0, needed - explicitCount))
+      .map((name) => callOf(name, [], span));
+    // An override from the cfg file does not take the parameters of the instance.
+    const explicit = expression.arguments.slice(Math.max(0, explicitCount - needed));
+    return { entity, call: { ...expression, arguments: [...operands, ...explicit] } };
+  };
+  for (const [index, step] of path.entries()) {
+    const entity = found.names.get(step);
+    const next = path[index + 1] ?? expression.name;
+    // A subexpression of an enclosing LET definition.
+    if (entity === undefined && !/^[A-Za-z_]/.test(next)) return resolution(unsupportedPart(span.text));
+    if (entity === undefined) throw unknownName(step, span);
+    if (entity.type === 'unsupported') return resolution(entity);
+    if (entity.type === 'definition') {
+      return resolution(subexpressionEntity(entity, [...path.slice(index + 1), expression.name]));
+    }
+    if (entity.type !== 'instance') throw unknownName(`${step}!`, span);
+    const argumentCount = pathArguments[index] ?? 0;
+    if (argumentCount !== entity.arity && !isBare) {
+      const takes = `takes ${counted(entity.arity, 'argument')}, not ${argumentCount}`;
+      throw errorAt(span, `\`${sourceName(step)}!\` ${takes}`, 'tla-arity');
+    }
+    explicitCount += argumentCount;
+    implicit.push(...entity.locals);
+    found = entity.scope;
+  }
+  const entity = found.names.get(expression.name) ?? found.names.get(asciiName(expression.name));
+  return entity && resolution(entity);
+}
+
+/**
+ * Eta-expands an operator argument: `Fold(Op, s)` means `Fold(LAMBDA a, b : Op(a, b), s)`. The parameter names cannot
+ * occur in TLA+.
+ *
+ * @returns undefined if the operand is not an operator
+ */
+export function asLambda(operand: Expression, arity: number): Of<'lambda'> | undefined {
+  if (operand.type === 'lambda') return operand;
+  if (operand.type !== 'apply') return undefined;
+  if (operand.arguments.length > ofInstances(operand)) return undefined;
+  const { span } = operand;
+  const parameters = Array.from({ length: arity }, (_, index) => ({ name: `${index + 1}!`, arity: 0 }));
+  const operands = parameters.map(({ name }) => callOf(name, [], span));
+  const body = { ...operand, arguments: [...operand.arguments, ...operands] };
+  return { type: 'lambda', parameters, body, span };
+}
+
+export function namesIn(expression: Expression): ReadonlySet<string> {
+  const own = expression.type === 'apply' ? [expression.path[0] ?? expression.name] : boundBy(expression);
+  return new Set([...own, ...subexpressions(expression).flatMap((inner) => [...namesIn(inner)])]);
+}

@@ -1,0 +1,160 @@
+import { getOrCompute } from '../cache.js';
+import {
+  boundBy,
+  type Definition,
+  type Expression,
+  type Parameter,
+  subexpressions,
+} from '../parse/syntax.js';
+import { type DefinitionEntity, type Entity, newDefinition, ofInstances } from './scope.js';
+
+export type Of<Type extends Expression['type']> = Extract<Expression, { type: Type }>;
+
+const subexpressionCache = new WeakMap<Entity, Map<string, Entity>>();
+
+export function subexpressionEntity(parent: DefinitionEntity, selectors: readonly string[]): Entity {
+  const known = getOrCompute(subexpressionCache, parent, () => new Map<string, Entity>());
+  const name = [parent.definition.name, ...selectors].join('!');
+  return getOrCompute(known, name, () => {
+    const definition = selectSubexpression(parent.definition, selectors, name);
+    return definition ? { ...parent, definition } : unsupportedPart(name);
+  });
+}
+
+export function unsupportedPart(text: string): Entity {
+  return { type: 'unsupported', construct: `\`${text}\`, a part of a formula,` };
+}
+
+/** A subexpression, with the names in scope there. */
+interface Selection {
+  /** The parameters of the definition, and the enclosing bound names, to which `Op(a)!(x)` gives values. */
+  readonly parameters: readonly Parameter[];
+  readonly letDefinitions: readonly Definition[];
+  readonly body: Expression;
+}
+
+/**
+ * Resolves a subexpression reference as SANY does, and wraps the result in a definition.
+ *
+ * @param selectors a number, `<<` or `>>` selects an operand; `()` or `@` selects the body of a binder; a name selects
+ * a label or, after one of the other selectors or `:`, a LET definition
+ * @returns undefined if there is no such subexpression, or it has no value by itself
+ */
+function selectSubexpression(
+  definition: Definition,
+  selectors: readonly string[],
+  name: string,
+): Definition | undefined {
+  let part: Selection | undefined = {
+    parameters: definition.parameters,
+    letDefinitions: [],
+    body: definition.body,
+  };
+  const rest = [...selectors];
+  for (let isAfterName = true; part !== undefined && rest.length > 0; ) {
+    const step = rest.shift() as string;
+    const isName = !/^(?:\d+|<<|>>|:|@|\(\))$/.test(step);
+    if (isName) part = isAfterName ? selectLabel(part, step) : selectLetDefinition(part, step);
+    else if (part.body.type === 'case' && step !== ':') part = selectArm(part, part.body, step, rest.shift());
+    else if (step !== ':') part = selectOperand(part, step);
+    isAfterName = isName;
+  }
+  if (part === undefined) return undefined;
+  const { parameters, letDefinitions, body } = part;
+  const withLets: Expression = { type: 'let', definitions: letDefinitions, body, span: body.span };
+  return newDefinition(name, letDefinitions.length === 0 ? body : withLets, parameters);
+}
+
+/** Descends to a direct subexpression, adding the names that are bound there. */
+function descend(
+  { parameters, letDefinitions, body }: Selection,
+  inner: Expression,
+  names: readonly string[] = [],
+): Selection {
+  return {
+    parameters: [...parameters, ...names.map((name) => ({ name, arity: 0 }))],
+    letDefinitions: body.type === 'let' ? [...letDefinitions, ...body.definitions] : letDefinitions,
+    body: inner,
+  };
+}
+
+/** The subexpression in which an expression's bound names are in scope. */
+export function binderBody(expression: Expression): Expression | undefined {
+  if (expression.type === 'opaque') return expression.quantified?.body;
+  return 'body' in expression ? expression.body : undefined;
+}
+
+function selectOperand(part: Selection, step: string): Selection | undefined {
+  const { body } = part;
+  if (step === '()' || step === '@') {
+    const names = boundBy(body);
+    const inner = binderBody(body);
+    return names.length === 0 || inner === undefined ? undefined : descend(part, inner, names);
+  }
+  const operands = operandsOf(body);
+  const operand = operands[indexOf(step, operands.length)];
+  return operand && descend(part, operand);
+}
+
+function indexOf(step: string, count: number): number {
+  if (step === '<<') return 0;
+  return step === '>>' ? (count === 2 ? 1 : -1) : Number(step) - 1;
+}
+
+function operandsOf(expression: Expression): readonly Expression[] {
+  if ('bounds' in expression) return expression.bounds.map(({ set }) => set);
+  if ('bound' in expression) return expression.bound === undefined ? [] : [expression.bound.set];
+  switch (expression.type) {
+    case 'conjunction':
+    case 'disjunction': {
+      const { items, bulleted } = expression;
+      // `a /\ b /\ c` has two: `a /\ b` and `c`.
+      if (bulleted || items.length === 2) return items;
+      return [{ ...expression, items: items.slice(0, -1) }, items.at(-1) as Expression];
+    }
+    case 'apply':
+      return expression.arguments.slice(ofInstances(expression));
+    case 'field':
+      return [expression.record, { type: 'literal', value: expression.name, span: expression.span }];
+    case 'except':
+      // The other operands may contain `@`.
+      return [expression.function];
+    case 'let':
+      return [expression.body];
+    case 'lambda':
+      return [];
+    default:
+      return subexpressions(expression);
+  }
+}
+
+/** `Op!2!1`, the condition of the second arm of a CASE, or `Op!2!2`, its value. */
+function selectArm(
+  part: Selection,
+  { arms, other }: Of<'case'>,
+  step: string,
+  second = '',
+): Selection | undefined {
+  const all = [...arms, ...(other === undefined ? [] : [{ condition: undefined, value: other }])];
+  const arm = all[indexOf(step, all.length)];
+  const body = [arm?.condition, arm?.value][indexOf(second, 2)];
+  return body && descend(part, body);
+}
+
+function selectLetDefinition(part: Selection, name: string): Selection | undefined {
+  const found =
+    part.body.type === 'let' && part.body.definitions.find((definition) => definition.name === name);
+  if (!found) return undefined;
+  return { ...descend(part, found.body), parameters: [...part.parameters, ...found.parameters] };
+}
+
+/** Finds a labelled subexpression. A nested label can be reached only through the enclosing label. */
+function selectLabel(part: Selection, name: string): Selection | undefined {
+  const { label, ...body } = part.body;
+  if (label !== undefined) return label.name === name ? descend(part, body, label.names) : undefined;
+  for (const inner of body.type === 'let' ? [body.body] : subexpressions(body)) {
+    const found = selectLabel(descend(part, inner), name);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}

@@ -1,0 +1,82 @@
+import type { Context, Script } from 'node:vm';
+import { nodeProcess } from '../platform.js';
+import type { InContext } from '../values/context.js';
+
+/** When to stop, even in the middle of an evaluation. */
+export interface TimeLimit {
+  /** The deadline in milliseconds, on the clock of `performance.now()`. */
+  readonly deadline?: number | undefined;
+  /** If given, SIGINT interrupts the evaluation and calls this. Otherwise SIGINT has its usual effect. */
+  readonly onInterrupt?: (() => void) | undefined;
+}
+
+/** Runs a function under a time limit. Returns undefined if it was interrupted. */
+export type InTime = <T>(act: () => T) => { readonly value: T } | undefined;
+
+let script: Script | undefined;
+let context: (Context & { act?: (() => unknown) | undefined }) | undefined;
+
+/**
+ * Returns a function that runs work until a deadline. Evaluating one formula may take minutes, and polling a clock
+ * would slow down all evaluation, so V8 terminates the work from another thread. No `finally` block runs then:
+ * interrupted work may be inspected, but must not be resumed. Browsers cannot interrupt, so there the deadline is
+ * checked only before the work starts.
+ */
+export function inTime({ deadline = Number.POSITIVE_INFINITY, onInterrupt }: TimeLimit): InTime {
+  if (deadline === Number.POSITIVE_INFINITY && onInterrupt === undefined) return (act) => ({ value: act() });
+  return (act) => {
+    const remainingMs = deadline - performance.now();
+    if (remainingMs <= 0) return undefined;
+    const vm = nodeProcess?.getBuiltinModule('node:vm');
+    if (vm === undefined) return { value: act() };
+    script ??= new vm.Script('act()');
+    context ??= vm.createContext({});
+    const outer = context.act;
+    context.act = act;
+    try {
+      const value = script.runInContext(context, {
+        breakOnSigint: onInterrupt !== undefined,
+        displayErrors: false,
+        // A timer cannot be longer than this.
+        ...(remainingMs < 2 ** 31 ? { timeout: Math.ceil(remainingMs) } : {}),
+      }) as ReturnType<typeof act>;
+      return { value };
+    } catch (error) {
+      // The error may come from the other context, so `instanceof Error` does not work.
+      const { code } = error as { readonly code?: unknown };
+      if (code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') onInterrupt?.();
+      else if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+      return undefined;
+    } finally {
+      context.act = outer;
+    }
+  };
+}
+
+/** How long this thread works before it yields to signals, timers and messages from other threads. */
+const sliceMs = 40;
+
+/** Calls `step` until it returns a result or is cancelled, yielding to the event loop between time slices. */
+export async function runTimeSliced<Result>(
+  options: TimeLimit & { readonly signal?: { readonly aborted: boolean } },
+  inContext: InContext,
+  step: () => Result | undefined,
+  beforeSlice: () => Promise<void> | void,
+): Promise<Result | 'cancelled'> {
+  const work = (): Result | undefined => {
+    const end = performance.now() + sliceMs;
+    let result = step();
+    while (result === undefined && performance.now() < end) result = step();
+    return result;
+  };
+  for (;;) {
+    await beforeSlice();
+    if (options.signal?.aborted === true) return 'cancelled';
+    const done = inContext(() => inTime(options)(work));
+    if (done === undefined) return 'cancelled';
+    if (done.value !== undefined) return done.value;
+    await new Promise((resolve) => {
+      (nodeProcess === undefined ? setTimeout : setImmediate)(resolve);
+    });
+  }
+}

@@ -1,0 +1,95 @@
+import type { Emit, Engine } from '../engine.js';
+import type { Checks } from './checks.js';
+import { failureFromError, type SearchFailure } from './failure.js';
+import { batchEntry, createInserter, type InsertOptions } from './insert.js';
+import { hashOf, type Rows } from './seen-set.js';
+import type { WriteKey } from './state-keys.js';
+
+/** States are looked up in batches, so that their cache misses overlap. */
+const batchSize = 128;
+
+/** Generates the successors of states, and inserts and checks them. */
+export interface Expander {
+  /** The number of states that the last call generated, including duplicates. */
+  readonly generated: number;
+  /**
+   * Expands the states in these rows. Row -1 generates the initial states.
+   *
+   * @returns the first failure in those states or their successors
+   */
+  expand(from: number, end: number): SearchFailure | undefined;
+}
+
+/** @param insertOptions how successors are inserted, which happens in batches and in the order of generation */
+// oxlint-disable-next-line max-lines-per-function -- This is the hot loop, and it keeps its state in local variables.
+export function createExpander(
+  engine: Engine,
+  seen: Rows,
+  writeKey: WriteKey | undefined,
+  checks: Checks,
+  insertOptions: InsertOptions,
+): Expander {
+  const { successor, width } = engine;
+  const { stateAt, stride, keyWidth } = seen.layout;
+  const insert = createInserter(seen, checks, insertOptions);
+  const entries = new Int32Array(batchSize * (batchEntry.row + stride));
+  let filled = 0;
+  // If the VIEW reads the level, even a stuttering step may lead to a new state.
+  const viewMayReadLevel = engine.hasEffects === true && engine.view !== undefined;
+  let [generated, parent, parentAt] = [0, -1, 0];
+  let parentStates: Int32Array = successor;
+  let problem: SearchFailure | undefined;
+
+  const flush = (): SearchFailure | undefined => {
+    if (filled > 0) problem ??= insert(entries, filled);
+    filled = 0;
+    return problem;
+  };
+  const emit: Emit = () => {
+    if (problem !== undefined) return;
+    // A search that stops at this state has generated only the first of its copies.
+    const first = generated + 1;
+    generated += engine.multiplicity ?? 1;
+    if (filled === entries.length && flush() !== undefined) return;
+    const row = filled + batchEntry.row;
+    let isChanged = parent < 0 || viewMayReadLevel;
+    for (let i = 0; i < width; i++) {
+      const word = successor[i] as number;
+      if (word !== parentStates[parentAt + i]) isChanged = true;
+      entries[row + stateAt + i] = word;
+    }
+    // A stuttering step leads to a state that has been seen.
+    if (!isChanged) return;
+    writeKey?.(entries, row + stateAt, entries, row);
+    entries[filled + batchEntry.hash] = hashOf(entries, row, keyWidth);
+    entries[filled + batchEntry.parent] = parent;
+    entries[filled + batchEntry.generated] = first;
+    filled = row + stride;
+  };
+  return {
+    get generated() {
+      return problem?.generated ?? generated;
+    },
+    expand(from, end) {
+      [filled, generated, problem] = [0, 0, undefined];
+      for (parent = from; parent < end && problem === undefined; parent++) {
+        const before = generated;
+        try {
+          if (parent < 0) engine.init(emit);
+          else {
+            parentStates = seen.segment(parent);
+            parentAt = seen.start(parent) + stateAt;
+            engine.next(parentStates, parentAt, emit);
+          }
+        } catch (error) {
+          // A failure in an earlier successor takes precedence.
+          if (flush() === undefined) problem = failureFromError(error, { row: parent, generated });
+        }
+        if (checks.deadlock && parent >= 0 && generated === before && flush() === undefined) {
+          problem = { reason: { type: 'deadlock' }, row: parent, generated };
+        }
+      }
+      return flush();
+    },
+  };
+}

@@ -1,0 +1,62 @@
+import { EvaluationError, isOutOfMemory } from '@synod/tla';
+import { FailedAssertion } from '../builtins/tlc.js';
+import type { Engine } from '../engine.js';
+import type { Complaint, Reached } from './checks.js';
+import type { Ending, PathState } from './types.js';
+
+/** A reason to stop a search before it is complete. */
+export interface SearchFailure {
+  readonly reason:
+    | Complaint
+    | Reached
+    | { readonly type: 'deadlock' }
+    | { readonly type: 'error'; readonly error: EvaluationError }
+    /** The state limit or the memory limit was reached. */
+    | { readonly type: 'limit' }
+    | { readonly type: 'memory' };
+  /** The row of the last stored state of the counterexample, or -1 if there is none. */
+  readonly row: number;
+  /** The words of one more state after that row. It may have no row, because CONSTRAINT excludes it. */
+  readonly state?: Int32Array | undefined;
+  /** The number of states generated since {@link Expander.expand} was called. */
+  readonly generated: number;
+}
+
+/**
+ * Converts an exception from an engine to a failure.
+ *
+ * @throws the exception itself, unless it is an evaluation error, a stack overflow or an allocation failure
+ */
+export function failureFromError(thrown: unknown, where: Omit<SearchFailure, 'reason'>): SearchFailure {
+  if (isOutOfMemory(thrown)) return { ...where, reason: { type: 'memory' } };
+  if (thrown instanceof EvaluationError) return { ...where, reason: { type: 'error', error: thrown } };
+  if (!(thrown instanceof RangeError)) throw thrown;
+  const error = new EvaluationError('the recursion is too deep to be evaluated', {}, { cause: thrown });
+  return { ...where, reason: { type: 'error', error } };
+}
+
+/** The outcome if an ASSUME is FALSE or cannot be evaluated. */
+export function checkAssumptions(engine: Engine): Ending | undefined {
+  for (const { name, holds } of engine.assumptions ?? []) {
+    try {
+      if (!holds()) return { type: 'assumption', name };
+    } catch (thrown) {
+      const ending = outcomeOf(engine, failureFromError(thrown, { row: -1, generated: 0 }), []);
+      return ending.type === 'error' ? { ...ending, assumption: name } : ending;
+    }
+  }
+  return undefined;
+}
+
+/** @param prefix the states on the path to the failure's row */
+export function outcomeOf(
+  engine: Engine,
+  { reason, state }: SearchFailure,
+  prefix: readonly PathState[],
+): Ending {
+  if (reason.type === 'limit' || reason.type === 'memory') return { type: reason.type };
+  const path = state === undefined ? prefix : [...prefix, engine.decode(state, 0)];
+  if (reason.type !== 'error') return { ...reason, path };
+  const { error } = reason;
+  return { ...reason, path, ...(error instanceof FailedAssertion ? { assertion: error.assertion } : {}) };
+}

@@ -1,0 +1,40 @@
+import { withRoom } from '@synod/spec';
+
+/**
+ * The parent of each state, for reconstructing counterexamples. In breadth-first order parents never decrease, so they
+ * are stored as unary-coded deltas: a 0 bit for each row that the parent advances, then a 1 bit for the state.
+ */
+export class ParentLinks {
+  #bits: Int32Array = new Int32Array(1024);
+  #end = 0;
+  #rows = 0;
+  #parent = -1;
+
+  get bytes(): number {
+    return this.#end / 8;
+  }
+
+  /** Records the parent of the next row. @param parent -1 for an initial state; never less than the previous parent */
+  add(parent: number): void {
+    this.#end += parent - this.#parent;
+    this.#parent = parent;
+    this.#bits = withRoom(this.#bits, (this.#end >>> 5) + 1);
+    this.#bits[this.#end >>> 5] = (this.#bits[this.#end >>> 5] as number) | (1 << (this.#end & 31));
+    this.#end++;
+    this.#rows++;
+  }
+
+  /** The rows of a shortest path from an initial state to this row. Empty for row -1. */
+  pathTo(row: number): readonly number[] {
+    const path: number[] = [];
+    let [target, last, parent] = [row, this.#rows - 1, this.#parent];
+    for (let bit = this.#end - 1; target >= 0; bit--) {
+      if (((this.#bits[bit >>> 5] as number) & (1 << (bit & 31))) === 0) parent--;
+      else if (last-- === target) {
+        path.push(target);
+        target = parent;
+      }
+    }
+    return path.toReversed();
+  }
+}

@@ -1,0 +1,167 @@
+import { SharedMemory } from '../platform.js';
+
+/**
+ * The seen set: the states that a search has found, numbered from 0 in single-threaded order. Unlike TLC's fingerprint
+ * set it stores whole states, so a hash collision cannot hide one.
+ *
+ * A state's row holds its key, followed by its words if they differ from the key. Rows are stored in segments, so
+ * growing copies nothing. Each slot of the hash table holds a row number and, above it, the hash bits that did not
+ * select the slot, so a lookup rarely reads a row that does not match.
+ *
+ * Only one thread inserts. Others may look states up concurrently, and may miss the newest.
+ */
+export class SeenSet {
+  readonly layout: RowLayout;
+  /** The number of states. Only the inserting thread keeps it up to date. */
+  rows = 0;
+  /** The number of states that fit without growing. */
+  capacity = 0;
+  /** Accumulates the prefetched words, so that the JIT compiler does not remove the reads. */
+  prefetchSink = 0;
+  #segments: Int32Array[] = [];
+  #slots: Int32Array = new Int32Array(0);
+  #mask = 0;
+
+  /** @param memory the memory of another thread's set, to attach to */
+  constructor(layout: RowLayout, memory?: SeenSetMemory) {
+    this.layout = layout;
+    if (memory === undefined) this.#reserve(initialSlots);
+    else this.attach(memory);
+  }
+
+  /** The bytes that the rows and the hash table use, excluding reserved but unused rows. */
+  get bytes(): number {
+    return (this.rows * this.layout.stride + this.#slots.length) * 4;
+  }
+
+  /** The bytes that it would use after growing, when full. */
+  get bytesAfterGrowing(): number {
+    return (this.capacity * 2 * this.layout.stride + this.#slots.length * 2) * 4;
+  }
+
+  get memory(): SeenSetMemory {
+    return {
+      slots: this.#slots.buffer as SharedArrayBuffer,
+      segments: this.#segments.map(({ buffer }) => buffer as SharedArrayBuffer),
+    };
+  }
+
+  /** Switches to the memory of another thread's set, after that has grown. */
+  attach(memory: SeenSetMemory): void {
+    this.#segments = memory.segments.map((buffer) => new Int32Array(buffer));
+    this.#setSlots(new Int32Array(memory.slots));
+  }
+
+  segment(row: number): Int32Array {
+    return this.#segments[row >>> segmentBits] as Int32Array;
+  }
+
+  start(row: number): number {
+    return (row & segmentMask) * this.layout.stride;
+  }
+
+  /** Loads the slot for this hash into the CPU cache, ahead of the lookup. */
+  prefetch(hash: number): void {
+    this.prefetchSink |= this.#slots[hash & this.#mask] as number;
+  }
+
+  /**
+   * The row of a state, or a negative number if it is absent. @param hash {@link hashOf} its key, which starts at index
+   * `at`
+   */
+  find(source: Int32Array, at: number, hash: number): number {
+    const slots = this.#slots;
+    const mask = this.#mask;
+    let slot = hash & mask;
+    for (let entry = slots[slot] as number; entry !== 0; entry = slots[slot] as number) {
+      if (((entry ^ hash) & ~mask) === 0 && this.#hasKey((entry & mask) - 1, source, at))
+        return (entry & mask) - 1;
+      slot = (slot + 1) & mask;
+    }
+    return ~slot;
+  }
+
+  /** Inserts a state. There must be capacity for it. @returns its row if it is new, or `~row` if it has been seen */
+  add(source: Int32Array, at: number, hash: number): number {
+    const found = this.find(source, at, hash);
+    if (found >= 0) return ~found;
+    const row = this.rows++;
+    const segment = this.segment(row);
+    const start = this.start(row);
+    const { stride } = this.layout;
+    for (let i = 0; i < stride; i++) segment[start + i] = source[at + i] as number;
+    // The atomic store publishes the slot only after the row has been written.
+    Atomics.store(this.#slots, ~found, (hash & ~this.#mask) | (row + 1));
+    return row;
+  }
+
+  /** Doubles the capacity. Other threads keep reading the old slots until they reattach. */
+  grow(): void {
+    this.#reserve(this.#slots.length * 2);
+    const { keyWidth } = this.layout;
+    const slots = this.#slots;
+    const mask = this.#mask;
+    for (let row = 0; row < this.rows; row++) {
+      const hash = hashOf(this.segment(row), this.start(row), keyWidth);
+      let slot = hash & mask;
+      while (slots[slot] !== 0) slot = (slot + 1) & mask;
+      slots[slot] = (hash & ~mask) | (row + 1);
+    }
+  }
+
+  #reserve(slots: number): void {
+    // Release the old slots first. The new ones are rebuilt from the rows.
+    this.#slots = new Int32Array(0);
+    this.#setSlots(new Int32Array(new SharedMemory(slots * 4)));
+    while (this.#segments.length << segmentBits < this.capacity) {
+      this.#segments.push(new Int32Array(new SharedMemory((this.layout.stride << segmentBits) * 4)));
+    }
+  }
+
+  #setSlots(slots: Int32Array): void {
+    this.#slots = slots;
+    this.#mask = slots.length - 1;
+    this.capacity = Math.floor(slots.length * maxLoadFactor);
+  }
+
+  #hasKey(row: number, source: Int32Array, at: number): boolean {
+    const segment = this.segment(row);
+    const start = this.start(row);
+    const { keyWidth } = this.layout;
+    for (let i = 0; i < keyWidth; i++) if (segment[start + i] !== source[at + i]) return false;
+    return true;
+  }
+}
+
+/** The part of a seen set that expanding and inserting states needs. */
+export type Rows = Pick<SeenSet, 'layout' | 'rows' | 'capacity' | 'segment' | 'start' | 'prefetch'>;
+
+/** The layout of a row: the key starts at 0, and the state's words at `stateAt`. */
+export interface RowLayout {
+  readonly keyWidth: number;
+  readonly stateAt: number;
+  readonly stride: number;
+}
+
+/** The memory of a seen set. It can be sent to other threads, which attach to it. */
+export interface SeenSetMemory {
+  readonly slots: SharedArrayBuffer;
+  readonly segments: readonly SharedArrayBuffer[];
+}
+
+/** Enough for 430,000 states, which covers most searches. Untouched memory costs nothing. */
+const initialSlots = 1 << 19;
+/** It can be high, because probing rarely reads a row. */
+const maxLoadFactor = 5 / 6;
+const segmentBits = 16;
+const segmentMask = (1 << segmentBits) - 1;
+
+/** Hashes a range of words. Every input bit affects every output bit. */
+export function hashOf(words: Int32Array, at: number, width: number): number {
+  let hash = 0;
+  for (let i = at; i < at + width; i++) {
+    hash = Math.imul(((hash << 15) | (hash >>> 17)) ^ (words[i] as number), 0x9e3779b1);
+  }
+  const half = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  return half ^ (half >>> 13);
+}

@@ -1,0 +1,130 @@
+import type { EvaluationError, TlaValue } from '@synod/tla';
+import type { Engine } from '../engine.js';
+import type { CheckOptions, Complaint, Reached } from './checks.js';
+import type { TimeLimit } from './deadline.js';
+import type { FoundGraph } from './state-graph.js';
+
+/** The result of exploring a compiled model. */
+export interface EngineExploration {
+  readonly ending: Ending;
+  /** The number of distinct states that satisfy CONSTRAINT, as TLC counts them. */
+  readonly distinct: number;
+  /** The number of generated states, including duplicates. It equals TLC's count unless `uncounted` is present. */
+  readonly generated: number;
+  /** The reasons why `generated` may differ from TLC's count. */
+  readonly uncounted?: readonly string[];
+  /** Warnings about likely errors that the search encountered. */
+  readonly warnings?: readonly string[];
+  /** The number of breadth-first levels, counting the initial states as the first. */
+  readonly depth: number;
+  /** The maximum number of threads in use. */
+  readonly threads: number;
+  /** The memory that the seen set occupies, in bytes. */
+  readonly bytes: number;
+  /** The number of unexpanded states when `TLCSet("exit", TRUE)` stopped the search. */
+  readonly left?: number;
+  /** The temporal properties that the search has already checked: those that read `TLCGet("queue")`. */
+  readonly judged?: readonly string[];
+  /** For trace specifications: the path to the last state found, which is the deepest. */
+  readonly furthest?: () => readonly PathState[];
+  /** For trace specifications: up to `count` of the states with the highest score, the most recently found first. */
+  readonly highest?: (
+    score: (state: PathState, level: number) => number,
+    count: number,
+  ) => readonly {
+    readonly state: PathState;
+    readonly level: number;
+    readonly path: () => readonly PathState[];
+  }[];
+  /** The registers that `TLCSet` wrote, for POSTCONDITION. */
+  readonly registers?: ReadonlyMap<string, TlaValue>;
+  /** The state graph, if `steps` was set and the search is complete. */
+  readonly graph?: FoundGraph;
+}
+
+/** The outcome of a search. Only `complete` means that the checked properties hold. */
+export type Ending =
+  | { readonly type: 'complete' }
+  /** There are more states than {@link EngineExploreOptions.limit}. */
+  | { readonly type: 'limit' }
+  /** The states need more than {@link EngineExploreOptions.memory}. */
+  | { readonly type: 'memory' }
+  | { readonly type: 'cancelled' }
+  /** An ASSUME is FALSE, so nothing was explored. */
+  | { readonly type: 'assumption'; readonly name: string }
+  /** From `simulateEngine` only: the random walks found no violation, which says nothing about other states. */
+  | { readonly type: 'walked' }
+  /** The goal named by `until` was reached. */
+  | (Reached & { readonly path: readonly PathState[] })
+  | (Complaint & { readonly path: readonly PathState[] })
+  | { readonly type: 'deadlock'; readonly path: readonly PathState[] }
+  /** An evaluation error in the last state of the path, or in a step from it. */
+  | {
+      readonly type: 'error';
+      readonly error: EvaluationError;
+      readonly path: readonly PathState[];
+      /** The message of a failed Assert. This is a violation, and not an error in the specification. */
+      readonly assertion?: string;
+      /** The ASSUME that was being evaluated, if any. */
+      readonly assumption?: string;
+    };
+
+/** A state of a counterexample: the values of the variables, in declaration order. */
+export type PathState = readonly TlaValue[];
+
+/** The part of AbortSignal that is used, declared here so that neither Node nor DOM types are needed. */
+export interface StopSignal {
+  readonly aborted: boolean;
+  addEventListener(type: 'abort', listener: () => void): void;
+  removeEventListener(type: 'abort', listener: () => void): void;
+}
+
+export interface EngineExploreOptions extends TimeLimit {
+  /** What to check. The default is everything. */
+  readonly check?: CheckOptions;
+  /** Records the state graph, at 4 bytes per transition. Stuttering steps are omitted. */
+  readonly steps?: boolean | undefined;
+  /**
+   * With `steps`, receives the graph found so far, at the end of a level: first at 100,000 states, then whenever their
+   * number has grown eightfold. Returning false cancels the search. It is not called for a model with side effects.
+   */
+  readonly onPartialGraph?: ((graph: FoundGraph) => boolean) | undefined;
+  /** Stops the search once it has found more states than this. */
+  readonly limit?: number;
+  /** The memory limit for the seen set, in bytes. The default is half of the machine's memory. */
+  readonly memory?: number;
+  /** Cancels the search. The result has the counts so far. */
+  readonly signal?: StopSignal;
+  /** Called several times per second. */
+  readonly onProgress?: (progress: ExplorationProgress) => void;
+  /** Receives the output of `Print` and `PrintT`, each time they are evaluated. */
+  readonly onPrint?: (text: string) => void;
+  /** Worker threads for a large search. The result does not depend on them. */
+  readonly threads?: ThreadOptions;
+}
+
+export interface ExplorationProgress {
+  readonly distinct: number;
+  readonly generated: number;
+  readonly depth: number;
+  /** The size of the frontier: states that have not been expanded yet. */
+  readonly queue: number;
+}
+
+export interface ThreadOptions {
+  /** The number of threads, including the main one. */
+  readonly count: number;
+  /**
+   * The URL of a module that exports a {@link LoadEngine} named `load`. Each worker calls it with a clone of `from`.
+   */
+  readonly module: string;
+  readonly from: unknown;
+  /**
+   * Workers start once there are this many states. By default they start after three seconds of CPU time. With 0, the
+   * search waits for them.
+   */
+  readonly worth?: number;
+}
+
+/** Creates an engine in any thread. All of them must use the same state encoding. */
+export type LoadEngine = (from: unknown) => Engine | Promise<Engine>;

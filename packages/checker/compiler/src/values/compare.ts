@@ -1,0 +1,108 @@
+import type { Span } from '../parse/syntax.js';
+import { fail } from './errors.js';
+import { kindName, show } from './format.js';
+import { internTable, textOf } from './intern-table.js';
+import { type ConcreteValue, InternedValue, isModel, SET, type Shape, type Value } from './types.js';
+
+/**
+ * TLC's order of values, by which sets are sorted: integers numerically, FALSE before TRUE, strings and model values by
+ * {@link InternTable.order}, sets by size and then by element, and functions likewise by argument and value in turn.
+ * Model values, typed or not, come before everything else. Values that TLC cannot compare are an error.
+ *
+ * @param isEquality whether only equality is tested, which is an error for some values that can share a set
+ */
+export function compare(left: Value, right: Value, span: Span, isEquality = false): number {
+  if (left === right) return 0;
+  if (typeof left === 'number' && typeof right === 'number') return left - right;
+  if (typeof left === 'object' && typeof right === 'object' && left.kind === right.kind) {
+    if (left.kind >= SET)
+      return compareItems(left as InternedValue, right as InternedValue, span, isEquality);
+    if (!isEquality) return internTable.order(textOf(left as InternedValue), textOf(right as InternedValue));
+    // Two strings, or two untyped model values.
+    if (((left as InternedValue).hash | (right as InternedValue).hash) === 0) return 1;
+  }
+  if (typeof left === 'boolean' && typeof right === 'boolean') return left ? 1 : -1;
+  const isComparable = isEquality ? haveCompatibleTypes(left, right) : isModel(left) || isModel(right);
+  return isComparable ? (isModel(left) ? -1 : 1) : incomparable(left, right, span);
+}
+
+function compareItems(left: InternedValue, right: InternedValue, span: Span, isEquality: boolean): number {
+  const { items, shape } = left;
+  const other = right.shape;
+  let order = items.length - right.items.length;
+  if (isEquality && (isRecordToTuple(shape, other) || (order === 0 && isRecordToTuple(other, shape))))
+    return incomparable(left, right, span);
+  if (order === 0 && shape !== other) return compareAcrossDomains(left, right, span, isEquality);
+  for (let i = 0; order === 0 && i < items.length; i++)
+    order = compare(items[i] as ConcreteValue, right.items[i] as ConcreteValue, span, isEquality);
+  return order;
+}
+
+/**
+ * Compares functions whose domains have the same size but differ. Only the domains need to be comparable, as in current TLC. The
+ * order is that of TLC 2.18, which also looks at the values.
+ */
+function compareAcrossDomains(
+  left: InternedValue,
+  right: InternedValue,
+  span: Span,
+  isEquality: boolean,
+): number {
+  if (left.shape.kind !== 'record' || right.shape.kind !== 'record')
+    compare(
+      internTable.values[left.shape.id] as InternedValue,
+      internTable.values[right.shape.id] as InternedValue,
+      span,
+      isEquality,
+    );
+  return isEquality ? 1 : totalOrder(left, right);
+}
+
+/** Extends the order of {@link compare} to values of different kinds. */
+function totalOrder(left: ConcreteValue, right: ConcreteValue): number {
+  if (left === right) return 0;
+  let order = kindRank(left) - kindRank(right);
+  if (order !== 0) return order;
+  if (typeof left !== 'object' || typeof right !== 'object') return Number(left) - Number(right);
+  if (left.kind < SET) return internTable.order(textOf(left), textOf(right));
+  order = left.items.length - right.items.length;
+  for (let i = 0; order === 0 && i < left.items.length; i++) {
+    if (left.shape !== right.shape)
+      order = totalOrder(left.shape.domain[i] as ConcreteValue, right.shape.domain[i] as ConcreteValue);
+    if (order === 0) order = totalOrder(left.items[i] as ConcreteValue, right.items[i] as ConcreteValue);
+  }
+  return order;
+}
+
+function kindRank(value: ConcreteValue): number {
+  if (typeof value !== 'object') return typeof value === 'boolean' ? 1 : 2;
+  return isModel(value) ? 0 : 3 + value.kind;
+}
+
+/** TLC cannot compare a record with a tuple, or a tuple with a record of the same size. */
+function isRecordToTuple(left: Shape, right: Shape): boolean {
+  return left.kind === 'record' && right.kind === 'tuple' && right.size > 0;
+}
+
+/**
+ * A model value such as `A_1` is typed by its first letter. It is comparable with values of the same type, and with
+ * untyped ones.
+ */
+function haveCompatibleTypes(left: Value, right: Value): boolean {
+  const [a, b] = [typeOfModel(left), typeOfModel(right)];
+  return a === '' || b === '' || (a === b && a !== undefined);
+}
+
+/** The type of a model value, which is empty if it is untyped. Undefined for any other value. */
+export function typeOfModel(value: Value): string | undefined {
+  if (!isModel(value)) return undefined;
+  return value.hash === 0 ? '' : textOf(value).charAt(0);
+}
+
+function incomparable(left: Value | undefined, right: Value | undefined, span: Span): never {
+  if (left === undefined || right === undefined) fail(span, 'a variable is used that has no value yet');
+  const [a, b] = [kindName(left), kindName(right)];
+  const kinds = `: one is of kind ${a}, the other of kind ${b}`;
+  const types = isModel(left) ? ': the letter before _ is the type of a model value' : '';
+  fail(span, `${show(left)} and ${show(right)} cannot be compared${a === b ? types : kinds}`);
+}

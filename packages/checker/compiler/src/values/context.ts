@@ -1,0 +1,52 @@
+import type { TlaValue } from '@synod/tla';
+import type { Span } from '../parse/syntax.js';
+
+/** The inputs and outputs of an evaluation other than its states and its result. */
+export interface EvaluationContext {
+  /** Receives the output of `Print` and `PrintT`. */
+  readonly print?: ((text: string) => void) | undefined;
+  /** Collects the first warning for each source location. */
+  readonly warnings?: Map<string, string>;
+  /** Returns the value of `TLCGet` for a string key, if it is available. */
+  readonly tlcGet?: ((name: string) => TlaValue | undefined) | undefined;
+  /** Whether a primed expression is being evaluated, in which `TLCGet("level")` is the level of the next state. */
+  readonly isPrimed?: boolean;
+  /** The registers of `TLCSet`, by the canonical text of their key. */
+  readonly registers: Map<string, TlaValue>;
+}
+
+export let evaluationContext: EvaluationContext = { registers: new Map() };
+
+/** Runs a function with some fields of the evaluation context replaced. The context applies to all engines. */
+export function withContext<Result>(next: Partial<EvaluationContext>, work: () => Result): Result {
+  const before = evaluationContext;
+  evaluationContext = { ...before, ...next };
+  try {
+    return work();
+  } finally {
+    evaluationContext = before;
+  }
+}
+
+/** Warns about something that is valid TLA+, but probably unintended. */
+export function warn({ file, line, column }: Span, message: () => string): void {
+  const location = `${file}:${line}:${column}`;
+  const { warnings } = evaluationContext;
+  if (warnings?.has(location) === false) warnings.set(location, `${file}, line ${line}: ${message()}`);
+}
+
+/** Runs a function in a search's evaluation context. Searches of other models may run between two calls. */
+export type InContext = <Result>(act: () => Result) => Result;
+
+/**
+ * Adds the warnings that evaluation raises to a result. @param body must do all evaluation through the function that it
+ * receives
+ */
+export async function collectWarnings<T extends object>(
+  evaluationContext: Partial<EvaluationContext>,
+  body: (inContext: InContext) => Promise<T>,
+): Promise<T & { readonly warnings?: readonly string[] }> {
+  const warnings = new Map<string, string>();
+  const done = await body((work) => withContext({ ...evaluationContext, warnings }, work));
+  return warnings.size === 0 ? done : { ...done, warnings: [...warnings.values()] };
+}

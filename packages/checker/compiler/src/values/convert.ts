@@ -1,0 +1,62 @@
+import {
+  isTuple,
+  mapping,
+  modelValue,
+  nameOf,
+  TlaFunction,
+  TlaSet,
+  type TlaValue,
+  set as tlaSet,
+} from '@synod/tla';
+import type { Span } from '../parse/syntax.js';
+import { fail, nowhere, overflow } from './errors.js';
+import { internModelValue, internString, internTable, textOf, tupleOf } from './intern-table.js';
+import { concrete, functionOf, setOf } from './primitives.js';
+import { type ConcreteValue, InternedValue, isEnumerated, isModel, isString, type Value } from './types.js';
+
+/**
+ * Interns a value of `@synod/tla`. @throws EvaluationError for an integer beyond 32 bits, or a set with incomparable
+ * elements
+ */
+export function fromTla(value: TlaValue, span: Span = nowhere): ConcreteValue {
+  if (typeof value === 'boolean') return value;
+  if (typeof value === 'string') return internString(value);
+  if (typeof value === 'symbol') return internModelValue(nameOf(value));
+  if (typeof value === 'number' || typeof value === 'bigint') {
+    const integer = Number(value);
+    return integer >= -0x80000000 && integer <= 0x7fffffff ? integer : overflow(String(value), span);
+  }
+  // A buggy caller may pass undefined.
+  if ((value as unknown) === undefined) return fail(span, 'a value is missing');
+  const convert = (element: TlaValue): ConcreteValue => fromTla(element, span);
+  if (value instanceof TlaSet) return setOf(value.elements.map(convert), span);
+  if (isTuple(value)) return tupleOf(value.map(convert));
+  if (value instanceof TlaFunction) {
+    const { domain, values } = value;
+    const pairs = domain.map(
+      (element, index) => [convert(element), convert(values[index] as TlaValue)] as const,
+    );
+    return functionOf(new Map(pairs), span);
+  }
+  const fields = Object.entries<TlaValue>(value);
+  return functionOf(new Map(fields.map(([name, field]) => [internString(name), convert(field)])), span);
+}
+
+/** Converts a value to its `@synod/tla` representation. */
+export function toTla(value: Value, span: Span = nowhere): TlaValue {
+  const stored = concrete(value, span);
+  if (typeof stored !== 'object') return stored;
+  return (internTable.decoded[stored.id] ??= decode(stored)) as TlaValue;
+}
+
+function decode(item: InternedValue): TlaValue {
+  if (isString(item)) return textOf(item);
+  if (isModel(item)) return modelValue(textOf(item));
+  const items = item.items.map((element) => toTla(element));
+  if (isEnumerated(item)) return tlaSet(items);
+  const { domain, kind } = item.shape;
+  if (kind === 'tuple') return items;
+  const pairs = domain.map((argument, index) => [toTla(argument), items[index] as TlaValue] as const);
+  // `Object.fromEntries` creates own properties, even for a field named `__proto__`.
+  return kind === 'record' ? (Object.fromEntries(pairs) as TlaValue) : mapping(pairs);
+}

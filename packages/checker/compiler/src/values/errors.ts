@@ -1,0 +1,26 @@
+import { EvaluationError } from '@synod/tla';
+import { placeOf, type Span } from '../parse/syntax.js';
+import { show } from './format.js';
+import { textOf } from './intern-table.js';
+import { isString, type Value } from './types.js';
+
+/** Throws an evaluation error at a source location. */
+export function fail(span: Span, message: string): never {
+  throw new EvaluationError(message, span.file === nowhere.file ? {} : placeOf(span));
+}
+
+/** The span of something that has no source text. */
+export const nowhere: Span = { file: '', line: 1, column: 1, endLine: 1, endColumn: 1, text: '' };
+
+/** Throws an overflow error: TLC's integers have 32 bits. */
+export function overflow(text: string, span: Span): never {
+  return fail(span, `${text} is beyond 32 bits, which TLC's integers have`);
+}
+
+export function requireInteger(operator: string, value: Value, span: Span): number {
+  return typeof value === 'number' ? value : fail(span, `${operator} needs integers, not ${show(value)}`);
+}
+
+export function requireString(operator: string, value: Value, span: Span): string {
+  return isString(value) ? textOf(value) : fail(span, `${operator} needs a string, not ${show(value)}`);
+}

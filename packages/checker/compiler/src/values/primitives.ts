@@ -1,0 +1,196 @@
+import { EvaluationError, InputError } from '@synod/tla';
+import { placeOf, type Span } from '../parse/syntax.js';
+import { compare, typeOfModel } from './compare.js';
+import { fail } from './errors.js';
+import { kindName, show } from './format.js';
+import { internFunction, shapeOn, sortedSet } from './intern-table.js';
+import {
+  type ConcreteValue,
+  InternedValue,
+  integers,
+  isEnumerated,
+  LazyFunction,
+  LazySet,
+  naturals,
+  type SetDescription,
+  type Value,
+} from './types.js';
+
+/** The set of these values, which may be unsorted and contain duplicates. They must all be comparable. */
+export function setOf(values: readonly ConcreteValue[], span: Span): InternedValue {
+  const isAfter = (value: ConcreteValue, index: number): boolean =>
+    index === 0 || compare(values[index - 1] as ConcreteValue, value, span) < 0;
+  if (values.every(isAfter)) return sortedSet(values);
+  const sorted = values.toSorted((a, b) => compare(a, b, span));
+  return sortedSet(sorted.filter((value, index) => index === 0 || value !== sorted[index - 1]));
+}
+
+// Up to this size, a linear scan by identity is faster than a binary search with structural comparisons.
+const maxLinearScan = 200;
+
+/** The position of an element in an enumerated set, or `-1 - p` if it is absent and belongs at p. */
+function binarySearch(items: readonly ConcreteValue[], value: ConcreteValue, span: Span): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const order = compare(items[middle] as ConcreteValue, value, span);
+    if (order === 0) return middle;
+    if (order < 0) low = middle + 1;
+    else high = middle;
+  }
+  return -1 - low;
+}
+
+/** Whether an enumerated set contains a value. An incomparable value is an error. */
+function has({ items }: InternedValue, value: ConcreteValue, span: Span): boolean {
+  if (items.length > maxLinearScan) return binarySearch(items, value, span) >= 0;
+  for (let i = 0; i < items.length; i++) if (items[i] === value) return true;
+  if (items.length > 0) compare(value, items[0] as ConcreteValue, span);
+  return false;
+}
+
+/** `set \cup {value}` */
+export function insert(set: InternedValue, value: ConcreteValue, span: Span): InternedValue {
+  const { items } = set;
+  if (items.length <= maxLinearScan && items.includes(value)) return set;
+  const found = binarySearch(items, value, span);
+  return found >= 0 ? set : sortedSet(items.toSpliced(-1 - found, 0, value));
+}
+
+/** TLC's own limit on sets that it enumerates. */
+export const maxEnumeratedSize = 1_000_000;
+
+/** TLC can iterate over larger sets one element at a time. Here they are materialized, up to this size. */
+const maxIteratedSize = 4_000_000;
+
+function isLazy(value: Value): value is LazySet | LazyFunction {
+  return typeof value === 'object' && !(value instanceof InternedValue);
+}
+
+/** Forces a lazy value, so that it can be stored and compared. */
+export function concrete(value: Value, span: Span): ConcreteValue {
+  return isLazy(value) ? force(value, span) : value;
+}
+
+/** Forces a lazy function, but leaves a lazy set as it is. */
+export function forceFunction(value: Value, span: Span): Exclude<Value, LazyFunction> {
+  return value instanceof LazyFunction ? force(value, span) : value;
+}
+
+function force(value: LazySet | LazyFunction, span: Span): InternedValue {
+  if (value instanceof LazySet) return enumerateSet(value, span);
+  const domain = concrete(value.domain, span) as InternedValue;
+  const values = domain.items.map((argument) => concrete(applyLazy(value, argument), span));
+  return internFunction(shapeOn(domain), values);
+}
+
+/** @param isIteration whether TLC would iterate over the set without materializing it */
+function enumerateSet(value: LazySet, span: Span, isIteration = false): InternedValue {
+  const { enumerate, size } = value.description;
+  // A derived set may have to be enumerated to find its size.
+  const count = value.enumerated?.items.length ?? size();
+  if (enumerate === undefined || count === Infinity)
+    return fail(span, `${show(value)} has no end and cannot be enumerated`);
+  // TLC's limit does not apply to SUBSET S.
+  const isExempt = isIteration || (value.description.powersetOf !== undefined && count <= maxIteratedSize);
+  if (count > maxEnumeratedSize && !isExempt)
+    fail(
+      span,
+      `${show(value)} is too large to be enumerated: it has more than ${maxEnumeratedSize} elements`,
+    );
+  if (value.enumerated === undefined && count > maxIteratedSize) {
+    const what = `going through ${show(value)}, which has more than ${maxIteratedSize} elements,`;
+    throw new InputError('unsupported', `${what} is not supported`, placeOf(span));
+  }
+  // An empty product may have an infinite factor.
+  return (value.enumerated ??= setOf(count === 0 ? [] : enumerate(), span));
+}
+
+/** Applies a lazy function to an argument in its domain. */
+export function applyLazy({ cache, compute }: LazyFunction, argument: ConcreteValue): Value {
+  let value = cache.get(argument);
+  if (value === undefined) cache.set(argument, (value = compute(argument)));
+  return value;
+}
+
+/**
+ * The elements of a set, sorted and without duplicates.
+ *
+ * @throws InputError `unsupported` for a set that TLC iterates over, but that is too large to materialize here
+ * @throws EvaluationError if the value is infinite or is not a set
+ */
+export function elementsOf(value: Value, span: Span): readonly ConcreteValue[] {
+  if (isEnumerated(value)) return value.items;
+  if (!(value instanceof LazySet)) return fail(span, `a set is needed here, not ${show(value)}`);
+  const { parts } = value.description;
+  if (parts !== undefined && value.enumerated === undefined) {
+    const elements = parts.flatMap((part) => elementsOf(part, span));
+    try {
+      value.enumerated = setOf(elements, span);
+    } catch (error) {
+      if (error instanceof EvaluationError) return [...new Set(elements)];
+      throw error;
+    }
+  }
+  return enumerateSet(value, span, true).items;
+}
+
+/** The cardinality of a set. NaN if it cannot be determined, or if the value is not a set. */
+export function sizeOf(value: Value): number {
+  if (value instanceof LazySet) return value.description.size();
+  return isEnumerated(value) ? value.items.length : Number.NaN;
+}
+
+/** The bounds of an interval that has not been enumerated. */
+function boundsOf(value: Value): SetDescription['bounds'] {
+  return value instanceof LazySet ? value.description.bounds : undefined;
+}
+
+/**
+ * Multiplies the sizes of two sets. Infinity is reserved for infinite sets, so the product of finite sizes saturates instead of
+ * overflowing.
+ */
+export function multiplySizes(a: number, b: number): number {
+  if (a === 0 || b === 0) return 0;
+  return a < Infinity && b < Infinity ? Math.min(a * b, Number.MAX_VALUE) : a * b;
+}
+
+/** `value \in set` */
+export function isIn(value: Value, set: Value, span: Span): boolean {
+  if (isEnumerated(set)) return has(set, concrete(value, span), span);
+  if (!(set instanceof LazySet)) return fail(span, `a set is needed to the right of \\in, not ${show(set)}`);
+  const { description } = set;
+  const element = forceFunction(value, span);
+  if (description.isComparable === undefined || description.isComparable(element))
+    return description.has(element, span);
+  if (typeOfModel(element) === '') return false;
+  return fail(span, `${show(element)} cannot be compared with the elements of ${description.name()}`);
+}
+
+/**
+ * `left = right`. As in TLC, values of different kinds cannot be compared: that is an error, not FALSE. A model value can be
+ * compared with everything.
+ */
+export function equal(left: Value, right: Value, span: Span): boolean {
+  if (left === right) return true;
+  const hasLazy = isLazy(left) || isLazy(right);
+  if (hasLazy && kindName(left) === kindName(right)) return equalLazy(left, right, span);
+  return compare(left, right, span, true) === 0;
+}
+
+function equalLazy(left: Value, right: Value, span: Span): boolean {
+  // TLC cannot compare infinite sets, except Nat with Int.
+  if ([left, right].every((set) => set === naturals || set === integers)) return false;
+  const [a, b] = [sizeOf(left), sizeOf(right)];
+  if (a !== b && a < Infinity && b < Infinity) return false;
+  const [from, to] = [boundsOf(left), boundsOf(right)];
+  if (from !== undefined && to !== undefined) return from.low === to.low;
+  return equal(concrete(left, span), concrete(right, span), span);
+}
+
+export function functionOf(values: ReadonlyMap<ConcreteValue, Value>, span: Span): InternedValue {
+  const domain = setOf([...values.keys()], span);
+  const items = domain.items.map((argument) => concrete(values.get(argument) as Value, span));
+  return internFunction(shapeOn(domain), items);
+}
