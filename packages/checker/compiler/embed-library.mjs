@@ -1,4 +1,5 @@
-// Writes dist/library.js, which a bundle for a browser has for `#library`: the texts of library/, as it cannot read files.
+// Writes dist/library.js, which embeds the sources in library/. Browser bundles use it for `#library`, because they
+// cannot read files.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

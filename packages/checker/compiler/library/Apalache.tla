@@ -1,10 +1,10 @@
 ---- MODULE Apalache ----
-\* What Apalache understands better than TLA+ that means the same.
+\* Apalache's built-in operators, defined in plain TLA+.
 LOCAL INSTANCE Integers
 LOCAL INSTANCE Sequences
 LOCAL INSTANCE SequencesExt
 
-\* Apalache takes this for an assignment.
+\* Apalache treats this as an assignment.
 x := value == x = value
 
 Skolem(e) == e
@@ -17,10 +17,10 @@ Guess(S) == CHOOSE x \in S : TRUE
 
 MkSeq(n, F(_)) == [i \in 1..n |-> F(i)]
 
-\* The first elements of a function on 1..n as a sequence.
+\* A prefix of a function on 1..n, as a sequence.
 FunAsSeq(f, length, capacity) == [i \in 1..length |-> f[i]]
 
-\* Of pairs, the function from the first components to the second ones.
+\* The function that maps the first component of each pair to the second.
 SetAsFun(S) == [x \in {p[1] : p \in S} |-> (CHOOSE p \in S : p[1] = x)[2]]
 
 ApaFoldSet(op(_, _), base, S) == FoldSet(LAMBDA x, folded : op(folded, x), base, S)

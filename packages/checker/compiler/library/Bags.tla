@@ -1,5 +1,5 @@
 ---- MODULE Bags ----
-\* A bag is a function from its elements to how many copies it has of each.
+\* A bag is a function from its elements to their numbers of copies.
 EXTENDS TLC
 LOCAL INSTANCE Naturals
 LOCAL INSTANCE FiniteSetsExt
@@ -31,7 +31,7 @@ BagUnion(S) == FoldSet(LAMBDA B, all : all (+) B, EmptyBag, S)
 \* The bag of F(x) for each copy of each x.
 BagOfAll(F(_), B) == FoldSet(LAMBDA x, all : all (+) (F(x) :> B[x]), EmptyBag, DOMAIN B)
 
-\* All bags in B: those so far, and each of them with some copies of one element more.
+\* All sub-bags of B, built by adding the copies of one element at a time.
 SubBag(B) ==
   FoldSet(LAMBDA x, found : found \cup {A @@ (x :> n) : A \in found, n \in 1..B[x]}, {EmptyBag}, DOMAIN B)
 ====

@@ -3,15 +3,15 @@ LOCAL INSTANCE Naturals
 LOCAL INSTANCE Sequences
 LOCAL INSTANCE SequencesExt
 
-\* Adds a line to a file: the template, with the values in the place of `%1$s`, `%2$s` and so on.
+\* Appends a line to a file: the template, with the values substituted for `%1$s`, `%2$s` and so on.
 CSVWrite(template, values, file) == TRUE
 
-\* A record of strings for each line; none if there is no such file.
+\* One record of strings for each line. Empty if the file does not exist.
 CSVRead(columns, delimiter, file) == <<>>
 
 CSVRecords(file) == Len(CSVRead(<<>>, ",", file))
 
-\* Adds a line with the values of a record, and before it one with the names of its fields if `headers` says so.
+\* Appends a line with the values of a record, preceded by a line with its field names if `headers` is TRUE.
 CSVWriteRecord(record, delimiter, headers, file) ==
   LET names == SetToSeq(DOMAIN record)
       Line(texts) == FoldLeft(LAMBDA line, text : line \o delimiter \o text, Head(texts), Tail(texts))

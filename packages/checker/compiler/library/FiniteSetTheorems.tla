@@ -3,6 +3,6 @@ EXTENDS FiniteSets, Integers, Functions, WellFoundedInduction
 
 FiniteSubsetsOf(S) == {T \in SUBSET S : IsFiniteSet(T)}
 
-\* The pairs of a strict subset and its set.
+\* The strict subset relation, as a set of pairs.
 StrictSubsetOrdering(S) == {p \in (SUBSET S) \X (SUBSET S) : p[1] /= p[2] /\ p[1] \subseteq p[2]}
 ====

@@ -1,7 +1,7 @@
 ---- MODULE FiniteSetsExt ----
 EXTENDS Integers, FiniteSets, Folds, Functions
 
-\* For each x of S in TLC's order, what has been folded becomes op(x, what has been folded).
+\* Folds op(x, accumulator) over each x of S, in TLC's order.
 FoldSet(op(_, _), base, S) ==
   LET RECURSIVE Rest(_, _)
       Rest(T, folded) ==
@@ -20,7 +20,7 @@ MapThenSumSet(op(_), S) == FoldSet(LAMBDA x, sum : op(x) + sum, 0, S)
 
 FlattenSet(S) == UNION S
 
-\* What is in one of both sets only.
+\* The symmetric difference.
 SymDiff(A, B) == (A \cup B) \ (A \cap B)
 
 Quantify(S, P(_)) == Cardinality({x \in S : P(x)})
@@ -34,7 +34,7 @@ Min(S) == FoldSet(LAMBDA x, least : IF x <= least THEN x ELSE least, CHOOSE x \i
 \* The sets that take one element of each of the sets.
 Choices(Sets) == FoldSet(LAMBDA T, taken : UNION {{C \cup {x} : x \in T} : C \in taken}, {{}}, Sets)
 
-\* The element with a property that no other has.
+\* The unique element that has a property.
 ChooseUnique(S, P(_)) ==
   LET found == {x \in S : P(x)}
   IN CHOOSE x \in found : found = {x}

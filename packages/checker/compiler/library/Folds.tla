@@ -1,6 +1,6 @@
 ---- MODULE Folds ----
 
-\* op(f(x1), op(f(x2), ... base)), where x1 is what `choose` takes of S, x2 what it takes of the rest, and so on.
+\* op(f(x1), op(f(x2), ... base)), where `choose` selects x1 from S, x2 from the rest, and so on.
 MapThenFoldSet(op(_, _), base, f(_), choose(_), S) ==
   LET folded[T \in SUBSET S] ==
         IF T = {}

@@ -6,20 +6,20 @@ Range(f) == {f[x] : x \in DOMAIN f}
 
 Restrict(f, S) == [x \in S |-> f[x]]
 
-\* f on those arguments that pass the test.
+\* f restricted to the arguments that pass the test.
 RestrictDomain(f, Test(_)) == Restrict(f, {x \in DOMAIN f : Test(x)})
 
-\* f on those arguments whose values pass the test.
+\* f restricted to the arguments whose values pass the test.
 RestrictValues(f, Test(_)) == Restrict(f, {x \in DOMAIN f : Test(f[x])})
 
-\* Whether `wide` has all that `narrow` has.
+\* Whether `narrow` is a restriction of `wide`.
 IsRestriction(narrow, wide) ==
   /\ DOMAIN narrow \subseteq DOMAIN wide
   /\ \A x \in DOMAIN narrow : wide[x] = narrow[x]
 
 Pointwise(f, g, T(_, _)) == [x \in DOMAIN f |-> T(f[x], g[x])]
 
-\* For each t of T an argument in S for which f has that value; any one if there is none.
+\* Maps each t in T to an argument in S at which f has that value, or to an arbitrary one if there is none.
 Inverse(f, S, T) ==
   LET values == Range(f)
   IN [t \in T |-> CHOOSE s \in S : t \notin values \/ f[s] = t]
@@ -34,14 +34,14 @@ Surjection(S, T) == {f \in [S -> T] : T \subseteq Range(f)}
 
 Bijection(S, T) == {f \in Injection(S, T) : T \subseteq Range(f)}
 
-\* Between finite sets, their sizes say it.
+\* For finite sets, the cardinalities decide.
 ExistsInjection(S, T) == Cardinality(S) <= Cardinality(T)
 
 ExistsSurjection(S, T) == IF T = {} THEN S = {} ELSE Cardinality(S) >= Cardinality(T)
 
 ExistsBijection(S, T) == Cardinality(S) = Cardinality(T)
 
-\* For each x of S in TLC's order, what has been folded becomes op(f[x], what has been folded).
+\* Folds op(f[x], accumulator) over each x of S, in TLC's order.
 FoldFunctionOnSet(op(_, _), base, f, S) ==
   LET RECURSIVE Rest(_, _)
       Rest(T, folded) ==

@@ -42,13 +42,13 @@ Roots(G) == {n \in G.node : Predecessors(G, n) = {}}
 \* Sequences of nodes that follow the edges. There may be infinitely many of them.
 Path(G) == {p \in Seq(G.node) : p /= <<>> /\ \A i \in 2..Len(p) : <<p[i - 1], p[i]>> \in G.edge}
 
-\* Those that come to no node twice: paths of i nodes become longer by one.
+\* The paths that visit no node twice, built by extending paths one node at a time.
 SimplePath(G) ==
   LET Next(p) == Successors(G, Last(p)) \ Range(p)
       Longer(i, paths) == paths \cup UNION {{Append(p, n) : n \in Next(p)} : p \in {q \in paths : Len(q) = i}}
   IN FoldSet(Longer, {<<n>> : n \in G.node}, 1..Cardinality(G.node))
 
-\* The nodes of S, and those to which a path leads from there.
+\* The nodes that are reachable from S, including S.
 LOCAL Reached(G, S) ==
   LET Step(i, search) ==
         IF search.new = {}

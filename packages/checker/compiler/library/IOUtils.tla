@@ -4,7 +4,7 @@ LOCAL INSTANCE Sequences
 LOCAL INSTANCE SequencesExt
 LOCAL INSTANCE TLC
 
-\* How a command, or writing a file, went.
+\* The result of running a command or writing a file.
 LOCAL Results == [exitValue : Int, stdout : STRING, stderr : STRING]
 
 Serialize(v, file, options) == CHOOSE result \in Results : TRUE
@@ -23,12 +23,12 @@ IOExecTemplate(command, parameters) == CHOOSE result \in Results : TRUE
 
 IOEnvExecTemplate(env, command, parameters) == CHOOSE result \in Results : TRUE
 
-\* The environment of the process: a record.
+\* The environment of the process, as a record.
 IOEnv == CHOOSE variables \in {} : TRUE
 
 atoi(text) == CHOOSE n \in Int : ToString(n) = text
 
-\* A number with as many zeros in front as make it `width` characters long.
+\* A number, padded with leading zeros to `width` characters.
 zeroPadN(n, width) ==
   LET digits == ToString(n)
   IN FoldLeft(LAMBDA text, i : "0" \o text, digits, [i \in 1..(width - Len(digits)) |-> i])

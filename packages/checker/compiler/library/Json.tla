@@ -9,7 +9,7 @@ JsonSerialize(file, v) == TRUE
 
 JsonDeserialize(file) == CHOOSE v \in {} : TRUE
 
-\* A line for each element of a sequence.
+\* One line for each element of a sequence.
 ndJsonSerialize(file, s) == TRUE
 
 ndJsonDeserialize(file) == CHOOSE s \in {} : TRUE

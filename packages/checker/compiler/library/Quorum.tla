@@ -1,5 +1,5 @@
 ---- MODULE Quorum ----
-\* All sets of quorums: any two quorums have an element in common, and what holds a quorum is one.
+\* All quorum systems: any two quorums intersect, and every superset of a quorum is a quorum.
 QuorumSystem(S) ==
   {Q \in SUBSET SUBSET S \ {{}} :
     /\ \A q, r \in Q : q \cap r /= {}

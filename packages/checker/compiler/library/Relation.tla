@@ -37,7 +37,7 @@ IsTotallyOrderedUnder(op(_, _), S) == IsTotallyOrdered(AsFunction(op, S), S)
 IsStrictlyTotallyOrdered(R, S) == IsStrictlyPartiallyOrdered(R, S) /\ IsTotal(R, S)
 IsStrictlyTotallyOrderedUnder(op(_, _), S) == IsStrictlyTotallyOrdered(AsFunction(op, S), S)
 
-\* Ways over one element more are added for each element (Warshall).
+\* Warshall's algorithm: adds the paths through one more element at a time.
 TransitiveClosure(R, S) ==
   FoldSet(
     LAMBDA over, found : [x, y \in S |-> found[x, y] \/ (found[x, over] /\ found[over, y])],

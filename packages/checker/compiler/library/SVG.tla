@@ -1,5 +1,5 @@
 ---- MODULE SVG ----
-\* An element is a record of its name, its attributes (a record of strings), the elements within it, and its text.
+\* An element is a record of its name, its attributes (a record of strings), its children, and its text.
 LOCAL INSTANCE Integers
 LOCAL INSTANCE Sequences
 LOCAL INSTANCE SequencesExt
@@ -47,12 +47,12 @@ SVGSerialize(element, frameNamePrefix, frameNumber) ==
 
 ----
 
-\* Where the n-th of m nodes is on a circle.
+\* The position of the n-th of m nodes on a circle.
 NodeOfRingNetwork(cx, cy, r, n, m) == CHOOSE point \in [x : Int, y : Int] : TRUE
 
 NodesOfDirectedMultiGraph(nodes, edges, options) == CHOOSE points \in [nodes -> [x : Int, y : Int]] : TRUE
 
-\* Where the first of some equal parts of a line ends.
+\* The end of the first segment of a line that is divided into equal segments.
 PointOnLine(from, to, parts) ==
   [x |-> from.x + (to.x - from.x) \div parts, y |-> from.y + (to.y - from.y) \div parts]
 ====

@@ -1,15 +1,15 @@
 ---- MODULE SequencesExt ----
-\* What uses only Len, SubSeq and \o is there for strings too. CHOOSE from numbers takes the least one.
+\* Operators that use only Len, SubSeq and \o also work on strings. CHOOSE over numbers takes the smallest.
 EXTENDS Sequences, Naturals, FiniteSets, FiniteSetsExt, Folds, Functions, Bags, TLC
 
 ToSet(s) == Range(s)
 
 ToBag(s) == [x \in Range(s) |-> Quantify(DOMAIN s, LAMBDA i : s[i] = x)]
 
-\* The elements of a set, in the order in which TLC goes through it.
+\* The elements of a set, in TLC's order.
 SetToSeq(S) == CHOOSE s \in [1..Cardinality(S) -> S] : Range(s) = S
 
-\* All orders of the elements of S. Each element is put into every place of the sequences of those before it.
+\* All permutations of S. Each element is inserted at every position of the permutations of the previous ones.
 SetToSeqs(S) ==
   FoldSet(
     LAMBDA x, orders : UNION {{SubSeq(s, 1, i) \o <<x>> \o SubSeq(s, i + 1, Len(s)) : i \in 0..Len(s)} : s \in orders},
@@ -30,7 +30,7 @@ BoundedSeq(S, n) == SeqOf(S, n)
 
 Contains(s, e) == \E i \in 1..Len(s) : s[i] = e
 
-\* op need not be an order, so each pair is looked at.
+\* op need not be an order, so every pair is compared.
 IsSorted(s, op(_, _)) == \A j \in 2..Len(s) : \A i \in 1..(j - 1) : op(s[i], s[j])
 
 Reverse(s) == [i \in 1..Len(s) |-> s[Len(s) + 1 - i]]
@@ -72,7 +72,7 @@ RemoveFirst(s, e) == RemoveFirstMatch(s, LAMBDA x : x = e)
 
 Cons(e, s) == <<e>> \o s
 
-\* Append with its arguments as a fold gives them.
+\* Append with its arguments in the order that a fold passes them.
 Snoc(e, s) == Append(s, e)
 
 Front(s) == SubSeq(s, 1, Len(s) - 1)
@@ -121,26 +121,26 @@ FoldRightDomain(op(_, _), s, base) == FoldSet(LAMBDA i, folded : op(Len(s) + 1 -
 
 FlattenSeq(seqs) == IF Len(seqs) = 0 THEN seqs ELSE FoldLeft(\o, Head(seqs), Tail(seqs))
 
-\* The pairs of elements at the same place, up to the end of the shorter sequence.
+\* The pairs of elements at the same index, up to the length of the shorter sequence.
 Zip(s, t) == [i \in 1..(IF Len(s) < Len(t) THEN Len(s) ELSE Len(t)) |-> <<s[i], t[i]>>]
 
-\* The elements of two sequences of one length in turn, each as a sequence of its own.
+\* Interleaves two sequences of equal length, wrapping each element in a sequence.
 Interleave(s, t) ==
   CASE Len(s) = Len(t) ->
     IF Len(s) = 0
     THEN <<<<>>, <<>>>>
     ELSE [i \in 1..(2 * Len(s)) |-> <<IF i % 2 = 1 THEN s[(i + 1) \div 2] ELSE t[i \div 2]>>]
 
-\* What stands together somewhere in s.
+\* The contiguous subsequences of s.
 SubSeqs(s) == {SubSeq(s, i, j) : i \in 1..(Len(s) + 1), j \in 0..Len(s)}
 
-\* What is left of s if any of its elements are left out.
+\* All subsequences of s, contiguous or not.
 AllSubSeqs(s) == FoldLeft(LAMBDA found, x : found \cup {Append(t, x) : t \in found}, {<<>>}, s)
 
-\* Where s first stands in t.
+\* The index of the first occurrence of s in t.
 IndexFirstSubSeq(s, t) == CHOOSE i \in 1..(Len(t) + 1 - Len(s)) : SubSeq(t, i, i + Len(s) - 1) = s
 
-\* t with r in the place of what has the length of s and stands at i.
+\* t, with the Len(s) elements from index i replaced by r.
 ReplaceSubSeqAt(i, r, s, t) == SubSeq(t, 1, i - 1) \o r \o SubSeq(t, i + Len(s), Len(t))
 
 ReplaceFirstSubSeq(r, s, t) ==
@@ -148,7 +148,7 @@ ReplaceFirstSubSeq(r, s, t) ==
   THEN ReplaceSubSeqAt(IndexFirstSubSeq(s, t), r, s, t)
   ELSE t
 
-\* t with r in the place of each s, from the first one on; with r before each element if s is empty.
+\* t, with each occurrence of s replaced by r, from left to right. If s is empty, r is inserted before each element.
 ReplaceAllSubSeqs(r, s, t) ==
   LET Stands(i) == i + Len(s) - 1 <= Len(t) /\ SubSeq(t, i, i + Len(s) - 1) = s
       Step(done, i) ==

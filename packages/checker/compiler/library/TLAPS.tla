@@ -1,3 +1,3 @@
 ---- MODULE TLAPS ----
-\* What it defines are names of provers, which only proofs use. Proofs are not read here.
+\* The original defines only the names of provers, which are used only in proofs. Proofs are skipped here.
 ====

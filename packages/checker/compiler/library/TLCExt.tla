@@ -2,14 +2,14 @@
 LOCAL INSTANCE Naturals
 LOCAL INSTANCE TLC
 
-\* a = b, and both are printed if they are not.
+\* a = b. Prints both if they differ.
 AssertEq(a, b) == a = b \/ (PrintT("Assertion failed") /\ PrintT(a) /\ PrintT(b) /\ FALSE)
 
 AssertError(message, expression) == CHOOSE isSo \in BOOLEAN : TRUE
 
 TLCGetOrDefault(i, default) == TLCGet(i)
 
-\* What the register had, which has Op(that, v) from now on.
+\* Returns the register's old value, and sets it to Op(old, v).
 TLCGetAndSet(i, Op(_, _), v, default) ==
   CHOOSE before \in {TLCGetOrDefault(i, default)} : TLCSet(i, Op(before, v))
 
@@ -21,7 +21,7 @@ TLCCache(v, closure) == v
 
 TLCDefer(expression) == TRUE
 
-\* TLC asks the user about each step for which the condition is false. Here nobody is asked, and each step is taken.
+\* TLC prompts the user for each step in which the condition is false. Here every step is taken without a prompt.
 PickSuccessor(condition) == TRUE
 
 TLCFP(v) == CHOOSE n \in Nat : TRUE

@@ -25,13 +25,13 @@ LOCAL Neighbours(G, n) == {m \in G.node : {m, n} \in G.edge}
 \* Sequences of nodes that follow the edges. There may be infinitely many of them.
 Path(G) == {p \in Seq(G.node) : p /= <<>> /\ \A i \in 2..Len(p) : {p[i - 1], p[i]} \in G.edge}
 
-\* Those that come to no node twice: paths of i nodes become longer by one.
+\* The paths that visit no node twice, built by extending paths one node at a time.
 SimplePath(G) ==
   LET Next(p) == Neighbours(G, Last(p)) \ Range(p)
       Longer(i, paths) == paths \cup UNION {{Append(p, n) : n \in Next(p)} : p \in {q \in paths : Len(q) = i}}
   IN FoldSet(Longer, {<<n>> : n \in G.node}, 1..Cardinality(G.node))
 
-\* The nodes to which a path leads from n.
+\* The nodes that are reachable from n.
 LOCAL Reached(G, n) ==
   LET edges == {e \in G.edge : e \subseteq G.node /\ Cardinality(e) = 2}
       Step(i, search) ==

@@ -11,14 +11,14 @@ IsTransitivelyClosedOn(R, S) ==
 TransitiveClosureOn(R, S) ==
   FoldSet(LAMBDA over, found : found \cup (SetLessThan(over, found, S) \X {y \in S : <<over, y>> \in found}), R \cap (S \X S), S)
 
-\* In a finite set nothing must be smaller than itself, over however many steps.
+\* On a finite set, this means that the relation has no cycle.
 IsWellFoundedOn(R, S) == \A p \in TransitiveClosureOn(R, S) : p[1] /= p[2]
 
 OpToRel(op(_, _), S) == {p \in S \X S : op(p[1], p[2])}
 
 PreImage(f(_), S, R) == {p \in S \X S : <<f(p[1]), f(p[2])>> \in R}
 
-\* The first component counts first.
+\* Lexicographic order: the first component is compared first.
 LexPairOrdering(R1, R2, S1, S2) ==
   {p \in (S1 \X S2) \X (S1 \X S2) :
     <<p[1][1], p[2][1]>> \in R1 \/ (p[1][1] = p[2][1] /\ <<p[1][2], p[2][2]>> \in R2)}

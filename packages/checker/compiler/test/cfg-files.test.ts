@@ -27,8 +27,8 @@ Fair == WF_x(Next)
 Ax(a) == a
 ====`;
 
-/** How TLC 2.18 answers to cfg files of this module: `…` is `INIT Init NEXT Next`, and C is 5 where nothing else is said. */
-const refused: readonly string[] = [
+/** The cfg files that TLC 2.18 rejects for this module. `…` is `INIT Init NEXT Next`, and C is 5 unless it is set. */
+const rejected: readonly string[] = [
   'INIT Init',
   'INIT Init INVARIANT Inv',
   'NEXT Next',
@@ -116,8 +116,8 @@ const refused: readonly string[] = [
   '… CONSTANT + <- Val',
 ];
 
-/** The number of states, if it finds nothing wrong. */
-const taken: readonly (readonly [cfg: string, answer: number | 'violated'])[] = [
+/** The cfg files that it accepts, with the number of states if there is no violation. */
+const accepted: readonly (readonly [cfg: string, answer: number | 'violated'])[] = [
   ['… CONSTANT D = 3', 3],
   ['… CONSTANT Val = 3', 3],
   ['… CONSTANT Inv = 3', 3],
@@ -144,8 +144,8 @@ const taken: readonly (readonly [cfg: string, answer: number | 'violated'])[] = 
   ['… PROPERTIES Prop Prop', 3],
 ];
 
-/** Says how many states there are, or what is wrong; an error is thrown, or is what the exploration ends with. */
-async function answer(cfg: string): Promise<number | string> {
+/** The number of states, or `violated`. Throws for an input error or an evaluation error. */
+async function checkWith(cfg: string): Promise<number | string> {
   const text = cfg.replace('…', 'INIT Init NEXT Next');
   const config = parseConfig(/\bC (?:=|<-)/.test(text) ? text : `${text} CONSTANT C = 5`, 'Model.cfg');
   const modules = await loadModules('Model', () => Promise.resolve(module));
@@ -157,13 +157,13 @@ async function answer(cfg: string): Promise<number | string> {
 }
 
 describe('a cfg file', () => {
-  it.each(refused)('%s is refused', async (cfg) => {
-    await expect(answer(cfg)).rejects.toMatchObject({
+  it.each(rejected)('%s is rejected', async (cfg) => {
+    await expect(checkWith(cfg)).rejects.toMatchObject({
       name: expect.stringMatching(/^(?:InputError|EvaluationError)$/),
     });
   });
 
-  it.each(taken)('%s: %s', async (cfg, expected) => {
-    expect(await answer(cfg)).toBe(expected);
+  it.each(accepted)('%s: %s', async (cfg, expected) => {
+    expect(await checkWith(cfg)).toBe(expected);
   });
 });

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { load } from '../src/load-program.js';
 import type { SharedEncoding } from '../src/memo/shared-values.js';
 
-// States have strings, sets, records, sequences and large integers that are met for the first time by either thread.
+// Either thread may be the first to see the strings, sets, records, sequences and large integers in these states.
 const text = `---- MODULE Values ----
 EXTENDS Integers, Sequences, TLC
 VARIABLES seen, log, last
@@ -29,28 +29,28 @@ async function explore(count: number, checks = ''): Promise<unknown> {
   return found;
 }
 
-it('values that one thread meets mean the same in the others', async () => {
-  const whole = { ending: { type: 'complete' }, distinct: 7381, generated: 7381, depth: 5 };
-  expect(await explore(1)).toEqual({ ...whole, threads: 1 });
-  expect(await explore(3)).toEqual({ ...whole, threads: 3 });
+it('a value that one thread interns decodes to the same value in the others', async () => {
+  const complete = { ending: { type: 'complete' }, distinct: 7381, generated: 7381, depth: 5 };
+  expect(await explore(1)).toEqual({ ...complete, threads: 1 });
+  expect(await explore(3)).toEqual({ ...complete, threads: 3 });
   const { ending } = (await explore(1, 'INVARIANT Few')) as { readonly ending: object };
   expect(ending).toMatchObject({ type: 'invariant' });
   expect(await explore(2, 'INVARIANT Few')).toMatchObject({ ending, threads: 2 });
 }, 60_000);
 
-it('a constraint is asked of values that another thread has met', async () => {
+it('constraints are evaluated on values that another thread interned', async () => {
   const modules = await loadModules('Values', async () => ({ text, file: 'Values.tla' }));
   const config = parseConfig('INIT Init NEXT Next CONSTRAINT Some ACTION_CONSTRAINT Longer', 'Values.cfg');
   const { engine, programs } = compileModel({ modules, root: 'Values', config });
-  const own = engine.forSearch?.() as Engine;
-  const other = load({ ...programs, joined: own.share?.() as SharedEncoding });
+  const main = engine.forSearch?.() as Engine;
+  const worker = load({ ...programs, joined: main.share?.() as SharedEncoding });
   let state = new Int32Array();
-  own.init(() => void (state = own.successor.slice()));
+  main.init(() => void (state = main.successor.slice()));
   const found: boolean[] = [];
-  other.next(state, 0, () => {
-    const next = other.successor.slice();
-    found.push(own.constraints[0]?.holds(next, 0) ?? false);
-    found.push(own.actionConstraints[0]?.holds(state, 0, next, 0) ?? false);
+  worker.next(state, 0, () => {
+    const next = worker.successor.slice();
+    found.push(main.constraints[0]?.holds(next, 0) ?? false);
+    found.push(main.actionConstraints[0]?.holds(state, 0, next, 0) ?? false);
   });
   expect(found).toEqual(Array.from({ length: 18 }, () => true));
 });

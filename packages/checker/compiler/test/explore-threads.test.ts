@@ -13,8 +13,8 @@ import { expect, it } from 'vitest';
 const module = new URL('./toy-random.mjs', import.meta.url).href;
 const { load } = (await import(module)) as { readonly load: (from: object) => Promise<Engine> };
 
-/** All that is found, and all that is said on the way. */
-async function found(seed: number, count: number): Promise<EngineExploration & { printed: string[] }> {
+/** The result of a search, with its output. */
+async function exploreWith(seed: number, count: number): Promise<EngineExploration & { printed: string[] }> {
   const printed: string[] = [];
   const threads = { count, module, from: { seed }, worth: 0 };
   const onPrint = (line: string): void => void printed.push(line);
@@ -22,17 +22,17 @@ async function found(seed: number, count: number): Promise<EngineExploration & {
   return { ...explored, threads: 0, printed };
 }
 
-// `toy-random.mjs` has the kinds. More of this: explore-threads.long.test.ts.
+// `toy-random.mjs` defines the kinds. See also explore-threads.long.test.ts.
 it.each([
-  ['all states and warnings', 92, 'complete'],
+  ['warnings', 92, 'complete'],
   ['an invariant', 94, 'invariant'],
-  ['all that is printed', 95, 'complete'],
+  ['printed output', 95, 'complete'],
 ])(
-  'two threads find and say the same as one, in the same order: %s',
+  'two threads give the same result and output as one, in the same order: %s',
   async (_, seed, ending) => {
-    const one = await found(seed, 1);
-    expect(one.ending.type).toBe(ending);
-    expect(await found(seed, 2)).toEqual(one);
+    const single = await exploreWith(seed, 1);
+    expect(single.ending.type).toBe(ending);
+    expect(await exploreWith(seed, 2)).toEqual(single);
   },
   120_000,
 );
@@ -61,7 +61,7 @@ async function boxes(checks: string): Promise<CompiledModel> {
   return compileModel({ modules, root: 'Boxes', config });
 }
 
-it('threads find the steps that one finds, and which of them a constraint leaves out', async () => {
+it('threads record the same graph as one thread, including the steps that a constraint excludes', async () => {
   const model = await boxes('CONSTRAINT Little CHECK_DEADLOCK FALSE');
   const steps = async (count: number): Promise<unknown> => {
     const threads = { ...model.threads(count), worth: 0 };
@@ -69,19 +69,19 @@ it('threads find the steps that one finds, and which of them a constraint leaves
     const { size, offsets, targets } = graph as NonNullable<typeof graph>;
     const cut = Array.from({ length: size }, (_, state) => graph?.isCut(state));
     expect(new Set(cut)).toEqual(new Set([false, true]));
-    // Of so many numbers, a difference takes minutes to be printed.
+    // Compare hashes, because printing a diff of such large arrays takes minutes.
     const all = [offsets, targets, cut].map((list) => createHash('sha256').update(list.join()).digest('hex'));
     return { ...rest, threads: 0, all };
   };
   expect(await steps(2)).toEqual(await steps(1));
 }, 120_000);
 
-it('threads understand the values that others have met first', async () => {
+it('threads decode the values that other threads interned first', async () => {
   const model = await boxes('INVARIANT Few');
   const explored = async (count: number): Promise<EngineExploration> =>
     exploreEngine(model.engine, { threads: { ...model.threads(count), worth: 0 } });
-  const one = await explored(1);
-  expect(one.ending.type).toBe('invariant');
-  expect(one.distinct).toBeGreaterThan(3000);
-  expect(await explored(2)).toEqual({ ...one, threads: 2 });
+  const single = await explored(1);
+  expect(single.ending.type).toBe('invariant');
+  expect(single.distinct).toBeGreaterThan(3000);
+  expect(await explored(2)).toEqual({ ...single, threads: 2 });
 }, 120_000);

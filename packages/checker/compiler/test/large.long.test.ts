@@ -6,18 +6,18 @@ import { enterTable, InternTable } from '../src/values/intern-table.js';
 import { concrete, elementsOf } from '../src/values/primitives.js';
 import { compiledUnits } from './support.js';
 
-// What takes a specification of a size that nobody writes by hand.
+// Specifications that are larger than any written by hand.
 
-it('a chain nested deeper than there is room for is too large', async () => {
+it('an operator chain that overflows the stack is rejected as too large', async () => {
   const text = `---- MODULE M ----\nA == 1\nB == ${Array(3000).fill('1').join(' + ')}\n====`;
   const found: unknown = await parseModule(text, 'M.tla').catch((reason: unknown) => reason);
-  // How much room there is differs between versions of Node: with enough, it is read.
-  const read = { units: [{ name: 'A' }, { name: 'B' }] };
-  const refused = { code: 'tla-too-large', place: { file: 'M.tla', line: 3 } };
-  expect(found).toMatchObject(found instanceof InputError ? refused : read);
+  // The stack size differs between versions of Node. With enough stack, the module parses.
+  const parsed = { units: [{ name: 'A' }, { name: 'B' }] };
+  const rejected = { code: 'tla-too-large', place: { file: 'M.tla', line: 3 } };
+  expect(found).toMatchObject(found instanceof InputError ? rejected : parsed);
 });
 
-it('what doubles each time is refused where it is given more than values', async () => {
+it('definitions that double at each level are rejected if they take actions as arguments', async () => {
   const doubled = Array.from({ length: 39 }, (_, i) => `D${i + 1}(A) == D${i}(A) \\/ D${i}(A)`).join('\n');
   await expect(
     compiledUnits(`D0(A) == A\n${doubled}\nNext == D39(x' = 1) /\\ UNCHANGED y`),

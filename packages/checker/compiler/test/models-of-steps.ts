@@ -1,6 +1,6 @@
 import { text } from './models-of-values.js';
 
-/** D0 to D18, each of which uses the one before it several times: written out, they would have a million parts. */
+/** D0 to D18, each of which calls the previous one several times. Inlined, they would have a million nodes. */
 const levels = (
   parameters: string,
   first: string,
@@ -14,15 +14,15 @@ const levels = (
 const half = (before: string): string =>
   `IF n % 2 = 0 THEN ${before}(n \\div 2) ELSE ${before}(n \\div 2 + 1)`;
 
-/** The same, for the ways in which steps are found. */
-export const modelsOfSteps: readonly (readonly [what: string, figures: string, units: string])[] = [
+/** Like `modelsOfValues`, for the ways in which successors are generated. */
+export const modelsOfSteps: readonly (readonly [name: string, counts: string, units: string])[] = [
   [
-    'successors told after others that are counted',
+    'distinct successors after duplicate ones',
     'complete 5 17 3',
     String.raw`Next == ((x >= 0 \/ y = 0) /\ x' = 1 /\ y' = 1) \/ (x' = 2 /\ y' = 1) \/ (x < 2 /\ x' = x + 1 /\ y' = 0)`,
   ],
   [
-    '\\subseteq gives a variable each subset',
+    '\\subseteq assigns each subset to a variable',
     'complete 8 34 2',
     text`
     Init == x = {} /\ y \subseteq {1}
@@ -30,17 +30,17 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'ways within ways',
+    'nested alternatives',
     'complete 6 34 6',
     String.raw`Next == (x >= 0 \/ y = 0) /\ \E i \in 0..1 : (x = i \/ y >= 0 \/ y = i) /\ x' = (x + 1) % 3 /\ y' = 1 - y`,
   ],
   [
-    'several ways to several successors, to one of them several',
+    'alternatives before several successors, one of them duplicated',
     'complete 2 8 2',
     String.raw`Next == (x >= 0 \/ y = 0) /\ ((x = 0 /\ x' = 1 /\ y' = 1) \/ (y = 0 /\ x' = 1 /\ y' = 1) \/ (x' = 0 /\ y' = 0))`,
   ],
   [
-    'changes of the same bits that depend on different ones',
+    'updates of one variable that read different variables',
     'complete 16 97 4',
     text`
     Init == x = {} /\ y = {}
@@ -48,12 +48,12 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'changes by the same table, of different values',
+    'the same update applied to different values',
     'complete 9 28 4',
     String.raw`Next == (x' = (x + 1) % 3 /\ y' = y) \/ (x' = (y + 1) % 3 /\ y' = y) \/ (x' = x /\ y' = (y + 1) % 3)`,
   ],
   [
-    'changes by different tables, of the same value',
+    'different updates applied to the same value',
     'complete 9 28 4',
     String.raw`Next == (x' = (x + 1) % 3 /\ y' = y) \/ (x' = (x + 2) % 3 /\ y' = y) \/ (x' = x /\ y' = (y + 1) % 3)`,
   ],
@@ -75,7 +75,7 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'steps of one action to one state, with other parameters',
+    'steps of one action to one state, with different parameters',
     'complete 4 29 3',
     text`
     A(i, j) == x' = 1 - x /\ y' = 1 - y
@@ -84,7 +84,7 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'to a set',
+    'adding to a set',
     'complete 8 25 4',
     text`
     Init == x = {} /\ y = {}
@@ -92,31 +92,35 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'from a set',
+    'removing from a set',
     'complete 8 25 4',
     text`
     Init == x = 1..3 /\ y = 0
     Next == \E i \in 1..3 : x' = x \ {i} /\ y' = y
   `,
   ],
-  ['of values', 'complete 6 37 2', String.raw`Next == \E i \in 0..2, j \in 0..1 : x' = i /\ y' = j`],
   [
-    'counted in several ways',
+    'assigning bound values',
+    'complete 6 37 2',
+    String.raw`Next == \E i \in 0..2, j \in 0..1 : x' = i /\ y' = j`,
+  ],
+  [
+    'a guard that holds in several ways',
     'complete 2 7 2',
     String.raw`Next == (x = 0 \/ y = 0) /\ x' = 0 /\ y' \in {0, 1}`,
   ],
-  ['which are all there are', 'complete 1 2 1', String.raw`Next == UNCHANGED <<x, y>>`],
+  ['only stuttering steps', 'complete 1 2 1', String.raw`Next == UNCHANGED <<x, y>>`],
   [
-    'another set',
+    'copying a set',
     'complete 16 81 4',
     text`
     Init == x = {} /\ y = {}
     Next == (x' = y /\ y' = y) \/ (x' = x /\ y' \in SUBSET P)
   `,
   ],
-  ['another value', 'complete 9 37 4', String.raw`Next == (x' = y /\ y' = y) \/ (x' = x /\ y' \in 0..2)`],
+  ['copying a value', 'complete 9 37 4', String.raw`Next == (x' = y /\ y' = y) \/ (x' = x /\ y' \in 0..2)`],
   [
-    'of one of two that are stored together',
+    'updating one of two equal functions',
     'complete 9 19 5',
     text`
     Init == x = [i \in P |-> 0] /\ y = x
@@ -124,16 +128,16 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'of two that are stored apart, because together they have many',
+    'updating two dependent functions',
     'complete 9 19 5',
     text`
     Init == x = [i \in P |-> 0] /\ y = x
     Next == \E i \in P : x' = [x EXCEPT ![i] = (@ + 1) % 3] /\ y' = [y EXCEPT ![i] = (@ + x[i]) % 3]
   `,
   ],
-  ['of one that cannot be taken apart', 'complete 9 10 9', String.raw`Next == x' = (x + 1) % 9 /\ y' = y`],
+  ['a counter', 'complete 9 10 9', String.raw`Next == x' = (x + 1) % 9 /\ y' = y`],
   [
-    'that a guard ends',
+    'a growing set that a guard stops',
     'deadlock 4 4 4',
     text`
     Init == x = {0} /\ y = 0
@@ -141,16 +145,20 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'several ways to a state',
+    'several paths to one state',
     'complete 5 31 2',
     String.raw`Next == (x' = 1 \/ x' = 2 \/ x' = 1) /\ y' \in {0, 1}`,
   ],
   [
-    'ways to a state, of which one is closed at times',
+    'paths to one state, one of them guarded',
     'complete 5 14 3',
     String.raw`Next == ((y = 0 /\ x' = 1) \/ x' = 2 \/ x' = 1) /\ y' = 1 - y`,
   ],
-  ['names of one bound', 'complete 10 91 2', String.raw`Next == \E i, j \in 1..3 : x' = 2 * i + j /\ y' = j`],
+  [
+    'several names in one bound',
+    'complete 10 91 2',
+    String.raw`Next == \E i, j \in 1..3 : x' = 2 * i + j /\ y' = j`,
+  ],
   [
     'many subsets',
     'complete 256 32896 2',
@@ -160,7 +168,7 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'subsets of what is not known',
+    'subsets of a variable',
     'complete 8 65 2',
     text`
     Init == x = {1, 2, 3} /\ y = {}
@@ -191,7 +199,7 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
     String.raw`Next == \E <<i, j>> \in (1..10) \X (1..10) : x' = j /\ y' = i`,
   ],
   [
-    'sets that grow',
+    'growing sets',
     'complete 240 1393 8',
     text`
     Init == x = {} /\ y = 0
@@ -207,17 +215,17 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
   `,
   ],
   [
-    'a set out of several',
+    'a conditional domain',
     'deadlock 1 1 1',
     String.raw`Next == x' \in (IF x = 2 THEN {3, 0} ELSE {2, 1, 0}) /\ y' \in {e \in {m2, m1} : e = y \/ x = 1}`,
   ],
   [
-    '\\A with ways',
+    '\\A with alternatives',
     'deadlock 4 41 2',
     String.raw`Next == (\A i \in P : x = 0 \/ y = 0 \/ i = 1) /\ x' \in {1, 0} /\ y' \in {1, 0}`,
   ],
   [
-    'actions that use each other twice at each of many levels',
+    'actions that call the next level twice, many levels deep',
     'complete 3 4 3',
     levels('n', "x' = n", half, String.raw`Next == D18(x + 1000000) /\ y' = 1 - y`),
   ],
@@ -233,7 +241,7 @@ export const modelsOfSteps: readonly (readonly [what: string, figures: string, u
     ),
   ],
   [
-    'values of definitions that use each other twice, and then what another one reads',
+    'operators that call the next level twice, followed by one that reads a variable',
     'complete 14 29 8',
     levels(
       'n',

@@ -1,8 +1,11 @@
-/** The lines of a text, without what they are indented by. */
+/** Strips the indentation from a template literal. */
 export const text = (parts: TemplateStringsArray): string => String.raw(parts).trim().replaceAll(/^ +/gm, '');
 
-/** A name for each model, how its exploration ends, and TLC's figures: distinct and generated states (`?`: not known here), and the depth. */
-export const modelsOfValues: readonly (readonly [what: string, figures: string, units: string])[] = [
+/**
+ * For each model: a name, TLC's result, and its definitions. A result has the outcome, the distinct and the generated
+ * states (`?` if the compiler cannot count them), and the depth.
+ */
+export const modelsOfValues: readonly (readonly [name: string, counts: string, units: string])[] = [
   ['integers', 'deadlock 6 6 6', String.raw`Next == x < 5 /\ x' = x + 1 /\ y' = (x * 7) % 3`],
   [
     'a disjunction that leads to one state twice',
@@ -51,7 +54,7 @@ export const modelsOfValues: readonly (readonly [what: string, figures: string, 
   `,
   ],
   [
-    'a function that is applied at what is not known',
+    'a function applied to a variable',
     'complete 9 10 9',
     text`
     Init == x = [i \in 0..2 |-> i] /\ y = 0
@@ -117,7 +120,7 @@ export const modelsOfValues: readonly (readonly [what: string, figures: string, 
   `,
   ],
   [
-    '\\A with ways',
+    '\\A with alternatives',
     'deadlock 2 7 2',
     String.raw`Next == (\A i \in P : x = 0 \/ y = 0 \/ i = 1) /\ x' = (x + 1) % 2 /\ y' = 1`,
   ],
@@ -130,7 +133,7 @@ export const modelsOfValues: readonly (readonly [what: string, figures: string, 
   `,
   ],
   [
-    'a UNION of sets that TLC has listed, and of others',
+    'a UNION of enumerated and of lazy sets',
     'complete 9 ? 2',
     text`
     Init == x = 1 /\ y = {1}
@@ -139,7 +142,7 @@ export const modelsOfValues: readonly (readonly [what: string, figures: string, 
   `,
   ],
   [
-    'CHOOSE from the subsets of what is not known',
+    'CHOOSE from the subsets of a variable',
     'complete 8 9 8',
     text`
     Init == x = {1} /\ y = {}
@@ -147,7 +150,7 @@ export const modelsOfValues: readonly (readonly [what: string, figures: string, 
   `,
   ],
   [
-    'the parts of many tuples',
+    'a tuple pattern over many tuples',
     'deadlock 82 406 2',
     String.raw`Next == \E <<i, j>> \in (1..9) \X (1..9) : i > x /\ x' = j /\ y' = i`,
   ],
@@ -168,7 +171,7 @@ export const modelsOfValues: readonly (readonly [what: string, figures: string, 
   `,
   ],
   [
-    'elements that may not be there',
+    'a quantifier over a set that may be empty',
     'deadlock 8 13 3',
     text`
     Init == x = 0 /\ y = {}

@@ -21,28 +21,29 @@ interface Model {
 const { models } = JSON.parse(await readFile(new URL('specs/models.json', root), 'utf8')) as {
   models: Model[];
 };
-/** The larger ones take long: `npm run trials` sets `SYNOD_MODELS=all`. */
-const most = process.env['SYNOD_MODELS'] === 'all' ? Number.POSITIVE_INFINITY : 3000;
-/** `synod study` holds those in folders to TLC's figures, by the same engine. */
+/** The larger models are slow, so only `npm run trials` runs them, with `SYNOD_MODELS=all`. */
+const maxStates = process.env['SYNOD_MODELS'] === 'all' ? Number.POSITIVE_INFINITY : 3000;
+/** `synod study` checks the models in subdirectories against TLC's counts, with the same engine. */
 const committed = models.filter(
-  ({ committed: isKept, folder, distinct }) => isKept && folder === undefined && distinct <= most,
+  ({ committed: isCommitted, folder, distinct }) =>
+    isCommitted && folder === undefined && distinct <= maxStates,
 );
 
 describe.each(committed)('$name, compiled', ({ name, distinct, generated, depth }) => {
-  it('has as many states and steps as TLC found, and what is checked holds', async () => {
+  it('has the same counts as in TLC, and no violation', async () => {
     const found = await exploreEngine((await compiledSpec(name)).engine);
     expect(found).toMatchObject({ ending: { type: 'complete' }, distinct, generated, depth });
   });
 });
 
-/** A labelled step, or an initial state, as a line. */
+/** A multiset of labelled steps and initial states, each formatted as a line. */
 type Lines = Map<string, number>;
 
 function count(lines: Lines, line: string): void {
   lines.set(line, (lines.get(line) ?? 0) + 1);
 }
 
-/** Reads TLC's export. Its labels are names that stand for an action with its parameters: `Phase2a_0_v1`. */
+/** Reads TLC's export. Its labels encode an action with its parameters: `Phase2a_0_v1`. */
 async function exported(model: string, variables: readonly string[]): Promise<Lines> {
   const file = fileURLToPath(new URL(`traces/tlc/${model}/steps.dot.gz`, root));
   const reader = stateReader(variables);
@@ -65,22 +66,22 @@ function explored(engine: Engine): Lines {
   const words: number[][] = [];
   const known = new Map<string, string>();
   const textOf = (state: readonly number[]): string => key(engine.decode(Int32Array.from(state), 0));
-  const meet = (): string => {
+  const visit = (): string => {
     const state = [...engine.successor];
     const id = state.join(' ');
-    const met = known.get(id);
-    if (met !== undefined) return met;
+    const seen = known.get(id);
+    if (seen !== undefined) return seen;
     const text = textOf(state);
     known.set(id, text);
     words.push(state);
     return text;
   };
-  engine.init(() => count(lines, meet()));
+  engine.init(() => count(lines, visit()));
   for (const state of words) {
     const from = textOf(state);
     engine.next(Int32Array.from(state), 0, (number) => {
       const { action, parameters } = engine.label(number);
-      lines.set(`${from} ${action}_${parameters.map(key).join('_')} ${meet()}`, 1);
+      lines.set(`${from} ${action}_${parameters.map(key).join('_')} ${visit()}`, 1);
     });
   }
   return lines;
@@ -94,7 +95,7 @@ describe.each(committed.filter(({ name }) => /^MC(?:Consensus|Voting|Paxos)/.tes
       ({ engine } = await compiledSpec(model));
     });
 
-    it('are those of the export', async () => {
+    it("equal those of TLC's export", async () => {
       const [theirs, ours] = [await exported(model, engine.variables), explored(engine)];
       expect([...theirs.keys()].filter((line) => !ours.has(line)).slice(0, 3)).toEqual([]);
       expect([...ours.keys()].filter((line) => !theirs.has(line)).slice(0, 3)).toEqual([]);

@@ -14,7 +14,7 @@ const actions: readonly (readonly [string, readonly TlaValue[]])[] = [
   ['Phase2b', [a1]],
 ];
 
-/** Every state that differs from this one in at most one message more, and in the acceptor's variables at will. */
+/** Every state with at most one more message than this one, and any values of the acceptor's variables. */
 function candidates(state: State, messages: readonly TlaValue[]): State[] {
   const sent = state['msgs'] as TlaSet;
   const all = [sent, ...messages.filter((m) => !sent.has(m)).map((m) => including(sent, m))];
@@ -36,7 +36,7 @@ const empty: State = {
   msgs: set([]),
 };
 
-/** The states reachable from the initial ones, found by asking of each candidate whether it is a successor. */
+/** Finds the reachable states by testing whether each candidate is a successor. */
 function explore(spec: Evaluator): { states: number; steps: number; depth: number; unexplained: number } {
   const messages = (spec.evaluate('Message', empty) as TlaSet).elements;
   const all = candidates(empty, messages).filter((state) => spec.evaluate('Init', state) === true);
@@ -60,7 +60,7 @@ function explore(spec: Evaluator): { states: number; steps: number; depth: numbe
   return { states: known.size, steps, depth, unexplained };
 }
 
-describe('MCPaxosOne, explored by its text alone', () => {
+describe('MCPaxosOne, explored with the evaluator alone', () => {
   it('has the states, the labelled steps and the depth that TLC found', async () => {
     const spec = evaluator(await loadSpec('MCPaxosOne'), 'MCPaxosOne', onePaxos);
     expect(explore(spec)).toEqual({ states: 25, steps: 81, depth: 9, unexplained: 0 });

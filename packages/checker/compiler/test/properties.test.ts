@@ -3,7 +3,7 @@ import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { moduleOf } from './support.js';
 
-// Their products have 32 bits, as TLC's integers do.
+// Their products fit in TLC's 32-bit integers.
 const integers = integer({ min: -46_340, max: 46_340 });
 const sets = array(integer({ min: -3, max: 3 })).map((elements) => set<TlaValue>(elements));
 
@@ -50,7 +50,7 @@ describe('for all operands', () => {
     );
   });
 
-  it('an explanation agrees with the value, and names something', async () => {
+  it('an explanation agrees with the value, and names a conjunct if it is false', async () => {
     const spec = await moduleOf(
       "A == \\/ /\\ \\E a \\in x : a > 0 /\\ x' = x \\ {a}\n        /\\ UNCHANGED y\n     \\/ \\A b \\in y : b > 1 => y' = {b}",
     );

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { exploration, isStep, why } from './readme-example.js';
 
-it('the example in the README is the one that is tested here', () => {
+it('the README shows the example that is tested here', () => {
   const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
   const example = readFileSync(new URL('readme-example.ts', import.meta.url), 'utf8');
   expect(/```ts\n(.*?)```/su.exec(readme)?.[1]).toBe(example);
 });
 
-it('explores as the README says', () => {
+it('the example finds the violation', () => {
   expect(exploration).toMatchObject({
     ending: { type: 'invariant', name: 'Low', path: [{}, {}, {}, {}] },
     distinct: 4,
@@ -16,7 +16,7 @@ it('explores as the README says', () => {
   });
 });
 
-it('explains as the README says', () => {
+it('the example explains the step', () => {
   expect(isStep).toBe(true);
   expect(why).toMatchObject({
     holds: false,

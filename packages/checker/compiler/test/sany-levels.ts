@@ -1,6 +1,6 @@
 /**
- * The preamble of texts on which SANY 2.2, the parser of TLC 2.18, was tried: definitions, ASSUME and
- * INSTANCE. SANY accepts each first text, and reports an error for each second one.
+ * The preamble of the level-checking cases below, which were run through SANY 2.2, the parser of TLC 2.18. SANY accepts
+ * those in `accepted`, and reports an error for those in `rejected`.
  */
 export const preamble = `EXTENDS Integers
 CONSTANTS c, F(_)
@@ -27,7 +27,7 @@ export const instantiated: Readonly<Record<string, string>> = {
   PF: '---- MODULE PF ----\nCONSTANT G(_)\nVARIABLE v\nOp == G(v)\n====',
 };
 
-export const taken: readonly string[] = [
+export const accepted: readonly string[] = [
   'D == [][Act]_x',
   'D == <>(x = 1)',
   'D == <><<Act>>_x',
@@ -113,7 +113,7 @@ export const taken: readonly string[] = [
   "D == 3 \\in x'",
 ];
 
-export const refused: readonly string[] = [
+export const rejected: readonly string[] = [
   "D == x''",
   "D == (x')'",
   "D == (x + y')'",

@@ -2,22 +2,22 @@ import { describe, expect, it } from 'vitest';
 import { checkLevels } from '../src/level/check.js';
 import { link } from '../src/resolve/link.js';
 import { loadModules } from '../src/resolve/load-modules.js';
-import { other, refused, taken } from './sany-units.js';
+import { accepted, other, rejected } from './sany-units.js';
 
-/** Reads a module as SANY does before TLC starts: its text, its names and its levels. */
+/** Parses, links and level-checks a module, as SANY does. */
 async function check(units: string): Promise<void> {
-  const isWhole = /^(?:EXTENDS|\\\* alone)/.test(units);
-  const text = `---- MODULE T ----\n${isWhole ? units : `EXTENDS Naturals\n${units}`}\n====`;
+  const hasOwnHeader = /^(?:EXTENDS|\\\* alone)/.test(units);
+  const text = `---- MODULE T ----\n${hasOwnHeader ? units : `EXTENDS Naturals\n${units}`}\n====`;
   const texts: Readonly<Record<string, string>> = { T: text, Other: other };
   checkLevels(link(await loadModules('T', (name) => Promise.resolve(texts[name])), 'T'));
 }
 
 describe('a module', () => {
-  it.each(taken)('is taken with %j', async (units) => {
+  it.each(accepted)('is accepted with %j', async (units) => {
     await expect(check(units)).resolves.toBeUndefined();
   });
 
-  it.each(refused)('is refused with %j', async (units) => {
+  it.each(rejected)('is rejected with %j', async (units) => {
     const error: unknown = await check(units).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: expect.stringMatching(/^tla-(?!unsupported)/) as string,

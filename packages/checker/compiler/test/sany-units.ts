@@ -1,6 +1,6 @@
 /**
- * Units of a module T that extends Naturals, unless they say otherwise, and may instantiate Other: the parser of TLC 2.18 takes the
- * first ones and reports an error for each of the second ones.
+ * A module that the cases below may instantiate. Each case is the body of a module T, which extends Naturals unless it
+ * says otherwise. The parser of TLC 2.18 accepts those in `accepted`, and reports an error for those in `rejected`.
  */
 export const other = `---- MODULE Other ----
 EXTENDS Naturals
@@ -9,7 +9,7 @@ Op == y
 LOCAL Hidden == 1
 ====`;
 
-export const taken: readonly string[] = [
+export const accepted: readonly string[] = [
   'VARIABLE x, x',
   'D(F(_)) == F(1)\nG(a) == a\nE == D(G) + D(LAMBDA a : a)',
   'a ++ b == a + b\nD == 1 ++ 2',
@@ -59,7 +59,7 @@ export const taken: readonly string[] = [
   'VARIABLE y\nOther == INSTANCE Other',
 ];
 
-export const refused: readonly string[] = [
+export const rejected: readonly string[] = [
   'VARIABLE STATE',
   'STRING == {}',
   'BOOLEAN == {}',

@@ -13,7 +13,7 @@ import {
 
 const specs = new URL('../../../../specs/', import.meta.url);
 
-/** A module of the repository's specs, and those that it needs; `edit` changes the text of one of them. */
+/** Loads a module from the repository's specs, with its dependencies. `edit` can change the source of each. */
 export function loadSpec(
   root: string,
   edit: (name: string, text: string) => string = (_, text) => text,
@@ -24,7 +24,7 @@ export function loadSpec(
   });
 }
 
-/** A model of the repository's specs. */
+/** Compiles a model from the repository's specs. */
 export async function compiledSpec(model: string): Promise<CompiledModel> {
   const config = parseConfig(await readFile(new URL(`${model}.cfg`, specs), 'utf8'), `${model}.cfg`);
   return compileModel({ modules: await loadSpec(model), root: model, config, labels: true });
@@ -41,16 +41,24 @@ export const onePaxos: { readonly [name: string]: TlaValue } = {
 
 type Texts = Readonly<Record<string, string>>;
 
-const usual = 'Integers, Sequences, FiniteSets, TLC';
+const defaultExtends = 'Integers, Sequences, FiniteSets, TLC';
 
-/** A module with these units; x and y are its variables. */
-function modulesOf(units: string, declared: string, others: Texts, extend: string = usual): Promise<Modules> {
+/** Loads a module T with these declarations and units. */
+function modulesOf(
+  units: string,
+  declared: string,
+  others: Texts,
+  extend: string = defaultExtends,
+): Promise<Modules> {
   const head = `---- MODULE T ----\nEXTENDS ${extend}`;
   const texts: Texts = { T: [head, declared, units, '===='].join('\n'), ...others };
   return loadModules('T', (name) => Promise.resolve(texts[name]));
 }
 
-/** A module with these units, compiled: x and y are its variables, both 0 unless `Init` says so, m1 and m2 model values, P is {1, 2}. */
+/**
+ * Compiles a module with these units. Its variables x and y are 0 unless it defines `Init`, m1 and m2 are model values,
+ * and P is {1, 2}.
+ */
 export async function compiledUnits(
   units: string,
   cfg: string = 'INIT Init NEXT Next',
@@ -64,22 +72,22 @@ export async function compiledUnits(
   return compileModel({ modules, root: 'T', config, labels: true });
 }
 
-/** How an exploration ends, and its figures: distinct and generated states, and the depth. */
-export async function figuresOf(engine: Engine): Promise<string> {
+/** The outcome of a search, its distinct and generated states, and its depth. */
+export async function countsOf(engine: Engine): Promise<string> {
   const { ending, distinct, generated, uncounted, depth } = await exploreEngine(engine);
   return `${ending.type} ${distinct} ${uncounted === undefined ? generated : '?'} ${depth}`;
 }
 
-/** A module with these units, in which the constants m1 and m2 are model values; x and y are its variables. */
+/** An evaluator for a module with these units, the variables x and y, and the model values m1 and m2. */
 export async function moduleOf(units: string, others: Texts = {}, extend?: string): Promise<Evaluator> {
   const modules = await modulesOf(units, 'CONSTANTS m1, m2\nVARIABLES x, y', others, extend);
   return evaluator(modules, 'T', { m1: modelValue('m1'), m2: modelValue('m2') });
 }
 
-/** The texts of the values of expressions, in a state where x is 1 and y is <<2, 3>>; of one that has none, the error. */
+/** The canonical text of each expression's value, or its error, in the state where x is 1 and y is <<2, 3>>. */
 export async function valuesOf(
   expressions: readonly string[],
-  extend: string = usual,
+  extend: string = defaultExtends,
   units: string = '',
 ): Promise<readonly unknown[]> {
   const results = expressions.map((expression, index) => `result${index} ==\n  ${expression}`);

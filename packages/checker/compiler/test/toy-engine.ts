@@ -3,15 +3,15 @@ import { exploreEngine } from '../src/search/explore.js';
 
 type State = readonly number[];
 
-/** The data of an engine written by hand. States are lists of integers, a word each. */
+/** The description of a hand-written engine. A state is a list of integers, one word each. */
 export interface Toy extends Partial<Omit<Engine, 'init' | 'next' | 'successor' | 'width' | 'variables'>> {
   readonly variables?: readonly string[];
   readonly start: readonly State[];
-  /** The successors of a state, with the names of the actions that lead there. */
+  /** The successors of a state, each with the name of its action. */
   readonly steps: (state: State) => readonly (readonly [string, State])[];
 }
 
-/** An engine written by hand: what is not given is not there. */
+/** A hand-written engine, with no checks or constraints unless they are given. */
 export function toyEngine({ start, steps, variables = ['x', 'y'], ...rest }: Toy): Engine {
   const width = variables.length;
   const successor = new Int32Array(width);
@@ -20,24 +20,24 @@ export function toyEngine({ start, steps, variables = ['x', 'y'], ...rest }: Toy
     if (!names.includes(name)) names.push(name);
     return names.indexOf(name);
   };
-  const give = (state: State, name: string | undefined, emit: Emit): void => {
+  const emitState = (state: State, name: string | undefined, emit: Emit): void => {
     successor.set(state);
     emit(name === undefined ? -1 : numberOf(name));
   };
   const wordsAt = (states: Int32Array, at: number): number[] => [...states.subarray(at, at + width)];
   return {
     name: 'Toy',
-    // oxlint-disable-next-line typescript/no-deprecated -- a field that every engine has
+    // oxlint-disable-next-line typescript/no-deprecated -- The field is required.
     tier: 'packed',
     actions: [],
     variables,
     width,
     successor,
     init: (emit) => {
-      for (const state of start) give(state, undefined, emit);
+      for (const state of start) emitState(state, undefined, emit);
     },
     next: (states, at, emit) => {
-      for (const [name, state] of steps(wordsAt(states, at))) give(state, name, emit);
+      for (const [name, state] of steps(wordsAt(states, at))) emitState(state, name, emit);
     },
     label: (number) => ({ action: names[number] as string, parameters: [], key: names[number] as string }),
     invariants: [],
@@ -57,7 +57,7 @@ export function toyEngine({ start, steps, variables = ['x', 'y'], ...rest }: Toy
   };
 }
 
-/** A walk over a grid of this size: right, and up; the last corner has no step. */
+/** A square grid in which a step moves right or up. The last corner has no successor. */
 export function grid(size: number): Pick<Toy, 'start' | 'steps'> {
   return {
     start: [[0, 0]],
@@ -68,7 +68,7 @@ export function grid(size: number): Pick<Toy, 'start' | 'steps'> {
   };
 }
 
-/** The value of a variable by its place. */
+/** The value of a variable, by index. */
 export function word(states: Int32Array, at: number, index: number): number {
   return states[at + index] as number;
 }
@@ -77,8 +77,8 @@ export function predicate(name: string, holds: (x: number, y: number) => boolean
   return { name, holds: (states, at) => holds(word(states, at, 0), word(states, at, 1)) };
 }
 
-/** How an exploration ends, states, states generated and depth. */
-export async function figures(
+/** The outcome of a search, its distinct and generated states, and its depth. */
+export async function counts(
   ...[engine, options]: Parameters<typeof exploreEngine>
 ): Promise<readonly (string | number)[]> {
   const { ending, distinct, generated, depth } = await exploreEngine(engine, options);

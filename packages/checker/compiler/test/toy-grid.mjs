@@ -1,4 +1,4 @@
-// An engine written by hand, for threads of their own: a walk in three directions, up to a size each.
+// A hand-written engine that worker threads can load: a three-dimensional grid of the given size.
 import { isMainThread } from 'node:worker_threads';
 
 export async function load({ size, wrong, broken, defect, deadlock = false, late = false }) {
@@ -16,7 +16,7 @@ export async function load({ size, wrong, broken, defect, deadlock = false, late
     },
     next(states, at, emit) {
       if (sumOf(states, at) === defect) throw new TypeError('a defect');
-      // Another thread takes longer than anybody waits for it, now and then.
+      // Occasionally make a worker miss the main thread's timeout.
       if (late && !isMainThread && states[at] % 8 === 3 && states[at + 1] === 0)
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
       for (let i = 0; i < 3; i++) {

@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest';
 import { runs } from '../../tla/fuzz/random.js';
 import { lassos, type SmallClaim, smallClaims } from '../test/formulas.js';
 import { graphOf } from '../test/graphs.js';
-import { trueAlong } from './along-lasso.js';
 import { temporalChecker } from './check-temporal.js';
-import type { Lasso } from './liveness-problem.js';
+import { trueAlong } from './evaluate-on-lasso.js';
+import type { Lasso } from './lasso.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
 
-/** Whether a lasso violates a claim, by the definitions. */
+/** Whether a lasso violates a claim, evaluated directly from the semantics. */
 function violates({ graph, atoms, given, property }: SmallClaim, lasso: Lasso): boolean {
   const isTrue = trueAlong(graph, atoms, lasso);
   return !isTrue(property)[0] && given.every((formula) => isTrue(formula)[0]);
 }
 
 describe('temporalChecker', () => {
-  it('agrees with trying all short lassos, for any formula', () => {
+  it('agrees with a brute-force search of short lassos on random formulas', () => {
     let [held, failed] = [0, 0];
     fc.assert(
       fc.property(smallClaims, (claim) => {
@@ -53,7 +53,7 @@ describe('temporalChecker', () => {
   });
 });
 
-// 0 and 1 go round by A; from 1, where P is true, B leads to 2, where Q is true.
+// A cycles between 0 and 1. B leads from 1, where P is true, to 2, where Q is true.
 const ring = graphOf(
   3,
   [0],

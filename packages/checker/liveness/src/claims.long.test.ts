@@ -1,44 +1,44 @@
 import { describe, expect, it } from 'vitest';
 import { smallConsensus, smallPaxos } from '../test/models.js';
-import { checkLiveness, type LivenessClaim, type LivenessRow } from './liveness-claims.js';
-import { unroll } from './liveness-problem.js';
+import { checkLiveness, type LivenessClaim, type LivenessRow } from './claims.js';
+import { unroll } from './lasso.js';
 
-/** The premise that was dropped, and the labels of the lasso's steps, or "holds". */
-function told({ graph }: LivenessClaim, rows: readonly LivenessRow[]) {
+/** For each row: the dropped premise, followed by the labels of the lasso's steps or by "holds". */
+function summarize({ graph }: LivenessClaim, rows: readonly LivenessRow[]) {
   return rows.map(({ dropped, verdict, expected }) => {
     expect(expected).toBe(true);
     if (verdict.holds) return [dropped?.name, 'holds'];
     const { labels, stutters } = unroll(graph, verdict.lasso);
-    return [dropped?.name, ...labels.map(({ key }) => key), stutters ? 'and stays' : 'and again'];
+    return [dropped?.name, ...labels.map(({ key }) => key), stutters ? 'stutters' : 'repeats'];
   });
 }
 
 describe('checkLiveness', () => {
-  it('Consensus chooses if Next is fair, and need not if it is not', () => {
+  it('Consensus chooses a value only if Next is fair', () => {
     const claim = smallConsensus();
-    expect(told(claim, checkLiveness(claim))).toEqual([
+    expect(summarize(claim, checkLiveness(claim))).toEqual([
       [undefined, 'holds'],
-      ['Next', 'and stays'],
+      ['Next', 'stutters'],
     ]);
   });
 
-  it('Paxos chooses, and each premise is needed', () => {
+  it('Paxos chooses a value, and each premise is necessary', () => {
     const claim = smallPaxos();
     expect(claim.graph.size).toBe(3921);
     const rows = checkLiveness(claim);
-    expect(told(claim, rows)).toEqual([
+    expect(summarize(claim, rows)).toEqual([
       [undefined, 'holds'],
-      ['Phase1a', 'and stays'],
-      ['Phase1b', 'Phase1a(0)', 'and stays'],
-      ['Phase2a', 'Phase1a(0)', 'Phase1b(a1)', 'Phase1b(a2)', 'and stays'],
-      ['Phase2b', 'Phase1a(0)', 'Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(0, v1)', 'and stays'],
-      ['NoHigherBallot', 'Phase1a(0)', 'Phase1a(1)', 'Phase1b(a1)', 'Phase1b(a2)', 'and stays'],
+      ['Phase1a', 'stutters'],
+      ['Phase1b', 'Phase1a(0)', 'stutters'],
+      ['Phase2a', 'Phase1a(0)', 'Phase1b(a1)', 'Phase1b(a2)', 'stutters'],
+      ['Phase2b', 'Phase1a(0)', 'Phase1b(a1)', 'Phase1b(a2)', 'Phase2a(0, v1)', 'stutters'],
+      ['NoHigherBallot', 'Phase1a(0)', 'Phase1a(1)', 'Phase1b(a1)', 'Phase1b(a2)', 'stutters'],
     ]);
-    // As many states as TLC finds with no 1a above ballot 0, and with any.
+    // The same state counts as in TLC, without and with 1a messages above ballot 0.
     expect(rows.map(({ verdict }) => verdict.states)).toEqual([73, 73, 73, 73, 73, 3921]);
   });
 
-  it('Paxos with a ballot below too, whose votes must be heeded', () => {
+  it('Paxos chooses a value when a lower ballot may have votes', () => {
     const claim = smallPaxos({
       Acceptor: '{a1, a2}',
       Quorum: '{{a2}, {a1, a2}}',
@@ -47,7 +47,7 @@ describe('checkLiveness', () => {
       LiveQuorum: '{a2}',
     });
     const rows = checkLiveness(claim);
-    // TLC finds as many.
+    // TLC finds the same counts.
     expect(rows.map(({ verdict }) => [verdict.holds, verdict.states])).toEqual([
       [true, 377],
       ...[377, 377, 377, 377, 6253].map((states) => [false, states]),
@@ -65,7 +65,7 @@ describe('checkLiveness', () => {
     ]);
   });
 
-  it('says so when a premise can be spared', () => {
+  it('reports a redundant premise', () => {
     const { premises, ...claim } = smallConsensus();
     const idle = { name: 'Idle', text: 'TRUE', fairness: [] };
     expect(
@@ -73,7 +73,7 @@ describe('checkLiveness', () => {
     ).toEqual([true, true, false]);
   });
 
-  it('says so when a premise is missing', () => {
+  it('reports a missing premise', () => {
     const claim = smallPaxos();
     const rows = checkLiveness({ ...claim, premises: claim.premises.slice(1) });
     expect(rows[0]).toMatchObject({ expected: false, verdict: { holds: false } });
@@ -87,7 +87,7 @@ describe('paxosClaim', () => {
     [{ LiveBallot: '"0"' }, 'LiveBallot must be an element of Ballot'],
     [{ LiveQuorum: '{a1}' }, 'LiveQuorum must be an element of Quorum'],
     [{ LiveQuorum: 'a1' }, 'LiveQuorum must be an element of Quorum'],
-  ])('refuses %j', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => smallPaxos(text)).toThrow(message);
   });
 });

@@ -3,13 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { runs } from '../../tla/fuzz/random.js';
 import { graphOf, smallProblems, type Triple } from '../test/graphs.js';
 import { shortestPrefixByBruteForce } from '../test/oracle.js';
+import { never, strongFairness, weakFairness } from './fairness.js';
 import { findLasso } from './find-lasso.js';
 import { isFairLasso } from './is-fair-lasso.js';
-import { type LivenessProblem, never, strongFairness, unroll, weakFairness } from './liveness-problem.js';
+import { unroll } from './lasso.js';
+import type { LivenessProblem } from './problem.js';
 
 const is = (action: string) => (label: { readonly action: string }) => label.action === action;
 
-/** `<>(x = goal)` on a graph that starts in 0, with fairness of the actions named. */
+/** `<>(x = goal)` on a graph that starts in 0, with fairness of the named actions. */
 function problem(
   size: number,
   steps: readonly Triple[],
@@ -28,7 +30,7 @@ function problem(
 }
 
 describe('findLasso', () => {
-  it('agrees with trying all walks, to the length of the prefix', () => {
+  it('agrees with a brute-force search, including the length of the prefix', () => {
     let [held, failed, stuttered] = [0, 0, 0];
     fc.assert(
       fc.property(smallProblems, (small) => {
@@ -42,16 +44,17 @@ describe('findLasso', () => {
         failed++;
         if (verdict.lasso.cycle.length === 0) stuttered++;
         expect(isFairLasso(small, verdict.lasso)).toBe(true);
-        // For `P ~> Q` too: the prefix holds the debt and nothing that is not needed to get to the cycle.
+        // This holds for `P ~> Q` too: the prefix contains the P state, and is no longer than needed to reach the
+        // cycle.
         expect(verdict.lasso.prefix).toHaveLength(expected);
       }),
       { numRuns: runs(300) },
     );
-    // A comparison that only ever met one kind would show little.
+    // The comparison is meaningful only if every kind of verdict occurs.
     expect(Math.min(held, failed - stuttered, stuttered)).toBeGreaterThan(5);
   });
 
-  it('stays where it may: a state is a cycle', () => {
+  it('treats stuttering in a state as a cycle', () => {
     const idle = problem(2, [[0, 'A', 1]], 1, {});
     expect(findLasso(idle)).toEqual({
       holds: false,
@@ -66,7 +69,7 @@ describe('findLasso', () => {
     });
   });
 
-  it('takes a step that changes nothing for no step', () => {
+  it('does not count a stuttering step as a step of an action', () => {
     expect(
       findLasso(
         problem(
@@ -82,8 +85,8 @@ describe('findLasso', () => {
     ).toBe(false);
   });
 
-  it('goes round, where weak fairness lets it and strong fairness does not', () => {
-    // A leads to the goal from 1, and not from 0, which B comes back to.
+  it('finds a cycle that weak fairness allows and strong fairness does not', () => {
+    // A leads to the goal from 1 but not from 0, to which B keeps returning.
     const steps: readonly Triple[] = [
       [0, 'B', 1],
       [1, 'B', 0],
@@ -96,8 +99,8 @@ describe('findLasso', () => {
     expect(findLasso(problem(3, steps, 2, { weak: ['B'], strong: ['A'] })).holds).toBe(true);
   });
 
-  it('leaves out states that enable what a component cannot do, and looks at the rest anew', () => {
-    // 1 and 2 go round without A; 0 is joined to them and enables it.
+  it('removes the states that enable an untaken strongly fair action, and decomposes the rest again', () => {
+    // 1 and 2 form a cycle without A. 0 is in the same SCC, and enables A.
     const steps: readonly Triple[] = [
       [0, 'B', 1],
       [1, 'B', 2],
@@ -111,7 +114,7 @@ describe('findLasso', () => {
     expect(verdict.lasso.cycle).toHaveLength(2);
   });
 
-  it('counts a step for every action that joins the same two states', () => {
+  it('counts a step for every action that connects the same two states', () => {
     const steps: readonly Triple[] = [
       [0, 'A', 1],
       [0, 'B', 1],
@@ -131,7 +134,7 @@ describe('findLasso', () => {
     expect([allowed(0), allowed(1)]).toEqual([false, false]);
   });
 
-  it('lets a forbidden step enable its action: nothing fair is left, and anything holds', () => {
+  it('treats an action with forbidden steps as enabled, which can make a claim hold vacuously', () => {
     const graph = graphOf(2, [0], [[0, 'A', 1]]);
     const goal = { type: 'eventually', holds: () => false } as const;
     const fairness = [weakFairness(graph, 'A', is('A'))];
@@ -142,18 +145,18 @@ describe('findLasso', () => {
     expect(findLasso({ graph, fairness, goal })).toMatchObject({ holds: false, states: 2 });
   });
 
-  it('is not fair by a step that it may not take', () => {
-    // Round by B; the other way round by A, which is enabled everywhere and forbidden.
+  it('does not satisfy fairness with a forbidden step', () => {
+    // B cycles in one direction. A cycles in the other, and is always enabled but forbidden.
     const ring: readonly Triple[] = [0, 1, 2].flatMap((x): Triple[] => [
       [x, 'B', (x + 1) % 3],
       [x, 'A', (x + 2) % 3],
     ]);
-    const round = problem(3, ring, -1, { weak: ['A'] });
-    expect(findLasso(round).holds).toBe(false);
-    expect(findLasso({ ...round, allowed: never(round.graph, is('A')) }).holds).toBe(true);
+    const cyclic = problem(3, ring, -1, { weak: ['A'] });
+    expect(findLasso(cyclic).holds).toBe(false);
+    expect(findLasso({ ...cyclic, allowed: never(cyclic.graph, is('A')) }).holds).toBe(true);
   });
 
-  it('owes P ~> Q only after P', () => {
+  it('requires the Q of P ~> Q only after P', () => {
     const graph = graphOf(
       4,
       [0],
@@ -163,19 +166,19 @@ describe('findLasso', () => {
         [2, 'A', 3],
       ],
     );
-    const owing = (goal: number): LivenessProblem => ({
+    const leadsTo = (goal: number): LivenessProblem => ({
       graph,
       fairness: [],
       goal: { type: 'leadsTo', from: (state) => state === 2, to: (state) => state === goal },
     });
-    const verdict = findLasso(owing(3));
+    const verdict = findLasso(leadsTo(3));
     if (verdict.holds) throw new Error('no lasso');
     expect(unroll(graph, verdict.lasso)).toMatchObject({ states: [0, 1, 2], backTo: 2, stutters: true });
-    expect(findLasso(owing(2)).holds).toBe(true);
-    expect(findLasso({ ...owing(3), fairness: [weakFairness(graph, 'A', is('A'))] }).holds).toBe(true);
+    expect(findLasso(leadsTo(2)).holds).toBe(true);
+    expect(findLasso({ ...leadsTo(3), fairness: [weakFairness(graph, 'A', is('A'))] }).holds).toBe(true);
   });
 
-  it('is no deeper on a long path than on a short one', () => {
+  it('does not overflow the stack on a long path', () => {
     const length = 50_000;
     const line: Triple[] = Array.from({ length }, (_, i) => [i, 'A', i + 1]);
     const ring = problem(length + 2, [...line, [length, 'A', 0], [length, 'B', length + 1]], length + 1, {
@@ -189,7 +192,7 @@ describe('findLasso', () => {
 });
 
 describe('unroll', () => {
-  it('writes a cycle with the step that closes it', () => {
+  it('includes the step that closes the cycle', () => {
     const graph = graphOf(
       3,
       [0],

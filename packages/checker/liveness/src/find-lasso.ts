@@ -1,21 +1,22 @@
 import { temporalChecker } from './check-temporal.js';
-import type { Lasso, LivenessProblem } from './liveness-problem.js';
-import { reach } from './reach.js';
+import type { Lasso } from './lasso.js';
+import type { LivenessProblem } from './problem.js';
+import { exploreProduct } from './product-graph.js';
 import type { GraphAtoms, Temporal } from './temporal-formula.js';
 
-/** Whether every fair behaviour does what it should, or one that does not. */
+/** Whether every fair behaviour satisfies the goal and, if not, a counterexample. */
 export type LivenessVerdict = {
-  /** How many states behaviours can be in. */
+  /** The number of reachable states. */
   readonly states: number;
-  /** In how many of them they can be with the goal owed and not reached. */
+  /** The number of states that a behaviour can reach while the goal is pending. */
   readonly avoiding: number;
 } & ({ readonly holds: true } | { readonly holds: false; readonly lasso: Lasso });
 
 /**
- * Searches a finite graph for a fair behaviour that never does what it should. Time and memory grow linearly with
- * states and steps, times the number of constraints; strong ones can ask for that many rounds.
+ * Searches a finite graph for a fair behaviour that violates the goal. Time and memory are linear in the states and
+ * steps, times the number of fairness conditions. Strong fairness can take one round for each condition.
  *
- * @returns that all do, or a lasso whose prefix is as short as any has; the same one each time
+ * @returns a verdict that the goal holds, or a lasso with a shortest prefix. The result is deterministic.
  */
 export function findLasso(problem: LivenessProblem): LivenessVerdict {
   const { graph, fairness, allowed, goal } = problem;
@@ -30,7 +31,7 @@ export function findLasso(problem: LivenessProblem): LivenessVerdict {
     enabled: (atom, state) => fairness[atom]?.enabled(state) === true,
   };
   const done: Temporal = { type: 'eventually', of: { type: 'state', atom: reached } };
-  const owed: Temporal = { type: 'not', of: { type: 'state', atom: from } };
+  const notTriggered: Temporal = { type: 'not', of: { type: 'state', atom: from } };
   const verdict = temporalChecker(
     graph,
     atoms,
@@ -39,20 +40,20 @@ export function findLasso(problem: LivenessProblem): LivenessVerdict {
       ...(allowed === undefined ? [] : [always({ type: 'step', atom: stepAllowed })]),
       ...fairness.map(({ kind }, atom): Temporal => ({ type: 'fair', kind, atom })),
     ],
-    property: goal.type === 'eventually' ? done : always({ type: 'or', items: [owed, done] }),
+    property: goal.type === 'eventually' ? done : always({ type: 'or', items: [notTriggered, done] }),
     shortest: 'prefix',
   });
-  const figures = { states: countReachable(problem), avoiding: verdict.suspects };
-  return verdict.holds ? { ...figures, holds: true } : { ...figures, holds: false, lasso: verdict.lasso };
+  const counts = { states: countReachable(problem), avoiding: verdict.suspects };
+  return verdict.holds ? { ...counts, holds: true } : { ...counts, holds: false, lasso: verdict.lasso };
 }
 
 function always(of: Temporal): Temporal {
   return { type: 'always', of };
 }
 
-/** How many states behaviours of allowed steps can be in, whatever the goal. */
+/** The number of states that are reachable by allowed steps. */
 function countReachable({ graph, allowed = () => true }: Pick<LivenessProblem, 'graph' | 'allowed'>): number {
-  const any = { ofSteps: false, holds: () => true };
-  const stay = { ofSteps: true, holds: (_: number, step: number) => step < 0 || allowed(step) };
-  return reach(graph, [{ stay, moves: [] }], 1, any).within(0).length;
+  const any = { isAction: false, holds: () => true };
+  const invariant = { isAction: true, holds: (_: number, step: number) => step < 0 || allowed(step) };
+  return exploreProduct(graph, [{ invariant, transitions: [] }], 1, any).statesIn(0).length;
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { graphOf } from '../test/graphs.js';
+import { strongFairness, weakFairness } from './fairness.js';
 import { isFairLasso } from './is-fair-lasso.js';
-import { type LivenessProblem, strongFairness, weakFairness } from './liveness-problem.js';
+import type { LivenessProblem } from './problem.js';
 
-// Steps 0 to 4: A to the cycle of 1 and 2; from 2, C leads out, and D changes nothing.
+// Steps 0 to 4: A leads to the cycle of 1 and 2. From 2, C leaves the cycle and D stutters.
 const graph = graphOf(
   4,
   [0],
@@ -22,26 +23,26 @@ const problem: LivenessProblem = {
   fairness: [weakFairness(graph, 'B', ({ action }) => action === 'B')],
   goal: { type: 'eventually', holds: (state) => state === 3 },
 };
-const is = (wanted: string) => (label: { readonly action: string }) => label.action === wanted;
+const is = (action: string) => (label: { readonly action: string }) => label.action === action;
 
 describe('isFairLasso', () => {
   it.each([
     ['a cycle', problem, lasso],
-    ['one that starts later', problem, { start: 0, prefix: [toRing, there], cycle: [back, there] }],
-    ['a step on it that changes nothing', problem, { ...lasso, cycle: [there, idle, back] }],
+    ['a cycle that starts later', problem, { start: 0, prefix: [toRing, there], cycle: [back, there] }],
+    ['a stuttering step in the cycle', problem, { ...lasso, cycle: [there, idle, back] }],
     [
-      'that step, though it is forbidden',
+      'a forbidden stuttering step',
       { ...problem, allowed: (step: number) => step !== idle },
       { ...lasso, cycle: [there, idle, back] },
     ],
-    ['staying where nothing fair is enabled', { ...problem, fairness: [] }, { ...lasso, cycle: [] }],
+    ['stuttering without fairness', { ...problem, fairness: [] }, { ...lasso, cycle: [] }],
     [
-      'weak fairness of what is disabled on the way',
+      'weak fairness of an action that is sometimes disabled',
       { ...problem, fairness: [weakFairness(graph, 'C', is('C'))] },
       lasso,
     ],
     [
-      'a debt on the cycle',
+      'a P without Q in the cycle',
       {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 2, to: (s: number) => s === 3 } as const,
@@ -49,7 +50,7 @@ describe('isFairLasso', () => {
       lasso,
     ],
     [
-      'a debt after one that is paid',
+      'repeated P without Q',
       { ...problem, goal: { type: 'leadsTo', from: (s: number) => s < 2, to: () => false } as const },
       lasso,
     ],
@@ -59,29 +60,33 @@ describe('isFairLasso', () => {
 
   it.each([
     ['a start that is not initial', problem, { start: 1, prefix: [], cycle: [there, back] }],
-    ['a step from elsewhere', problem, { start: 0, prefix: [there], cycle: [back, there] }],
+    ['a step from a different state', problem, { start: 0, prefix: [there], cycle: [back, there] }],
     ['a cycle that is not closed', problem, { ...lasso, cycle: [there] }],
-    ['no such step', problem, { ...lasso, cycle: [there, 99] }],
+    ['a step that does not exist', problem, { ...lasso, cycle: [there, 99] }],
     ['a forbidden step', { ...problem, allowed: (step: number) => step !== back }, lasso],
     [
       'reaching the goal',
       { ...problem, goal: { type: 'eventually', holds: (s: number) => s === 0 } as const },
       lasso,
     ],
-    ['staying where something weakly fair is enabled', problem, { ...lasso, cycle: [] }],
-    ['a step that changes nothing for one', problem, { ...lasso, prefix: [toRing, there], cycle: [idle] }],
+    ['stuttering while a weakly fair action is enabled', problem, { ...lasso, cycle: [] }],
     [
-      'strong fairness of what is enabled on the way',
+      'a stuttering step in place of a fair one',
+      problem,
+      { ...lasso, prefix: [toRing, there], cycle: [idle] },
+    ],
+    [
+      'strong fairness of an action that is sometimes enabled',
       { ...problem, fairness: [strongFairness(graph, 'C', is('C'))] },
       lasso,
     ],
     [
-      'a debt that there is not',
+      'a P that never holds',
       { ...problem, goal: { type: 'leadsTo', from: (s: number) => s === 3, to: () => false } as const },
       lasso,
     ],
     [
-      'a debt that is paid',
+      'a P that Q follows',
       {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 0, to: (s: number) => s === 1 } as const,
@@ -89,7 +94,7 @@ describe('isFairLasso', () => {
       { start: 0, prefix: [toRing, there], cycle: [back, there] },
     ],
     [
-      'a debt that is paid each time round',
+      'a P that Q follows on every pass through the cycle',
       {
         ...problem,
         goal: { type: 'leadsTo', from: (s: number) => s === 1, to: (s: number) => s === 2 } as const,
@@ -97,7 +102,7 @@ describe('isFairLasso', () => {
       lasso,
     ],
     [
-      'one paid before the cycle',
+      'a P that Q follows before the cycle',
       {
         ...problem,
         fairness: [],
@@ -109,7 +114,7 @@ describe('isFairLasso', () => {
     expect(isFairLasso(claim, candidate)).toBe(false);
   });
 
-  it('goes by the steps of the graph, not by how the constraint was made', () => {
+  it('uses the predicates of a hand-written fairness condition', () => {
     const never = { name: 'X', kind: 'weak', enabled: () => true, isStep: () => false } as const;
     expect(isFairLasso({ ...problem, fairness: [never] }, lasso)).toBe(false);
     expect(

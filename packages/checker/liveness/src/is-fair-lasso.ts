@@ -1,9 +1,11 @@
 import type { StateGraph } from '@synod/spec';
-import type { Fairness, Lasso, LivenessProblem } from './liveness-problem.js';
+import type { Fairness } from './fairness.js';
+import type { Lasso } from './lasso.js';
+import type { LivenessProblem } from './problem.js';
 
 /**
- * Whether a lasso is a fair behaviour of a problem's graph that never does what it should: checked by the definitions
- * alone, without anything that the search is made of.
+ * Whether a lasso is a fair behaviour of the graph that violates the goal. It is checked directly from the definitions,
+ * and shares no code with the search.
  */
 export function isFairLasso(problem: LivenessProblem, lasso: Lasso): boolean {
   const { graph, fairness, allowed = () => true } = problem;
@@ -16,31 +18,31 @@ export function isFairLasso(problem: LivenessProblem, lasso: Lasso): boolean {
       return false;
     if (states[i + 1] !== from && !allowed(step)) return false;
   }
-  // Those that the behaviour is in again and again, and comes back to.
-  const around = states.slice(lasso.prefix.length);
-  if (around.at(-1) !== around[0]) return false;
+  // The states of the cycle, with the first repeated at the end.
+  const cycle = states.slice(lasso.prefix.length);
+  if (cycle.at(-1) !== cycle[0]) return false;
   return (
     neverReaches(problem, states, lasso.prefix.length) &&
-    fairness.every((constraint) => isFair(graph, constraint, around))
+    fairness.every((constraint) => isFair(graph, constraint, cycle))
   );
 }
 
-/** Whether the goal is not reached on a behaviour's states, of which those from `knot` on come again and again. */
-function neverReaches({ goal }: LivenessProblem, states: readonly number[], knot: number): boolean {
+/** Whether a behaviour violates the goal. Its states from `cycleStart` on repeat forever. */
+function neverReaches({ goal }: LivenessProblem, states: readonly number[], cycleStart: number): boolean {
   if (goal.type === 'eventually') return !states.some(goal.holds);
-  if (states.slice(knot).some(goal.to)) return false;
-  // After the last state that pays all debts, a new one is made.
+  if (states.slice(cycleStart).some(goal.to)) return false;
+  // P must hold again after the last state that satisfies Q.
   return states.slice(states.findLastIndex(goal.to) + 1).some(goal.from);
 }
 
-/** Whether going round these states for ever, the last being the first, or staying in the only one, is fair. */
-function isFair(graph: StateGraph, { kind, enabled, isStep }: Fairness, around: readonly number[]): boolean {
-  const taken = around.slice(1).some((to, i) => joins(graph, around[i] as number, to, isStep));
-  if (kind === 'weak') return taken || !around.every(enabled);
-  return taken || !around.some(enabled);
+/** Whether repeating a cycle is fair. Its last state equals its first, and a single state means stuttering. */
+function isFair(graph: StateGraph, { kind, enabled, isStep }: Fairness, cycle: readonly number[]): boolean {
+  const taken = cycle.slice(1).some((to, i) => connects(graph, cycle[i] as number, to, isStep));
+  if (kind === 'weak') return taken || !cycle.every(enabled);
+  return taken || !cycle.some(enabled);
 }
 
-function joins(graph: StateGraph, from: number, to: number, isStep: (step: number) => boolean): boolean {
+function connects(graph: StateGraph, from: number, to: number, isStep: (step: number) => boolean): boolean {
   if (from === to) return false;
   const between = Array.from(
     { length: (graph.offsets[from + 1] as number) - (graph.offsets[from] as number) },

@@ -1,29 +1,29 @@
-import type { Steps } from './momentary.js';
+import type { Steps } from './predicates.js';
 
-/** A breadth-first search, as far as it has come. */
+/** The queue and the spanning tree of a breadth-first search. */
 export interface SearchTree {
-  /** Puts a node at the end of the queue; false if it has been there already. */
+  /** Enqueues a node. Returns false if it has been visited. */
   add(node: number, parent: number, step: number): boolean;
-  /** Takes the next node from the queue; -1 if there is none. */
+  /** Dequeues a node, or returns -1 if the queue is empty. */
   next(): number;
   visited(): Int32Array;
   path(node: number): { readonly root: number; readonly steps: readonly number[] };
-  /** Forgets all: another search can use the same memory. */
+  /** Resets the tree, so that another search can reuse its memory. */
   clear(): void;
 }
 
-/** A queue in which each node is once, and the tree of how each was come by. A step of -1 is none. */
-export function searchTree(size: number): SearchTree {
-  // Each one more than it is: memory that is all 0 is not there before it is used.
+/** Creates a search tree for this many nodes. A parent or a step of -1 means none. */
+export function createSearchTree(size: number): SearchTree {
+  // Values are stored plus one, so that the arrays start as zeros, which take no memory until they are touched.
   const parents = new Int32Array(size);
   const arrivals = new Int32Array(size);
-  const known = new Uint8Array(size);
+  const isVisited = new Uint8Array(size);
   const queue = new Int32Array(size);
   let [head, end] = [0, 0];
   return {
     add(node, parent, step) {
-      if (known[node] === 1) return false;
-      known[node] = 1;
+      if (isVisited[node] === 1) return false;
+      isVisited[node] = 1;
       parents[node] = parent + 1;
       arrivals[node] = step + 1;
       queue[end++] = node;
@@ -40,32 +40,32 @@ export function searchTree(size: number): SearchTree {
       return { root, steps: steps.toReversed() };
     },
     clear() {
-      for (let at = 0; at < end; at++) known[queue[at] as number] = 0;
+      for (let i = 0; i < end; i++) isVisited[queue[i] as number] = 0;
       [head, end] = [0, 0];
     },
   };
 }
 
 /**
- * The shortest way from a state to a step that is wanted, over steps that may be taken; at least one step long.
+ * A shortest non-empty path from a state that ends with a target step.
  *
- * @param tree an empty one, for the states of the graph
- * @param wanted is asked about each step that may be taken, with the states that it joins
- * @returns the indices of its steps, or undefined if there is no way
+ * @param tree an empty tree for the states of the graph
+ * @param isTarget is called for each allowed step, with the states that it connects
+ * @returns the indices of its steps, or undefined if there is no such path
  */
-export function shortestWay(
+export function shortestPath(
   graph: Steps,
   tree: SearchTree,
   from: number,
   mayTake: (step: number, from: number) => boolean,
-  wanted: (step: number, to: number, from: number) => boolean,
+  isTarget: (step: number, to: number, from: number) => boolean,
 ): readonly number[] | undefined {
   tree.add(from, -1, -1);
   for (let state = tree.next(); state !== -1; state = tree.next()) {
     for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
       const to = graph.targets[step] as number;
       if (to === state || !mayTake(step, state)) continue;
-      if (wanted(step, to, state)) return [...tree.path(state).steps, step];
+      if (isTarget(step, to, state)) return [...tree.path(state).steps, step];
       tree.add(to, state, step);
     }
   }

@@ -1,63 +1,63 @@
 import { type Label, type Paths, type StateGraph, shortestPaths, splitter } from '@synod/spec';
-import { withinReach } from './always-possible.js';
-import { searchTree, shortestWay } from './search-tree.js';
+import { withinReach } from './dead-ends.js';
+import { createSearchTree, shortestPath } from './search-tree.js';
 
-/** More decisions than this are more than the bits of a number. */
+/** The maximum number of decisions, because a set of decisions is stored in the bits of an integer. */
 export const mostDecisions = 30;
 
 /** An algorithm that should decide one value. */
 export interface ValenceProblem {
   readonly graph: StateGraph;
-  /** The decisions made so far in a state, as bits: `1 << i` for the i-th. */
+  /** The decisions made so far in a state, as a bit set: `1 << i` for the i-th. */
   readonly decided: (state: number) => number;
-  /** How many decisions there are. */
+  /** The number of possible decisions. */
   readonly decisions: number;
-  /** Whether a step is a crash. Valence is a matter of the graph without them. */
+  /** Whether a step is a crash. Valence is computed on the graph without crashes. */
   readonly isCrash?: ((label: Label) => boolean) | undefined;
 }
 
-/** The outcomes that an algorithm has open, and how long. */
+/** The valence of each state, in the sense of Fischer, Lynch and Paterson: the decisions that are still possible. */
 export interface Valence {
-  /** By state, the decisions that can still be made without a further crash, or have been, as bits. */
+  /** For each state, the bit set of the decisions that have been made or are reachable without a further crash. */
   readonly possible: Int32Array;
-  /** The shortest ways to the states that are reached without crashes. */
+  /** Shortest paths to the states that are reachable without crashes. */
   readonly paths: Paths;
-  /** How many states there are without crashes. */
+  /** The number of states that are reachable without crashes. */
   readonly states: number;
-  /** The states with several possible decisions, nearest to the start first. */
+  /** The multivalent states, which have several possible decisions, in breadth-first order. */
   readonly open: readonly number[];
-  /** Of these, the states from which each step that changes something leaves at most one decision. */
+  /** The multivalent states from which every non-stuttering step leaves at most one decision. */
   readonly critical: readonly number[];
-  /** Of these, the states in which a decision has been made: another one may follow. */
+  /** The multivalent states in which a decision has been made, so that a different one may follow. */
   readonly answered: readonly number[];
-  /** A way to an open state, and round from there through open states only. */
+  /** A lasso whose cycle consists of multivalent states, if there is one. */
   readonly loop:
     | { readonly start: number; readonly prefix: readonly number[]; readonly cycle: readonly number[] }
     | undefined;
 }
 
-/** Marks the states of a finite graph with the decisions that are possible from them. Linear in the size of the graph. */
+/** Computes the decisions that are possible from each state of a finite graph, in time linear in its size. */
 export function valenceOf({ graph, decided, decisions, isCrash = () => false }: ValenceProblem): Valence {
   const crashes = Uint8Array.from(graph.labels, (label) => (isCrash(label) ? 1 : 0));
   const allowed = (step: number): boolean => crashes[graph.stepLabels[step] as number] === 0;
   const possible = new Int32Array(graph.size);
   for (let decision = 0; decision < decisions; decision++) {
     const bit = 1 << decision;
-    const within = withinReach({ graph, goal: (state) => (decided(state) & bit) !== 0, allowed });
+    const canReach = withinReach({ graph, goal: (state) => (decided(state) & bit) !== 0, allowed });
     for (let state = 0; state < graph.size; state++) {
-      if (within[state] === 1) possible[state] = (possible[state] as number) | bit;
+      if (canReach[state] === 1) possible[state] = (possible[state] as number) | bit;
     }
   }
   const paths = shortestPaths(withoutCrashes(graph, allowed));
   const isOpen = (state: number): boolean => severalBits(possible[state] as number);
   const open = Array.from(paths.order.filter(isOpen));
   const critical = open.filter((state) => {
-    const targets = changed(graph, state, allowed);
+    const targets = successorsOf(graph, state, allowed);
     return targets.length > 0 && !targets.some(isOpen);
   });
   const answered = open.filter((state) => decided(state) !== 0);
-  const loop = loopThrough(graph, open, isOpen, allowed);
-  const way = loop === undefined ? undefined : { start: paths.start(loop.at), prefix: paths.to(loop.at) };
+  const loop = findMultivalentCycle(graph, open, isOpen, allowed);
+  const stem = loop === undefined ? undefined : { start: paths.start(loop.at), prefix: paths.to(loop.at) };
   return {
     possible,
     paths,
@@ -65,7 +65,7 @@ export function valenceOf({ graph, decided, decisions, isCrash = () => false }: 
     open,
     critical,
     answered,
-    loop: loop === undefined || way === undefined ? undefined : { ...way, cycle: loop.cycle },
+    loop: loop === undefined || stem === undefined ? undefined : { ...stem, cycle: loop.cycle },
   };
 }
 
@@ -73,7 +73,7 @@ function severalBits(bits: number): boolean {
   return (bits & (bits - 1)) !== 0;
 }
 
-/** The same states and steps by the same numbers, where crashes stay in their state. */
+/** The same graph with the same numbering, in which crashes are stuttering steps. */
 function withoutCrashes(graph: StateGraph, allowed: (step: number) => boolean): StateGraph {
   const targets = graph.targets.slice();
   for (let from = 0; from < graph.size; from++) {
@@ -84,8 +84,12 @@ function withoutCrashes(graph: StateGraph, allowed: (step: number) => boolean): 
   return { ...graph, targets };
 }
 
-/** The other states that a state's steps lead to. */
-function changed(graph: StateGraph, state: number, allowed: (step: number) => boolean): readonly number[] {
+/** The successors of a state by allowed, non-stuttering steps. */
+function successorsOf(
+  graph: StateGraph,
+  state: number,
+  allowed: (step: number) => boolean,
+): readonly number[] {
   const found: number[] = [];
   for (let step = graph.offsets[state] as number; step < (graph.offsets[state + 1] as number); step++) {
     const to = graph.targets[step] as number;
@@ -94,8 +98,8 @@ function changed(graph: StateGraph, state: number, allowed: (step: number) => bo
   return found;
 }
 
-/** A cycle of open states, from the one that is nearest to the start. */
-function loopThrough(
+/** A cycle of multivalent states, starting at the one that is closest to an initial state. */
+function findMultivalentCycle(
   graph: StateGraph,
   open: readonly number[],
   isOpen: (state: number) => boolean,
@@ -110,11 +114,11 @@ function loopThrough(
     size[number] = end - first;
     first = end;
   }
-  // A component of one state has no step that changes something and comes back.
+  // An SCC of one state has no non-stuttering cycle.
   const at = open.find((state) => (size[component[state] as number] as number) > 1);
   if (at === undefined) return undefined;
   const mayTake = (step: number): boolean =>
     allowed(step) && component[graph.targets[step] as number] === component[at];
-  const cycle = shortestWay(graph, searchTree(graph.size), at, mayTake, (_, to) => to === at);
+  const cycle = shortestPath(graph, createSearchTree(graph.size), at, mayTake, (_, to) => to === at);
   return cycle === undefined ? undefined : { at, cycle };
 }

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
-import type { Lasso } from '../src/liveness-problem.js';
-import type { Steps } from '../src/momentary.js';
+import type { Lasso } from '../src/lasso.js';
+import type { Steps } from '../src/predicates.js';
 import type { GraphAtoms, Temporal } from '../src/temporal-formula.js';
 import { graphOf, type Triple } from './graphs.js';
 
@@ -13,7 +13,7 @@ const fair = fc.record({
 });
 const not = (of: Temporal): Temporal => ({ type: 'not', of });
 
-/** Formulas of TLA+: `<><<A>>_v` and `[][~A]_v` are the ways to speak of steps. */
+/** Random TLA+ formulas. Steps occur only as `<><<A>>_v` and `[][~A]_v`. */
 const { formula } = fc.letrec<{ formula: Temporal }>((tie) => ({
   formula: fc.oneof(
     { maxDepth: 4, depthSize: 'small' },
@@ -44,20 +44,23 @@ export interface SmallClaim {
   readonly property: Temporal;
 }
 
-/** Claims about at most four states, which print as what they were made of. */
+/** Claims about graphs of at most four states. A failure prints the data that they were built from. */
 export const smallClaims: fc.Arbitrary<SmallClaim> = fc.integer({ min: 1, max: 4 }).chain((size) => {
-  const one = fc.nat({ max: size - 1 });
-  const steps = fc.array(fc.tuple(one, fc.constantFrom('A', 'B', 'C'), one), { minLength: 1, maxLength: 7 });
+  const node = fc.nat({ max: size - 1 });
+  const steps = fc.array(fc.tuple(node, fc.constantFrom('A', 'B', 'C'), node), {
+    minLength: 1,
+    maxLength: 7,
+  });
   const truths = fc.array(fc.array(fc.boolean(), { minLength: size, maxLength: size }), {
     minLength: 3,
     maxLength: 3,
   });
-  const more = fc.array(fc.tuple(fc.nat({ max: 2 }), one));
+  const more = fc.array(fc.tuple(fc.nat({ max: 2 }), node));
   return fc
     .record({
       steps,
       truths,
-      // Enabled where no step is: beyond a CONSTRAINT.
+      // States in which an action is enabled without a step in the graph, as at the boundary of a CONSTRAINT.
       more,
       given: fc.array(fc.oneof(fair, fair, formula), { maxLength: 2 }),
       property: formula,
@@ -99,8 +102,8 @@ function claimOf(
   };
 }
 
-/** Lassos of a graph, those of fewest steps first; a loop may pass a state many times. */
-export function lassos({ initial, offsets, targets }: Steps, most: number): readonly Lasso[] {
+/** The lassos of a graph, shortest first. A cycle may visit a state several times. */
+export function lassos({ initial, offsets, targets }: Steps, maxCount: number): readonly Lasso[] {
   const found: Lasso[] = [];
   const walks = initial.map((start) => ({ start, states: [start], steps: [] as readonly number[] }));
   for (const { start, states, steps } of walks) {
@@ -109,10 +112,10 @@ export function lassos({ initial, offsets, targets }: Steps, most: number): read
     for (const [at, other] of states.slice(0, -1).entries()) {
       if (other === last) found.push({ start, prefix: steps.slice(0, at), cycle: steps.slice(at) });
     }
-    if (found.length > most || steps.length === 9) break;
-    for (let one = offsets[last] as number; one < (offsets[last + 1] as number); one++) {
-      const to = targets[one] as number;
-      if (to !== last) walks.push({ start, states: [...states, to], steps: [...steps, one] });
+    if (found.length > maxCount || steps.length === 9) break;
+    for (let edge = offsets[last] as number; edge < (offsets[last + 1] as number); edge++) {
+      const to = targets[edge] as number;
+      if (to !== last) walks.push({ start, states: [...states, to], steps: [...steps, edge] });
     }
   }
   return found;

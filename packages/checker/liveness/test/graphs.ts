@@ -1,11 +1,12 @@
 import { GraphBuilder, type StateGraph } from '@synod/spec';
 import * as fc from 'fast-check';
-import { type LivenessProblem, never, strongFairness, weakFairness } from '../src/liveness-problem.js';
+import { never, strongFairness, weakFairness } from '../src/fairness.js';
+import type { LivenessProblem } from '../src/problem.js';
 
 /** A step of a small graph: from, label, to. */
 export type Triple = readonly [from: number, label: string, to: number];
 
-/** A graph of states 0, 1, … with one variable, x, that is the state's number. */
+/** A graph with the states 0, 1, … and one variable, x, that is the state's number. */
 export function graphOf(size: number, initial: readonly number[], steps: readonly Triple[]): StateGraph {
   const builder = new GraphBuilder('Small', ['x']);
   for (let state = 0; state < size; state++) builder.state([state]);
@@ -14,10 +15,21 @@ export function graphOf(size: number, initial: readonly number[], steps: readonl
   return builder.build();
 }
 
+/** Builds a graph from steps such as `0 go 1`. State 0 is initial. */
+export function parseGraph(...steps: readonly string[]): StateGraph {
+  const builder = new GraphBuilder('Small', ['at']);
+  builder.initial(builder.state([0]));
+  for (const step of steps) {
+    const [from, action = '', to] = step.split(' ');
+    builder.step(builder.state([Number(from)]), builder.label(action, []), builder.state([Number(to)]));
+  }
+  return builder.build();
+}
+
 const labels = ['A', 'B', 'C'] as const;
 const label = fc.constantFrom(...labels);
 
-/** A problem on at most six states, and what it was made of, which is what a failure prints. */
+/** Problems on at most six states. A failure prints the data that they were built from. */
 export const smallProblems: fc.Arbitrary<LivenessProblem> = fc
   .integer({ min: 1, max: 6 })
   .chain((size) => {

@@ -2,7 +2,7 @@ import { Consensus } from '@synod/consensus';
 import { Paxos } from '@synod/paxos';
 import { explore, instantiate } from '@synod/spec';
 import { parseConfig } from '@synod/tla';
-import { consensusClaim, type LivenessClaim, paxosClaim } from '../src/liveness-claims.js';
+import { consensusClaim, type LivenessClaim, paxosClaim } from '../src/claims.js';
 
 /** Consensus with two values. */
 export function smallConsensus(): LivenessClaim {
@@ -10,7 +10,7 @@ export function smallConsensus(): LivenessClaim {
   return consensusClaim(explore(system));
 }
 
-/** Paxos with three acceptors, any two of which are a quorum, unless it is told otherwise. */
+/** Paxos with three acceptors and majority quorums, unless `text` overrides them. */
 export function smallPaxos(
   text: {
     readonly Value?: string;

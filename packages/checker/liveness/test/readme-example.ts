@@ -1,7 +1,7 @@
 import { findLasso, strongFairness, unroll, weakFairness } from '@synod/liveness';
 import { explore, instantiate, type Specification } from '@synod/spec';
 
-/** A door that is opened and shut for ever, and through which one can go while it is open. */
+/** A door that can be opened and shut forever, and walked through while it is open. */
 const Door: Specification<unknown, { readonly at: string }> = {
   name: 'Door',
   constantNames: [],
@@ -26,13 +26,13 @@ const goal = { type: 'eventually', holds: (state: number) => states[state]?.at =
 const Turn = weakFairness(graph, 'WF_vars(Turn)', ({ action }) => action === 'Turn');
 const Go = strongFairness(graph, 'SF_vars(Go)', ({ action }) => action === 'Go');
 
-/** Weakly fair, it may be shut again each time before anybody goes. Strongly fair, somebody goes. */
-export const weakly: readonly string[] = told([Turn, { ...Go, kind: 'weak' }]);
-export const strongly: readonly string[] = told([Turn, Go]);
+/** With weak fairness the door may always be shut again before `Go` happens. With strong fairness `Go` must happen. */
+export const weakly: readonly string[] = check([Turn, { ...Go, kind: 'weak' }]);
+export const strongly: readonly string[] = check([Turn, Go]);
 
-function told(fairness: readonly (typeof Go)[]): readonly string[] {
+function check(fairness: readonly (typeof Go)[]): readonly string[] {
   const verdict = findLasso({ graph, fairness, goal });
   if (verdict.holds) return ['holds'];
   const { labels, backTo } = unroll(graph, verdict.lasso);
-  return [...labels.map(({ key }) => key), `and again from state ${backTo}`];
+  return [...labels.map(({ key }) => key), `back to state ${backTo}`];
 }

@@ -4,12 +4,12 @@ import { strongly, weakly } from './readme-example.js';
 
 const text = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-test('the example in the README is the one that is tested here', () => {
+test('the README shows the example that is tested here', () => {
   const example = /```ts\n(.*?)```/su.exec(text('../README.md'))?.[1];
   expect(example).toBe(text('readme-example.ts'));
 });
 
-test('it does what the README says', () => {
-  expect(weakly).toEqual(['Turn', 'Turn', 'and again from state 0']);
+test('the example has the results that the README states', () => {
+  expect(weakly).toEqual(['Turn', 'Turn', 'back to state 0']);
   expect(strongly).toEqual(['holds']);
 });

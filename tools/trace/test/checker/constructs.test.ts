@@ -4,41 +4,42 @@ import {
   folder,
   moduleOf,
   type Outcome,
-  writtenOutcomes,
+  recordedOutcomes,
 } from '../../../../packages/checker/compiler/test/constructs.js';
 import { synod } from '../../../../tools/trace/test/synod.js';
 
-/** Models that neither TLC nor synod takes, and what the refusal must name. */
-const refused: Readonly<Record<string, unknown>> = {
+/** The models that both TLC and synod reject, with what the error must mention. */
+const rejected: Readonly<Record<string, unknown>> = {
   Fractions: expect.stringMatching(/`\/` is not supported/),
   Unmoved: expect.stringMatching(/SPECIFICATION|INIT/),
   WhilePlus: expect.stringMatching(/-\+->/),
 };
 
-/** The answer of synod, with the names that TLC's outcome has. */
-async function answerFor(name: string, { generated }: Outcome): Promise<object> {
-  const given = ['explore', `${moduleOf(name)}.tla`, '--cfg', `${name}.cfg`, '--json'];
-  const { status, stdout, stderr } = await synod(given, { cwd: folder });
+/** The result of `synod explore`, with the field names of TLC's outcome. */
+async function resultFor(name: string, { generated }: Outcome): Promise<object> {
+  const args = ['explore', `${moduleOf(name)}.tla`, '--cfg', `${name}.cfg`, '--json'];
+  const { status, stdout, stderr } = await synod(args, { cwd: folder });
   if (status === 2) return { status, refusal: stderr };
-  const said = JSON.parse(stdout);
-  // How often TLC comes to a state may not be known.
+  const report = JSON.parse(stdout);
+  // The generated count may be unknown.
   return {
-    ...said,
+    ...report,
     status,
-    violated: said.name,
-    path: said.path.length,
-    generated: said.generated ?? generated,
+    violated: report.name,
+    path: report.path.length,
+    generated: report.generated ?? generated,
   };
 }
 
 async function expectOutcome(name: string): Promise<void> {
-  const outcome = writtenOutcomes()[name] as Outcome;
+  const outcome = recordedOutcomes()[name] as Outcome;
   const { exitCode, ...rest } = outcome;
-  const refusal = refused[name];
-  const wanted = refusal === undefined ? { status: exitCode === 0 ? 0 : 1, ...rest } : { status: 2, refusal };
-  expect(await answerFor(name, outcome)).toMatchObject(wanted);
+  const rejection = rejected[name];
+  const expected =
+    rejection === undefined ? { status: exitCode === 0 ? 0 : 1, ...rest } : { status: 2, refusal: rejection };
+  expect(await resultFor(name, outcome)).toMatchObject(expected);
 }
 
-describe('synod says what TLC says of', () => {
+describe('synod agrees with TLC on', () => {
   it.each(constructs)('%s', expectOutcome);
 });

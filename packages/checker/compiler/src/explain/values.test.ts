@@ -120,7 +120,7 @@ const values: Readonly<Record<string, readonly (readonly [string, string])[]>> =
     ['Len([a \\in 1..3 |-> a])', '3'],
     ['<<1>> \\in Seq({1}) /\\ <<2>> \\notin Seq({1})', 'TRUE'],
   ],
-  'what TLC adds': [
+  'operators of the TLC module': [
     ['SortSeq(<<3, 1, 2>>, <)', '<<1, 2, 3>>'],
     ['SortSeq(<<3, 1, 2>>, >)', '<<3, 2, 1>>'],
     [

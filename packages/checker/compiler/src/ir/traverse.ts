@@ -30,7 +30,7 @@ interface Children {
 const childCache = new WeakMap<Formula | Plan, Children>();
 
 /** The direct children of a formula or a plan, in field order. */
-function within(node: Formula | Plan): Children {
+function childrenOf(node: Formula | Plan): Children {
   return getOrCompute(childCache, node, () => {
     const found: Children = { formulas: [], plans: [], bound: [] };
     const isUse = 'op' in node && ['local', 'operator', 'call'].includes(node.op);
@@ -52,16 +52,16 @@ function within(node: Formula | Plan): Children {
  * those that it calls.
  */
 export function subformulas(node: Formula | Plan): readonly Formula[] {
-  return within(node).formulas;
+  return childrenOf(node).formulas;
 }
 
 /** The names that a formula itself binds. The parameters of a LET definition precede the definition. */
 export function boundBy(formula: Formula): readonly Name[] {
-  return within(formula).bound;
+  return childrenOf(formula).bound;
 }
 
 export function subplans(plan: Plan): readonly Plan[] {
-  return within(plan).plans;
+  return childrenOf(plan).plans;
 }
 
 export function withSubplans(plan: Plan, change: (child: Plan) => Plan): Plan {

@@ -1,6 +1,6 @@
 import { InputError, parseConfig } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { instantiated, preamble, refused, taken } from '../../test/sany-levels.js';
+import { accepted, instantiated, preamble, rejected } from '../../test/sany-levels.js';
 import { link } from '../resolve/link.js';
 import { loadModules } from '../resolve/load-modules.js';
 import { checkLevels } from './check.js';
@@ -13,11 +13,11 @@ async function check(units: string, cfg = ''): Promise<void> {
 }
 
 describe('level checking agrees with SANY', () => {
-  it.each(taken)('accepts %s', async (units) => {
+  it.each(accepted)('accepts %s', async (units) => {
     await expect(check(units)).resolves.toBeUndefined();
   });
 
-  it.each(refused)('rejects %s', async (units) => {
+  it.each(rejected)('rejects %s', async (units) => {
     const error: unknown = await check(units).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(InputError);
     const { code, place } = error as InputError;

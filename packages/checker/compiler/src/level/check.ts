@@ -63,8 +63,8 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
     getOrCompute(operators, entity, () => {
       const { definition, scope } = entity;
       // A subexpression reference such as `Op(a)!2` binds the enclosing names a second time.
-      const isWritten = scope.module.isBuiltIn !== true && !/.!./.test(definition.name);
-      return signatureOf(definition, () => ({ ...moduleEnvironment(scope), isUserCode: isWritten }));
+      const isUserCode = scope.module.isBuiltIn !== true && !/.!./.test(definition.name);
+      return signatureOf(definition, () => ({ ...moduleEnvironment(scope), isUserCode }));
     });
   const moduleEnvironment = (scope: Scope): LevelEnvironment => ({
     scope,
@@ -86,8 +86,8 @@ export function checkLevels({ scope: root }: Linked, config?: Config): (entity: 
       operator(entity).body();
       const primed = firstPrimedArgument(entity, operator(entity));
       if (primed > 0 && entity.scope.module.recursive.some((item) => item.name === name)) {
-        const what = `\`${name}\` is recursive: its argument ${primed} must not be primed within it`;
-        throw errorAt(span, what, 'tla-level');
+        const description = `\`${name}\` is recursive: its argument ${primed} must not be primed within it`;
+        throw errorAt(span, description, 'tla-level');
       }
     }
     for (const { type, body, span } of scope.statements) {
@@ -116,9 +116,9 @@ function checkSubstitution(
   const { module, span } = context.instance;
   const found = operator.body();
   const maxLevel = isConstantModule(context) ? 2 : standsFor === 'variable' ? 1 : 0;
-  const what = `what stands for the ${standsFor} \`${definition.name}\` of ${module}`;
+  const description = `what stands for the ${standsFor} \`${definition.name}\` of ${module}`;
   const isValue = operator.arities.length === ofInstances;
-  requireLevel(isValue ? found : { ...found, from: constantLevel.from }, span, maxLevel, what);
+  requireLevel(isValue ? found : { ...found, from: constantLevel.from }, span, maxLevel, description);
   const primed = firstPrimedArgument(entity, operator);
   if (primed === 0) return;
   const message = `what stands for \`${definition.name}\` of ${module} must not prime its argument ${primed}`;
@@ -232,11 +232,11 @@ function levelOfLet({ definitions, instances = [], body }: Let, env: LevelEnviro
     checkNoShadowing([name], span, inner);
     checkNoShadowing(namesOf(parameters), span, inner, unit.type === 'definition' ? name : []);
     if (unit.type === 'instance') {
-      const within = bind(inner, namesOf(parameters));
+      const withParameters = bind(inner, namesOf(parameters));
       // An operator may appear here without its arguments.
       const actuals = unit.substitutions.map(({ value }) => value);
       for (const item of actuals)
-        if (item.type !== 'apply' || item.arguments.length > 0) levelOf(item, within);
+        if (item.type !== 'apply' || item.arguments.length > 0) levelOf(item, withParameters);
       inner = bind(inner, [name]);
     } else {
       const isDeclared = env.scope.module.recursive.some(

@@ -44,7 +44,7 @@ export function highest(found: readonly LevelInfo[]): LevelInfo {
 
 /** A level error that names the violated rule and the cause. */
 export function levelError(
-  what: string,
+  description: string,
   place: Place,
   { level, cause }: Omit<LevelInfo, 'from'>,
 ): InputError {
@@ -52,7 +52,7 @@ export function levelError(
     cause === undefined
       ? ''
       : `: \`${truncate(cause.text, 40, '...')}\` in line ${cause.line} of ${cause.file}`;
-  return new InputError('tla-level', `${what}, and this has ${describeLevel(level)}${because}`, place);
+  return new InputError('tla-level', `${description}, and this has ${describeLevel(level)}${because}`, place);
 }
 
 /** Requires an expression to have at most this level, and constrains the parameters that it depends on. */
@@ -60,10 +60,10 @@ export function requireLevel(
   found: LevelInfo,
   span: Span,
   level: Level,
-  what: string,
+  description: string,
   requirement: string = `${describeLevel(level)} at most`,
 ): LevelInfo {
-  if (found.level > level) throw levelError(`${what} must be ${requirement}`, placeOf(span), found);
+  if (found.level > level) throw levelError(`${description} must be ${requirement}`, placeOf(span), found);
   for (const parameter of found.from) parameter.maxLevel = Math.min(parameter.maxLevel, level) as Level;
   return found;
 }
@@ -73,9 +73,9 @@ function checkArgument(
   found: LevelInfo,
   { maxLevel, excludesActions }: ParameterConstraint,
   span: Span,
-  what: string,
+  description: string,
 ): void {
-  requireLevel(found, span, excludesActions && found.level === 2 ? 1 : maxLevel, what);
+  requireLevel(found, span, excludesActions && found.level === 2 ? 1 : maxLevel, description);
   if (excludesActions) for (const parameter of found.from) parameter.excludesActions = true;
 }
 
@@ -83,10 +83,10 @@ function checkArgument(
  * Rejects a mix of temporal formulas and actions. An action may occur in a temporal formula only as `[][A]_v` or
  * `<><<A>>_v`.
  */
-export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, what: string): void {
+export function rejectActionInTemporal(items: readonly LevelInfo[], span: Span, description: string): void {
   const isTemporal = items.some(({ level }) => level === 3);
   const action = items.find(({ level }) => level === 2);
-  if (isTemporal && action !== undefined) throw levelError(what, placeOf(span), action);
+  if (isTemporal && action !== undefined) throw levelError(description, placeOf(span), action);
   for (const parameter of items.flatMap(({ from }) => [...from])) {
     if (isTemporal) parameter.excludesActions = true;
     if (action !== undefined) parameter.maxLevel = Math.min(parameter.maxLevel, 2) as Level;
@@ -143,8 +143,10 @@ export function builtinOperator(
           const constants = operand.arities.map(() => constantLevel);
           return operand.apply(constants, span);
         }
-        const what = isUnary ? `what \`${name}\` is applied to` : `argument ${index + 1} of \`${name}\``;
-        return requireLevel(operand, span, maxLevel, what, requirement);
+        const description = isUnary
+          ? `what \`${name}\` is applied to`
+          : `argument ${index + 1} of \`${name}\``;
+        return requireLevel(operand, span, maxLevel, description, requirement);
       });
       const itself = { ...constantLevel, level: minLevel, cause: span };
       return name === 'ENABLED' ? itself : highest([...found, itself]);
@@ -224,8 +226,10 @@ export function maxLevelOfPart(part: Expression, expression: Expression): readon
   const { type } = expression;
   const step = type === 'opaque' ? expression.fairness : expression;
   if (step !== undefined && 'subscript' in step) {
-    const what = type === 'opaque' ? 'a fairness condition' : 'a step';
-    return part === step.subscript ? [1, `the subscript of ${what}`] : [2, `the action of ${what}`];
+    const description = type === 'opaque' ? 'a fairness condition' : 'a step';
+    return part === step.subscript
+      ? [1, `the subscript of ${description}`]
+      : [2, `the action of ${description}`];
   }
   const binds = 'bounds' in expression || 'bound' in expression;
   if (binds && part !== expression.body) return [2, 'the set of a bound variable'];
@@ -259,17 +263,17 @@ export function checkTemporal(
   { name, arguments: actuals, span }: Application,
   operands: readonly LevelInfo[],
 ): void {
-  const what =
+  const description =
     { '[]': '`[]` takes of actions `[A]_v` only', '<>': '`<>` takes of actions `<<A>>_v` only' }[name] ??
     `\`${name}\` takes no action`;
   const form = { '[]': 'box', '<>': 'angle' }[name];
   operands.forEach((operand, index) => {
     if (actuals[index]?.type !== form)
-      rejectActionInTemporal([operand, { ...constantLevel, level: 3 }], span, what);
+      rejectActionInTemporal([operand, { ...constantLevel, level: 3 }], span, description);
   });
 }
 
 export function checkJunction(operator: string, items: readonly LevelInfo[], span: Span): void {
-  const what = `what \`${operator}\` joins with a temporal formula must be ${describeLevel(1)} or temporal itself`;
-  rejectActionInTemporal(items, span, what);
+  const description = `what \`${operator}\` joins with a temporal formula must be ${describeLevel(1)} or temporal itself`;
+  rejectActionInTemporal(items, span, description);
 }

@@ -121,7 +121,7 @@ export type SplitChecks = (add: AddCheck, each: AddElementChecks) => void;
 interface Site {
   /** Maps a masked state to a row of `verified`. */
   readonly table: MemoTable;
-  readonly tests: (StateFunction<boolean> | undefined)[];
+  readonly predicates: (StateFunction<boolean> | undefined)[];
   /** The bit set of the elements that have a predicate here. */
   readonly relevant: Int32Array;
   /** For each masked state, the bit set of the elements whose predicate is known to hold. */
@@ -164,7 +164,7 @@ function memoizePerElement(
       const known = sites.get(siteId);
       if (known !== undefined) memoizer.addReads(known.table, reads);
       const site = known ?? newSite(memoizer.createTable(reads), count);
-      site.tests[index] = test;
+      site.predicates[index] = test;
       site.relevant[index >> 5] = (site.relevant[index >> 5] as number) | (1 << (index & 31));
       sites.set(siteId, site);
       list = [...sites.values()];
@@ -179,7 +179,7 @@ function memoizePerElement(
         pending &= pending - 1
       ) {
         const bit = 31 - Math.clz32(pending & -pending);
-        const test = site.tests[word * 32 + bit] as StateFunction<boolean>;
+        const test = site.predicates[word * 32 + bit] as StateFunction<boolean>;
         if (!isTrue(test, memoizer.masked(site.table, states, at), 0)) return false;
         site.verified[row + word] = (site.verified[row + word] as number) | (1 << bit);
       }
@@ -195,7 +195,7 @@ function memoizePerElement(
 }
 
 function newSite(table: MemoTable, count: number): Site {
-  return { table, tests: [], relevant: new Int32Array(count), verified: new Int32Array(count << 4) };
+  return { table, predicates: [], relevant: new Int32Array(count), verified: new Int32Array(count << 4) };
 }
 
 /** The row of `verified` for a state. Row 0 is a scratch row, used once the table is disabled. */

@@ -19,20 +19,24 @@ const bodyOf = ({ units: [unit] }: Module): Expression => (unit as Definition).b
 describe('column alignment of bulleted lists', () => {
   // The expected meanings are those of TLC 2.18.
   it.each([
-    ['a tab leads to the next column of 8', ['Low  == /\\ a', '\t/\\ b => c', '\t/\\ d'], 'and(a =>(b c) d)'],
-    ['from wherever it stands', ['D == \t/\\ a', '   \t/\\ b', ' \t \t /\\ c'], 'and(a and(b c))'],
+    ['has tab stops every 8 columns', ['Low  == /\\ a', '\t/\\ b => c', '\t/\\ d'], 'and(a =>(b c) d)'],
     [
-      'behind text, and within comments',
+      'advances to a tab stop from any column',
+      ['D == \t/\\ a', '   \t/\\ b', ' \t \t /\\ c'],
+      'and(a and(b c))',
+    ],
+    [
+      'counts tabs after text and inside comments',
       ['D == (*\t*)\t/\\ a', '\t\t/\\ b => c', '\t\t/\\ d'],
       'and(a =>(b c) d)',
     ],
     [
-      'and within strings',
+      'counts tabs inside strings',
       ['D == "\t" = a \\/ /\\ b', '\t\t /\\ c => d', '\t\t /\\ e'],
       'or(=("\t" a) and(b =>(c d) e))',
     ],
     [
-      'two halves of a character are two',
+      'counts a surrogate pair as two columns',
       ['D == "\u{1d54f}" \\/ /\\ a', '             /\\ b => c'],
       'or("\u{1d54f}" and(a =>(b c)))',
     ],

@@ -434,9 +434,9 @@ function peelFirstElement(
   );
   const listed = (elements: readonly Formula[]): Formula => ({ op: 'set', elements, span });
   const rest = { ...bound, set: builtin('\\', [set, listed([first])], span) };
-  const left = substitute({ ...formula, bounds: [rest], body: inner }, new Map(), lowering);
-  remainders.add(left);
-  const items = [substitute(inner, new Map(values), lowering), left];
+  const remainder = substitute({ ...formula, bounds: [rest], body: inner }, new Map(), lowering);
+  remainders.add(remainder);
+  const items = [substitute(inner, new Map(values), lowering), remainder];
   const none = { condition: builtin('=', [set, listed([])], span), value: constant(true, span) };
   const other: Formula = { op: 'let', definitions: [definition], body: { op: 'and', items, span }, span };
   return { op: 'case', arms: [none], other, span };

@@ -126,9 +126,11 @@ function printLet({ definitions, body }: Formula<'let'>, names: PrintScope): str
     .filter((definition) => names.lowering.facts.isRecursive(definition))
     .map((definition) => head(definition, inner, placeholders(definition.parameters.length)));
   const texts = definitions.map((definition) => {
-    const within = withNames(definition.parameters, inner);
-    const parameters = definition.parameters.map((local) => head(local, within, placeholders(local.arity)));
-    return `${head(definition, inner, parameters)} == ${print(definition.body, within)}`;
+    const withParameters = withNames(definition.parameters, inner);
+    const parameters = definition.parameters.map((local) =>
+      head(local, withParameters, placeholders(local.arity)),
+    );
+    return `${head(definition, inner, parameters)} == ${print(definition.body, withParameters)}`;
   });
   const first = recursive.length === 0 ? '' : `RECURSIVE ${recursive.join(', ')} `;
   return `(LET ${first}${texts.join(' ')} IN ${print(body, inner)})`;

@@ -122,12 +122,12 @@ function splitActions(modules: Modules, root: string, names: SpecificationNames,
   const { init, next } = initAndNext(names, linked, printScope);
   const isNamed = next.op === 'call' && next.arguments.length === 0;
   const nextName = isNamed ? next.definition.action : undefined;
-  const within = isNamed ? next.definition.body : next;
+  const nextBody = isNamed ? next.definition.body : next;
   const actions = new Map<string, readonly string[]>();
-  for (const { action, call: use } of actionPaths(within, lowering, new Set()))
+  for (const { action, call: use } of actionPaths(nextBody, lowering, new Set()))
     getOrCompute(actions, action, () => use.definition.parameters.map(({ name }) => name));
   if (nextName !== undefined) actions.set(nextName, []);
-  return { linked, printScope, init, next, nextName, within, actions };
+  return { linked, printScope, init, next, nextName, within: nextBody, actions };
 }
 
 /**
@@ -191,9 +191,9 @@ function occurrenceOf({ call, rebuild }: ActionPath, names: PrintScope): Occurre
   const next = rebuild(localUse(local, call.span));
   let printedArguments: readonly string[] = [];
   const step = (condition: string | undefined): string => {
-    const write = (around: PrintScope): string => {
-      const text = print(call, around);
-      printedArguments = call.arguments.map((argument) => print(argument, around));
+    const write = (scope: PrintScope): string => {
+      const text = print(call, scope);
+      printedArguments = call.arguments.map((argument) => print(argument, scope));
       if (condition === undefined) return text;
       // A primed argument has a value only after the action has been evaluated.
       const isPrimed = printedArguments.some((argument) => argument.includes("'"));
@@ -243,8 +243,8 @@ function actionPaths(next: Formula, lowering: Lowering, seen?: Set<Definition>):
   const { facts } = lowering;
   const paths: ActionPath[] = [];
   const visit = (formula: Formula, entered: readonly Definition[], rebuild: ActionPath['rebuild']): void => {
-    for (const [part, around] of actionParts(formula, facts, entered.length === 0)) {
-      visit(part, entered, (step) => rebuild(around(step)));
+    for (const [part, rebuildParent] of actionParts(formula, facts, entered.length === 0)) {
+      visit(part, entered, (step) => rebuild(rebuildParent(step)));
     }
     if (formula.op !== 'call' || entered.includes(formula.definition) || !isAction(formula, facts)) return;
     const { definition, arguments: operands } = formula;

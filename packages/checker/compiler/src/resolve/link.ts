@@ -207,17 +207,17 @@ function addInstance(scope: Scope, instance: Instance, locals: readonly Paramete
  * the outer scope.
  */
 function instanceContext(
-  around: Scope,
+  outerScope: Scope,
   instance: Instance,
   parameters: readonly Parameter[],
 ): InstanceContext {
   const { name: instanceName, module, span, substitutions } = instance;
-  const outer = around.context;
+  const outer = outerScope.context;
   const path = instanceName === undefined ? outer.path : `${outer.path}${sourceName(instanceName)}!`;
   return {
     ...outer,
     instance,
-    around,
+    around: outerScope,
     scopes: new Map(),
     // These names cannot be written in TLA+, so nothing in the module can shadow them.
     formals: [...outer.formals, ...parameters.map(({ name, arity }) => ({ name: path + name, arity }))],
@@ -227,7 +227,7 @@ function instanceContext(
       const written = substitutions.find((item) => item.name === name)?.value;
       if (
         written === undefined &&
-        !around.names.has(name) &&
+        !outerScope.names.has(name) &&
         !parameters.some((item) => item.name === name)
       ) {
         throw unknownName(name, span, `, but it is a ${kind} of ${module}: add it to WITH`);
@@ -240,11 +240,11 @@ function instanceContext(
       }
       const definition = newDefinition(name, operator.body, operator.parameters);
       const isFixed = ![...namesIn(value)].some((used) => {
-        const entity = around.names.get(used);
+        const entity = outerScope.names.get(used);
         const isLifted = entity !== undefined && 'ofInstances' in entity && entity.ofInstances > 0;
         return isLifted || parameters.some((item) => item.name === used);
       });
-      const entity = liftDefinition(definition, around, isFixed ? [] : [...outer.formals, ...parameters]);
+      const entity = liftDefinition(definition, outerScope, isFixed ? [] : [...outer.formals, ...parameters]);
       const type = isFixed && arity === 0 ? 'substituted' : 'definition';
       return { ...entity, type, standsFor: kind };
     },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { moduleText, others, preamble, refusedLines } from '../../test/hidden-names.js';
+import { moduleText, others, preamble, rejectedLines } from '../../test/shadowing.js';
 import { checkLevels } from '../level/check.js';
 import { link } from './link.js';
 import { loadModules } from './load-modules.js';
@@ -17,7 +17,7 @@ async function check(lines: readonly string[]): Promise<void> {
 }
 
 it('rejects exactly the shadowing that SANY rejects', async () => {
-  const rejected = new Set(refusedLines.map((line) => texts[line - 1] as string));
+  const rejected = new Set(rejectedLines.map((line) => texts[line - 1] as string));
   for (const line of rejected) {
     const error: unknown = await check([line]).catch((reason: unknown) => reason);
     expect({ line, error }).toMatchObject({

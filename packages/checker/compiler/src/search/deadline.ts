@@ -11,10 +11,10 @@ export interface TimeLimit {
 }
 
 /** Runs a function under a time limit. Returns undefined if it was interrupted. */
-export type InTime = <T>(act: () => T) => { readonly value: T } | undefined;
+export type InTime = <T>(work: () => T) => { readonly value: T } | undefined;
 
 let script: Script | undefined;
-let context: (Context & { act?: (() => unknown) | undefined }) | undefined;
+let context: (Context & { work?: (() => unknown) | undefined }) | undefined;
 
 /**
  * Returns a function that runs work until a deadline. Evaluating one formula may take minutes, and polling a clock
@@ -23,23 +23,24 @@ let context: (Context & { act?: (() => unknown) | undefined }) | undefined;
  * checked only before the work starts.
  */
 export function inTime({ deadline = Number.POSITIVE_INFINITY, onInterrupt }: TimeLimit): InTime {
-  if (deadline === Number.POSITIVE_INFINITY && onInterrupt === undefined) return (act) => ({ value: act() });
-  return (act) => {
+  if (deadline === Number.POSITIVE_INFINITY && onInterrupt === undefined)
+    return (work) => ({ value: work() });
+  return (work) => {
     const remainingMs = deadline - performance.now();
     if (remainingMs <= 0) return undefined;
     const vm = nodeProcess?.getBuiltinModule('node:vm');
-    if (vm === undefined) return { value: act() };
+    if (vm === undefined) return { value: work() };
     script ??= new vm.Script('act()');
     context ??= vm.createContext({});
-    const outer = context.act;
-    context.act = act;
+    const outer = context.work;
+    context.work = work;
     try {
       const value = script.runInContext(context, {
         breakOnSigint: onInterrupt !== undefined,
         displayErrors: false,
         // A timer cannot be longer than this.
         ...(remainingMs < 2 ** 31 ? { timeout: Math.ceil(remainingMs) } : {}),
-      }) as ReturnType<typeof act>;
+      }) as ReturnType<typeof work>;
       return { value };
     } catch (error) {
       // The error may come from the other context, so `instanceof Error` does not work.
@@ -48,7 +49,7 @@ export function inTime({ deadline = Number.POSITIVE_INFINITY, onInterrupt }: Tim
       else if (code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
       return undefined;
     } finally {
-      context.act = outer;
+      context.work = outer;
     }
   };
 }

@@ -1,14 +1,14 @@
 import { EvaluationError } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { figures, grid, predicate, toyEngine } from '../../test/toy-engine.js';
+import { counts, grid, predicate, toyEngine } from '../../test/toy-engine.js';
 import { exploreEngine } from './explore.js';
 
 describe('a search stops early', () => {
   const infinite = toyEngine({ start: [[0, 0]], steps: ([x = 0]) => [['Up', [x + 1, 0]]] });
 
   it('at the state limit', async () => {
-    expect(await figures(infinite, { limit: 10 })).toEqual(['limit', 11, 11, 10]);
-    expect(await figures(toyEngine(grid(4)), { limit: 16 })).toEqual(['complete', 16, 25, 7]);
+    expect(await counts(infinite, { limit: 10 })).toEqual(['limit', 11, 11, 10]);
+    expect(await counts(toyEngine(grid(4)), { limit: 16 })).toEqual(['complete', 16, 25, 7]);
   });
 
   it('at the memory limit', async () => {
@@ -18,7 +18,7 @@ describe('a search stops early', () => {
   });
 
   it('on an abort signal, before or during the search', async () => {
-    expect(await figures(infinite, { signal: AbortSignal.abort() })).toEqual(['cancelled', 0, 0, 0]);
+    expect(await counts(infinite, { signal: AbortSignal.abort() })).toEqual(['cancelled', 0, 0, 0]);
     const controller = new AbortController();
     const onProgress = (): void => controller.abort();
     const { ending, distinct } = await exploreEngine(infinite, { signal: controller.signal, onProgress });

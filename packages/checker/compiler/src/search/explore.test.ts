@@ -1,11 +1,11 @@
 import { type Engine, type EngineExploration, exploreEngine as exploreBuilt } from '@synod/compiler';
 import { describe, expect, it } from 'vitest';
-import { figures, grid, predicate, toyEngine, word } from '../../test/toy-engine.js';
+import { counts, grid, predicate, toyEngine, word } from '../../test/toy-engine.js';
 import { exploreEngine } from './explore.js';
 
 describe('exploreEngine', () => {
   it('counts distinct states, generated states and depth as TLC does', async () => {
-    expect(await figures(toyEngine(grid(4)))).toEqual(['complete', 16, 1 + 2 * 4 * 3, 7]);
+    expect(await counts(toyEngine(grid(4)))).toEqual(['complete', 16, 1 + 2 * 4 * 3, 7]);
   });
 
   it('counts duplicate successors and stuttering steps as generated', async () => {
@@ -20,16 +20,16 @@ describe('exploreEngine', () => {
         ['Jump', [1, 0]],
       ],
     });
-    expect(await figures(engine)).toEqual(['complete', 2, 2 + 6, 2]);
+    expect(await counts(engine)).toEqual(['complete', 2, 2 + 6, 2]);
   });
 
   it("counts a successor with the engine's multiplicity", async () => {
     const engine = { ...toyEngine(grid(2)), multiplicity: 3 };
-    expect(await figures(engine)).toEqual(['complete', 4, 15, 3]);
+    expect(await counts(engine)).toEqual(['complete', 4, 15, 3]);
   });
 
   it('finds no states if there is no initial state', async () => {
-    expect(await figures(toyEngine({ start: [], steps: () => [] }))).toEqual(['complete', 0, 0, 1]);
+    expect(await counts(toyEngine({ start: [], steps: () => [] }))).toEqual(['complete', 0, 0, 1]);
   });
 
   it('handles levels that are larger than a segment of the seen set', async () => {
@@ -38,7 +38,7 @@ describe('exploreEngine', () => {
       start: many,
       steps: ([x = 0, y = 0]) => (y < 2 ? [['Up', [x, y + 1]]] : [['Stay', [x, y]]]),
     });
-    expect(await figures(engine)).toEqual(['complete', 210_000, 280_000, 3]);
+    expect(await counts(engine)).toEqual(['complete', 210_000, 280_000, 3]);
   });
 
   // See also test/explore-threads.long.test.ts.
@@ -57,7 +57,7 @@ describe('exploreEngine', () => {
   it('checks states outside CONSTRAINT, but does not count or expand them', async () => {
     const constraints = [predicate('Small', (x) => x < 2)];
     // In each of the 4 rows, the state past the boundary is generated, but neither counted nor expanded.
-    expect(await figures(toyEngine({ ...grid(4), constraints }))).toEqual(['complete', 8, 1 + 8 + 6, 5]);
+    expect(await counts(toyEngine({ ...grid(4), constraints }))).toEqual(['complete', 8, 1 + 8 + 6, 5]);
     const invariants = [predicate('Never', (x) => x < 2)];
     const { ending } = await exploreEngine(toyEngine({ ...grid(4), constraints, invariants }));
     expect(ending).toEqual({
@@ -74,7 +74,7 @@ describe('exploreEngine', () => {
 
   it('excludes an initial state that is outside CONSTRAINT', async () => {
     const constraints = [predicate('Small', (x) => x > 0)];
-    expect(await figures(toyEngine({ ...grid(4), constraints }))).toEqual(['complete', 0, 1, 1]);
+    expect(await counts(toyEngine({ ...grid(4), constraints }))).toEqual(['complete', 0, 1, 1]);
   });
 
   it('excludes steps that violate ACTION_CONSTRAINT, but not their target states', async () => {
@@ -85,7 +85,7 @@ describe('exploreEngine', () => {
           word(from, at, 0) === 3 || word(from, at, 1) === word(to, toAt, 1),
       },
     ];
-    expect(await figures(toyEngine({ ...grid(4), actionConstraints }))).toEqual(['complete', 7, 10, 7]);
+    expect(await counts(toyEngine({ ...grid(4), actionConstraints }))).toEqual(['complete', 7, 10, 7]);
   });
 
   it('reaches a state by an allowed step right after an excluded step to it', async () => {
@@ -99,13 +99,13 @@ describe('exploreEngine', () => {
         { name: 'Near', holds: (from, at, to, toAt) => word(to, toAt, 0) - word(from, at, 0) === 1 },
       ],
     });
-    expect(await figures(engine)).toEqual(['complete', 3, 4, 3]);
+    expect(await counts(engine)).toEqual(['complete', 3, 4, 3]);
   });
 
   it('keeps the first of the states that have the same view', async () => {
     const view = (states: Int32Array, at: number): number => word(states, at, 0) + word(states, at, 1);
     // (0, 0), (1, 0), (2, 0), (3, 0), then up: (3, 1), …
-    expect(await figures(toyEngine({ ...grid(4), view }))).toEqual(['complete', 7, 1 + 3 * 2 + 3, 7]);
+    expect(await counts(toyEngine({ ...grid(4), view }))).toEqual(['complete', 7, 1 + 3 * 2 + 3, 7]);
   });
 
   it('merges symmetric states', async () => {
@@ -115,7 +115,7 @@ describe('exploreEngine', () => {
       target[targetAt + 1] = Math.max(x, y);
     };
     const symmetric = toyEngine({ ...grid(4), representative });
-    expect(await figures(symmetric)).toEqual(['complete', 10, 1 + 15, 7]);
+    expect(await counts(symmetric)).toEqual(['complete', 10, 1 + 15, 7]);
     const invariants = [predicate('NotThere', (x, y) => x + y < 3)];
     const { ending } = await exploreEngine(toyEngine({ ...grid(4), representative, invariants }));
     // The path consists of the states that were found, not of their representatives.
@@ -144,10 +144,10 @@ describe('exploreEngine', () => {
       ],
     });
     expect(depth).toBe(5);
-    expect(await figures(engine, { check: { deadlock: false } })).toEqual(['complete', 9, 13, 5]);
+    expect(await counts(engine, { check: { deadlock: false } })).toEqual(['complete', 9, 13, 5]);
     // A step that leaves CONSTRAINT still prevents a deadlock.
     const constraints = [predicate('Small', (x, y) => x < 2 && y < 2)];
-    expect(await figures(toyEngine({ ...grid(3), constraints, checkDeadlock: true }))).toEqual([
+    expect(await counts(toyEngine({ ...grid(3), constraints, checkDeadlock: true }))).toEqual([
       'complete',
       4,
       9,
@@ -188,7 +188,7 @@ describe('the generated count at a violation', () => {
   it('stops at the violating state, regardless of batching', async () => {
     const invariants = [predicate('Inv', (_, y) => y < 1)];
     // (0, 0); from it (1, 0) and (0, 1).
-    expect(await figures(toyEngine({ ...grid(9), invariants }))).toEqual(['invariant', 3, 3, 2]);
+    expect(await counts(toyEngine({ ...grid(9), invariants }))).toEqual(['invariant', 3, 3, 2]);
   });
 
   it('includes earlier stuttering steps', async () => {
@@ -199,7 +199,7 @@ describe('the generated count at a violation', () => {
     ];
     const invariants = [predicate('Inv', (x) => x < 2)];
     const engine = toyEngine({ start: [[0, 0]], steps, invariants });
-    expect(await figures(engine)).toEqual(['invariant', 3, 1 + 3 + 2, 3]);
+    expect(await counts(engine)).toEqual(['invariant', 3, 1 + 3 + 2, 3]);
   });
 });
 

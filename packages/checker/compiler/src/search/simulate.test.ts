@@ -81,9 +81,9 @@ describe('random walks', () => {
       },
       { name: 'P', part: 'step' },
     ],
-    ['a state without a step', { ...grid(2), checkDeadlock: true }, { type: 'deadlock' }],
+    ['a deadlock', { ...grid(2), checkDeadlock: true }, { type: 'deadlock' }],
     [
-      'a broken rule',
+      'an evaluation error',
       {
         steps: () => {
           throw new EvaluationError('broken');

@@ -1,6 +1,6 @@
 import { EvaluationError, set, type TlaValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
-import { figures, grid, predicate, toyEngine, word } from '../../test/toy-engine.js';
+import { counts, grid, predicate, toyEngine, word } from '../../test/toy-engine.js';
 import type { Engine, EngineProperty } from '../engine.js';
 import { exploreEngine } from './explore.js';
 
@@ -48,8 +48,8 @@ describe('a violation takes precedence over a failure in the next state of the s
   const invariants = [predicate('Low', (x) => x < 5)];
 
   it.each([
-    ['a broken rule', never, false],
-    ['a state without a step', () => [], true],
+    ['an evaluation error', never, false],
+    ['a deadlock', () => [], true],
   ])('%s', async (_, second, checkDeadlock) => {
     const steps = ([x = 0]: readonly number[]): ReturnType<typeof cycle.steps> =>
       x === 0 ? [['Go', [5, 0]]] : second();
@@ -112,7 +112,7 @@ describe('a goal', () => {
 
   it.each([
     ['TRUE', (x: number, y: number): TlaValue => x === 2 && y === 1],
-    ['a set with elements', (x: number, y: number): TlaValue => set(x === 2 && y === 1 ? [7] : [])],
+    ['a non-empty set', (x: number, y: number): TlaValue => set(x === 2 && y === 1 ? [7] : [])],
   ])('stops the search with a shortest path to it: %s', async (_, value) => {
     const found = await exploreEngine(toyEngine({ ...grid(9), ...operator(value) }), { check });
     expect(found.ending).toMatchObject({ type: 'reached', name: 'Wanted' });
@@ -120,7 +120,7 @@ describe('a goal', () => {
   });
 
   it('may be unreachable, ill-typed or undefined', async () => {
-    expect(await figures(toyEngine({ ...grid(2), ...operator(() => false) }), { check })).toEqual([
+    expect(await counts(toyEngine({ ...grid(2), ...operator(() => false) }), { check })).toEqual([
       'complete',
       4,
       5,

@@ -14,11 +14,11 @@ const representative = (states: Int32Array, at: number, target: Int32Array, targ
 const view = (states: Int32Array, at: number): number => word(states, at, 0);
 
 it.each([
-  ['neither', {}, 9],
+  ['their values', {}, 9],
   ['SYMMETRY', { representative }, 6],
   ['VIEW', { view }, 3],
   // (2, 1) has the view of (1, 2), and so has (1, 1). (0, 2) has the view of (0, 0).
-  ['both: what VIEW sees of the state that stands for it', { representative, view }, 3],
+  ['both, as the view of the representative', { representative, view }, 3],
 ])('states are distinguished by %s', async (_, more, distinct) => {
   expect(await exploreEngine(toyEngine({ ...pairs, ...more }))).toMatchObject({ distinct, generated: 9 });
 });

@@ -1,5 +1,5 @@
 ---- MODULE Again ----
-(* A light that turns, and that somebody may break. *)
+(* A traffic light that cycles, and that may break. *)
 VARIABLE light
 Init == light = "red"
 Turn == light # "broken" /\ light' = [red |-> "green", green |-> "yellow", yellow |-> "red"][light]

@@ -1,5 +1,5 @@
 ---- MODULE Assumed ----
-(* Nothing moves: there are only assumptions about constants. *)
+(* No behaviour, only assumptions about constants. *)
 EXTENDS Naturals
 CONSTANT Limit
 ASSUME Limit \in Nat

@@ -1,5 +1,5 @@
 ---- MODULE Chance ----
-(* Chosen by chance, and yet the figures are certain. *)
+(* Random choices whose state counts are nevertheless deterministic. *)
 EXTENDS Naturals, FiniteSets, Randomization
 VARIABLE hand
 Init == hand = RandomSubset(3, 1..20)

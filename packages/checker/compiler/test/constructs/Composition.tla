@@ -1,5 +1,5 @@
 ---- MODULE Composition ----
-(* Two steps in one: what is put on the table is taken from it before anybody looks. *)
+(* Action composition: the intermediate state, with something on the table, is never visible. *)
 EXTENDS Naturals
 VARIABLES table, taken
 Init == table = 0 /\ taken = 0

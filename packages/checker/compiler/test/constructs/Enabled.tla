@@ -1,5 +1,5 @@
 ---- MODULE Enabled ----
-(* A lift: what is possible in a state is a formula of that state. *)
+(* A lift. ENABLED is a state predicate. *)
 EXTENDS Naturals
 VARIABLE floor
 Up == floor < 3 /\ floor' = floor + 1

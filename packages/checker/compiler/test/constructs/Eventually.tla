@@ -1,5 +1,5 @@
 ---- MODULE Eventually ----
-(* Whoever walks gets home, unless the way can lead in a circle. *)
+(* A walker eventually gets home, unless the path has a cycle. *)
 EXTENDS Naturals
 VARIABLE at
 Init == at = 0

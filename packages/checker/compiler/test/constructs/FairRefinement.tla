@@ -1,5 +1,5 @@
 ---- MODULE FairRefinement ----
-(* A clock with minutes is one with hours, fairness and all, as long as its minutes go on. *)
+(* A clock with minutes refines one with hours, including fairness, as long as its minutes advance. *)
 EXTENDS Naturals
 VARIABLES h, m
 vars == <<h, m>>

@@ -1,5 +1,5 @@
 ---- MODULE Folding ----
-(* A recursive operator within one that is given an operator, which is itself given to another. *)
+(* A recursive operator inside a higher-order operator, which is itself passed to another. *)
 EXTENDS Naturals, Sequences
 VARIABLE row
 Fold(op(_, _), base, s) ==

@@ -1,5 +1,5 @@
 ---- MODULE LeadsTo ----
-(* Each question gets its answer, if nobody has to wait for ever. *)
+(* Every question gets an answer, given fairness. *)
 VARIABLES asked, answered
 vars == <<asked, answered>>
 Init == asked = FALSE /\ answered = FALSE

@@ -1,5 +1,5 @@
 ---- MODULE Level ----
-(* TLC's own figures, where a model is bounded by its depth. *)
+(* TLCGet in a model that is bounded by its depth. *)
 EXTENDS Naturals, TLC
 VARIABLES left, right
 Init == left = 0 /\ right = 0

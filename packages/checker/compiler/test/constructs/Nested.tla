@@ -1,5 +1,5 @@
 ---- MODULE Nested ----
-(* Temporal formulas within each other: after each storm the sun comes out, and then there is a rainbow or it stays dry. *)
+(* Nested temporal formulas: after each storm the sun comes out, and then there is a rainbow or it stays dry. *)
 VARIABLE sky
 Init == sky = "dry"
 Cloud == sky \in {"dry", "rainbow"} /\ sky' = "storm"

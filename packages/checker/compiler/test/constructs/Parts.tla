@@ -1,5 +1,5 @@
 ---- MODULE Parts ----
-(* Parts of a formula by their number, by a label, with arguments for what is bound on the way, and the whole one. *)
+(* Subexpression references: by position, by label, with arguments for bound names, and to the whole formula. *)
 EXTENDS Naturals
 VARIABLES low, high
 Init == low = 0 /\ high = 0

@@ -1,5 +1,5 @@
 ---- MODULE Quantified ----
-(* Each of them gets to the front of the queue: fairness and properties for every one, and for some one. *)
+(* Each process reaches the front of the queue: fairness and properties under \A and \E. *)
 EXTENDS Naturals, Sequences
 CONSTANT Guests
 VARIABLES queue, served

@@ -1,5 +1,5 @@
 ---- MODULE Recursion ----
-(* Two operators that use each other, and a function that uses itself. *)
+(* Two mutually recursive operators, and a recursive function. *)
 EXTENDS Naturals
 VARIABLE n
 RECURSIVE Even(_), Odd(_)

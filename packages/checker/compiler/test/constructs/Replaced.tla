@@ -1,5 +1,5 @@
 ---- MODULE Replaced ----
-(* The cfg file gives another module's operators other meanings than this module's own ones of the same names. *)
+(* The cfg file overrides another module's operators differently from this module's operators of the same names. *)
 EXTENDS Naturals
 VARIABLE books
 Room == 1

@@ -1,5 +1,5 @@
 ---- MODULE Settles ----
-(* A crowd that changes its mind a few times, or for ever. *)
+(* A crowd that changes its mind a few times, or forever. *)
 EXTENDS Naturals
 VARIABLES mind, left
 Init == mind = "no" /\ left = 3

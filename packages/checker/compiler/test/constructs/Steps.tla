@@ -1,5 +1,5 @@
 ---- MODULE Steps ----
-(* Only some steps are looked at: those that do not jump far. *)
+(* An action constraint that excludes long jumps. *)
 EXTENDS Naturals
 VARIABLE n
 Init == n = 0

@@ -1,5 +1,5 @@
 ---- MODULE Strongly ----
-(* Strong fairness is for what is possible again and again. *)
+(* Strong fairness applies to an action that is enabled infinitely often. *)
 VARIABLES door, through
 vars == <<door, through>>
 Init == door = "shut" /\ through = FALSE

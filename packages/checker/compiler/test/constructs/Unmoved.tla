@@ -1,5 +1,5 @@
 ---- MODULE Unmoved ----
-(* The module says how it moves, and the cfg file does not ask for it. *)
+(* The module has a behaviour, but the cfg file does not name it. *)
 EXTENDS Naturals
 CONSTANT Start
 VARIABLE n

@@ -1,5 +1,5 @@
 ---- MODULE View ----
-(* How often somebody has asked is no part of what matters. *)
+(* A VIEW that hides the number of requests. *)
 EXTENDS Naturals
 VARIABLES door, asked
 Init == door = "shut" /\ asked = 0

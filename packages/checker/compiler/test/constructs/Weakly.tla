@@ -1,5 +1,5 @@
 ---- MODULE Weakly ----
-(* Weak fairness is for what stays possible: of the bell it is, of the door it is not. *)
+(* Weak fairness applies to an action that stays enabled: the bell does, the door does not. *)
 VARIABLES door, rung, through
 vars == <<door, rung, through>>
 Init == door = "shut" /\ rung = FALSE /\ through = FALSE

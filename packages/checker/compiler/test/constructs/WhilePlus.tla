@@ -1,5 +1,5 @@
 ---- MODULE WhilePlus ----
-(* A promise that holds at least one step longer than what it relies on. *)
+(* A guarantee that holds at least one step longer than its assumption. *)
 VARIABLES asked, given
 Init == asked = FALSE /\ given = FALSE
 Next == asked' = TRUE /\ given' = asked

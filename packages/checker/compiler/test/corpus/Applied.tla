@@ -1,5 +1,5 @@
 ---- MODULE Applied ----
-\* Functions as parts of an action: TLC takes the body of one that it has not listed, and counts each way in which that is true.
+\* Function applications in an action: TLC inlines the body of a lazy function, and counts each way in which it is true.
 EXTENDS Naturals
 VARIABLES x, y, kept
 Some(k) == \E q \in {1, 2, 3} : q > 0

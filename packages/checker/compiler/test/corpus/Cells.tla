@@ -1,5 +1,5 @@
 ---- MODULE Cells ----
-\* Two cells that take turns; each is a cell, by an instance with its own variables and a parameter.
+\* Two cells that take turns. Each is an instance of Cell with its own variables and a parameter.
 EXTENDS Naturals
 CONSTANT Index
 VARIABLES cells, history, turn

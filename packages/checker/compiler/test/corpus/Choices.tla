@@ -1,5 +1,5 @@
 ---- MODULE Choices ----
-(* Sets to choose from, of every kind. What TLC has not listed it goes through part by part: what is in two parts is chosen twice. *)
+(* Every kind of set to choose from. TLC iterates over a lazy union part by part, so an element of two parts is chosen twice. *)
 EXTENDS Integers, Sequences, FiniteSets, TLC, Bags
 VARIABLES case, choice, list, sets, record, some, bag
 

@@ -1,5 +1,5 @@
 ---- MODULE Commit ----
-(* Two-phase commit: participants vote, a coordinator decides, by messages that are never lost or taken back. *)
+(* Two-phase commit: participants vote and a coordinator decides, by messages that are never lost or removed. *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Participant, None
 VARIABLES phase, coordinator, sent

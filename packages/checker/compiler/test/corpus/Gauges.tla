@@ -1,5 +1,5 @@
 ---- MODULE Gauges ----
-\* An INSTANCE with parameters whose module has fairness in it, tuples by other names, and parts of formulas that nothing uses.
+\* A parameterized INSTANCE of a module with fairness, named tuples, and unused subexpression references.
 EXTENDS Naturals
 VARIABLES a, b
 G(m) == INSTANCE Gauge WITH level <- a, Most <- m

@@ -1,5 +1,5 @@
 ---- MODULE Lopsided ----
-\* SYMMETRY says that two names can change places, of which the states know only one: TLC takes states for one another all the same.
+\* An unsound SYMMETRY: the states use only one of two symmetric names, and TLC merges them anyway.
 EXTENDS Naturals, TLC
 CONSTANTS a, b, c
 VARIABLES who, steps

@@ -1,5 +1,5 @@
 ---- MODULE Names ----
-\* CHOOSE among strings and records: TLC's order is that in which it met the names, not the alphabet's.
+\* CHOOSE among strings and records: TLC orders names by first occurrence, not alphabetically.
 EXTENDS FiniteSets, TLC
 CONSTANT Colour
 VARIABLES left, order, zebra

@@ -1,5 +1,5 @@
 ---- MODULE Nobody ----
-\* No initial state: TLC calls the depth 1.
+\* No initial state: TLC reports depth 1.
 VARIABLE place
 Init == place \in {}
 Next == place' = place

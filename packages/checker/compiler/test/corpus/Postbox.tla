@@ -1,5 +1,5 @@
 ---- MODULE Postbox ----
-\* Messages in a bag that lose their order and may be lost or doubled, within a constraint.
+\* A bag of messages that may be reordered, lost or duplicated, within a constraint.
 EXTENDS Naturals, Bags, TLC
 CONSTANTS Sender, Most
 VARIABLES bag, got, sent

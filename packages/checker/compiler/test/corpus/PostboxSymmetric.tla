@@ -1,4 +1,4 @@
 ---- MODULE PostboxSymmetric ----
-\* The same, with the senders' names told apart no more.
+\* Postbox, with symmetric senders.
 EXTENDS Postbox
 ====

@@ -1,5 +1,5 @@
 ---- MODULE Unassigned ----
-\* One way through the action forgets a variable.
+\* One path through the action leaves a variable unassigned.
 EXTENDS Naturals
 VARIABLES n, mode
 Init == n = 0 /\ mode = "up"

@@ -1,5 +1,5 @@
 ---- MODULE Unions ----
-(* Mail in boxes: what is taken from, or asked of, several sets at once. Where these are not listed, each counts. *)
+(* Mailboxes: quantifiers over unions. If the sets are lazy, an element counts once for each set. *)
 EXTENDS Naturals
 VARIABLES boxes, taken, turn
 

@@ -1,5 +1,5 @@
 ---- MODULE Ways ----
-(* Conditions that are true in several ways, for every element of a set: TLC takes a step for each combination of these. *)
+(* Conditions that hold in several ways for every element of a set: TLC generates a state for each combination. *)
 EXTENDS Naturals
 VARIABLES turn, value, some
 

@@ -1,5 +1,5 @@
 ---- MODULE Wrong ----
-\* Refines nothing: one step goes back.
+\* A failing refinement: one step goes backwards.
 EXTENDS Naturals
 VARIABLES now, spare
 vars == <<now, spare>>

@@ -1,37 +1,37 @@
 import { isTuple, key, parseValue, readDotValues } from '@synod/tla';
 import type { Tlc } from '../../../tlc/src/index.js';
-import { tlcError } from './answer.js';
-import { endingOf, type Line } from './ending.js';
+import { endingOf, type Line } from './batch-outcome.js';
 import { type Specification, variableNames } from './generate/specification.js';
-import { type Behaviour, type Edge, figuresText, type Judgement } from './judgement.js';
 import { batchModel } from './modules.js';
+import { tlcError } from './result.js';
 import { filesOf, tlcRun } from './tlc/tlc.js';
+import { type Behaviour, type Edge, formatCounts, type Verdict } from './verdict.js';
 
 /**
- * TLC's judgements of specifications with one SYMMETRY, or none: one run for all, and one more for each that stops it
- * unexpectedly.
+ * TLC's verdicts on specifications that share a SYMMETRY or have none. It takes one run, plus one for each
+ * specification that stops TLC with an error.
  */
-export async function askTlcOfBatch(
+export async function runTlcOnBatch(
   tlc: Tlc,
   specifications: readonly Specification[],
-): Promise<ReadonlyMap<number, Judgement>> {
-  const judged = new Map<number, Judgement>();
-  let left = specifications;
-  while (left.length > 0) {
+): Promise<ReadonlyMap<number, Verdict>> {
+  const verdicts = new Map<number, Verdict>();
+  let remaining = specifications;
+  while (remaining.length > 0) {
     const options = ['-deadlock', '-dump', 'dot,actionlabels', 'graph'];
-    const run = await tlcRun(tlc, 'Batch', filesOf(batchModel(left)), options);
+    const run = await tlcRun(tlc, 'Batch', filesOf(batchModel(remaining)), options);
     if (run.outcome.success)
-      return new Map([...judged, ...(await behavioursIn(run.printed, run.graph, left))]);
+      return new Map([...verdicts, ...(await behavioursIn(run.printed, run.graph, remaining))]);
     const number = culprit(run.printed);
-    if (!left.some((one) => one.number === number))
-      throw new Error(`TLC stopped, and it is not known where:\n${run.text.slice(-3000)}`);
-    judged.set(number, tlcError(run.outcome.errors.join('\n')) as Judgement);
-    left = left.filter((one) => one.number !== number);
+    if (!remaining.some((spec) => spec.number === number))
+      throw new Error(`TLC stopped in an unknown specification:\n${run.text.slice(-3000)}`);
+    verdicts.set(number, tlcError(run.outcome.errors.join('\n')) as Verdict);
+    remaining = remaining.filter((spec) => spec.number !== number);
   }
-  return judged;
+  return verdicts;
 }
 
-/** Which specification stopped TLC: the one whose initial states or successors it began last. */
+/** The specification that stopped TLC: the last one whose initial states or successors it started to generate. */
 function culprit(printed: readonly string[]): number {
   const last = printed.findLast((line) => line.startsWith('<<"B", '));
   return Number(/\d+/u.exec(last ?? '')?.[0] ?? Number.NaN);
@@ -48,25 +48,25 @@ async function behavioursIn(
     const value = parseValue(text);
     if (!isTuple(value)) throw new Error(`TLC printed ${text}`);
     const [kind, number, ...values] = value;
-    const own = lines.get(number as number) ?? [];
-    own.push({ kind: kind as Line['kind'], values });
-    lines.set(number as number, own);
+    const specLines = lines.get(number as number) ?? [];
+    specLines.push({ kind: kind as Line['kind'], values });
+    lines.set(number as number, specLines);
   }
   const parts = await partsOf(graph);
   return new Map(
-    specifications.map((one) => [
-      one.number,
-      behaviourOf(one, lines.get(one.number) ?? [], parts.get(one.number) ?? empty),
+    specifications.map((spec) => [
+      spec.number,
+      behaviourOf(spec, lines.get(spec.number) ?? [], parts.get(spec.number) ?? empty),
     ]),
   );
 }
 
-/** A specification's part of the graph that TLC writes. */
+/** One specification's part of the state graph that TLC dumps. */
 interface Part {
-  /** In the order in which TLC found them. */
+  /** The distinct states, in the order in which TLC found them. */
   readonly kept: readonly string[];
   readonly edges: readonly Edge[];
-  /** Of each that is kept: how many states a shortest path to it has. */
+  /** For each distinct state, the number of states on a shortest path to it. */
   readonly levels: ReadonlyMap<string, number>;
 }
 
@@ -77,7 +77,7 @@ function behaviourOf(specification: Specification, lines: readonly Line[], part:
     lines.flatMap((line) => (line.kind === kind ? [key(line.values.slice(0, length))] : [])).toSorted();
   const [initial, steps] = [texts('I', 1), texts('T', 5)];
   const depth = Math.max(1, ...part.levels.values());
-  const figures = figuresText(initial.length + steps.length, part.kept.length, depth);
+  const counts = formatCounts(initial.length + steps.length, part.kept.length, depth);
   const ending = endingOf(specification, lines, part);
   return {
     initial,
@@ -85,15 +85,15 @@ function behaviourOf(specification: Specification, lines: readonly Line[], part:
     states: [...new Set(texts('S', 3))],
     kept: part.kept.toSorted(),
     edges: part.edges,
-    ending: ending === 'complete' ? `complete, ${figures}` : ending,
-    figures,
+    ending: ending === 'complete' ? `complete, ${counts}` : ending,
+    counts,
   };
 }
 
 async function partsOf(graph: string): Promise<ReadonlyMap<number, Part>> {
   const nodes = new Map<number, { readonly id: number; readonly text: string }>();
   const levels = new Map<number, number>();
-  // Where constraints leave all out, there is no graph.
+  // If the constraints exclude every state, there is no graph.
   if (!graph.includes('label=')) return new Map();
   const edges: { readonly from: number; readonly to: number; readonly action: string }[] = [];
   await readDotValues(
@@ -109,22 +109,22 @@ async function partsOf(graph: string): Promise<ReadonlyMap<number, Part>> {
     },
     { variables: [...variableNames, 'id'] },
   );
-  // A state's steps stand together, and its own before those of the states that they lead to.
+  // The edges of a state are consecutive, and precede those of its successors.
   for (const { from, to } of edges) {
     if (!levels.has(to)) levels.set(to, (levels.get(from) ?? Number.NaN) + 1);
   }
   return new Map(
     [...new Set([...nodes.values()].map(({ id }) => id))].map((id) => {
-      const own = [...nodes].filter(([, node]) => node.id === id);
+      const specNodes = [...nodes].filter(([, node]) => node.id === id);
       const text = (node: number): string => nodes.get(node)?.text ?? '';
       return [
         id,
         {
-          kept: own.map(([, node]) => node.text),
+          kept: specNodes.map(([, node]) => node.text),
           edges: edges
             .filter(({ from }) => nodes.get(from)?.id === id)
             .map(({ from, to, action }) => ({ between: `${text(from)} ${text(to)}`, action })),
-          levels: new Map(own.map(([node]) => [text(node), levels.get(node) ?? Number.NaN])),
+          levels: new Map(specNodes.map(([node]) => [text(node), levels.get(node) ?? Number.NaN])),
         },
       ];
     }),

@@ -3,56 +3,61 @@ import type { Engine } from '../../src/engine.js';
 import type { CheckOptions } from '../../src/search/checks.js';
 import { exploreEngine } from '../../src/search/explore.js';
 import { stateKeys } from '../../src/search/state-keys.js';
-import { thrown } from './answer.js';
-import { endingOf } from './figures.js';
-import { type Behaviour, type Edge, endingText, type Judgement } from './judgement.js';
+import { resultOfError } from './result.js';
+import { summarizeEnding } from './summary.js';
+import { type Behaviour, type Edge, endingText, type Verdict } from './verdict.js';
 
-/** The behaviour of a specification according to an engine, examined in the same order as TLC does. */
-export async function judgedBy(engine: Engine): Promise<Judgement> {
+/** The behaviour of a specification according to an engine, explored in TLC's order. */
+export async function engineVerdict(engine: Engine): Promise<Verdict> {
   try {
     const found = behaviourOf(engine);
-    const ended = await endedBy(engine, {});
-    const unchecked = await endedBy(engine, { invariants: false, properties: false, deadlock: false });
+    const ended = await searchOutcome(engine, {});
+    const unchecked = await searchOutcome(engine, { invariants: false, properties: false, deadlock: false });
     if (!('ending' in ended)) return ended;
     if (!('ending' in unchecked)) return unchecked;
-    return { ...found, ending: ended.ending, figures: unchecked.ending.replace('complete, ', '') };
+    return { ...found, ending: ended.ending, counts: unchecked.ending.replace('complete, ', '') };
   } catch (error) {
-    if (error instanceof EvaluationError) return thrown(error) as Judgement;
+    if (error instanceof EvaluationError) return resultOfError(error) as Verdict;
     throw error;
   }
 }
 
-/** How an exploration of it ends. */
-export async function endedBy(engine: Engine, check: CheckOptions): Promise<Exclude<Judgement, Behaviour>> {
+/** The outcome of a search. */
+export async function searchOutcome(
+  engine: Engine,
+  check: CheckOptions,
+): Promise<Exclude<Verdict, Behaviour>> {
   const explored = await exploreEngine(engine, { check });
   const { ending, uncounted, distinct, depth } = explored;
-  if (ending.type === 'error') return thrown(ending.error) as Exclude<Judgement, Behaviour>;
+  if (ending.type === 'error') return resultOfError(ending.error) as Exclude<Verdict, Behaviour>;
   const generated = uncounted === undefined ? explored.generated : undefined;
   return {
     ending: endingText(
-      ending.type === 'complete' ? { ending: 'complete', generated, distinct, depth } : endingOf(ending),
+      ending.type === 'complete'
+        ? { ending: 'complete', generated, distinct, depth }
+        : summarizeEnding(ending),
     ),
   };
 }
 
 /** The results so far. */
-interface Found {
+interface Recording {
   readonly initial: string[];
   readonly steps: string[];
   readonly states: Set<string>;
   readonly edges: Edge[];
-  /** The states that are kept, by what they are told apart by. */
+  /** The distinct states, by key. */
   readonly known: Map<string, Int32Array>;
 }
 
-function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'figures'> {
-  const found: Found = { initial: [], steps: [], states: new Set(), edges: [], known: new Map() };
+function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'counts'> {
+  const found: Recording = { initial: [], steps: [], states: new Set(), edges: [], known: new Map() };
   const at = (words: Int32Array): readonly TlaValue[] => engine.decode(words, 0);
-  const name = namer(engine);
+  const name = keyFormatter(engine);
   engine.init(() => {
     const words = engine.successor.slice();
     found.initial.push(key([at(words)]));
-    take(engine, name(words), words, found);
+    record(engine, name(words), words, found);
   });
   for (const from of found.known.values()) {
     engine.next(from, 0, (number) => {
@@ -60,7 +65,7 @@ function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'figures'> {
       const allowed = engine.properties.every(({ step }) => step === undefined || step(from, 0, to, 0));
       const { action, parameters } = engine.label(number);
       const text = key([at(from), at(to), allowed, action, parameters]);
-      const kept = take(engine, name(to), to, found, from);
+      const kept = record(engine, name(to), to, found, from);
       found.steps.push(text);
       if (kept !== undefined) found.edges.push({ between: `${key(at(from))} ${key(at(kept))}`, action });
     });
@@ -74,8 +79,8 @@ function behaviourOf(engine: Engine): Omit<Behaviour, 'ending' | 'figures'> {
   };
 }
 
-/** Makes a function that writes a state's key as text. */
-function namer(engine: Engine): (words: Int32Array) => string {
+/** Returns a function that formats a state's key. */
+function keyFormatter(engine: Engine): (words: Int32Array) => string {
   const { layout, write } = stateKeys(engine);
   const target = new Int32Array(layout.keyWidth);
   return (words) => {
@@ -85,12 +90,12 @@ function namer(engine: Engine): (words: Int32Array) => string {
   };
 }
 
-/** A state that has been generated: left out, or kept, or known, by the state that is kept for it. */
-function take(
+/** Records a generated state. Returns the distinct state with its key, or undefined if a constraint excludes it. */
+function record(
   engine: Engine,
   name: string,
   words: Int32Array,
-  found: Found,
+  found: Recording,
   from?: Int32Array,
 ): Int32Array | undefined {
   const inside =

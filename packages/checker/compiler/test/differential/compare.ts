@@ -1,104 +1,106 @@
-import { type Answer, type ErrorKind, told } from './answer.js';
-import type { Behaviour, Judgement } from './judgement.js';
+import { type ErrorKind, type EvalResult, formatResult } from './result.js';
+import type { Behaviour, Verdict } from './verdict.js';
 
-/** How an engine's answer differs from TLC's. */
+/** How the compiler's result differs from TLC's. */
 export type Difference =
-  | 'another value'
+  | 'a different value'
   | 'a value instead of an error'
   | 'an error instead of a value'
-  | 'another error'
-  | 'refused';
+  | 'a different error'
+  | 'rejected';
 
-/** Kinds of errors that are one mistake, seen from two sides: what is not a set cannot be enumerated. */
-const alike: readonly (readonly [ErrorKind, ErrorKind])[] = [
+/** Pairs of error kinds that can describe the same error: a value that is not a set also cannot be enumerated. */
+const equivalentKinds: readonly (readonly [ErrorKind, ErrorKind])[] = [
   ['operand', 'not enumerable'],
   ['operand', 'pattern'],
   ['too large', 'not enumerable'],
 ];
 
-export function difference(tlc: Answer, own: Answer): Difference | undefined {
-  if ('refused' in own) return 'refused';
+export function difference(tlc: EvalResult, ours: EvalResult): Difference | undefined {
+  if ('rejected' in ours) return 'rejected';
   if ('value' in tlc) {
-    if ('error' in own) return 'an error instead of a value';
-    return isSame(tlc.value, own.value) ? undefined : 'another value';
+    if ('error' in ours) return 'an error instead of a value';
+    return isSame(tlc.value, ours.value) ? undefined : 'a different value';
   }
-  if (!('error' in tlc) || 'value' in own) return 'a value instead of an error';
+  if (!('error' in tlc) || 'value' in ours) return 'a value instead of an error';
   const same =
     tlc.error === 'unprinted' ||
-    tlc.error === own.error ||
-    alike.some((pair) => pair.includes(tlc.error) && pair.includes(own.error));
-  return same ? undefined : 'another error';
+    tlc.error === ours.error ||
+    equivalentKinds.some((pair) => pair.includes(tlc.error) && pair.includes(ours.error));
+  return same ? undefined : 'a different error';
 }
 
-/** How many states are generated is not always known here. */
-function isSame(tlc: string, own: string): boolean {
-  return tlc === own || tlc.replace(/\d+(?= generated)/u, '?') === own;
+/** The compiler does not always know the generated count. */
+function isSame(tlc: string, ours: string): boolean {
+  return tlc === ours || tlc.replace(/\d+(?= generated)/u, '?') === ours;
 }
 
 /**
- * Errors that only TLC stops at: an error in A of `[A]_v` in a step that changes nothing, for which the
- * formula is TRUE, as FACTS.md says; and an action constraint that is constant and FALSE.
+ * Errors that only TLC reports (see FACTS.md): an error in the A of `[A]_v` on a stuttering step, where the formula is
+ * TRUE anyway, and an action constraint that is constant and FALSE.
  */
-const aside = /Evaluating action property|action constraint of \w+ is equal to FALSE/u;
+const tlcOnlyErrors = /Evaluating action property|action constraint of \w+ is equal to FALSE/u;
 
 /**
- * The differences between the verdicts of TLC and an engine, in some lines.
+ * The differences between the verdicts of TLC and of an engine, as text.
  *
- * @param coarse the names that TLC gives the steps of actions whose own names it does not see
+ * @param coarse the labels that TLC uses for actions whose own names it does not see
  */
-export function judgementsDiffer(
-  tlc: Judgement,
-  own: Judgement,
+export function compareVerdicts(
+  tlc: Verdict,
+  ours: Verdict,
   coarse: ReadonlyMap<string, string>,
 ): string | undefined {
-  if (!('steps' in tlc) || !('steps' in own)) {
-    const [a, b] = [answerOf(tlc), answerOf(own)];
-    // Invariants are looked at in states here: an error on the way to the first one comes before.
+  if (!('steps' in tlc) || !('steps' in ours)) {
+    const [a, b] = [resultOf(tlc), resultOf(ours)];
+    // The compiler checks constant invariants in the first state, so an error in Init comes first.
     if ('isConstant' in tlc && tlc.isConstant && 'error' in b) return undefined;
-    if ('error' in a && 'value' in b && aside.test(a.message)) return undefined;
-    return difference(a, b) === undefined ? undefined : `  TLC: ${told(a)}\n  here: ${told(b)}`;
+    if ('error' in a && 'value' in b && tlcOnlyErrors.test(a.message)) return undefined;
+    return difference(a, b) === undefined
+      ? undefined
+      : `  TLC: ${formatResult(a)}\n  here: ${formatResult(b)}`;
   }
   const lists = (['initial', 'steps', 'states', 'kept'] as const).map(
-    (part) => [part, tlc[part], own[part]] as const,
+    (part) => [part, tlc[part], ours[part]] as const,
   );
-  // Where nobody knows how often something is found, once is as good as twice.
-  const isCounted = !own.figures.startsWith('?');
+  // If the generated count is unknown, ignore duplicates.
+  const isCounted = !ours.counts.startsWith('?');
   const counted = (list: readonly string[]): readonly string[] => (isCounted ? list : [...new Set(list)]);
-  const lines = [...lists, ['labels', ...labels(tlc, own, coarse)] as const].flatMap(([part, a, b]) => [
+  const lines = [...lists, ['labels', ...labels(tlc, ours, coarse)] as const].flatMap(([part, a, b]) => [
     ...without(counted(a), counted(b))
       .slice(0, 3)
-      .map((text) => `  ${part}: TLC alone has ${text}`),
+      .map((text) => `  ${part}: only TLC has ${text}`),
     ...without(counted(b), counted(a))
       .slice(0, 3)
-      .map((text) => `  ${part}: TLC has not ${text}`),
+      .map((text) => `  ${part}: only the compiler has ${text}`),
   ]);
-  for (const part of ['ending', 'figures'] as const) {
-    if (!isSame(tlc[part], own[part])) lines.push(`  TLC: ${tlc[part]}\n  here: ${own[part]}`);
+  for (const part of ['ending', 'counts'] as const) {
+    if (!isSame(tlc[part], ours[part])) lines.push(`  TLC: ${tlc[part]}\n  here: ${ours[part]}`);
   }
   return lines.length === 0 ? undefined : lines.join('\n');
 }
 
-/** The steps by the names that TLC gives them; where it does not see the name that is given here, by the one that it sees. */
+/** The labelled edges of both sides. Where TLC does not see the compiler's label, the coarser label is used. */
 function labels(
   tlc: Behaviour,
-  own: Behaviour,
+  ours: Behaviour,
   coarse: ReadonlyMap<string, string>,
 ): readonly [readonly string[], readonly string[]] {
   const texts = (of: Behaviour): readonly string[] =>
     of.edges.map(({ between, action }) => `${between} ${action}`);
-  const left = new Set(without(texts(own), texts(tlc)));
-  const named = own.edges.map(({ between, action }) => {
+  const unmatched = new Set(without(texts(ours), texts(tlc)));
+  const named = ours.edges.map(({ between, action }) => {
     const text = `${between} ${action}`;
-    return left.has(text) ? `${between} ${coarse.get(action) ?? action}` : text;
+    return unmatched.has(text) ? `${between} ${coarse.get(action) ?? action}` : text;
   });
   return [texts(tlc), named];
 }
 
-function answerOf(judgement: Judgement): Answer {
+function resultOf(judgement: Verdict): EvalResult {
   return 'ending' in judgement ? { value: judgement.ending } : judgement;
 }
 
-/** The items that a list has more often than another. */
+/** Multiset difference. */
 function without(list: readonly string[], other: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   for (const text of other) counts.set(text, (counts.get(text) ?? 0) + 1);

@@ -1,10 +1,10 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { constructs, folder, moduleOf, type Outcome, textOf, writtenOutcomes } from '../constructs.js';
+import { constructs, folder, moduleOf, type Outcome, recordedOutcomes, textOf } from '../constructs.js';
 import { theTlc, tlcRun } from './tlc/tlc.js';
 
-// `SYNOD_CORPUS=write` writes down what TLC finds, in test/constructs/outcomes.json. That needs a TLC of 2026 (`TLA2TOOLS_JAR`):
-// older ones have no `\cdot`, name no property, and count TLCGet("level") otherwise.
+// `SYNOD_CORPUS=write` records TLC's outcomes in test/constructs/outcomes.json. That needs a TLC from 2026
+// (`TLA2TOOLS_JAR`): older ones lack `\cdot`, do not name the violated property, and count TLCGet("level") differently.
 const tlc = await theTlc();
 const isWriting = process.env['SYNOD_CORPUS'] === 'write';
 const live =
@@ -29,15 +29,17 @@ async function outcomeOf(name: string): Promise<Outcome> {
 }
 
 describe.skipIf(tlc === undefined)('TLC', () => {
-  it.each(live)('says of %s what is written down', async (name) => {
+  it.each(live)('still has the recorded outcome for %s', async (name) => {
     const found = await outcomeOf(name);
     if (isWriting) write(name, found);
-    expect(found).toEqual(writtenOutcomes()[name]);
+    expect(found).toEqual(recordedOutcomes()[name]);
   });
 });
 
 function write(name: string, found: Outcome): void {
-  const outcomes = { ...writtenOutcomes(), [name]: found };
-  const sorted = constructs.flatMap((one) => (outcomes[one] === undefined ? [] : [[one, outcomes[one]]]));
+  const outcomes = { ...recordedOutcomes(), [name]: found };
+  const sorted = constructs.flatMap((construct) =>
+    outcomes[construct] === undefined ? [] : [[construct, outcomes[construct]]],
+  );
   writeFileSync(`${folder}outcomes.json`, `${JSON.stringify(Object.fromEntries(sorted), undefined, 2)}\n`);
 }

@@ -1,30 +1,30 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { corpus, figuresOf, figuresOfTlc, writtenFigures } from './corpus.js';
-import type { Figures } from './figures.js';
+import { compilerSummary, corpus, recordedSummaries, tlcSummary } from './corpus.js';
+import type { RunSummary } from './summary.js';
 import { theTlc } from './tlc/tlc.js';
 
-// Specifications of many kinds, as people write them: a protocol, a puzzle, PlusCal, bags, instances, and some that are wrong.
-// `SYNOD_CORPUS=write` writes down what TLC finds, in test/corpus/figures.json.
+// Typical specifications: protocols, a puzzle, PlusCal, bags, instances, and some with violations or errors.
+// `SYNOD_CORPUS=write` records TLC's results in test/corpus/figures.json.
 const tlc = await theTlc();
 const isWriting = process.env['SYNOD_CORPUS'] === 'write';
 
-// Each is a run of its own: some of them, and all where much is compared.
+// Each model needs its own TLC run, so only a sample runs by default.
 const live =
   isWriting || process.env['SYNOD_DIFFERENTIAL'] !== undefined ? corpus : ['Lock', 'Names', 'Unassigned'];
 
 describe.skipIf(tlc === undefined)('TLC', () => {
-  it.each(live)('finds in %s what is written down', async (name) => {
-    const found = await figuresOfTlc(tlc as NonNullable<typeof tlc>, name);
+  it.each(live)('still has the recorded result for %s', async (name) => {
+    const found = await tlcSummary(tlc as NonNullable<typeof tlc>, name);
     if (isWriting) write(name, found);
-    expect(found).toEqual(writtenFigures()[name]);
+    expect(found).toEqual(recordedSummaries()[name]);
   });
 });
 
-function write(name: string, found: Figures): void {
-  const figures = { ...writtenFigures(), [name]: found };
+function write(name: string, found: RunSummary): void {
+  const summaries = { ...recordedSummaries(), [name]: found };
   const sorted = Object.fromEntries(
-    corpus.flatMap((one) => (figures[one] === undefined ? [] : [[one, figures[one]]])),
+    corpus.flatMap((model) => (summaries[model] === undefined ? [] : [[model, summaries[model]]])),
   );
   writeFileSync(
     new URL('../corpus/figures.json', import.meta.url),
@@ -32,8 +32,8 @@ function write(name: string, found: Figures): void {
   );
 }
 
-it.each(corpus)('finds in %s what TLC finds', async (name) => {
-  const { isCounted, ...found } = await figuresOf(name);
-  const { generated, ...written } = writtenFigures()[name] as Figures;
-  expect(found).toMatchObject(isCounted && generated !== undefined ? { ...written, generated } : written);
+it.each(corpus)("the compiler has TLC's result for %s", async (name) => {
+  const { isCounted, ...found } = await compilerSummary(name);
+  const { generated, ...recorded } = recordedSummaries()[name] as RunSummary;
+  expect(found).toMatchObject(isCounted && generated !== undefined ? { ...recorded, generated } : recorded);
 });

@@ -1,30 +1,31 @@
 import { isTuple, key, parseValue, type TlaValue } from '@synod/tla';
 import { random } from '../../../tla/fuzz/random.js';
 import { type Evaluator, evaluator, type State } from '../../src/index.js';
-import { configOf, modulesOf } from './engines.js';
+import { configOf, modulesOf } from './compiler-results.js';
 import { type Specification, variableNames } from './generate/specification.js';
-import type { Behaviour } from './judgement.js';
 import { aloneModel } from './modules.js';
+import type { Behaviour } from './verdict.js';
 
 /**
- * The differences between the evaluator and TLC for a specification, a line each. The evaluator cannot find
- * states. So it is asked about the states that TLC has found: whether steps are steps, and pairs without a
- * step are none, and whether the invariants hold.
+ * The differences between the evaluator and TLC on a specification, one per line. The evaluator cannot generate states,
+ * so it is run on those that TLC found: TLC's steps must satisfy Next, other pairs must not, and the invariants must
+ * agree.
  */
 export async function evaluatorDisagrees(
   specification: Specification,
   behaviour: Behaviour,
 ): Promise<readonly string[]> {
   const model = aloneModel(specification);
-  // It takes strings in the order of their characters, which is TLC's as long as the cfg file, read first, has none.
+  // Here the evaluator is not given the strings of the cfg file, so its order matches TLC's only if the cfg file has
+  // none.
   if (model.cfg.includes('"')) return [];
   const { constants, substitutions } = configOf(model);
-  const asked = evaluator(await modulesOf(model), model.root, constants, { substitutions });
+  const spec = evaluator(await modulesOf(model), model.root, constants, { substitutions });
   const { number } = specification;
-  return [...wrongSteps(asked, number, behaviour), ...wrongStates(asked, number, behaviour)];
+  return [...stepMismatches(spec, number, behaviour), ...stateMismatches(spec, number, behaviour)];
 }
 
-function wrongSteps(asked: Evaluator, number: number, { steps }: Behaviour): readonly string[] {
+function stepMismatches(spec: Evaluator, number: number, { steps }: Behaviour): readonly string[] {
   const known = new Map<
     string,
     { readonly from: TlaValue; readonly to: TlaValue; readonly allowed: boolean }
@@ -37,32 +38,32 @@ function wrongSteps(asked: Evaluator, number: number, { steps }: Behaviour): rea
       allowed: allowed === true,
     });
   }
-  const wrong: string[] = [];
+  const mismatches: string[] = [];
   for (const [text, { from, to, allowed }] of known) {
-    if (!asked.holds(`Next_${number}`, [], stateOf(from), stateOf(to))) wrong.push(`no step: ${text}`);
-    const isStep = asked.holds(`Step_${number}`, [], stateOf(from), stateOf(to)) || key(from) === key(to);
-    if (isStep !== allowed) wrong.push(`Step is ${isStep}: ${text}`);
+    if (!spec.holds(`Next_${number}`, [], stateOf(from), stateOf(to))) mismatches.push(`no step: ${text}`);
+    const isStep = spec.holds(`Step_${number}`, [], stateOf(from), stateOf(to)) || key(from) === key(to);
+    if (isStep !== allowed) mismatches.push(`Step is ${isStep}: ${text}`);
   }
   const all = [...known.values()];
-  const chance = random(1, number);
+  const rng = random(1, number);
   for (let i = 0; i < 20 && all.length > 0; i++) {
-    const [from, to] = [chance.pick(all).from, chance.pick(all).to];
+    const [from, to] = [rng.pick(all).from, rng.pick(all).to];
     const text = key([from, to]);
-    if (!known.has(text) && asked.holds(`Next_${number}`, [], stateOf(from), stateOf(to)))
-      wrong.push(`a step: ${text}`);
+    if (!known.has(text) && spec.holds(`Next_${number}`, [], stateOf(from), stateOf(to)))
+      mismatches.push(`a step: ${text}`);
   }
-  return wrong;
+  return mismatches;
 }
 
-function wrongStates(asked: Evaluator, number: number, { states }: Behaviour): readonly string[] {
+function stateMismatches(spec: Evaluator, number: number, { states }: Behaviour): readonly string[] {
   return states.flatMap((text) => {
     const [state, a, b] = parts(text);
-    const own = ['InvA', 'InvB'].map((name) =>
-      asked.evaluate(`${name}_${number}`, stateOf(state as TlaValue)),
+    const ours = ['InvA', 'InvB'].map((name) =>
+      spec.evaluate(`${name}_${number}`, stateOf(state as TlaValue)),
     );
-    return key(own) === key([a as TlaValue, b as TlaValue])
+    return key(ours) === key([a as TlaValue, b as TlaValue])
       ? []
-      : [`the invariants are ${key(own)}: ${text}`];
+      : [`the invariants are ${key(ours)}: ${text}`];
   });
 }
 

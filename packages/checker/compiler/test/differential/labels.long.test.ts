@@ -53,8 +53,8 @@ const texts: { readonly [module: string]: string } = Object.fromEntries(
   ]),
 );
 
-/** How many steps have each label. */
-async function labelsHere(cfg: string): Promise<Readonly<Record<string, number>>> {
+/** The number of steps with each label. */
+async function compilerLabels(cfg: string): Promise<Readonly<Record<string, number>>> {
   const modules = await loadModules('Labels', (name) => Promise.resolve(texts[name]));
   const { engine } = compileModel({ modules, root: 'Labels', config: parseConfig(cfg), labels: true });
   const labels: Record<string, number> = {};
@@ -73,8 +73,8 @@ async function labelsHere(cfg: string): Promise<Readonly<Record<string, number>>
 
 const direct = 'INIT Init\nNEXT Next\n';
 
-describe('what a step of an INSTANCE is called', { timeout: 60_000 }, () => {
-  it.skipIf(tlc === undefined)('as TLC does', async () => {
+describe('the label of a step of an INSTANCE', { timeout: 60_000 }, () => {
+  it.skipIf(tlc === undefined)('is the same as in TLC', async () => {
     const files = Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}.tla`, text]));
     const dump = ['-deadlock', '-dump', 'dot,actionlabels', 'graph'];
     if (tlc === undefined) return;
@@ -83,20 +83,20 @@ describe('what a step of an INSTANCE is called', { timeout: 60_000 }, () => {
     for (const [, label = ''] of graph.matchAll(/ -> .*\[label="([^"(]*)/gu))
       labels[label] = (labels[label] ?? 0) + 1;
     expect(Object.keys(labels)).toContain('J!L!Up');
-    expect(await labelsHere(direct)).toEqual(labels);
+    expect(await compilerLabels(direct)).toEqual(labels);
   });
 
-  it('by the names of the INSTANCEs and its own', async () => {
+  it("is the instance path followed by the action's name", async () => {
     const names = ['J!Act', 'J!L!Down', 'J!L!Up', 'J!Other', 'K!Act', 'K!L!Up', 'P!Act', 'P!Other', 'Q!Act'];
-    expect(Object.keys(await labelsHere(direct)).toSorted()).toEqual([...names, 'Tick', 'Tock']);
+    expect(Object.keys(await compilerLabels(direct)).toSorted()).toEqual([...names, 'Tick', 'Tock']);
   });
 
-  it('by what its action is made of, which TLC does not tell', async () => {
-    const labels = await labelsHere('INIT Init\nNEXT Composed\n');
+  it('names the sub-action, which TLC does not', async () => {
+    const labels = await compilerLabels('INIT Init\nNEXT Composed\n');
     expect(Object.keys(labels).toSorted()).toEqual(['J!Act', 'J!L!Down', 'Tick']);
   });
 
-  it('where the next-state relation itself is of an INSTANCE', async () => {
-    expect(await labelsHere('SPECIFICATION BareSpec\n')).toEqual({ 'J!Bare': 1 });
+  it('is qualified if the next-state relation itself comes from an INSTANCE', async () => {
+    expect(await compilerLabels('SPECIFICATION BareSpec\n')).toEqual({ 'J!Bare': 1 });
   });
 });

@@ -22,8 +22,8 @@ function outcome(evaluate: () => unknown): string {
 }
 
 /**
- * Every answer of an engine in the first states of a breadth-first search, in order. Unlike an exploration it continues after a violation
- * or an error, so that one does not hide the differences behind it.
+ * Every result of an engine in the first states of a breadth-first search, in order. Unlike an exploration it continues
+ * after a violation or an error, so that one does not hide later differences.
  */
 function transcript(engine: Engine, maxStates: number): readonly string[] {
   const lines: string[] = [];
@@ -33,10 +33,10 @@ function transcript(engine: Engine, maxStates: number): readonly string[] {
     if (states.size < maxStates) states.set(state.join(), state);
   };
   const processes = [[modelValue('s1')], [modelValue('s2')]];
-  const asked = engine.operator('Asked');
-  const bound = asked?.bind?.(processes);
+  const operator = engine.operator('Asked');
+  const bound = operator?.bind?.(processes);
   const valuesIn = (state: Int32Array) => {
-    if (bound === undefined) return processes.map((tuple) => asked?.value(state, 0, tuple));
+    if (bound === undefined) return processes.map((tuple) => operator?.value(state, 0, tuple));
     const numbers = new Int32Array(processes.length);
     bound.evaluate(state, 0, numbers, 0);
     return Array.from(numbers, bound.value);

@@ -1,4 +1,4 @@
-/** Modules by their names, one of which is the root, and the cfg file. */
+/** The sources of a model's modules by name, the name of its root, and its cfg file. */
 export interface Model {
   readonly root: string;
   readonly texts: { readonly [name: string]: string };

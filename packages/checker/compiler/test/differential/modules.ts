@@ -1,13 +1,13 @@
-import { helpers } from './expressions.js';
 import { modelValuesInOrder } from './generate/leaf.js';
 import { type Specification, symmetries, variableNames } from './generate/specification.js';
 import type { Model } from './model.js';
+import { helpers } from './tlc-results.js';
 
-/** The variables, as a tuple of the module. */
+/** The tuple of the variables. */
 const vars = `<<${variableNames.join(', ')}>>`;
 const primed = `<<${variableNames.map((name) => `${name}'`).join(', ')}>>`;
 
-/** The definitions in every module: all that expressions use, and the sets of permutations. */
+/** The definitions that every module shares: those that expressions use, and the sets of permutations. */
 const helperModule = [
   '---- MODULE Helpers ----',
   ...helpers,
@@ -20,7 +20,7 @@ const constants = `CONSTANTS ${modelValuesInOrder.map((name) => `${name} = ${nam
 function modelOf(
   root: string,
   specifications: readonly Specification[],
-  own: {
+  parts: {
     readonly variables: readonly string[];
     readonly units: readonly string[];
     readonly cfg: readonly string[];
@@ -29,25 +29,25 @@ function modelOf(
   const text = [
     `---- MODULE ${root} ----`,
     'EXTENDS Helpers',
-    // Fields are ordered as the root module has them.
+    // The root module determines the order of the fields.
     'Fields == [f1 |-> 1, f2 |-> 2]',
-    `VARIABLES ${own.variables.join(', ')}`,
-    ...own.units,
+    `VARIABLES ${parts.variables.join(', ')}`,
+    ...parts.units,
     '====',
   ].join('\n');
   const others = specifications.map(({ modules }) => modules);
   return {
     root,
     texts: Object.assign({ [root]: text, Helpers: helperModule }, ...others) as Model['texts'],
-    cfg: [constants, ...specifications.flatMap(({ cfg }) => cfg), ...own.cfg].join('\n'),
+    cfg: [constants, ...specifications.flatMap(({ cfg }) => cfg), ...parts.cfg].join('\n'),
   };
 }
 
-/** One specification as it would be written, with all that its cfg file asks for. */
+/** One specification without instrumentation, with all its checks in the cfg file. */
 export function aloneModel(specification: Specification): Model {
   const { number: n, units, symmetry, hasView, checksDeadlock } = specification;
   const property = `Property_${n} == First_${n} /\\ [][Step_${n}]_${vars}`;
-  const whole = `Spec_${n} == Init_${n} /\\ [][Next_${n}]_${vars}`;
+  const spec = `Spec_${n} == Init_${n} /\\ [][Next_${n}]_${vars}`;
   const cfg = [
     ...(n % 2 === 0 ? [`SPECIFICATION Spec_${n}`] : [`INIT Init_${n}`, `NEXT Next_${n}`]),
     `INVARIANTS InvA_${n} InvB_${n}`,
@@ -58,14 +58,18 @@ export function aloneModel(specification: Specification): Model {
     ...(symmetry === undefined ? [] : [`SYMMETRY ${symmetry}`]),
     `CHECK_DEADLOCK ${checksDeadlock ? 'TRUE' : 'FALSE'}`,
   ];
-  const texts = [...units({ action: (body) => body, part: (text) => text }), property, whole];
+  const texts = [...units({ action: (body) => body, part: (text) => text }), property, spec];
   return modelOf('Specification', [specification], { variables: variableNames, units: texts, cfg });
 }
 
 /**
- * Many specifications in one module, each in states of its own, which print what they do: `B` where the initial states or
- * the successors of one are begun; `I` an initial state, and whether the property holds of it; `T` a step, whether it is one of
- * `Step`, and its action; `S` a state whose invariants are asked for, and what they are; `P` a step that the property is asked of.
+ * Many specifications in one module, each with its own states, instrumented to print what they do:
+ *
+ * - `B`: TLC starts to generate the initial states or the successors of one specification.
+ * - `I`: an initial state, and whether the property holds in it.
+ * - `T`: a step, whether it satisfies `Step`, and its action.
+ * - `S`: a state, and the values of the invariants in it.
+ * - `P`: a step over which the property is checked.
  */
 export function batchModel(specifications: readonly Specification[]): Model {
   const numbers = specifications.map(({ number }) => number);
@@ -76,7 +80,7 @@ export function batchModel(specifications: readonly Specification[]): Model {
   const views = new Set(specifications.filter(({ hasView }) => hasView).map(({ number }) => number));
   const symmetry = specifications[0]?.symmetry;
   const units = [
-    ...specifications.flatMap(toldOf),
+    ...specifications.flatMap(instrumented),
     `Init == ${either((n) => `id = ${n} /\\ PrintT(<<"B", ${n}>>) /\\ Init_${n} /\\ PrintT(<<"I", ${n}, ${vars}, First_${n}>>)`)}`,
     `Next == ${numbers.map((n) => `Next_${n}`).join(' \\/ ')}`,
     `Inv == ${inCase((n) => `PrintT(<<"S", ${n}, ${vars}, InvA_${n}, InvB_${n}>>)`)}`,
@@ -98,8 +102,8 @@ export function batchModel(specifications: readonly Specification[]): Model {
   return modelOf('Batch', specifications, { variables: [...variableNames, 'id'], units, cfg });
 }
 
-/** A specification's definitions, its actions between what picks its states and what tells of its steps. */
-function toldOf({ number: n, units }: Specification): readonly string[] {
+/** A specification's definitions, with each action restricted to its own states and printing its steps. */
+function instrumented({ number: n, units }: Specification): readonly string[] {
   return [
     `In_${n} == id = ${n} /\\ PrintT(<<"B", ${n}>>) /\\ id' = ${n}`,
     ...units({
@@ -110,7 +114,7 @@ function toldOf({ number: n, units }: Specification): readonly string[] {
   ];
 }
 
-/** A specification for a person: its modules, but for what all have, and its cfg file. */
+/** A specification for a failure message: its modules other than the shared one, and its cfg file. */
 export function textOf(specification: Specification): string {
   const { Helpers: _, ...texts } = aloneModel(specification).texts;
   return [...Object.values(texts), aloneModel(specification).cfg].join('\n');

@@ -1,13 +1,15 @@
 const closing: Readonly<Record<string, string>> = { '(': ')', '{': '}', '[': ']', '<': '>' };
 
-/** The bracketed parts of an expression, the short ones first: what may show a difference as well as the whole. */
+/**
+ * The bracketed subexpressions of an expression, shortest first. They are the candidates for shrinking a difference.
+ */
 export function partsOf(text: string): readonly string[] {
   const parts = new Set<string>();
   for (let start = 0; start < text.length; start++) {
     const end = endOf(text, start);
     if (end === undefined) continue;
     parts.add(text.slice(start, end));
-    // With the operator before it, `Cardinality({1})`, and the applications behind it, `<<1, 2>>[1]`.
+    // Also with the preceding operator, `Cardinality({1})`, and a following application, `<<1, 2>>[1]`.
     const name = /[A-Za-z]+$/u.exec(text.slice(0, start))?.[0] ?? '';
     const applied = text[end] === '[' ? endOf(text, end) : undefined;
     parts.add(text.slice(start - name.length, applied ?? end));
@@ -16,20 +18,20 @@ export function partsOf(text: string): readonly string[] {
   return [...parts].filter((part) => part.length > 2).toSorted((a, b) => a.length - b.length);
 }
 
-/** Where the bracket that opens here is closed. */
+/** The position after the bracket that closes the one at `start`. */
 function endOf(text: string, start: number): number | undefined {
   const stack: string[] = [];
-  for (let at = start; at < text.length; at++) {
-    const char = text[at] as string;
+  for (let i = start; i < text.length; i++) {
+    const char = text[i] as string;
     const double = char === '<' || char === '>';
-    if (double && text[at + 1] !== char) continue;
+    if (double && text[i + 1] !== char) continue;
     const close = closing[char];
     if (close !== undefined) stack.push(close);
     else if (Object.values(closing).includes(char)) {
       if (stack.pop() !== char) return undefined;
     }
-    if (stack.length === 0) return at === start ? undefined : at + (double ? 2 : 1);
-    if (double) at++;
+    if (stack.length === 0) return i === start ? undefined : i + (double ? 2 : 1);
+    if (double) i++;
   }
   return undefined;
 }

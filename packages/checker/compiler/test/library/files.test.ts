@@ -5,8 +5,8 @@ import { key, parseValue, type TlaValue } from '@synod/tla';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { evaluator, loadModules } from '../../src/index.js';
 
-/** Calls in their order, and what TLC gives with the modules of the community; `Out` is the name of an empty folder. */
-const answers = String.raw`
+/** Calls in order, with the results that TLC gives using the community modules. `Out` is an empty directory. */
+const expectedResults = String.raw`
 ToJson(V)  =  "{\"a\":[1,\"x\"],\"b\":[2,3],\"c\":true,\"d\":{\"2\":2,\"5\":5},\"e\":[7,7],\"f\":[],\"g\":\"q\\\"\"}"
 ToJsonArray(<<1, <<2>>>>)  =  "[1,[2]]"
 ToJsonObject(<<5, <<2>>>>)  =  "{\"0\":5,\"1\":[2]}"
@@ -43,19 +43,19 @@ AssertEq(1, 2)  =  FALSE
   .split('\n')
   .map((line) => line.split('  =  ') as [string, string]);
 
-describe('what TLC has in Java gives what it gives there', () => {
-  let folder: string;
+describe('operators that TLC implements in Java give the same results', () => {
+  let dir: string;
   let evaluate: (name: string) => TlaValue;
 
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), 'synod-library-'));
+    dir = mkdtempSync(join(tmpdir(), 'synod-library-'));
     const text = [
       '---- MODULE T ----',
       'EXTENDS Integers, Sequences, FiniteSets, TLC, TLCExt, Json, IOUtils, CSV, Randomization, SVG',
-      `Out == ${JSON.stringify(`${folder}/`)}`,
+      `Out == ${JSON.stringify(`${dir}/`)}`,
       'Opened(option) == [format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"WRITE", "CREATE", option>>]',
       'V == [a |-> <<1, "x">>, b |-> {3, 2}, c |-> TRUE, d |-> [x \\in {2, 5} |-> x], e |-> [x \\in 1..2 |-> 7], f |-> <<>>, g |-> "q\\""]',
-      ...answers.map(([call], index) => `Call${index} == ${call}`),
+      ...expectedResults.map(([call], index) => `Call${index} == ${call}`),
       '====',
     ].join('\n');
     const modules = await loadModules('T', (name) => Promise.resolve(name === 'T' ? text : undefined));
@@ -63,15 +63,18 @@ describe('what TLC has in Java gives what it gives there', () => {
     evaluate = (name) => spec.evaluate(name, {});
   });
 
-  afterAll(() => rmSync(folder, { recursive: true }));
+  afterAll(() => rmSync(dir, { recursive: true }));
 
-  it.each(answers.map(([call, value], index) => [call, value, index] as const))('%s', (_, value, index) => {
-    const home = JSON.stringify(process.env['HOME']);
-    expect(key(evaluate(`Call${index}`))).toBe(key(parseValue(value === 'HOME' ? home : value)));
-  });
+  it.each(expectedResults.map(([call, value], index) => [call, value, index] as const))(
+    '%s',
+    (_, value, index) => {
+      const home = JSON.stringify(process.env['HOME']);
+      expect(key(evaluate(`Call${index}`))).toBe(key(parseValue(value === 'HOME' ? home : value)));
+    },
+  );
 
-  it('writes the files that TLC writes', () => {
-    const texts = ['b.ndjson', 'c.csv', 'd.csv'].map((name) => readFileSync(join(folder, name), 'utf8'));
+  it('and write the same files', () => {
+    const texts = ['b.ndjson', 'c.csv', 'd.csv'].map((name) => readFileSync(join(dir, name), 'utf8'));
     expect(texts).toEqual(['{"a":1}\n3\n"x"\n', '1#"a"#%#1\n', 'a;b\n1;"x"\n']);
   });
 });

@@ -3,7 +3,7 @@ import { key, parseValue } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { evaluator, loadModules } from '../../src/index.js';
 
-/** Calls, and what TLC gives with the modules of the community: below the name of each module, lines `call  =  value`. */
+/** Calls and TLC's results with the community modules: under each module name, lines of the form `call  =  value`. */
 const answers = readFileSync(new URL('answers.txt', import.meta.url), 'utf8');
 
 const modules = answers.split(/\n(?=\w)/).map((part): readonly [string, readonly string[][]] => {
@@ -11,7 +11,7 @@ const modules = answers.split(/\n(?=\w)/).map((part): readonly [string, readonly
   return [module, lines.map((line) => line.trim().split('  =  '))];
 });
 
-describe('the modules of the library give what TLC gives', () => {
+describe('the library modules give the same results as TLC', () => {
   it.each(modules)('%s', async (module, calls) => {
     const text = [
       '---- MODULE T ----',

@@ -1,9 +1,9 @@
-import { argumentSets, type Domain, knownBy, value } from './domain.js';
+import { argumentSets, type Domain, termsFor, value } from './domain.js';
 import { expression } from './expression.js';
 import { boolean } from './type.js';
-import { deeper, knowing, newName, oneIn, someType, type Writer } from './writer.js';
+import { deeper, newName, oneIn, someType, type Writer, withTerms } from './writer.js';
 
-/** A variable and the values that it is to have. */
+/** A variable and the values that it may have. */
 export interface Variable {
   readonly name: string;
   readonly domain: Domain;
@@ -12,10 +12,10 @@ export interface Variable {
 /** The variables to assign: `x` for Init, `x'` for Next. */
 export interface Goal {
   readonly prime: '' | "'";
-  readonly left: readonly Variable[];
+  readonly remaining: readonly Variable[];
 }
 
-/** A formula that gives a value to every variable that is left, on every way through it. */
+/** A formula that assigns each of the goal's variables on every path. */
 export function action(writer: Writer, goal: Goal): string {
   if (writer.depth <= 0) return assignments(writer, goal);
   return writer.random.pick(forms)(deeper(writer), goal);
@@ -30,19 +30,19 @@ const forms: readonly ((writer: Writer, goal: Goal) => string)[] = [
   (writer, goal) => {
     const name = newName(writer);
     const { text, type } = argumentSets[writer.random.pick(['m', 'n'] as const)];
-    return `(\\E ${name} \\in ${text} : ${action(knowing(writer, { text: name, type }), goal)})`;
+    return `(\\E ${name} \\in ${text} : ${action(withTerms(writer, { text: name, type }), goal)})`;
   },
   (writer, goal) => {
     const [name, type] = [newName(writer), someType(expressions(writer))];
     const set = expression(expressions(writer), { kind: 'set', of: type });
-    return `(\\E ${name} \\in ${set} : ${action(knowing(writer, { text: name, type }), goal)})`;
+    return `(\\E ${name} \\in ${set} : ${action(withTerms(writer, { text: name, type }), goal)})`;
   },
   (writer, goal) => `(IF ${guard(writer)} THEN ${action(writer, goal)} ELSE ${action(writer, goal)})`,
   (writer, goal) =>
     `(CASE ${guard(writer)} -> ${action(writer, goal)} [] ${guard(writer)} -> ${action(writer, goal)} [] OTHER -> ${action(writer, goal)})`,
   (writer, goal) => {
     const [name, type] = [newName(writer, 'd'), someType(expressions(writer))];
-    return `(LET ${name} == ${expression(expressions(writer), type)} IN ${action(knowing(writer, { text: name, type }), goal)})`;
+    return `(LET ${name} == ${expression(expressions(writer), type)} IN ${action(withTerms(writer, { text: name, type }), goal)})`;
   },
   partly,
   partly,
@@ -50,18 +50,18 @@ const forms: readonly ((writer: Writer, goal: Goal) => string)[] = [
   assignments,
 ];
 
-/** Some of it, then the rest: in which a variable that has its value may be read. */
+/** Assigns one variable, and then the rest, which may read it. */
 function partly(writer: Writer, goal: Goal): string {
-  const [variable, ...left] = shuffled(writer, goal.left);
+  const [variable, ...remaining] = shuffled(writer, goal.remaining);
   if (variable === undefined) return guard(writer);
-  const one = action(writer, { ...goal, left: [variable] });
-  const assigned = knowing(writer, ...knownBy(`${variable.name}${goal.prime}`, variable.domain));
-  return `(${one} /\\ ${action(assigned, { ...goal, left })})`;
+  const first = action(writer, { ...goal, remaining: [variable] });
+  const assigned = withTerms(writer, ...termsFor(`${variable.name}${goal.prime}`, variable.domain));
+  return `(${first} /\\ ${action(assigned, { ...goal, remaining })})`;
 }
 
 /** Assignments that only some paths make, followed by an action that either compares or assigns these variables. */
 function optionally(writer: Writer, goal: Goal): string {
-  const optional = goal.left.map((variable) => {
+  const optional = goal.remaining.map((variable) => {
     const [condition, assigned] = [guard(writer), assignment(expressions(writer), variable, goal)];
     return writer.random.pick([
       `(IF ${condition} THEN ${assigned} ELSE TRUE)`,
@@ -75,10 +75,10 @@ function optionally(writer: Writer, goal: Goal): string {
 function assignments(writer: Writer, goal: Goal): string {
   let current = expressions(writer);
   const parts: string[] = [];
-  for (const variable of shuffled(writer, goal.left)) {
+  for (const variable of shuffled(writer, goal.remaining)) {
     parts.push(assignment(current, variable, goal));
-    current = knowing(current, ...knownBy(`${variable.name}${goal.prime}`, variable.domain));
-    // A second one is a condition.
+    current = withTerms(current, ...termsFor(`${variable.name}${goal.prime}`, variable.domain));
+    // A second assignment is a condition.
     if (oneIn(writer, 12)) parts.push(assignment(current, variable, goal));
   }
   if (parts.length === 0) return guard(writer);
@@ -94,6 +94,6 @@ function assignment(writer: Writer, { name, domain }: Variable, { prime }: Goal)
 }
 
 function shuffled(writer: Writer, variables: readonly Variable[]): readonly Variable[] {
-  const left = [...variables];
-  return variables.map(() => left.splice(writer.random.below(left.length), 1)[0] as Variable);
+  const remaining = [...variables];
+  return variables.map(() => remaining.splice(writer.random.below(remaining.length), 1)[0] as Variable);
 }

@@ -1,26 +1,29 @@
 import { expression } from './expression.js';
 import { leaf } from './leaf.js';
 import { integer, modelValue, scalars, string, type Type } from './type.js';
-import { type Known, knowing, newName, oneIn, type Writer } from './writer.js';
+import { newName, oneIn, type Term, type Writer, withTerms } from './writer.js';
 
-/** Constants and definitions that the cfg file says something of. */
+/** Constants and definitions that the cfg file sets or overrides. */
 export interface Configured {
   readonly units: readonly string[];
   readonly cfg: readonly string[];
-  /** The names, for expressions to use. */
-  readonly known: readonly Known[];
+  /** The names that expressions may use. */
+  readonly known: readonly Term[];
 }
 
 const none: Configured = { units: [], cfg: [], known: [] };
 
-/** Some of: a constant with a value, with a definition; an operator; definitions that another, or a value, takes the place of. */
+/**
+ * A random selection of: a constant with a value or a definition, a constant operator, and definitions that are
+ * overridden.
+ */
 export function configured(writer: Writer, number: number): Configured {
   const found = forms.flatMap((form) => (oneIn(writer, 4) ? [form(writer, number)] : []));
   return found.reduce(
-    (all, one) => ({
-      units: [...all.units, ...one.units],
-      cfg: [...all.cfg, ...one.cfg],
-      known: [...all.known, ...one.known],
+    (all, part) => ({
+      units: [...all.units, ...part.units],
+      cfg: [...all.cfg, ...part.cfg],
+      known: [...all.known, ...part.known],
     }),
     none,
   );
@@ -28,7 +31,7 @@ export function configured(writer: Writer, number: number): Configured {
 
 const forms: readonly ((writer: Writer, number: number) => Configured)[] = [
   (writer, number) => {
-    const [value, type] = writer.random.pick(written);
+    const [value, type] = writer.random.pick(configValues);
     const name = `C_${number}`;
     return {
       units: [`CONSTANT ${name}`],
@@ -37,17 +40,17 @@ const forms: readonly ((writer: Writer, number: number) => Configured)[] = [
     };
   },
   (writer, number) => {
-    const [name, instead, type] = [`D_${number}`, `DInstead_${number}`, writer.random.pick(scalars)];
+    const [name, replacement, type] = [`D_${number}`, `DInstead_${number}`, writer.random.pick(scalars)];
     return {
-      units: [`CONSTANT ${name}`, `${instead} == ${constant(writer, type)}`],
-      cfg: [`CONSTANT ${name} <- ${instead}`],
+      units: [`CONSTANT ${name}`, `${replacement} == ${constant(writer, type)}`],
+      cfg: [`CONSTANT ${name} <- ${replacement}`],
       known: [{ text: name, type }],
     };
   },
   (writer, number) => operator(writer, { name: `F_${number}`, isConstant: true }),
   (writer, number) => operator(writer, { name: `G_${number}`, isConstant: false }),
   (writer, number) => {
-    const [value, type] = writer.random.pick(written);
+    const [value, type] = writer.random.pick(configValues);
     const name = `E_${number}`;
     return {
       units: [`${name} == ${leaf({ ...writer, depth: 0 }, type, expression)}`],
@@ -57,8 +60,8 @@ const forms: readonly ((writer: Writer, number: number) => Configured)[] = [
   },
 ];
 
-/** The values that a cfg file can write, with their types. */
-const written: readonly (readonly [string, Type])[] = [
+/** Values that a cfg file can contain, with their types. */
+const configValues: readonly (readonly [string, Type])[] = [
   ['2', integer],
   ['5', integer],
   ['"s2"', string],
@@ -67,21 +70,21 @@ const written: readonly (readonly [string, Type])[] = [
   ['{1, 3}', { kind: 'set', of: integer }],
 ];
 
-/** An operator of one parameter: a constant, or a definition that another takes the place of. */
+/** An overridden unary operator: a constant or a definition. */
 function operator(
   writer: Writer,
   { name, isConstant }: { readonly name: string; readonly isConstant: boolean },
 ): Configured {
   const [from, to] = [writer.random.pick(scalars), writer.random.pick(scalars)];
   const parameter = newName(writer);
-  const body = (): string => constant(knowing(writer, { text: parameter, type: from }), to);
-  const [instead, argument] = [name.replace('_', 'Instead_'), constant(writer, from)];
+  const body = (): string => constant(withTerms(writer, { text: parameter, type: from }), to);
+  const [replacement, argument] = [name.replace('_', 'Instead_'), constant(writer, from)];
   return {
     units: [
       isConstant ? `CONSTANT ${name}(_)` : `${name}(${parameter}) == ${body()}`,
-      `${instead}(${parameter}) == ${body()}`,
+      `${replacement}(${parameter}) == ${body()}`,
     ],
-    cfg: [`CONSTANT ${name} <- ${instead}`],
+    cfg: [`CONSTANT ${name} <- ${replacement}`],
     known: [{ text: `${name}(${argument})`, type: to }],
   };
 }

@@ -1,19 +1,19 @@
 import type { Random } from '../../../../tla/fuzz/random.js';
 import { expression } from './expression.js';
 import { boolean, fieldName, integer, modelValue, type Type } from './type.js';
-import { type Known, knowing, knownOf, newName, oneIn, type Writer } from './writer.js';
+import { newName, oneIn, pickTerm, type Term, type Writer, withTerms } from './writer.js';
 
-/** The values that a variable may have: finitely many, so that what is generated has an end. */
+/** The values that a variable may have. They are finite, so that the state space is. */
 export type Domain =
   | { readonly kind: 'integer'; readonly below: number }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'model value' }
   | { readonly kind: 'set'; readonly of: Domain }
-  | { readonly kind: 'sequence'; readonly of: Domain; readonly most: number }
+  | { readonly kind: 'sequence'; readonly of: Domain; readonly maxLength: number }
   | { readonly kind: 'record'; readonly fields: readonly Domain[] }
   | { readonly kind: 'function'; readonly from: 'm' | 'n'; readonly to: Domain };
 
-/** The domains of functions, and what types their elements have. */
+/** The domains of functions, with the types of their elements. */
 export const argumentSets = {
   m: { text: '{m1, m2}', type: modelValue },
   n: { text: '(0..1)', type: integer },
@@ -27,26 +27,26 @@ const small: readonly Domain[] = [
 ];
 
 export function anyDomain(random: Random): Domain {
-  const one = (): Domain => random.pick(small);
+  const scalar = (): Domain => random.pick(small);
   switch (random.below(7)) {
     case 0:
       return { kind: 'integer', below: 3 + random.below(3) };
     case 1:
-      return { kind: 'set', of: one() };
+      return { kind: 'set', of: scalar() };
     case 2:
-      return { kind: 'set', of: { kind: 'record', fields: [one(), { kind: 'boolean' }] } };
+      return { kind: 'set', of: { kind: 'record', fields: [scalar(), { kind: 'boolean' }] } };
     case 3:
-      return { kind: 'sequence', of: one(), most: 2 };
+      return { kind: 'sequence', of: scalar(), maxLength: 2 };
     case 4:
-      return { kind: 'record', fields: [one(), one()] };
+      return { kind: 'record', fields: [scalar(), scalar()] };
     case 5:
       return {
         kind: 'function',
         from: random.pick(['m', 'n'] as const),
-        to: random.below(3) === 0 ? { kind: 'set', of: one() } : one(),
+        to: random.below(3) === 0 ? { kind: 'set', of: scalar() } : scalar(),
       };
     default:
-      return one();
+      return scalar();
   }
 }
 
@@ -69,13 +69,13 @@ function typeOf(domain: Domain): Type {
   }
 }
 
-/** The expressions that can stand for a variable, besides its name: `x[m1]`, `x.f2`, `Len(x)`. */
-export function knownBy(name: string, domain: Domain): readonly Known[] {
-  const whole = { text: name, type: typeOf(domain) };
+/** The expressions that read a variable: its name, and forms such as `x[m1]`, `x.f2` and `Len(x)`. */
+export function termsFor(name: string, domain: Domain): readonly Term[] {
+  const variable = { text: name, type: typeOf(domain) };
   switch (domain.kind) {
     case 'function':
       return [
-        whole,
+        variable,
         ...argumentsOf[domain.from].map((argument) => ({
           text: `${name}[${argument}]`,
           type: typeOf(domain.to),
@@ -83,21 +83,21 @@ export function knownBy(name: string, domain: Domain): readonly Known[] {
       ];
     case 'record':
       return [
-        whole,
+        variable,
         ...domain.fields.map((field, index) => ({
           text: `${name}.${fieldName(index)}`,
           type: typeOf(field),
         })),
       ];
     case 'sequence':
-      return [whole, { text: `Len(${name})`, type: integer }];
+      return [variable, { text: `Len(${name})`, type: integer }];
     case 'set':
-      return [whole, { text: `Cardinality(${name})`, type: integer }];
+      return [variable, { text: `Cardinality(${name})`, type: integer }];
     case 'integer':
     case 'boolean':
     case 'model value':
     default:
-      return [whole];
+      return [variable];
   }
 }
 
@@ -117,14 +117,14 @@ export function value(writer: Writer, domain: Domain, old?: string): string {
     case 'model value':
       return random.pick(['m1', 'm2']);
     case 'set': {
-      const listed = `{${Array.from({ length: random.below(3) }, () => part(domain.of)).join(', ')}}`;
-      if (old === undefined) return listed;
-      return `(${old} ${random.pick(['\\union', '\\', '\\union'])} ${listed})`;
+      const literal = `{${Array.from({ length: random.below(3) }, () => part(domain.of)).join(', ')}}`;
+      if (old === undefined) return literal;
+      return `(${old} ${random.pick(['\\union', '\\', '\\union'])} ${literal})`;
     }
     case 'sequence': {
       if (old === undefined || oneIn(writer, 4))
-        return `<<${Array.from({ length: random.below(domain.most + 1) }, () => part(domain.of)).join(', ')}>>`;
-      return `(IF Len(${old}) < ${domain.most} THEN Append(${old}, ${part(domain.of)}) ELSE Tail(${old}))`;
+        return `<<${Array.from({ length: random.below(domain.maxLength + 1) }, () => part(domain.of)).join(', ')}>>`;
+      return `(IF Len(${old}) < ${domain.maxLength} THEN Append(${old}, ${part(domain.of)}) ELSE Tail(${old}))`;
     }
     case 'record': {
       if (old === undefined || oneIn(writer, 2)) {
@@ -146,8 +146,8 @@ function changedFunction(
   const { text, type } = argumentSets[domain.from];
   if (old === undefined || oneIn(writer, 3)) {
     const name = newName(writer);
-    return `[${name} \\in ${text} |-> ${value(knowing(writer, { text: name, type }), domain.to)}]`;
+    return `[${name} \\in ${text} |-> ${value(withTerms(writer, { text: name, type }), domain.to)}]`;
   }
-  const argument = knownOf(writer, type) ?? (domain.from === 'm' ? 'm1' : '1');
+  const argument = pickTerm(writer, type) ?? (domain.from === 'm' ? 'm1' : '1');
   return `[${old} EXCEPT ![${argument}] = ${value(writer, domain.to, '@')}]`;
 }

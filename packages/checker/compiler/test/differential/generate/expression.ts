@@ -4,14 +4,14 @@ import { leaf } from './leaf.js';
 import { booleans, integers, modelValues, pairs, strings } from './scalars.js';
 import { sets } from './sets.js';
 import { anyType, type Type } from './type.js';
-import { deeper, knownOf, oneIn, type Writer } from './writer.js';
+import { deeper, oneIn, pickTerm, type Writer } from './writer.js';
 
 /** An expression of that type, as text. */
 export function expression(writer: Writer, type: Type): string {
-  if (oneIn(writer, writer.wrong)) {
-    return expression({ ...writer, wrong: 0 }, anyType(writer.random, 1));
+  if (oneIn(writer, writer.illTypedOneIn)) {
+    return expression({ ...writer, illTypedOneIn: 0 }, anyType(writer.random, 1));
   }
-  const name = knownOf(writer, type);
+  const name = pickTerm(writer, type);
   if (name !== undefined && writer.random.below(writer.depth > 0 ? 4 : 2) === 0) return name;
   if (writer.depth <= 0)
     return name !== undefined && oneIn(writer, 2) ? name : leaf(writer, type, expression);

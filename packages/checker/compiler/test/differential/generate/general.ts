@@ -1,8 +1,8 @@
 import type { Write } from './leaf.js';
 import { boolean, integer, type Type } from './type.js';
-import { knowing, newName, someType, type Writer } from './writer.js';
+import { newName, someType, type Writer, withTerms } from './writer.js';
 
-/** Forms of every type: IF, CASE, LET, CHOOSE, an element of a tuple, operators with arguments. */
+/** Forms that exist for every type: IF, CASE, LET, CHOOSE, a component of a tuple, and operator calls. */
 export function general(writer: Writer, type: Type, write: Write): string {
   return writer.random.pick(writer.safe ? safeForms : [...safeForms, choice, part])(writer, type, write);
 }
@@ -22,21 +22,21 @@ function cases(writer: Writer, type: Type, write: Write): string {
 function local(writer: Writer, type: Type, write: Write): string {
   const name = newName(writer, 'd');
   const of = someType(writer);
-  const body = write(knowing(writer, { text: name, type: of }), type);
+  const body = write(withTerms(writer, { text: name, type: of }), type);
   return `(LET ${name} == ${write(writer, of)} IN ${body})`;
 }
 
 function localOperator(writer: Writer, type: Type, write: Write): string {
   const [name, parameter] = [newName(writer, 'op'), newName(writer)];
   const of = someType(writer);
-  const body = write(knowing(writer, { text: parameter, type: of }), type);
+  const body = write(withTerms(writer, { text: parameter, type: of }), type);
   const use = { text: `${name}(${write(writer, of)})`, type };
-  return `(LET ${name}(${parameter}) == ${body} IN ${write(knowing(writer, use), type)})`;
+  return `(LET ${name}(${parameter}) == ${body} IN ${write(withTerms(writer, use), type)})`;
 }
 
 function recursiveLocal(writer: Writer, type: Type, write: Write): string {
   const [name, parameter] = [newName(writer, 'rec'), newName(writer)];
-  const inner = knowing(
+  const inner = withTerms(
     writer,
     { text: parameter, type: integer },
     { text: `${name}(${parameter} - 1)`, type },
@@ -49,11 +49,12 @@ function recursiveLocal(writer: Writer, type: Type, write: Write): string {
 function choice(writer: Writer, type: Type, write: Write): string {
   const name = newName(writer);
   const set = write(writer, { kind: 'set', of: type });
-  const test = writer.random.below(3) === 0 ? 'TRUE' : write(knowing(writer, { text: name, type }), boolean);
+  const test =
+    writer.random.below(3) === 0 ? 'TRUE' : write(withTerms(writer, { text: name, type }), boolean);
   return `(CHOOSE ${name} \\in ${set} : ${test})`;
 }
 
-/** A component of something that has one of this type. */
+/** Selects a component of this type from a tuple, record, sequence or function. */
 function part(writer: Writer, type: Type, write: Write): string {
   const { random } = writer;
   switch (random.below(4)) {
@@ -79,6 +80,6 @@ function applied(writer: Writer, type: Type, write: Write): string {
 
 function higherOrder(writer: Writer, type: Type, write: Write): string {
   const name = newName(writer);
-  const body = write(knowing(writer, { text: name, type }), type);
+  const body = write(withTerms(writer, { text: name, type }), type);
   return `Apply(LAMBDA ${name} : ${body}, ${write(writer, type)})`;
 }

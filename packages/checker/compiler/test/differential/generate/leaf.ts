@@ -1,19 +1,19 @@
 import { fieldName, type Type } from './type.js';
 import type { Writer } from './writer.js';
 
-/** Writes an expression of a type: {@link expression}, handed down so that no file needs the one that needs it. */
+/** Generates an expression of a type. This is {@link expression}, passed as a parameter to avoid an import cycle. */
 export type Write = (writer: Writer, type: Type) => string;
 
-/** The strings that expressions have. The module lists them in this order, so that TLC's order is the alphabet's. */
+/** The strings that expressions use. The module lists them in this order, so that TLC orders them alphabetically. */
 export const stringsInOrder: readonly string[] = ['"s1"', '"s2"', '"s3"'];
-/** The model values that expressions have. */
+/** The model values that expressions use. */
 export const modelValuesInOrder: readonly string[] = ['m1', 'm2', 'm3'];
 
 /** The simplest expressions of a type. */
 export function leaf(writer: Writer, type: Type, write: Write): string {
   const { random } = writer;
-  const several = (of: Type, most: number): string =>
-    Array.from({ length: random.below(most + 1) }, () => write(writer, of)).join(', ');
+  const several = (of: Type, maxCount: number): string =>
+    Array.from({ length: random.below(maxCount + 1) }, () => write(writer, of)).join(', ');
   switch (type.kind) {
     case 'integer':
       return random.pick(['0', '1', '2', '3', '4', '(-1)', '(-3)', '7']);
@@ -34,8 +34,8 @@ export function leaf(writer: Writer, type: Type, write: Write): string {
     case 'record':
       return `[${type.fields.map((field, index) => `${fieldName(index)} |-> ${write(writer, field)}`).join(', ')}]`;
     case 'function': {
-      const one = (): string => `${write(writer, type.from)} :> ${write(writer, type.to)}`;
-      return `(${Array.from({ length: 1 + random.below(2) }, one).join(' @@ ')})`;
+      const entry = (): string => `${write(writer, type.from)} :> ${write(writer, type.to)}`;
+      return `(${Array.from({ length: 1 + random.below(2) }, entry).join(' @@ ')})`;
     }
   }
 }

@@ -3,65 +3,65 @@ import { leaf } from './leaf.js';
 import { boolean, type Type } from './type.js';
 import { newName, oneIn, type Writer } from './writer.js';
 
-/** Further texts around a specification, so that several can stand side by side and report their steps. */
-export interface Around {
-  /** Around an action's body. */
+/** Wraps parts of a specification, so that several specifications can share a module and print their steps. */
+export interface Instrumentation {
+  /** Wraps the body of an action. */
   readonly action: (body: string, action: string, parameters: readonly string[]) => string;
-  /** Around what looks at a state before any action does. */
+  /** Wraps a formula that reads the state before any action does. */
   readonly part: (text: string) => string;
 }
 
-/** An action that the relation is made of. */
-export interface Used {
+/** An action of the next-state relation. */
+export interface ActionUse {
   readonly name: string;
   /** The values of its parameter, if it has one: a constant set, and the type of its elements. */
   readonly parameter?: { readonly text: string; readonly type: Type };
   /**
-   * Of one from an INSTANCE: what its steps are called, and the arguments of the INSTANCE. It has no place of its own where
-   * those are told of its steps who want to know: they are told where it is used.
+   * For an action of an INSTANCE: its label, and the arguments of the INSTANCE. Its definition cannot be instrumented,
+   * so its steps are printed at the call.
    */
-  readonly foreign?: { readonly label: string; readonly given: readonly string[] };
+  readonly foreign?: { readonly label: string; readonly operands: readonly string[] };
 }
 
-/** `Next_n`, and a part of it with a name of its own. */
+/** `Next_n`, and a named part of it. */
 export interface Relation {
-  readonly units: (around: Around) => readonly string[];
+  readonly units: (instrument: Instrumentation) => readonly string[];
   readonly coarse: ReadonlyMap<string, string>;
 }
 
-type Text = (around: Around) => string;
+type Text = (instrument: Instrumentation) => string;
 
-/** A next-state relation of actions, each used once: alone, beside a guard, for every element of a set, in a LET. */
-export function next(writer: Writer, number: number, used: readonly Used[]): Relation {
+/** A next-state relation that uses each action once: alone, under a guard, under `\E`, or in a LET. */
+export function next(writer: Writer, number: number, used: readonly ActionUse[]): Relation {
   const coarse = new Map<string, string>();
   const inner = used.filter(() => oneIn(writer, 3));
-  const outer = used.filter((one) => !inner.includes(one));
-  const [mid, whole] = [`Mid_${number}`, `Next_${number}`];
-  const disjuncts = (some: readonly Used[], enclosing: string): readonly Text[] =>
-    some.map((one) => useOf(writer, one, (name) => coarse.set(name, enclosing)));
-  const [within, beside] = [disjuncts(inner, mid), disjuncts(outer, whole)];
-  const either = (texts: readonly Text[], around: Around): string =>
-    texts.map((text) => `(${text(around)})`).join(' \\/ ');
-  const all: readonly Text[] = within.length === 0 ? beside : [...beside, () => mid];
+  const outer = used.filter((item) => !inner.includes(item));
+  const [mid, nextName] = [`Mid_${number}`, `Next_${number}`];
+  const disjuncts = (some: readonly ActionUse[], enclosing: string): readonly Text[] =>
+    some.map((item) => useOf(writer, item, (name) => coarse.set(name, enclosing)));
+  const [innerDisjuncts, outerDisjuncts] = [disjuncts(inner, mid), disjuncts(outer, nextName)];
+  const either = (texts: readonly Text[], instrument: Instrumentation): string =>
+    texts.map((text) => `(${text(instrument)})`).join(' \\/ ');
+  const all: readonly Text[] = innerDisjuncts.length === 0 ? outerDisjuncts : [...outerDisjuncts, () => mid];
   return {
     coarse,
-    units: (around) => [
-      ...(within.length === 0 ? [] : [`${mid} == ${either(within, around)}`]),
-      `${whole} == ${either(all, around)}`,
+    units: (instrument) => [
+      ...(innerDisjuncts.length === 0 ? [] : [`${mid} == ${either(innerDisjuncts, instrument)}`]),
+      `${nextName} == ${either(all, instrument)}`,
     ],
   };
 }
 
-function useOf(writer: Writer, used: Used, hide: (name: string) => void): Text {
+function useOf(writer: Writer, used: ActionUse, hide: (name: string) => void): Text {
   const { name, parameter, foreign } = used;
   const label = foreign?.label ?? name;
   const call = (argument: string | undefined): Text => {
     const text = argument === undefined ? name : `${name}(${argument})`;
     if (foreign === undefined) return () => text;
-    // The report of a step hides the action's name from TLC, because the action then stands in a conjunction.
+    // Printing a step hides the action's name from TLC, because the action becomes part of a conjunction.
     hide(label);
-    const given = argument === undefined ? foreign.given : [...foreign.given, argument];
-    return (around) => around.action(text, label, given);
+    const operands = argument === undefined ? foreign.operands : [...foreign.operands, argument];
+    return (instrument) => instrument.action(text, label, operands);
   };
   if (parameter === undefined) return guarded(writer, label, call(undefined), hide);
   const bound = newName(writer, 'q');
@@ -69,19 +69,19 @@ function useOf(writer: Writer, used: Used, hide: (name: string) => void): Text {
     case 0:
       return guarded(writer, label, call(leaf(writer, parameter.type, expression)), hide);
     case 1: {
-      // TLC takes the loop apart if it can find the set without a state, and sees the action behind it then.
+      // TLC unrolls the quantifier, and sees the action inside it, only if the set is constant.
       hide(label);
       const set = expression({ ...writer, depth: 1 }, { kind: 'set', of: parameter.type });
       const body = call(bound);
-      return (around) => around.part(`\\E ${bound} \\in ${set} : ${body(around)}`);
+      return (instrument) => instrument.part(`\\E ${bound} \\in ${set} : ${body(instrument)}`);
     }
     case 2: {
       const [argument, body] = [expression({ ...writer, depth: 1 }, parameter.type), call(bound)];
-      return (around) => `LET ${bound} == ${argument} IN ${body(around)}`;
+      return (instrument) => `LET ${bound} == ${argument} IN ${body(instrument)}`;
     }
     default: {
       const body = guarded(writer, label, call(bound), hide);
-      return (around) => `\\E ${bound} \\in ${parameter.text} : ${body(around)}`;
+      return (instrument) => `\\E ${bound} \\in ${parameter.text} : ${body(instrument)}`;
     }
   }
 }
@@ -92,6 +92,6 @@ function guarded(writer: Writer, name: string, body: Text, hide: (name: string) 
   hide(name);
   const guard = expression({ ...writer, depth: 1 }, boolean);
   return form === 0
-    ? (around) => around.part(`(${guard} /\\ ${body(around)})`)
-    : (around) => around.part(`(IF ${guard} THEN ${body(around)} ELSE FALSE)`);
+    ? (instrument) => instrument.part(`(${guard} /\\ ${body(instrument)})`)
+    : (instrument) => instrument.part(`(IF ${guard} THEN ${body(instrument)} ELSE FALSE)`);
 }

@@ -84,7 +84,7 @@ function messageOf(scope: Scope): string {
   );
 }
 
-/** Conditions on a message in any order: those that do not depend on the state decide which messages are read. */
+/** Conditions on a message, in any order. Those that do not depend on the state determine which messages are read. */
 function matchOf(m: string, scope: Scope): readonly string[] {
   const { random } = scope;
   const conjunct = (): string =>
@@ -212,7 +212,7 @@ Spec == count >= 0 /\\ [][Rise]_count
 
 export function protocol(random: Random): Protocol {
   const top: Scope = { random, processes: ['First', 'Last'], messages: [], depth: 2 };
-  const own: Scope = { ...top, processes: ['p', 'p', 'First'] };
+  const inAction: Scope = { ...top, processes: ['p', 'p', 'First'] };
   const actions = Array.from({ length: 2 + random.below(3) }, (_, index) => `Act${index}`);
   const fairness = actions.map((name) => `${random.pick(['WF', 'SF'])}_vars(${name}(p))`);
   const last = random.pick(['Newest', 'n', 'Total', '0']);
@@ -237,17 +237,17 @@ Assign(v, e) == v' = e
 Send(m) == msgs' = msgs \\cup {m}
 Bump(x) == f[x] < 2 /\\ f' = [f EXCEPT ![x] = @ + 1] /\\ UNCHANGED <<g, msgs, log, n>>
 Abstract == INSTANCE Counter WITH count <- ${numberOf({ ...top, depth: 1 })}, last <- ${last}, allowed <- Above
-Of(p) == INSTANCE Counter WITH count <- f[p], last <- ${numberOf({ ...own, depth: 1 })}, allowed <- {n}
+Of(p) == INSTANCE Counter WITH count <- f[p], last <- ${numberOf({ ...inAction, depth: 1 })}, allowed <- {n}
 Init == f = [x \\in S |-> 0] /\\ g = [x \\in S |-> x] /\\ msgs = {} /\\ log = <<>> /\\ n = 0
-${actions.map((name) => `${name}(p) == ${actionOf(own)}`).join('\n')}
+${actions.map((name) => `${name}(p) == ${actionOf(inAction)}`).join('\n')}
 Request(p) == Send([type |-> "req", from |-> p]) /\\ UNCHANGED <<f, g, log, n>>
 Next == \\E p \\in S : ${[...actions, 'Request', 'Bump'].map((name) => `${name}(p)`).join(' \\/ ')}
 Spec == Init /\\ [][Next]_vars /\\ \\A p \\in S : ${fairness.join(' /\\ ')}
-Asked(p) == ${conditionOf(own)}
+Asked(p) == ${conditionOf(inAction)}
 Inv1 == ${conditionOf(top)} \\/ Len(log) < 2
 Inv2 == ${withMessage(top, (m, scope) => `\\A ${m} \\in msgs : (${matchOf(m, scope).join(' /\\ ')}) => ${conditionOf(scope)}`)}
 Prop1 == ${stepPropertyOf(top)}
-Prop2 == \\A p \\in S : ${stepPropertyOf(own)}
+Prop2 == \\A p \\in S : ${stepPropertyOf(inAction)}
 Refines == Abstract!Spec
 Live == (${conditionOf(deeper(top))}) ~> (${conditionOf(deeper(top))})
 ====`;

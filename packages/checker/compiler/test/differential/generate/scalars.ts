@@ -1,6 +1,6 @@
 import { leaf, type Write } from './leaf.js';
 import { boolean, integer, modelValue, string, type Type } from './type.js';
-import { knowing, newName, oneIn, simple, someType, type Writer } from './writer.js';
+import { newName, oneIn, simple, someType, type Writer, withTerms } from './writer.js';
 
 type Form = (writer: Writer, write: Write) => string;
 
@@ -43,7 +43,7 @@ const membership: Form = (writer, write) => {
   return `(${write(writer, type)} ${writer.random.pick(['\\in', '\\notin', '\\in'])} ${set})`;
 };
 
-/** A set that only its membership is asked of. */
+/** A set that is used only in membership tests. */
 function lazySet(writer: Writer, type: Type, write: Write): string {
   const of = (inner: Type): string => lazySet(writer, inner, write);
   switch (type.kind) {
@@ -80,18 +80,18 @@ const quantified: Form = (writer, write) => {
   const [type, other] = [someType(writer), someType(writer)];
   const [a, b] = [newName(writer), newName(writer)];
   const set = (of: Type): string => write(writer, { kind: 'set', of });
-  const both = knowing(writer, { text: a, type }, { text: b, type: other });
+  const both = withTerms(writer, { text: a, type }, { text: b, type: other });
   switch (writer.random.below(4)) {
     case 0:
       return `(${quantifier} ${a} \\in ${set(type)}, ${b} \\in ${set(other)} : ${write(both, boolean)})`;
     case 1:
       return `(${quantifier} <<${a}, ${b}>> \\in ${set({ kind: 'pair', left: type, right: other })} : ${write(both, boolean)})`;
     case 2: {
-      const same = knowing(writer, { text: a, type }, { text: b, type });
+      const same = withTerms(writer, { text: a, type }, { text: b, type });
       return `(${quantifier} ${a}, ${b} \\in ${set(type)} : ${write(same, boolean)})`;
     }
     default:
-      return `(${quantifier} ${a} \\in ${set(type)} : ${write(knowing(writer, { text: a, type }), boolean)})`;
+      return `(${quantifier} ${a} \\in ${set(type)} : ${write(withTerms(writer, { text: a, type }), boolean)})`;
   }
 };
 

@@ -1,6 +1,6 @@
 import { leaf, type Write } from './leaf.js';
 import { boolean, integer, type Type } from './type.js';
-import { knowing, newName, simple, someType, type Writer } from './writer.js';
+import { newName, simple, someType, type Writer, withTerms } from './writer.js';
 
 type Form = (writer: Writer, of: Type, write: Write) => string;
 
@@ -17,17 +17,17 @@ const forms: readonly Form[] = [
   (writer, of, write) => `{${write(writer, of)}, ${write(writer, of)}}`,
   (writer, of, write) => {
     const name = newName(writer);
-    const test = write(knowing(writer, { text: name, type: of }), boolean);
+    const test = write(withTerms(writer, { text: name, type: of }), boolean);
     return `{${name} \\in ${write(writer, { kind: 'set', of })} : ${test}}`;
   },
   (writer, of, write) => {
     const [name, type] = [newName(writer), someType(writer)];
-    const body = write(knowing(writer, { text: name, type }), of);
+    const body = write(withTerms(writer, { text: name, type }), of);
     return `{${body} : ${name} \\in ${write(writer, { kind: 'set', of: type })}}`;
   },
   (writer, of, write) => {
     const [a, b] = [newName(writer), newName(writer)];
-    const body = write(knowing(writer, { text: a, type: integer }, { text: b, type: of }), of);
+    const body = write(withTerms(writer, { text: a, type: integer }, { text: b, type: of }), of);
     return `{${body} : ${a} \\in ${write(writer, { kind: 'set', of: integer })}, ${b} \\in ${write(writer, { kind: 'set', of })}}`;
   },
   (writer, of, write) =>
@@ -42,7 +42,7 @@ export function sets(writer: Writer, of: Type, write: Write): string {
     : special;
 }
 
-/** The forms that sets of that kind of elements have. What is exponential is made of small things. */
+/** The forms specific to this element type. Exponentially large sets are built from small ones. */
 function ofElements(writer: Writer, of: Type, write: Write): string | undefined {
   const small = (type: Type): string => write(simple(writer), { kind: 'set', of: type });
   const set = (type: Type): string => write(writer, { kind: 'set', of: type });
@@ -55,7 +55,7 @@ function ofElements(writer: Writer, of: Type, write: Write): string | undefined 
     case 'boolean':
       return 'BOOLEAN';
     case 'set':
-      // Not of {}, of which TLC 2.18 forgets the one subset where several names are bound.
+      // Never `SUBSET {}`, whose only element TLC 2.18 skips if several names are bound to it.
       return `(SUBSET ({${leaf(simple(writer), of.of, write)}} \\union ${small(of.of)}))`;
     case 'pair':
       return `(${set(of.left)} \\X ${set(of.right)})`;

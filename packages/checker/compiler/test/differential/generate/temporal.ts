@@ -1,7 +1,7 @@
 import { type Random, random } from '../../../../tla/fuzz/random.js';
 import type { Model } from '../model.js';
 
-/** A small specification with fairness, and a property of its behaviours. */
+/** A small specification with fairness, and a temporal property. */
 export interface Live {
   readonly number: number;
   readonly actions: readonly string[];
@@ -15,23 +15,23 @@ const names = ['A', 'B', 'C'] as const;
 const states = ['x = 0', 'x = 1', 'y = 1', 'x > y', 'x + y = 2', 'ENABLED <<A>>_vars', 'ENABLED B'] as const;
 const subscripts = ['vars', 'vars', 'x', 'y'] as const;
 
-/** @param number those of one seed differ by it */
+/** @param number distinguishes the specifications of one seed */
 export function live(seed: number, number: number): Live {
-  const chance = random(seed, number);
+  const rng = random(seed, number);
   return {
     number,
-    actions: names.map(() => action(chance)),
-    fairness: Array.from({ length: chance.below(4) }, () => fair(chance)),
-    property: formula(chance, 1 + chance.below(3)),
+    actions: names.map(() => action(rng)),
+    fairness: Array.from({ length: rng.below(4) }, () => fair(rng)),
+    property: formula(rng, 1 + rng.below(3)),
   };
 }
 
-/** The same, with a property that is a fairness condition or an ENABLED of an instantiated module. */
+/** Like {@link live}, but the property is a fairness condition or an ENABLED of an instantiated module. */
 export function liveWithInstance(seed: number, number: number): Live {
-  const chance = random(-seed, number);
+  const rng = random(-seed, number);
   const renamed = (text: string): string => text.replaceAll(/\bx\b/g, 'a').replaceAll(/\by\b/g, 'b');
-  const mapped = (): string => chance.pick(['x', 'x', 'y', '0', '1', '(x + y) % 2']);
-  const claim = chance.pick([
+  const mapped = (): string => rng.pick(['x', 'x', 'y', '0', '1', '(x + y) % 2']);
+  const claim = rng.pick([
     'WF_<<a, b>>(Step)',
     'SF_<<a, b>>(Step)',
     'WF_b(Step)',
@@ -42,7 +42,7 @@ export function liveWithInstance(seed: number, number: number): Live {
     'EXTENDS Integers',
     'VARIABLES a, b',
     'Fits == a + b < 2',
-    `Step == ${renamed(action(chance))}${chance.pick(['', " /\\ Fits'"])}`,
+    `Step == ${renamed(action(rng))}${rng.pick(['', " /\\ Fits'"])}`,
     `Claim == ${claim}`,
     '====',
   ].join('\n');
@@ -50,9 +50,9 @@ export function liveWithInstance(seed: number, number: number): Live {
   return { ...live(seed, number), property: `I${number}!Claim`, instance: { unit, text } };
 }
 
-function action(chance: Random): string {
-  const guard = chance.pick(['TRUE', 'x = 0', 'x = 1', 'x > 0', 'y = 0', 'y < 2', 'x # y']);
-  const next = chance.pick([
+function action(rng: Random): string {
+  const guard = rng.pick(['TRUE', 'x = 0', 'x = 1', 'x > 0', 'y = 0', 'y < 2', 'x # y']);
+  const next = rng.pick([
     "x' = (x + 1) % 3",
     "x' = 0",
     "x' \\in {y, 1}",
@@ -60,20 +60,22 @@ function action(chance: Random): string {
     'UNCHANGED x',
     "x' \\in 0..1",
   ]);
-  const other = chance.pick(["y' = y", 'UNCHANGED y', "y' = 1 - y", "y' = x % 2", "y' \\in {0, y}"]);
+  const other = rng.pick(["y' = y", 'UNCHANGED y', "y' = 1 - y", "y' = x % 2", "y' \\in {0, y}"]);
   return `${guard} /\\ ${next} /\\ ${other}`;
 }
 
-function fair(chance: Random): string {
-  return `${chance.pick(['WF', 'SF'])}_${chance.pick(subscripts)}(${chance.pick(['A', 'B', 'C', 'A \\/ B', 'Next'])})`;
+function fair(rng: Random): string {
+  return `${rng.pick(['WF', 'SF'])}_${rng.pick(subscripts)}(${rng.pick(['A', 'B', 'C', 'A \\/ B', 'Next'])})`;
 }
 
-/** TLC refuses actions below other temporal operators than `[]<>` and `<>[]`: they stand outside of all. */
-function formula(chance: Random, depth: number, isOutside = true): string {
-  if (depth === 0) return chance.pick(states);
-  const inside = (): string => `(${formula(chance, depth - 1, false)})`;
-  const beside = (): string => `(${formula(chance, depth - 1, isOutside)})`;
-  const [step, bound] = [chance.pick(names), `i${depth}`];
+/**
+ * TLC accepts actions only directly under `[]<>` and `<>[]`, so they are generated only outside all temporal operators.
+ */
+function formula(rng: Random, depth: number, isOutside = true): string {
+  if (depth === 0) return rng.pick(states);
+  const inside = (): string => `(${formula(rng, depth - 1, false)})`;
+  const beside = (): string => `(${formula(rng, depth - 1, isOutside)})`;
+  const [step, bound] = [rng.pick(names), `i${depth}`];
   const forms = [
     () => `[]${inside()}`,
     () => `<>${inside()}`,
@@ -85,26 +87,28 @@ function formula(chance: Random, depth: number, isOutside = true): string {
     () => `${beside()} \\/ ${beside()}`,
     () => `~${beside()}`,
     () => `\\A ${bound} \\in 0..1 : ((x = ${bound}) ~> ${inside()})`,
-    () => `\\E ${bound} \\in 0..1 : <>[](x = ${bound} \\/ ${chance.pick(states)})`,
+    () => `\\E ${bound} \\in 0..1 : <>[](x = ${bound} \\/ ${rng.pick(states)})`,
   ];
   const withActions = [
-    () => `[]<><<${step}>>_${chance.pick(subscripts)}`,
-    () => `<>[][${step}]_${chance.pick(subscripts)}`,
-    () => fair(chance),
+    () => `[]<><<${step}>>_${rng.pick(subscripts)}`,
+    () => `<>[][${step}]_${rng.pick(subscripts)}`,
+    () => fair(rng),
   ];
-  return chance.pick(isOutside ? [...forms, ...withActions] : forms)();
+  return rng.pick(isOutside ? [...forms, ...withActions] : forms)();
 }
 
-/** Some of them side by side, each in states of its own. */
+/** Combines specifications in one module, each with its own states. */
 export function liveModel(all: readonly Live[]): Model {
-  const choice = (of: (one: Live, index: number) => string): string =>
-    all.map((one, index) => `(id = ${index} /\\ ${of(one, index)})`).join(' \\/ ');
+  const choice = (of: (spec: Live, index: number) => string): string =>
+    all.map((spec, index) => `(id = ${index} /\\ ${of(spec, index)})`).join(' \\/ ');
   const text = [
     '---- MODULE Live ----',
     'EXTENDS Integers',
     'VARIABLES id, x, y',
     'vars == <<x, y>>',
-    ...names.map((name, at) => `${name} == id' = id /\\ (${choice(({ actions }) => actions[at] as string)})`),
+    ...names.map(
+      (name, position) => `${name} == id' = id /\\ (${choice(({ actions }) => actions[position] as string)})`,
+    ),
     'Next == A \\/ B \\/ C',
     `Init == id \\in 0..${all.length - 1} /\\ x = 0 /\\ y = 0`,
     'Spec == Init /\\ [][Next]_<<id, x, y>>',

@@ -1,6 +1,6 @@
 import type { Random } from '../../../../tla/fuzz/random.js';
 
-/** The type that an expression must have, so that most generated expressions make sense. */
+/** The type of a generated expression, which keeps most of them well-typed. */
 export type Type =
   | { readonly kind: 'integer' }
   | { readonly kind: 'boolean' }
@@ -20,7 +20,7 @@ export const modelValue: Type = { kind: 'model value' };
 
 export const scalars: readonly Type[] = [integer, integer, boolean, string, modelValue];
 
-/** A type, nested as deep as this at most. */
+/** A random type, nested at most this deep. */
 export function anyType(random: Random, depth: number): Type {
   if (depth <= 0 || random.below(3) === 0) return random.pick(scalars);
   const inner = (): Type => anyType(random, depth - 1);

@@ -1,40 +1,42 @@
 import type { Random } from '../../../../tla/fuzz/random.js';
 import { anyType, sameType, scalars, type Type } from './type.js';
 
-/** A name that an expression may use, and what it stands for. */
-export interface Known {
-  /** As it is written: `x`, `count'`. */
+/** A term that an expression may use, with its type. */
+export interface Term {
+  /** Its source text: `x`, `count'`. */
   readonly text: string;
   readonly type: Type;
 }
 
-/** Writes expressions. Each is text that can stand anywhere: in parentheses unless it is a name, a literal or bracketed. */
+/**
+ * The state of the expression generator. Every expression is parenthesized unless it is a name, a literal or bracketed.
+ */
 export interface Writer {
   readonly random: Random;
-  readonly known: readonly Known[];
-  /** How deep what is written may still nest. */
+  readonly known: readonly Term[];
+  /** The remaining nesting depth. */
   readonly depth: number;
-  /** One expression in so many is of a type that was not asked for; 0 for none. */
-  readonly wrong: number;
-  /** Nothing that may have no value, such as Head of any sequence, or an argument outside the domain. */
+  /** One in this many expressions has a random type instead of the requested one. 0 for none. */
+  readonly illTypedOneIn: number;
+  /** Avoids partial operations, such as Head of an arbitrary sequence or an argument outside a domain. */
   readonly safe: boolean;
-  /** Names that are taken are counted, so that none is bound twice. */
+  /** Counts the generated names, so that none is bound twice. */
   readonly names: { count: number };
 }
 
-/** A writer of parts. */
+/** The generator for subexpressions. */
 export function deeper(writer: Writer): Writer {
   return { ...writer, depth: writer.depth - 1 };
 }
 
-/** A writer of simple parts: what is large or slow to list must not be built of large things. */
+/** A generator of simple subexpressions, for the operands of sets that are expensive to enumerate. */
 export function simple(writer: Writer): Writer {
   const known = writer.known.filter(({ type }) => scalars.includes(type));
-  return { ...writer, depth: 0, wrong: 0, known };
+  return { ...writer, depth: 0, illTypedOneIn: 0, known };
 }
 
-/** A writer for what stands where this name is bound. */
-export function knowing(writer: Writer, ...known: readonly Known[]): Writer {
+/** The generator with more terms in scope. */
+export function withTerms(writer: Writer, ...known: readonly Term[]): Writer {
   return { ...writer, known: [...known, ...writer.known] };
 }
 
@@ -43,8 +45,8 @@ export function newName(writer: Writer, prefix = 'v'): string {
   return `${prefix}${writer.names.count}`;
 }
 
-/** A name of that type, if there is one. */
-export function knownOf(writer: Writer, type: Type): string | undefined {
+/** A random term of this type, if one is in scope. */
+export function pickTerm(writer: Writer, type: Type): string | undefined {
   const candidates = writer.known.filter((known) => sameType(known.type, type));
   return candidates.length === 0 ? undefined : writer.random.pick(candidates).text;
 }
@@ -53,7 +55,7 @@ export function oneIn(writer: Writer, n: number): boolean {
   return n > 0 && writer.random.below(n) === 0;
 }
 
-/** A type to go on with, of a size that suits the depth left. */
+/** A random type whose size suits the remaining depth. */
 export function someType(writer: Writer): Type {
   return anyType(writer.random, Math.min(writer.depth, 2));
 }

@@ -5,13 +5,13 @@ import { InputError, outcomeReader, type TlcOutcome } from '@synod/tla';
 import { findTlc, runTlc, type Tlc } from '../../../../tlc/src/index.js';
 import type { Model } from '../model.js';
 
-/** TLC, if there is one at hand: nothing is fetched for tests. Says in a line that it is not, where tests are skipped. */
+/** TLC, if it is installed: tests download nothing. Otherwise prints a warning, because the comparison is skipped. */
 export async function theTlc(): Promise<Tlc | undefined> {
   try {
     return await findTlc({ offline: true });
   } catch (error) {
     if (!(error instanceof InputError) || (error.code !== 'no-tlc' && error.code !== 'no-java')) throw error;
-    console.warn('TLC is not at hand (no Java, or no jar): the compiler is not compared with it.');
+    console.warn('TLC is not available (Java or the jar is missing), so the comparison with it is skipped.');
     return undefined;
   }
 }
@@ -24,38 +24,28 @@ export interface TlcRun {
   readonly printed: readonly string[];
   /** The graph written by `-dump dot,actionlabels graph`; empty without that option. */
   readonly graph: string;
-  /** All that TLC said, for a person. */
+  /** TLC's full output. */
   readonly text: string;
 }
 
-/** Runs TLC on modules in a folder of its own, with one worker. */
+/** Runs TLC with one worker, in a temporary directory. */
 export async function tlcRun(
   tlc: Tlc,
   root: string,
   files: { readonly [name: string]: string },
   options: readonly string[] = [],
 ): Promise<TlcRun> {
-  const folder = mkdtempSync(join(tmpdir(), 'synod-differential-'));
+  const dir = mkdtempSync(join(tmpdir(), 'synod-differential-'));
   try {
-    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
     const reader = outcomeReader();
     const lines: string[] = [];
     const exitCode = await runTlc({
       tlc,
-      // Starting takes longer than checking does.
+      // JVM start-up takes longer than the check.
       java: ['-XX:TieredStopAtLevel=1', '-Xss16m', '-Dtlc2.tool.impl.Tool.cdot=true'],
-      arguments: [
-        '-tool',
-        '-workers',
-        '1',
-        '-fp',
-        '0',
-        '-userFile',
-        join(folder, 'printed'),
-        ...options,
-        root,
-      ],
-      cwd: folder,
+      arguments: ['-tool', '-workers', '1', '-fp', '0', '-userFile', join(dir, 'printed'), ...options, root],
+      cwd: dir,
       stdio: 'pipe',
       onLine: (line) => {
         lines.push(line);
@@ -63,19 +53,19 @@ export async function tlcRun(
       },
     });
     reader.end();
-    const printed = written(folder, 'printed')
+    const printed = readIfExists(dir, 'printed')
       .split('\n')
       .filter((line) => line !== '');
-    const graph = written(folder, 'graph.dot');
+    const graph = readIfExists(dir, 'graph.dot');
     return { outcome: reader.outcome(), exitCode, printed, graph, text: lines.join('\n') };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   }
 }
 
-function written(folder: string, file: string): string {
+function readIfExists(dir: string, file: string): string {
   try {
-    return readFileSync(join(folder, file), 'utf8');
+    return readFileSync(join(dir, file), 'utf8');
   } catch {
     return '';
   }

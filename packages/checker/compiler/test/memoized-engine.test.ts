@@ -2,41 +2,41 @@ import { modelValue, parseConfig } from '@synod/tla';
 import { expect, it } from 'vitest';
 import { type Random, random } from '../../tla/fuzz/random.js';
 import { compileModel, exploreEngine, loadModules, searching } from '../src/index.js';
-import { endedBy } from './differential/behaviour.js';
+import { searchOutcome } from './differential/behaviour.js';
 
-// What an action finds is remembered by what it reads. If less is declared than it reads, states get lost or are made up.
-// These specifications are written as people write protocols: functions of processes, messages that stay, records.
+// Successors are memoized by read set. If a read set is too small, states are lost or invented. These specifications
+// use typical protocol idioms: functions of processes, a growing set of messages, and records.
 
-const pick = (chance: Random, ...texts: readonly (() => string)[]): string => chance.pick(texts)();
+const pick = (rng: Random, ...texts: readonly (() => string)[]): string => rng.pick(texts)();
 
-function number(chance: Random, names: readonly string[], depth: number): string {
-  const [i, inner] = [chance.pick(names), (): string => number(chance, names, depth - 1)];
+function number(rng: Random, names: readonly string[], depth: number): string {
+  const [i, inner] = [rng.pick(names), (): string => number(rng, names, depth - 1)];
   if (depth === 0)
     return pick(
-      chance,
+      rng,
       () => `f[${i}]`,
       () => 'r.a',
-      () => String(chance.below(3)),
+      () => String(rng.below(3)),
     );
   return pick(
-    chance,
+    rng,
     () => `f[${i}]`,
     () => `f[g[${i}]]`,
     () => '(Cardinality(h) % 3)',
     () => `((${inner()} + ${inner()}) % 3)`,
-    () => `(IF ${condition(chance, names, depth - 1)} THEN ${inner()} ELSE ${inner()})`,
+    () => `(IF ${condition(rng, names, depth - 1)} THEN ${inner()} ELSE ${inner()})`,
   );
 }
 
-function condition(chance: Random, names: readonly string[], depth: number): string {
-  const [i, j] = [chance.pick(names), chance.pick(names)];
-  const value = (): string => number(chance, names, Math.max(0, depth - 1));
+function condition(rng: Random, names: readonly string[], depth: number): string {
+  const [i, j] = [rng.pick(names), rng.pick(names)];
+  const value = (): string => number(rng, names, Math.max(0, depth - 1));
   const inner = (...more: readonly string[]): string =>
     depth <= 0
-      ? `g[${chance.pick([...names, ...more])}] = ${j}`
-      : condition(chance, [...names, ...more], depth - 1);
+      ? `g[${rng.pick([...names, ...more])}] = ${j}`
+      : condition(rng, [...names, ...more], depth - 1);
   return pick(
-    chance,
+    rng,
     () => `${value()} <= ${value()}`,
     () => `g[${i}] # ${j}`,
     () => `r.b = ${i}`,
@@ -48,48 +48,48 @@ function condition(chance: Random, names: readonly string[], depth: number): str
   );
 }
 
-/** The next value of a variable; `of` writes a value for it. */
-function changed(chance: Random, variable: string, names: readonly string[], of: () => string): string {
-  const i = chance.pick(names);
+/** The next value of a function variable. `of` generates a value for one of its entries. */
+function changed(rng: Random, variable: string, names: readonly string[], of: () => string): string {
+  const i = rng.pick(names);
   return pick(
-    chance,
+    rng,
     () => variable,
     () => `[${variable} EXCEPT ![${i}] = ${of()}]`,
     () => `[${variable} EXCEPT ![g[${i}]] = ${of()}, ![${i}] = @]`,
     () => `[k \\in S |-> IF k = ${i} THEN ${of()} ELSE ${variable}[k]]`,
-    () => `(IF ${condition(chance, names, 1)} THEN [${variable} EXCEPT ![${i}] = ${of()}] ELSE ${variable})`,
+    () => `(IF ${condition(rng, names, 1)} THEN [${variable} EXCEPT ![${i}] = ${of()}] ELSE ${variable})`,
   );
 }
 
-function action(chance: Random): string {
+function action(rng: Random): string {
   const names = ['p', 'q'];
-  const value = (): string => number(chance, names, 1);
+  const value = (): string => number(rng, names, 1);
   const process = (): string =>
     pick(
-      chance,
-      () => chance.pick(names),
+      rng,
+      () => rng.pick(names),
       () => 'g[p]',
       () => 'r.b',
     );
   return `\\E p, q \\in S :
-      /\\ ${condition(chance, names, 2)}
-      /\\ f' = ${changed(chance, 'f', names, value)}
-      /\\ g' = ${changed(chance, 'g', names, process)}
+      /\\ ${condition(rng, names, 2)}
+      /\\ f' = ${changed(rng, 'f', names, value)}
+      /\\ g' = ${changed(rng, 'g', names, process)}
       /\\ h' = ${pick(
-        chance,
+        rng,
         () => 'h',
         () => `h \\union {<<${process()}, ${process()}>>}`,
       )}
       /\\ r' = ${pick(
-        chance,
+        rng,
         () => 'r',
         () => `[r EXCEPT !.a = ${value()}]`,
         () => `[r EXCEPT !.b = ${process()}]`,
       )}`;
 }
 
-function specification(chance: Random): string {
-  const actions = Array.from({ length: 1 + chance.below(3) }, () => `\\/ ${action(chance)}`);
+function specification(rng: Random): string {
+  const actions = Array.from({ length: 1 + rng.below(3) }, () => `\\/ ${action(rng)}`);
   return `---- MODULE T ----
 EXTENDS Integers, FiniteSets
 CONSTANT S
@@ -97,9 +97,9 @@ VARIABLES f, g, h, r
 Init == f = [p \\in S |-> 0] /\\ g = [p \\in S |-> p] /\\ h = {} /\\ r = [a |-> 0, b |-> CHOOSE p \\in S : TRUE]
 Next ==
   ${actions.join('\n  ')}
-Asked(p, q) == ${condition(chance, ['p', 'q'], 2)}
-Given(p) == ${number(chance, ['p'], 2)}
-Inv == \\A p \\in S : ${condition(chance, ['p'], 2)} \\/ f[p] < 2 \\/ Cardinality(h) < 5
+Asked(p, q) == ${condition(rng, ['p', 'q'], 2)}
+Given(p) == ${number(rng, ['p'], 2)}
+Inv == \\A p \\in S : ${condition(rng, ['p'], 2)} \\/ f[p] < 2 \\/ Cardinality(h) < 5
 ====`;
 }
 
@@ -108,24 +108,24 @@ const config = parseConfig(
   'T.cfg',
 );
 
-it('what is remembered leads to the same states', async () => {
+it('memoization does not change the outcome of a search', async () => {
   const ends = new Set<string>();
   for (let run = 0; run < 25; run++) {
     const text = specification(random(1, run));
     const modules = await loadModules('T', () => Promise.resolve(text));
     const { engine } = compileModel({ modules, root: 'T', config });
     const { forSearch, ...plain } = engine;
-    const [ended, remembered] = [
-      await endedBy(plain, {}),
-      await endedBy((forSearch as () => typeof engine)(), {}),
+    const [ended, memoized] = [
+      await searchOutcome(plain, {}),
+      await searchOutcome((forSearch as () => typeof engine)(), {}),
     ];
-    expect(remembered, text).toEqual(ended);
+    expect(memoized, text).toEqual(ended);
     ends.add(JSON.stringify(ended));
   }
   expect(ends.size).toBeGreaterThan(8);
 });
 
-it('what is remembered gives operators the same values', async () => {
+it('memoization does not change the values of operators', async () => {
   const values = new Set<string>();
   for (let run = 0; run < 12; run++) {
     const text = specification(random(2, run));
@@ -133,18 +133,18 @@ it('what is remembered gives operators the same values', async () => {
     const { engine: plain } = compileModel({ modules, root: 'T', config });
     searching(plain, (engine) => {
       const S = ['s1', 's2'].map(modelValue);
-      const asked = [
+      const operators = [
         { name: 'Asked', tuples: S.flatMap((p) => S.map((q) => [p, q])) },
         { name: 'Given', tuples: S.map((p) => [p]) },
       ].map(({ name, tuples }) => ({ name, tuples, bound: engine.operator(name)?.bind?.(tuples) }));
       const found = new Map();
-      const meet = () => found.set(engine.successor.join(), engine.successor.slice());
-      engine.init(meet);
+      const visit = () => found.set(engine.successor.join(), engine.successor.slice());
+      engine.init(visit);
       for (const state of found.values()) {
-        if (found.size < 300) engine.next(state, 0, meet);
+        if (found.size < 300) engine.next(state, 0, visit);
         expect(plain.encode(engine.decode(state, 0))).toBe(true);
         const same = plain.successor.slice();
-        for (const { name, tuples, bound } of asked) {
+        for (const { name, tuples, bound } of operators) {
           const numbers = new Int32Array(tuples.length);
           bound?.evaluate(state, 0, numbers, 0);
           const own = Array.from(numbers, (number) => bound?.value(number));
@@ -157,7 +157,7 @@ it('what is remembered gives operators the same values', async () => {
   expect(values.size).toBeGreaterThan(12);
 });
 
-it('what is read is found out with the values of the engine itself', async () => {
+it("read sets are evaluated with the engine's own intern table", async () => {
   const text = `---- MODULE T ----
 EXTENDS Naturals, Sequences
 VARIABLE x
@@ -178,7 +178,7 @@ Asked(c) == \\E d \\in All : d = c /\\ x[d] = <<>>
   expect(await exploreEngine(engine)).toMatchObject({ ending: { type: 'complete' }, distinct: 64 });
 });
 
-it('a search begins again where states need more room than was likely', async () => {
+it('a search restarts if a packed variable overflows its estimated field', async () => {
   const text = `---- MODULE T ----
 EXTENDS Integers
 VARIABLES count, met, kind
@@ -193,17 +193,17 @@ Next ==
   const own = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
   const { engine } = compileModel({ modules, root: 'T', config: own });
   expect(await exploreEngine(engine)).toMatchObject({ distinct: 1101, generated: 1101, depth: 1101 });
-  const found = searching(engine, (one) => {
+  const found = searching(engine, (current) => {
     const states = new Map();
-    const meet = () => states.set(one.successor.join(), one.successor.slice());
-    one.init(meet);
-    for (const state of states.values()) one.next(state, 0, meet);
+    const visit = () => states.set(current.successor.join(), current.successor.slice());
+    current.init(visit);
+    for (const state of states.values()) current.next(state, 0, visit);
     return states.size;
   });
   expect(found).toBe(1101);
 });
 
-it('a search goes on with whole values where each state is another one for its actions', async () => {
+it('a search switches to unpacked states if memoization never hits', async () => {
   const text = `---- MODULE T ----
 EXTENDS Integers
 VARIABLE r
@@ -215,6 +215,6 @@ Next ==
   const modules = await loadModules('T', () => Promise.resolve(text));
   const own = parseConfig('INIT Init\nNEXT Next\nCHECK_DEADLOCK FALSE', 'T.cfg');
   const { engine } = compileModel({ modules, root: 'T', config: own });
-  const figures = { distinct: 170 ** 2, generated: 1 + 2 * 170 * 169, depth: 339 };
-  expect(await exploreEngine(engine)).toMatchObject(figures);
+  const counts = { distinct: 170 ** 2, generated: 1 + 2 * 170 * 169, depth: 339 };
+  expect(await exploreEngine(engine)).toMatchObject(counts);
 });

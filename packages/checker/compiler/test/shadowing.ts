@@ -1,4 +1,4 @@
-/** The beginning of a module, above definitions that bind a name which may be known already. */
+/** The start of a module, followed by definitions that bind a name which may already be in scope. */
 export const preamble = `---- MODULE Hidden ----
 EXTENDS Integers, FiniteSets, Extended
 CONSTANTS set, Apply(_)
@@ -22,7 +22,7 @@ export const others: Readonly<Record<string, string>> = {
   Small: '---- MODULE Small ----\nCONSTANT k\nsmallDef == 1\n====',
 };
 
-/** All places that bind `N`, in a definition D. SANY treats them alike. */
+/** Every position that can bind `N` in a definition D. SANY treats them alike. */
 const positions: readonly string[] = [
   'D == \\E N \\in set : TRUE',
   'D == \\A N \\in set : TRUE',
@@ -56,21 +56,21 @@ const positions: readonly string[] = [
   'THEOREM \\A N \\in set : TRUE',
 ];
 
-/** Names for N: SANY refuses these … */
+/** The names that SANY rejects for N. */
 const known =
   'set Apply var extConst extVar extDef def op fun givenDef inst HO Nat Cardinality Len truth claim'.split(
     ' ',
   );
-/** … and takes these, which are bound elsewhere, local to another module, a module, or defined below. */
+/** The names that it accepts: those bound elsewhere, local to another module, naming a module, or defined later. */
 const free =
   'elem arg inner extLocal givenLocal given smallDef k Extended Hidden Bags below belowVar new'.split(' ');
 
 interface Line {
   readonly text: string;
-  readonly isRefused: boolean;
+  readonly isRejected: boolean;
 }
 
-const around: readonly ((expression: string) => string)[] = [
+const binders: readonly ((expression: string) => string)[] = [
   (expression) => `D == \\E bound \\in set : (${expression})`,
   (expression) => `D == {bound \\in set : (${expression}) = 1}`,
   (expression) => `D == LET bound == 1 IN ${expression}`,
@@ -81,52 +81,52 @@ const around: readonly ((expression: string) => string)[] = [
 
 const lines: readonly Line[] = [
   ...positions.flatMap((position) => [
-    // Of a second INSTANCE with the name of a first one, SANY takes the first.
+    // If a second INSTANCE has the name of an earlier one, SANY uses the first.
     ...known
       .filter((name) => name !== 'inst' || !/\bN == INSTANCE/.test(position))
-      .map((name) => ({ text: position.replace(/\bN\b/, name), isRefused: true })),
-    ...free.map((name) => ({ text: position.replace(/\bN\b/, name), isRefused: false })),
+      .map((name) => ({ text: position.replace(/\bN\b/, name), isRejected: true })),
+    ...free.map((name) => ({ text: position.replace(/\bN\b/, name), isRejected: false })),
   ]),
   ...positions
     .filter((position) => position.startsWith('D == '))
     .flatMap((position) =>
-      around.map((within) => ({
-        text: within(position.slice('D == '.length).replace(/\bN\b/, 'bound')),
-        isRefused: true,
+      binders.map((bindAround) => ({
+        text: bindAround(position.slice('D == '.length).replace(/\bN\b/, 'bound')),
+        isRejected: true,
       })),
     ),
   // Names within the same list, and the name of the definition itself.
-  { text: 'D == \\E a, a \\in set : TRUE', isRefused: true },
-  { text: 'D == \\E a \\in set, a \\in set : TRUE', isRefused: true },
-  { text: 'D == [<<a, a>> \\in set |-> 1]', isRefused: true },
-  { text: 'D == HO(LAMBDA a, a : 1)', isRefused: true },
-  { text: 'D(a, a) == 1', isRefused: true },
-  { text: 'D(D) == 1', isRefused: true },
-  { text: 'D[D \\in set] == 1', isRefused: true },
-  { text: 'D[a \\in set] == {D \\in set : TRUE}', isRefused: true },
-  { text: 'D == {D \\in set : TRUE}', isRefused: false },
-  { text: 'D == LET a == 1 a == 2 IN 1', isRefused: true },
-  { text: 'D == LET a == {b \\in set : TRUE} b == 1 IN 1', isRefused: false },
-  { text: 'D == LET b == 1 a == {b \\in set : TRUE} IN 1', isRefused: true },
-  { text: 'D == \\E a \\in {a \\in set : TRUE} : TRUE', isRefused: false },
-  { text: 'D == \\E a \\in set, b \\in {a \\in set : TRUE} : TRUE', isRefused: false },
-  { text: 'D == {a \\in set : TRUE} \\cup {a \\in set : TRUE}', isRefused: false },
-  { text: 'D == [var |-> 1, set |-> 2].var', isRefused: false },
-  { text: 'D == [var : set]', isRefused: false },
-  { text: 'D == [set EXCEPT !.var = 1]', isRefused: false },
+  { text: 'D == \\E a, a \\in set : TRUE', isRejected: true },
+  { text: 'D == \\E a \\in set, a \\in set : TRUE', isRejected: true },
+  { text: 'D == [<<a, a>> \\in set |-> 1]', isRejected: true },
+  { text: 'D == HO(LAMBDA a, a : 1)', isRejected: true },
+  { text: 'D(a, a) == 1', isRejected: true },
+  { text: 'D(D) == 1', isRejected: true },
+  { text: 'D[D \\in set] == 1', isRejected: true },
+  { text: 'D[a \\in set] == {D \\in set : TRUE}', isRejected: true },
+  { text: 'D == {D \\in set : TRUE}', isRejected: false },
+  { text: 'D == LET a == 1 a == 2 IN 1', isRejected: true },
+  { text: 'D == LET a == {b \\in set : TRUE} b == 1 IN 1', isRejected: false },
+  { text: 'D == LET b == 1 a == {b \\in set : TRUE} IN 1', isRejected: true },
+  { text: 'D == \\E a \\in {a \\in set : TRUE} : TRUE', isRejected: false },
+  { text: 'D == \\E a \\in set, b \\in {a \\in set : TRUE} : TRUE', isRejected: false },
+  { text: 'D == {a \\in set : TRUE} \\cup {a \\in set : TRUE}', isRejected: false },
+  { text: 'D == [var |-> 1, set |-> 2].var', isRejected: false },
+  { text: 'D == [var : set]', isRejected: false },
+  { text: 'D == [set EXCEPT !.var = 1]', isRejected: false },
 ];
 
-/** The line of the first of them: each has its own. */
+/** The line number of the first case. Each case has its own line. */
 const first = preamble.split('\n').length;
 
-/** The module with all of them, for SANY or for a test. */
+/** The module with all cases. */
 export const moduleText: string = [
   preamble.trimEnd(),
   ...lines.map(({ text }, index) => text.replaceAll(/\bD\b/g, `D${index}`)),
   'below == 1\nVARIABLE belowVar\n====',
 ].join('\n');
 
-/** The numbers of the lines that SANY refuses. */
-export const refusedLines: readonly number[] = lines.flatMap(({ isRefused }, index) =>
-  isRefused ? [first + index] : [],
+/** The numbers of the lines that SANY rejects. */
+export const rejectedLines: readonly number[] = lines.flatMap(({ isRejected }, index) =>
+  isRejected ? [first + index] : [],
 );

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { theTlc, tlcRun } from './differential/tlc/tlc.js';
-import { moduleText, others, refusedLines } from './hidden-names.js';
+import { moduleText, others, rejectedLines } from './shadowing.js';
 
 const tlc = await theTlc();
 
 it.skipIf(tlc === undefined)(
-  'SANY refuses the names that this package refuses',
+  'SANY rejects the same shadowing as this package',
   async () => {
     const files = Object.entries({ ...others, Hidden: moduleText }).map(([name, text]) => [
       `${name}.tla`,
@@ -16,10 +16,10 @@ it.skipIf(tlc === undefined)(
       'Hidden.cfg': 'INIT Init',
     });
     const [, errors = ''] = /\*\*\* Errors:([^]*?)(?:\*\*\* Warnings|$)/.exec(text) ?? [];
-    const refused = new Set(Array.from(errors.matchAll(/^line (\d+), col/gm), ([, line]) => Number(line)));
+    const rejected = new Set(Array.from(errors.matchAll(/^line (\d+), col/gm), ([, line]) => Number(line)));
     const texts = moduleText.split('\n');
-    expect([...refused].toSorted((a, b) => a - b).map((line) => texts[line - 1])).toEqual(
-      [...refusedLines].map((line) => texts[line - 1]),
+    expect([...rejected].toSorted((a, b) => a - b).map((line) => texts[line - 1])).toEqual(
+      [...rejectedLines].map((line) => texts[line - 1]),
     );
   },
   60_000,

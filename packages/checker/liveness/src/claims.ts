@@ -1,34 +1,35 @@
 import type { Constants, Exploration, Label, StateGraph, TransitionSystem } from '@synod/spec';
 import { InputError, key, TlaSet, type TlaValue } from '@synod/tla';
+import { type Fairness, never, weakFairness } from './fairness.js';
 import { findLasso, type LivenessVerdict } from './find-lasso.js';
 import { isFairLasso } from './is-fair-lasso.js';
-import { type Fairness, type Goal, type LivenessProblem, never, weakFairness } from './liveness-problem.js';
+import type { Goal, LivenessProblem } from './problem.js';
 
-/** A conjunct of a `LiveSpec` that goes beyond `Spec`. */
+/** A conjunct that a `LiveSpec` adds to `Spec`. */
 export interface Premise {
-  /** Its name in the constant `Dropped` of the model. */
+  /** Its name in the model's constant `Dropped`. */
   readonly name: string;
-  /** As the specification has it. */
+  /** Its TLA+ text. */
   readonly text: string;
-  /** The conditions on steps that must happen. */
+  /** The fairness conditions that it consists of. */
   readonly fairness: readonly Fairness[];
   /** Returns whether a step is allowed (default: all are). */
   readonly allowed?: (step: number) => boolean;
 }
 
-/** `LiveSpec => Success` for a bounded model: from these premises, and none can be spared. */
+/** `LiveSpec => Success` for a bounded model: the goal follows from these premises, and each of them is necessary. */
 export interface LivenessClaim {
   readonly graph: StateGraph;
   readonly premises: readonly Premise[];
   readonly goal: Goal;
 }
 
-/** The result of a claim with one premise dropped, or with none. */
+/** The result of checking a claim with one premise dropped, or with all premises. */
 export interface LivenessRow {
-  /** The premise that is dropped. */
+  /** The dropped premise, if any. */
   readonly dropped: Premise | undefined;
   readonly verdict: LivenessVerdict;
-  /** Whether it came as claimed: the goal is reached with all the premises, and with no fewer. */
+  /** Whether the verdict is as claimed: the goal holds with all premises, and fails if one is dropped. */
   readonly expected: boolean;
 }
 
@@ -40,12 +41,12 @@ export interface LivenessRow {
  */
 export function checkLiveness({ graph, premises, goal }: LivenessClaim): readonly LivenessRow[] {
   return [undefined, ...premises].map((dropped) => {
-    const kept = premises.filter((premise) => premise !== dropped);
+    const remaining = premises.filter((premise) => premise !== dropped);
     const problem: LivenessProblem = {
       graph,
       goal,
-      fairness: kept.flatMap(({ fairness }) => fairness),
-      allowed: (step) => kept.every(({ allowed }) => allowed === undefined || allowed(step)),
+      fairness: remaining.flatMap(({ fairness }) => fairness),
+      allowed: (step) => remaining.every(({ allowed }) => allowed === undefined || allowed(step)),
     };
     const verdict = findLasso(problem);
     if (!verdict.holds && !isFairLasso(problem, verdict.lasso))
@@ -54,7 +55,7 @@ export function checkLiveness({ graph, premises, goal }: LivenessClaim): readonl
   });
 }
 
-/** A bounded model of Paxos or MultiPaxos, explored to its end, with the ballot and the quorum that the claim is about. */
+/** A fully explored bounded model of Paxos or MultiPaxos, with the ballot and the quorum of the claim. */
 export interface PaxosLiveModel<S> {
   readonly system: TransitionSystem<S>;
   readonly exploration: Exploration<S>;
@@ -80,7 +81,8 @@ export function consensusClaim({ graph }: Pick<Exploration<unknown>, 'graph'>): 
 /**
  * `LiveSpec(b, Q) => Success` of Paxos.
  *
- * @throws InputError if b is not a ballot or the highest one, which makes the last premise empty, or Q no quorum
+ * @throws InputError if b is not a ballot, or is the highest one (which makes the last premise vacuous), or if Q is not
+ * a quorum
  * @spec Paxos!LiveSpec
  */
 export function paxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
@@ -97,9 +99,11 @@ export function paxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
 }
 
 /**
- * `LiveSpec(b, Q) => Success` of MultiPaxos: with one leader that nobody disturbs, a command is chosen in every slot.
+ * `LiveSpec(b, Q) => Success` of MultiPaxos: with one leader that is never preempted, a command is chosen in every
+ * slot.
  *
- * @throws InputError if b is not a ballot or the highest one, which makes the last premise empty, or Q no quorum
+ * @throws InputError if b is not a ballot, or is the highest one (which makes the last premise vacuous), or if Q is not
+ * a quorum
  * @spec MultiPaxos!LiveSpec
  */
 export function multiPaxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
@@ -119,14 +123,17 @@ export function multiPaxosClaim<S>(model: PaxosLiveModel<S>): LivenessClaim {
   ]);
 }
 
-/** The text of a premise, and the values that its action's first parameters have: the action is fair for each choice of them. */
-type Fair = readonly [text: string, values: readonly (readonly TlaValue[])[]];
+/**
+ * The text of a premise, and the values of its action's leading parameters. The action is weakly fair for each
+ * combination.
+ */
+type FairnessPremise = readonly [text: string, values: readonly (readonly TlaValue[])[]];
 
 function claimOf<S>(
   { exploration: { graph, states } }: PaxosLiveModel<S>,
   b: number,
   isSuccess: (state: S) => boolean,
-  premises: readonly Fair[],
+  premises: readonly FairnessPremise[],
 ): LivenessClaim {
   const success = Uint8Array.from(states, (state) => (isSuccess(state) ? 1 : 0));
   return {
@@ -136,22 +143,22 @@ function claimOf<S>(
   };
 }
 
-function premiseOf(graph: StateGraph, [text, values]: Fair): Premise {
-  const [, chosen = '', name = ''] = /WF_vars\((\\E v \\in \w+ : )?(\w+)/.exec(text) ?? [];
+function premiseOf(graph: StateGraph, [text, values]: FairnessPremise): Premise {
+  const [, quantifier = '', name = ''] = /WF_vars\((\\E v \\in \w+ : )?(\w+)/.exec(text) ?? [];
   const choices = values.reduce<readonly (readonly TlaValue[])[]>(
-    (found, some) => found.flatMap((before) => some.map((one) => [...before, one])),
+    (found, some) => found.flatMap((before) => some.map((value) => [...before, value])),
     [[]],
   );
-  const fairness = choices.map((given) => {
-    const written = [...given.map(key), ...(chosen === '' ? [] : ['v'])].join(', ');
+  const fairness = choices.map((operands) => {
+    const operandsText = [...operands.map(key), ...(quantifier === '' ? [] : ['v'])].join(', ');
     const isStep = ({ action, parameters }: Label): boolean =>
-      action === name && given.every((value, index) => parameters[index] === value);
-    return weakFairness(graph, `WF_vars(${chosen}${name}(${written}))`, isStep);
+      action === name && operands.every((value, index) => parameters[index] === value);
+    return weakFairness(graph, `WF_vars(${quantifier}${name}(${operandsText}))`, isStep);
   });
   return { name, text, fairness };
 }
 
-/** Nobody begins a ballot above b. */
+/** No proposer starts a ballot above b. */
 function noHigherBallot(graph: StateGraph, b: number): Premise {
   return {
     name: 'NoHigherBallot',
@@ -161,7 +168,7 @@ function noHigherBallot(graph: StateGraph, b: number): Premise {
   };
 }
 
-/** @throws InputError if b is not a ballot or the highest one, or Q no quorum */
+/** @throws InputError if b is not a ballot or is the highest one, or if Q is not a quorum */
 function ballotAndQuorum<S>({ constants, LiveBallot, LiveQuorum }: PaxosLiveModel<S>): {
   readonly b: number;
   readonly Q: readonly TlaValue[];

@@ -2,7 +2,7 @@ import { parseConfig } from '@synod/tla';
 import { describe, expect, it } from 'vitest';
 import { compileModel, exploreEngine, loadModules } from '../src/index.js';
 
-/** The results for a module T with these units, and with other modules beside it. */
+/** The outcome and the counts for a module T with these units. */
 async function explored(
   units: string,
   cfg: string,
@@ -20,8 +20,8 @@ async function explored(
 const counting = `Init == x = 0
 Next == x < 3 /\\ x' = x + 1`;
 
-describe('what specifications do that nobody here wrote; the figures are those of TLC', () => {
-  it('a value that is not in a set, chosen from all there is: the cfg file says which', async () => {
+describe('idioms from third-party specifications, with the counts of TLC', () => {
+  it('an unbounded CHOOSE that the cfg file replaces with a model value', async () => {
     const other = '---- MODULE O ----\nCONSTANT S, Gone\nVARIABLE w\nIsGone == w = Gone\n====';
     const units = `CONSTANT S
 Gone == CHOOSE v : v \\notin S
@@ -34,7 +34,7 @@ Here == ~O!IsGone`;
     expect(await explored(units, `${cfg}CHECK_DEADLOCK FALSE`, { O: other })).toEqual(['complete', 4, 4, 4]);
   });
 
-  it('a smaller Nat, defined below an ASSUME that uses Nat', async () => {
+  it('Nat overridden by a definition that comes after an ASSUME that uses Nat', async () => {
     const units = `CONSTANT Max
 ASSUME Max \\in Nat
 Few == 0..Max
@@ -45,7 +45,7 @@ Next == x' \\in Nat /\\ x' > x`;
     expect(await explored(units, cfg)).toEqual(['complete', 3, 6, 1]);
   });
 
-  it('a name that several modules define, or that an INSTANCE is given', async () => {
+  it('a name that several modules define, or that is substituted in an INSTANCE', async () => {
     const others = {
       F: '---- MODULE F ----\nLOCAL INSTANCE Naturals\nUp(a) == a + 1\n====',
       G: '---- MODULE G ----\nCONSTANT N\nUp(b) == N\nTop == N\n====',
@@ -62,7 +62,7 @@ Next == x < Top /\\ x' \\in {Up(x), Upper(x)}`;
     expect(await explored(units, cfg, others)).toEqual(['complete', 5, 7, 3]);
   });
 
-  it('a variable that is nothing, a function, a sequence, a record and a set, one after the other', async () => {
+  it('a variable that holds a model value, a function, a sequence, a record and a set in turn', async () => {
     const units = `CONSTANTS p, q, none
 VARIABLES t, pc
 Init == t = none /\\ pc = 0
@@ -80,7 +80,7 @@ Next == \\/ pc = 0 /\\ t' \\in [{p, q} -> 0..1] /\\ pc' = 1
     expect(await explored(units, cfg)).toEqual(['complete', 21, 30, 11]);
   });
 
-  it('a variable that is a set at some times, gone through when it is', async () => {
+  it('a variable that is enumerated only in the states where it is a set', async () => {
     const units = `CONSTANTS p, q, none
 VARIABLES t, pc
 Init == t = none /\\ pc = 0
@@ -91,7 +91,7 @@ Next == \\/ pc = 0 /\\ t' = {p, q} /\\ pc' = 1
     expect(await explored(units, cfg)).toEqual(['complete', 5, 7, 4]);
   });
 
-  it('a name that the cfg file replaces here, and in a module that is instantiated', async () => {
+  it('a name that the cfg file overrides both in the root and in an instantiated module', async () => {
     const other = '---- MODULE O ----\nEXTENDS Naturals\nLast == 9\nIsLast(a) == a = Last\n====';
     const units = `O == INSTANCE O
 Last == 8
@@ -104,7 +104,7 @@ Next == ~O!IsLast(x) /\\ x' \\in {x + 1, Last}`;
     expect(await explored(units, cfg, { O: other })).toEqual(['complete', 4, 6, 3]);
   });
 
-  it('UNCHANGED of no variables, in a property too', async () => {
+  it('UNCHANGED of an empty tuple in a property', async () => {
     const units = `VARIABLE x
 ${counting}
 P == [][x' = x + 1 /\\ UNCHANGED <<>>]_x
@@ -113,7 +113,7 @@ Same == [][\\/ x' > 2 \\/ ~(UNCHANGED <<>> /\\ x > 5)]_x`;
     expect(await explored(units, cfg)).toEqual(['complete', 4, 4, 4]);
   });
 
-  it('membership in a UNION of sets that have no end, or are large', async () => {
+  it('membership in a UNION of infinite or large sets', async () => {
     const units = `CONSTANT Null
 VARIABLES x, f
 Fields == [slots : UNION {[0..1 -> Int \\cup {Null}]}, names : UNION {[0..1 -> SUBSET (1..12)]}]
@@ -127,7 +127,7 @@ TypeOK == f \\in Fields /\\ x \\in Lists`;
   });
 });
 
-it('what is in one of two sets of different kinds: TLC asks the one that is listed first', async () => {
+it('membership in a union of sets of different kinds tests the enumerated set first, as in TLC', async () => {
   const units = `R == [id : 0..1, e : 0..1]
 VARIABLE x
 Init == x = -1
@@ -137,8 +137,8 @@ TypeOK == x \\in R \\union {-1}`;
   expect(await explored(units, cfg)).toEqual(['complete', 1, 2, 1]);
 });
 
-describe('TLC counts what it has generated when it stops', () => {
-  it('where an invariant, a property or the deadlock is met', async () => {
+describe('the generated count is the same as in TLC', () => {
+  it('when an invariant is violated', async () => {
     const units = `VARIABLES x, s
 Init == x = 0 /\\ s = {}
 Next == \\/ \\E i \\in 1..4 : s' = s \\cup {i} /\\ x' = Cardinality(s')
@@ -147,7 +147,7 @@ Inv == ~({1, 3} \\subseteq s /\\ x = 3)`;
     expect(await explored(units, 'INIT Init\nNEXT Next\nINVARIANT Inv')).toEqual(['invariant', 13, 32, 4]);
   });
 
-  it('nothing that it knows already: constants, and an argument that it has evaluated', async () => {
+  it('when a constant definition, which is evaluated once, contains alternatives', async () => {
     const units = `Some(n) == \\E q \\in {1, 2, 3} : q > n
 Known == Some(0)
 VARIABLE x
@@ -162,26 +162,26 @@ Next == x < 2 /\\ (x = 0 \\/ Known) /\\ (x = 1 \\/ Some(0)) /\\ x' = x + 1`;
   });
 });
 
-describe('where something is wrong, TLC tells', () => {
-  it('a violation that it finds before a step that breaks a rule, and the error if that comes first', async () => {
+describe('on a failure, the result is the same as in TLC', () => {
+  it('for a violation and an evaluation error, whichever comes first', async () => {
     const units = (next: string): string => `VARIABLE x
 Init == x = "a"
 Next == ${next}
 Inv == x = "a"`;
     const cfg = 'INIT Init\nNEXT Next\nINVARIANT Inv';
-    const [up, broken] = [`x' = "b"`, "x' = x + 1"];
-    expect(await explored(units(`${up} \\/ ${broken}`), cfg)).toEqual(['invariant', 2, 2, 2]);
-    expect(await explored(units(`TRUE /\\ (${up} \\/ ${broken})`), cfg)).toEqual(['invariant', 2, 2, 2]);
+    const [up, failing] = [`x' = "b"`, "x' = x + 1"];
+    expect(await explored(units(`${up} \\/ ${failing}`), cfg)).toEqual(['invariant', 2, 2, 2]);
+    expect(await explored(units(`TRUE /\\ (${up} \\/ ${failing})`), cfg)).toEqual(['invariant', 2, 2, 2]);
     expect(await explored(units(`${up} \\/ (Assert(FALSE, "") /\\ x' = x)`), cfg)).toEqual([
       'invariant',
       2,
       2,
       2,
     ]);
-    expect(await explored(units(`${broken} \\/ ${up}`), cfg)).toEqual(['error', 1, 1, 1]);
+    expect(await explored(units(`${failing} \\/ ${up}`), cfg)).toEqual(['error', 1, 1, 1]);
   });
 
-  it('the level of the state that it found last', async () => {
+  it('for the depth, which is the level of the last state found', async () => {
     const units = `VARIABLE x
 Init == x = 0
 Next == \\/ x = 0 /\\ x' \\in {1, 2}
@@ -198,7 +198,7 @@ Four == x # 4`;
   });
 });
 
-it('a state whose EXCEPT changes nothing is found all the same', async () => {
+it('an EXCEPT outside the domain still generates a state', async () => {
   const units = `VARIABLES f, n
 Init == f = [i \\in 3..5 |-> 0] /\\ n = 2
 Next == n < 7 /\\ n' = n + 1 /\\ f' = [f EXCEPT ![n] = n]`;
@@ -206,14 +206,14 @@ Next == n < 7 /\\ n' = n + 1 /\\ f' = [f EXCEPT ![n] = n]`;
 });
 
 it.each(['{i \\in Nat : i < 3} = {0, x, 2}', '[Nat -> {x}] = {}', '<<x>> \\in [Nat -> {1}]'])(
-  'an invariant that asks too much of a set without end is no violation: %s',
+  'an invariant that needs to enumerate an infinite set is an error, not a violation: %s',
   async (invariant) => {
     const units = `VARIABLE x\nInit == x = 1\nNext == x' = 3 - x\nInv == ${invariant}`;
     expect(await explored(units, 'INIT Init\nNEXT Next\nINVARIANT Inv')).toEqual(['error', 1, 1, 1]);
   },
 );
 
-it('an INSTANCE below that brings again what EXTENDS has brought', async () => {
+it('an INSTANCE may import names again that EXTENDS has already imported', async () => {
   const other = '---- MODULE O ----\nEXTENDS Integers\nVARIABLE x\nIsSmall == x \\in 0..9\n====';
   const units = `Few == 0..3
 VARIABLE x
@@ -224,7 +224,7 @@ Next == x' = x /\\ IsSmall`;
   expect(await explored(units, cfg, { O: other })).toEqual(['complete', 4, 8, 1]);
 });
 
-it('a constant operator of an INSTANCE that is an action in the cfg file', async () => {
+it('the cfg file may override a constant operator of an INSTANCE with an action', async () => {
   const other = `---- MODULE O ----
 EXTENDS Integers
 CONSTANT Count(_, _)

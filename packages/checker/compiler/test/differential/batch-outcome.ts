@@ -7,38 +7,36 @@ export interface Line {
   readonly values: readonly TlaValue[];
 }
 
-interface Found {
+interface StateGraphPart {
   readonly kept: readonly string[];
   readonly levels: ReadonlyMap<string, number>;
 }
 
 /**
- * How TLC would have ended with a specification alone, from what it printed on the way, where nothing stopped it: the first
- * invariant or property that is FALSE, or state without a step.
+ * The outcome that TLC would have reported for a specification by itself, reconstructed from its output in a batch: the
+ * first violated invariant or property, or the first deadlock.
  */
 export function endingOf(
   { checksDeadlock }: Pick<Specification, 'checksDeadlock'>,
   lines: readonly Line[],
-  { kept, levels }: Found,
+  { kept, levels }: StateGraphPart,
 ): string {
   const text = (line: Line): string => key(line.values[0] as TlaValue);
-  const wrong = firstWrong(lines);
-  // An initial state has no line of a step behind it.
-  const source = wrong?.source === undefined ? undefined : text(wrong.source);
-  const at = wrong === undefined ? Infinity : source === undefined ? -1 : kept.indexOf(source);
+  const violation = firstViolation(lines);
+  // An initial state is not followed by the line of a step.
+  const source = violation?.source === undefined ? undefined : text(violation.source);
+  const at = violation === undefined ? Infinity : source === undefined ? -1 : kept.indexOf(source);
   if (checksDeadlock) {
-    const moving = new Set(lines.flatMap((line) => (line.kind === 'T' ? [text(line)] : [])));
-    const stuck = kept.findIndex((state) => !moving.has(state));
+    const withSuccessors = new Set(lines.flatMap((line) => (line.kind === 'T' ? [text(line)] : [])));
+    const stuck = kept.findIndex((state) => !withSuccessors.has(state));
     if (stuck >= 0 && stuck < at) return `deadlock, ${levels.get(kept[stuck] as string)} states`;
   }
-  if (wrong === undefined) return 'complete';
-  return `${wrong.what}, ${source === undefined ? 1 : (levels.get(source) ?? Number.NaN) + 1} states`;
+  if (violation === undefined) return 'complete';
+  return `${violation.what}, ${source === undefined ? 1 : (levels.get(source) ?? Number.NaN) + 1} states`;
 }
 
-/**
- * The first formula that is FALSE, and the line of the step that leads there, unless the state is initial.
- */
-function firstWrong(
+/** The first violation and, unless it is in an initial state, the line of the step that leads to it. */
+function firstViolation(
   lines: readonly Line[],
 ): { readonly what: string; readonly source: Line | undefined } | undefined {
   for (const [index, { kind, values }] of lines.entries()) {

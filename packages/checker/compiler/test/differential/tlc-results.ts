@@ -1,8 +1,8 @@
 import { key, parseValue } from '@synod/tla';
 import type { Tlc } from '../../../tlc/src/index.js';
-import { type Answer, tlcError } from './answer.js';
 import { modelValuesInOrder, stringsInOrder } from './generate/leaf.js';
 import type { Model } from './model.js';
+import { type EvalResult, tlcError } from './result.js';
 import { tlcRun } from './tlc/tlc.js';
 
 /** The definitions that generated expressions may use. They also fix the order of strings and fields. */
@@ -40,34 +40,35 @@ export function expressionModel(expressions: readonly string[]): Model {
 const failed = /^Evaluating assumption line (\d+), .*failed\.\n(?<why>.*)$/su;
 const printedLine = /^<<(\d+), (.*)>>$/su;
 
-/** TLC's answers, all of one run: it goes on behind an ASSUME that cannot be evaluated. */
-export async function askTlc(tlc: Tlc, expressions: readonly string[]): Promise<readonly Answer[]> {
+/** TLC's results, from a single run: TLC continues after an ASSUME that it cannot evaluate. */
+export async function tlcResults(tlc: Tlc, expressions: readonly string[]): Promise<readonly EvalResult[]> {
   const units = expressions.map((text, index) => `ASSUME PrintT(<<${index}, ${text}>>)`);
   const files = { 'Expressions.tla': moduleOf(units), 'Expressions.cfg': cfg };
   const { printed, outcome, text } = await tlcRun(tlc, 'Expressions', files, ['-deadlock']);
-  const answers = new Map<number, Answer>();
+  const results = new Map<number, EvalResult>();
   for (const line of printed) {
     const match = printedLine.exec(line);
-    if (match !== null) answers.set(Number(match[1]), valueOf(match[2] as string));
+    if (match !== null) results.set(Number(match[1]), valueOf(match[2] as string));
   }
   for (const message of outcome.errors) {
     const match = failed.exec(message);
-    if (match !== null) answers.set(Number(match[1]) - first, tlcError(match.groups?.['why'] ?? ''));
+    if (match !== null) results.set(Number(match[1]) - first, tlcError(match.groups?.['why'] ?? ''));
   }
   return expressions.map((expression, index) => {
-    const answer = answers.get(index);
-    if (answer === undefined) throw new Error(`TLC says nothing of ${expression}\n${text.slice(-2000)}`);
-    return answer;
+    const result = results.get(index);
+    if (result === undefined)
+      throw new Error(`TLC printed no result for ${expression}\n${text.slice(-2000)}`);
+    return result;
   });
 }
 
-function valueOf(text: string): Answer {
+function valueOf(text: string): EvalResult {
   try {
     return { value: key(parseValue(text)) };
   } catch {
-    // A function for which some argument has no value is printed as it is written.
+    // A function that is undefined for some argument is printed as its source.
     if (text.includes('<expression ')) return { error: 'unprinted', message: text };
-    // A set without end, `Nat \cup {1}`, or a function on one: TLC prints what it is.
+    // TLC prints an infinite set, such as `Nat \cup {1}`, or a function on one, symbolically.
     return { error: 'not enumerable', message: text };
   }
 }

@@ -1,28 +1,28 @@
 import { EvaluationError, InputError } from '@synod/tla';
 
-/** The result of an expression: the key of its value, or the kind of error. */
-export type Answer =
+/** The result of an expression: the canonical text of its value, or the kind of error. */
+export type EvalResult =
   | { readonly value: string }
   | { readonly error: ErrorKind; readonly message: string }
-  /** Said to be more than is supported, before anything was evaluated. */
-  | { readonly refused: string };
+  /** Rejected as unsupported, before anything was evaluated. */
+  | { readonly rejected: string };
 
 export type ErrorKind =
-  | 'comparison' // of values of different kinds
+  | 'comparison' // between values of different kinds
   | 'outside domain'
-  | 'operand' // no number, no set, no function, no sequence, no boolean where one is needed
+  | 'operand' // an operand of the wrong type
   | 'no choice'
   | 'no case'
   | 'overflow'
   | 'arithmetic' // \div and % by 0, 0 ^ 0, negative exponents
-  | 'sequence' // Head and Tail of <<>>, SubSeq outside
+  | 'sequence' // Head and Tail of <<>>, SubSeq out of range
   | 'not enumerable'
   | 'too large'
-  | 'pattern' // <<a, b>> of something else
+  | 'pattern' // <<a, b>> bound to something that is not a pair
   | 'assertion'
-  | 'unassigned' // a variable without a value, read or left so
+  | 'unassigned' // a variable that is read or left without a value
   | 'recursion'
-  | 'unprinted' // one of the others, which TLC does not tell
+  | 'unprinted' // one of the others, but TLC does not print which
   | 'unknown';
 
 const tlcKinds: readonly (readonly [RegExp, ErrorKind])[] = [
@@ -55,7 +55,7 @@ const tlcKinds: readonly (readonly [RegExp, ErrorKind])[] = [
   ],
 ];
 
-const ownKinds: readonly (readonly [RegExp, ErrorKind])[] = [
+const compilerKinds: readonly (readonly [RegExp, ErrorKind])[] = [
   [/overflow|32 bits|2147483647/i, 'overflow'],
   [/\\div|%|\^|exponent/, 'arithmetic'],
   [/cannot be compared/, 'comparison'],
@@ -76,23 +76,23 @@ function kindOf(message: string, kinds: typeof tlcKinds): ErrorKind {
   return kinds.find(([pattern]) => pattern.test(message))?.[1] ?? 'unknown';
 }
 
-/** The kind of an error that TLC tells. */
-export function tlcError(message: string): Answer {
+/** Classifies an error message of TLC. */
+export function tlcError(message: string): EvalResult {
   return { error: kindOf(message, tlcKinds), message };
 }
 
-/** The answer that stands for an engine's exception. @throws any other error, which is a bug */
-export function thrown(error: unknown): Answer {
+/** Converts an engine's exception to a result. @throws any other error, which is a bug */
+export function resultOfError(error: unknown): EvalResult {
   if (error instanceof EvaluationError)
-    return { error: kindOf(error.message, ownKinds), message: error.message };
-  if (error instanceof InputError) return { refused: `${error.code}: ${error.message}` };
+    return { error: kindOf(error.message, compilerKinds), message: error.message };
+  if (error instanceof InputError) return { rejected: `${error.code}: ${error.message}` };
   throw error;
 }
 
-/** An answer in a line. */
-export function told(answer: Answer | undefined): string {
-  if (answer === undefined) return 'nothing';
-  if ('value' in answer) return answer.value;
-  if ('refused' in answer) return `refused (${answer.refused})`;
-  return `error: ${answer.error} (${answer.message.replaceAll(/\s+/g, ' ').slice(0, 300)})`;
+/** Formats a result on one line. */
+export function formatResult(result: EvalResult | undefined): string {
+  if (result === undefined) return 'nothing';
+  if ('value' in result) return result.value;
+  if ('rejected' in result) return `rejected (${result.rejected})`;
+  return `error: ${result.error} (${result.message.replaceAll(/\s+/g, ' ').slice(0, 300)})`;
 }

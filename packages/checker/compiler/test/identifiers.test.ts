@@ -1,8 +1,8 @@
 import { key } from '@synod/tla';
 import { expect, it } from 'vitest';
-import { compiledUnits, figuresOf, moduleOf } from './support.js';
+import { compiledUnits, countsOf, moduleOf } from './support.js';
 
-/** Everywhere a name is bound, with a value of 1 whatever the name N is; SANY takes all names of the test below. */
+/** Binds N in every possible position, with the result 1 for any name. SANY accepts all the names in the test below. */
 const units = `Ap(Op(_)) == Op(x)
 Parameter(N) == N + 1
 Result == <<
@@ -24,13 +24,13 @@ Act(N) == x < 2 /\\ x' = x + N
 Next == (\\E step \\in {1} : Act(step)) /\\ UNCHANGED y
 Right == \\A place \\in DOMAIN Result : Result[place] = 1`;
 
-// They begin with a digit, or are words of JavaScript, or names in the code that is made.
+// These start with a digit, are JavaScript keywords, or occur in the generated code.
 it.each(
   '1b 2bMsgs 0x1 class arguments await eval this __proto__ constructor S K R out p0 s at _a a_'.split(' '),
 )('a name may be %s', async (name) => {
   const text = units.replaceAll(/\bN\b/g, name);
   const { engine } = await compiledUnits(text, 'INIT Init NEXT Next INVARIANT Right CHECK_DEADLOCK FALSE');
-  expect(await figuresOf(engine)).toBe('complete 3 3 3');
+  expect(await countsOf(engine)).toBe('complete 3 3 3');
   const module = await moduleOf(text);
   expect(key(module.evaluate('Result', { x: 0, y: 0 }))).toBe(`<<${Array(13).fill(1).join(', ')}>>`);
 });

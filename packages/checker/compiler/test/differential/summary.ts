@@ -1,31 +1,31 @@
 import type { Ending } from '../../src/search/types.js';
-import { thrown, told } from './answer.js';
+import { formatResult, resultOfError } from './result.js';
 import type { TlcRun } from './tlc/tlc.js';
 
-/** The figures of a specification: its end, and its size. */
-export interface Figures {
-  /** `complete`, `deadlock`, `invariant Safe`, `property`, `error: comparison`, or `refused: …`. */
+/** The outcome and the counts of a search. */
+export interface RunSummary {
+  /** `complete`, `deadlock`, `invariant Safe`, `property`, `error: comparison`, or `rejected (…)`. */
   readonly ending: string;
-  /** Of a complete exploration. */
+  /** The counts, for a complete search. */
   readonly generated?: number | undefined;
   readonly distinct?: number | undefined;
   readonly depth?: number | undefined;
-  /** How many states the counterexample has. */
+  /** The number of states in the counterexample. */
   readonly path?: number | undefined;
-  /** Whether it was found before there were states, in what no state changes. */
+  /** Whether a constant formula was found to be FALSE before any state was generated. */
   readonly isConstant?: boolean;
 }
 
 const violations: Readonly<Record<number, string>> = { 11: 'deadlock', 12: 'invariant', 13: 'property' };
 
-/** The figures of a run of TLC; undefined if an error stopped it. */
-export function figuresOfRun({ outcome, exitCode }: TlcRun): Figures | undefined {
+/** Summarizes a TLC run. Undefined if an error stopped it. */
+export function summarizeRun({ outcome, exitCode }: TlcRun): RunSummary | undefined {
   const { counts, depth, errors, trace } = outcome;
   if (exitCode === 0 && counts !== undefined) {
     return { ending: 'complete', generated: counts.generated, distinct: counts.distinct, depth };
   }
   const violated = violations[exitCode];
-  // TLC evaluates constant formulas before it looks for states.
+  // TLC evaluates constant formulas before it generates states.
   const constant = /The (invariant|property) of (\w+) is equal to FALSE/u.exec(errors.join('\n'));
   if (constant !== null) {
     const ending = constant[1] === 'invariant' ? `invariant ${constant[2]}` : 'property';
@@ -39,12 +39,12 @@ export function figuresOfRun({ outcome, exitCode }: TlcRun): Figures | undefined
   };
 }
 
-/** The ending of an exploration that is not complete. */
-export function endingOf(ending: Exclude<Ending, { readonly type: 'complete' }>): Figures {
+/** Summarizes an incomplete search. */
+export function summarizeEnding(ending: Exclude<Ending, { readonly type: 'complete' }>): RunSummary {
   switch (ending.type) {
     case 'error': {
-      const answer = thrown(ending.error);
-      return { ending: 'error' in answer ? `error: ${answer.error}` : told(answer) };
+      const result = resultOfError(ending.error);
+      return { ending: 'error' in result ? `error: ${result.error}` : formatResult(result) };
     }
     case 'deadlock':
     case 'property':

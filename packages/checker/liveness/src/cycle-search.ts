@@ -1,0 +1,73 @@
+import type { AcceptanceCondition, FairComponents } from './fair-scc.js';
+import type { Steps } from './predicates.js';
+import { createSearchTree, shortestPath } from './search-tree.js';
+
+/** Builds cycles that satisfy all acceptance conditions, from the states of fair SCCs. */
+interface CycleSearch {
+  /**
+   * Repeatedly takes a shortest path to a state or step that satisfies a pending condition, and then returns to the
+   * start.
+   *
+   * @returns the indices of its steps, which is empty if stuttering in the start state is enough
+   */
+  readonly from: (start: number) => readonly number[];
+  /** The total number of states that these searches have visited. */
+  readonly visitedCount: () => number;
+}
+
+export function cycleSearch(
+  graph: Steps,
+  fair: FairComponents,
+  allowed: (step: number, from: number) => boolean,
+  conditions: readonly AcceptanceCondition[],
+): CycleSearch {
+  const tree = createSearchTree(graph.size);
+  const applicable = new Map<number, readonly AcceptanceCondition[]>();
+  /** The conditions that apply in a component. */
+  const conditionsIn = (component: number): readonly AcceptanceCondition[] => {
+    const applies = ({ trigger }: AcceptanceCondition): boolean =>
+      trigger === undefined || fair.some((id, state) => id === component && trigger.holds(state, -1));
+    const found = applicable.get(component) ?? conditions.filter(applies);
+    applicable.set(component, found);
+    return found;
+  };
+  let visitedCount = 0;
+  return {
+    visitedCount: () => visitedCount,
+    from(start) {
+      const component = fair[start] as number;
+      const mayTake = (step: number, from: number): boolean =>
+        fair[graph.targets[step] as number] === component && allowed(step, from);
+      const walk = (
+        from: number,
+        isTarget: (step: number, to: number, from: number) => boolean,
+      ): readonly number[] => {
+        const path = shortestPath(graph, tree, from, mayTake, isTarget);
+        if (path === undefined) throw new Error('a component is not strongly connected');
+        visitedCount += tree.visited().length;
+        tree.clear();
+        return path;
+      };
+
+      let pending = conditionsIn(component).filter(({ required }) => !required.holds(start, -1));
+      let here = start;
+      const cycle: number[] = [];
+      while (pending.length > 0) {
+        const path = walk(here, (step, to, from) =>
+          pending.some((condition) => satisfiedBy(condition, step, to, from)),
+        );
+        for (const step of path) {
+          const from = here;
+          here = graph.targets[step] as number;
+          cycle.push(step);
+          pending = pending.filter((condition) => !satisfiedBy(condition, step, here, from));
+        }
+      }
+      return here === start ? cycle : [...cycle, ...walk(here, (_, to) => to === start)];
+    },
+  };
+}
+
+function satisfiedBy({ required }: AcceptanceCondition, step: number, to: number, from: number): boolean {
+  return (required.isAction && required.holds(from, step)) || required.holds(to, -1);
+}

@@ -1,0 +1,85 @@
+import type { Lasso } from './lasso.js';
+import type { Steps } from './predicates.js';
+import type { GraphAtoms, Temporal } from './temporal-formula.js';
+
+/** A lasso as a sequence of positions. The last one leads back to position `backTo`. */
+interface Positions {
+  readonly states: readonly number[];
+  /** The step from each position, or -1 for stuttering. */
+  readonly steps: readonly number[];
+  readonly backTo: number;
+}
+
+/**
+ * Evaluates formulas on a lasso directly from their semantics, independently of the search.
+ *
+ * @returns a function that gives a formula's value at each state of the lasso, without repeating the state that closes
+ * the cycle
+ */
+export function trueAlong(
+  graph: Steps,
+  atoms: GraphAtoms,
+  { start, prefix, cycle }: Lasso,
+): (formula: Temporal) => readonly boolean[] {
+  const steps = [...prefix, ...cycle];
+  const states = [start, ...steps.map((step) => graph.targets[step] as number)];
+  const positions: Positions =
+    cycle.length === 0
+      ? { states, steps: [...steps, -1], backTo: prefix.length }
+      : { states: states.slice(0, -1), steps, backTo: prefix.length };
+  return (formula) => evaluate(positions, atoms, formula);
+}
+
+function evaluate(positions: Positions, atoms: GraphAtoms, formula: Temporal): readonly boolean[] {
+  const { states, steps, backTo } = positions;
+  const nextOf = (position: number): number => (position + 1 < states.length ? position + 1 : backTo);
+  const of = (inner: Temporal): readonly boolean[] => evaluate(positions, atoms, inner);
+  switch (formula.type) {
+    case 'state':
+      return states.map((state) => atoms.state(formula.atom, state));
+    case 'enabled':
+      return states.map((state) => atoms.enabled(formula.atom, state));
+    case 'step':
+      return states.map((state, position) => {
+        const to = states[nextOf(position)] as number;
+        return atoms.step(formula.atom, state, to, steps[position] as number);
+      });
+    case 'not':
+      return of(formula.of).map((value) => !value);
+    case 'and':
+    case 'or': {
+      const items = formula.items.map(of);
+      const all = formula.type === 'and';
+      return states.map((_, position) =>
+        all ? items.every((item) => item[position]) : items.some((item) => item[position]),
+      );
+    }
+    case 'always':
+    case 'eventually': {
+      const inner = of(formula.of);
+      const all = formula.type === 'always';
+      // From a position in the cycle, the whole cycle is in the future. The positions of the prefix are computed
+      // backwards.
+      const cycle = inner.slice(backTo);
+      const inLoop = all ? cycle.every(Boolean) : cycle.some(Boolean);
+      const found = inner.map(() => inLoop);
+      for (let position = backTo - 1; position >= 0; position--) {
+        const [here, later] = [inner[position] === true, found[position + 1] === true];
+        found[position] = all ? here && later : here || later;
+      }
+      return found;
+    }
+    case 'fair': {
+      const { kind, atom } = formula;
+      const cycle = [...states.keys()].slice(backTo);
+      const enabled = of({ type: 'enabled', atom });
+      const taken = of({ type: 'step', atom });
+      const isRequired =
+        kind === 'weak'
+          ? cycle.every((position) => enabled[position])
+          : cycle.some((position) => enabled[position]);
+      const isFair = !isRequired || cycle.some((position) => taken[position]);
+      return states.map(() => isFair);
+    }
+  }
+}

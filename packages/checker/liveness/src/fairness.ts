@@ -1,0 +1,76 @@
+import type { Label, StateGraph } from '@synod/spec';
+
+/**
+ * Fairness of an action A: `WF_vars(A)` if weak, `SF_vars(A)` if strong. Both refer to `<<A>>_vars`, so stuttering
+ * steps do not count.
+ */
+export interface Fairness {
+  /** A display name, such as `WF_vars(Phase1b(a1))`. */
+  readonly name: string;
+  /**
+   * Weak: if A is eventually always enabled, it is taken infinitely often. Strong: if A is enabled infinitely often, it
+   * is taken infinitely often.
+   */
+  readonly kind: 'weak' | 'strong';
+  /** Whether `<<A>>_vars` is enabled in a state: whether A has a non-stuttering step from it. */
+  readonly enabled: (state: number) => boolean;
+  /** Whether the step with this index satisfies `<<A>>_vars`. */
+  readonly isStep: (step: number) => boolean;
+}
+
+/** Whether a label belongs to an action. */
+export type IsOfAction = (label: Label) => boolean;
+
+/** `WF_vars(A)`, where A consists of the steps whose labels satisfy `isOfAction`. */
+export function weakFairness(graph: StateGraph, name: string, isOfAction: IsOfAction): Fairness {
+  return fairness(graph, name, 'weak', isOfAction);
+}
+
+/** `SF_vars(A)`, where A consists of the steps whose labels satisfy `isOfAction`. */
+export function strongFairness(graph: StateGraph, name: string, isOfAction: IsOfAction): Fairness {
+  return fairness(graph, name, 'strong', isOfAction);
+}
+
+/**
+ * `[][~A]_vars`, as a filter for `allowed`.
+ *
+ * @returns whether the step with an index may be taken, which it may unless it is a step of A
+ */
+export function never(graph: StateGraph, isOfAction: IsOfAction): (step: number) => boolean {
+  const { steps } = changingSteps(graph, isOfAction);
+  return (step) => steps[step] === 0;
+}
+
+function fairness(graph: StateGraph, name: string, kind: Fairness['kind'], isOfAction: IsOfAction): Fairness {
+  const { steps, states } = changingSteps(graph, isOfAction);
+  return { name, kind, enabled: (state) => states[state] === 1, isStep: (step) => steps[step] === 1 };
+}
+
+/**
+ * Marks the steps of `<<A>>_vars`, and the states that enable it. A step is a pair of states, so if two actions connect
+ * the same pair, each of those edges is a step of both.
+ */
+function changingSteps(
+  graph: StateGraph,
+  isOfAction: IsOfAction,
+): { readonly steps: Uint8Array; readonly states: Uint8Array } {
+  const picked = Uint8Array.from(graph.labels, (label) => (isOfAction(label) ? 1 : 0));
+  const steps = new Uint8Array(graph.targets.length);
+  const states = new Uint8Array(graph.size);
+  // For each state, the last source from which A was seen to lead to it.
+  const source = new Int32Array(graph.size).fill(-1);
+  for (let from = 0; from < graph.size; from++) {
+    const [first, end] = [graph.offsets[from] as number, graph.offsets[from + 1] as number];
+    for (let step = first; step < end; step++) {
+      const to = graph.targets[step] as number;
+      if (to === from || picked[graph.stepLabels[step] as number] === 0) continue;
+      source[to] = from;
+      states[from] = 1;
+    }
+    if (states[from] === 0) continue;
+    for (let step = first; step < end; step++) {
+      if (source[graph.targets[step] as number] === from) steps[step] = 1;
+    }
+  }
+  return { steps, states };
+}

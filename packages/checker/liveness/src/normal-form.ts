@@ -1,0 +1,161 @@
+import type { Temporal } from './temporal-formula.js';
+
+/**
+ * A temporal formula in negation normal form. Prefix-independent subformulas (`recurs` is `[]<>`, `settles` is `<>[]`)
+ * are hoisted out of all other temporal operators, and their bodies are not temporal.
+ */
+export type NormalForm =
+  | NormalAtom
+  /** Without items, `and` is TRUE and `or` is FALSE. */
+  | { readonly type: 'and' | 'or'; readonly items: readonly NormalForm[]; readonly key: string }
+  | Obligation
+  | { readonly type: 'recurs' | 'settles'; readonly body: NormalForm; readonly key: string }
+  /** `SF_v(A)`: if `enabled` holds infinitely often, so does `step`. */
+  | {
+      readonly type: 'strong';
+      readonly enabled: NormalForm;
+      readonly step: NormalForm;
+      readonly key: string;
+    };
+
+export interface NormalAtom {
+  readonly type: 'atom';
+  readonly of: 'state' | 'step' | 'enabled';
+  readonly atom: number;
+  readonly isPositive: boolean;
+  readonly key: string;
+}
+
+/** A `[]` or `<>` formula that a behaviour must satisfy from some point on. */
+export interface Obligation {
+  readonly type: 'always' | 'eventually';
+  readonly body: NormalForm;
+  /** Formulas with the same key are equal. */
+  readonly key: string;
+}
+
+type Unary = 'always' | 'eventually' | 'recurs' | 'settles';
+
+export const TRUE: NormalForm = { type: 'and', items: [], key: 'and()' };
+export const FALSE: NormalForm = { type: 'or', items: [], key: 'or()' };
+
+/** The normal form of a formula, or of its negation. */
+export function normalForm(formula: Temporal, isPositive = true): NormalForm {
+  switch (formula.type) {
+    case 'state':
+    case 'step':
+    case 'enabled':
+      return atom(formula.type, formula.atom, isPositive);
+    case 'not':
+      return normalForm(formula.of, !isPositive);
+    case 'and':
+    case 'or': {
+      const items = formula.items.map((item) => normalForm(item, isPositive));
+      return (formula.type === 'and') === isPositive ? and(items) : or(items);
+    }
+    case 'always':
+    case 'eventually':
+      return temporal(
+        (formula.type === 'always') === isPositive ? 'always' : 'eventually',
+        normalForm(formula.of, isPositive),
+      );
+    case 'fair':
+      return fair(formula, isPositive);
+  }
+}
+
+function atom(of: 'state' | 'step' | 'enabled', number: number, isPositive: boolean): NormalAtom {
+  return { type: 'atom', of, atom: number, isPositive, key: `${isPositive ? '' : '~'}${of}${number}` };
+}
+
+function fair({ kind, atom: number }: Extract<Temporal, { type: 'fair' }>, isPositive: boolean): NormalForm {
+  const [enabled, step] = [atom('enabled', number, true), atom('step', number, true)];
+  const never = atom('step', number, false);
+  if (kind === 'weak') {
+    return isPositive
+      ? temporal('recurs', or([atom('enabled', number, false), step]))
+      : temporal('settles', and([enabled, never]));
+  }
+  if (!isPositive) return and([temporal('recurs', enabled), temporal('settles', never)]);
+  return { type: 'strong', enabled, step, key: `strong(${number})` };
+}
+
+export function and(items: readonly NormalForm[]): NormalForm {
+  return junction('and', FALSE, items);
+}
+
+export function or(items: readonly NormalForm[]): NormalForm {
+  return junction('or', TRUE, items);
+}
+
+function junction(type: 'and' | 'or', decisive: NormalForm, items: readonly NormalForm[]): NormalForm {
+  const flat = items.flatMap((item) => (item.type === type ? item.items : [item]));
+  const byKey = new Map(flat.map((item) => [item.key, item]));
+  if (byKey.has(decisive.key)) return decisive;
+  const [only] = byKey.values();
+  if (byKey.size === 1 && only !== undefined) return only;
+  return { type, items: [...byKey.values()], key: `${type}(${[...byKey.keys()].join()})` };
+}
+
+/** Applies a temporal operator, pushing it inward and hoisting prefix-independent subformulas out of it. */
+function temporal(type: Unary, body: NormalForm): NormalForm {
+  const isLimit = type === 'recurs' || type === 'settles';
+  const inner = isLimit ? limitOf(body) : body;
+  const independent = findPrefixIndependent(inner);
+  if (independent !== undefined) {
+    // Split into cases: it has the same value at every point, and the formula is monotonic in it.
+    const withIt = and([independent, temporal(type, replaced(inner, independent, TRUE))]);
+    return or([withIt, temporal(type, replaced(inner, independent, FALSE))]);
+  }
+  if (inner.key === TRUE.key || inner.key === FALSE.key || inner.type === type) return inner;
+  if (type === 'always' && inner.type === 'eventually') return temporal('recurs', inner.body);
+  if (type === 'eventually' && inner.type === 'always') return temporal('settles', inner.body);
+  if (type === 'always' && inner.type === 'and') return and(inner.items.map((item) => temporal(type, item)));
+  if (type === 'eventually' && inner.type === 'or')
+    return or(inner.items.map((item) => temporal(type, item)));
+  return { type, body: inner, key: `${type}(${inner.key})` };
+}
+
+/** A formula as it is in the limit, where `<>P` is either always true or always false. */
+function limitOf(formula: NormalForm): NormalForm {
+  if (formula.type === 'and') return and(formula.items.map(limitOf));
+  if (formula.type === 'or') return or(formula.items.map(limitOf));
+  if (formula.type === 'always') return temporal('settles', formula.body);
+  if (formula.type === 'eventually') return temporal('recurs', formula.body);
+  return formula;
+}
+
+function findPrefixIndependent(formula: NormalForm): NormalForm | undefined {
+  if (formula.type === 'recurs' || formula.type === 'settles' || formula.type === 'strong') return formula;
+  if (formula.type !== 'and' && formula.type !== 'or') return undefined;
+  for (const item of formula.items) {
+    const found = findPrefixIndependent(item);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function replaced(formula: NormalForm, { key }: NormalForm, by: NormalForm): NormalForm {
+  if (formula.key === key) return by;
+  if (formula.type === 'and')
+    return and(formula.items.map((item) => replaced(item, { key } as NormalForm, by)));
+  if (formula.type === 'or')
+    return or(formula.items.map((item) => replaced(item, { key } as NormalForm, by)));
+  return formula;
+}
+
+/** Whether a formula is a state or action predicate. */
+export function isNonTemporal(formula: NormalForm): boolean {
+  if (formula.type === 'atom') return true;
+  return (formula.type === 'and' || formula.type === 'or') && formula.items.every(isNonTemporal);
+}
+
+/** The conjunctions of a formula's disjunctive normal form. */
+export function disjuncts(formula: NormalForm): readonly (readonly NormalForm[])[] {
+  if (isNonTemporal(formula) || (formula.type !== 'and' && formula.type !== 'or')) return [[formula]];
+  if (formula.type === 'or') return formula.items.flatMap(disjuncts);
+  return formula.items.reduce<readonly (readonly NormalForm[])[]>(
+    (found, item) => found.flatMap((before) => disjuncts(item).map((more) => [...before, ...more])),
+    [[]],
+  );
+}

@@ -1,0 +1,28 @@
+import type { StateGraph } from '@synod/spec';
+import type { Fairness } from './fairness.js';
+
+/** The goal that every fair behaviour must reach. Each predicate takes the number of a state. */
+export type Goal =
+  /** `<>P` */
+  | { readonly type: 'eventually'; readonly holds: (state: number) => boolean }
+  /** `P ~> Q` */
+  | {
+      readonly type: 'leadsTo';
+      readonly from: (state: number) => boolean;
+      readonly to: (state: number) => boolean;
+    };
+
+/**
+ * A claim about the fair behaviours of a graph: the infinite behaviours that start in an initial state, take allowed
+ * steps or stutter, and satisfy every fairness condition. A behaviour may stutter forever.
+ */
+export interface LivenessProblem {
+  readonly graph: StateGraph;
+  readonly fairness: readonly Fairness[];
+  /**
+   * Whether the step with this index may be taken. The default allows all. As in TLA+, forbidding steps does not
+   * disable their action.
+   */
+  readonly allowed?: ((step: number) => boolean) | undefined;
+  readonly goal: Goal;
+}
