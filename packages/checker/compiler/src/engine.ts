@@ -34,7 +34,7 @@ export interface Engine {
   readonly inOrder?: () => Engine;
   /**
    * Returns a memoizing engine for the same model, with a different state encoding, that is faster for large searches.
-   * Use it through {@link searching}, because the search may have to restart.
+   * Use it through `searching`, because the search may have to restart.
    */
   readonly forSearch?: () => Engine;
   /** Returns what another thread needs to use the same state encoding, as `joined` of `ModelPrograms`. */

@@ -170,14 +170,7 @@ export function evaluator(
   }
   const [noState, noNext] = [variables.map(missingValue), variables.map((name) => missingValue(`${name}'`))];
   const context: QueryContext = { lowering, variables, texts, noNext };
-  const queries = new Map<string, CompiledQuery>();
-  const find = (name: string, { length }: readonly TlaValue[]): CompiledQuery => {
-    const query = getOrCompute(queries, name, () =>
-      compileQuery(definitionNamed(name, scope, context), context),
-    );
-    if (query.arity === length) return query;
-    throw new InputError('tla-arity', `${name} takes ${query.arity} arguments, not ${length}`);
-  };
+  const find = queryFinder(scope, context);
   const read = stateReader(variables);
   const withTable = tableRunner(new InternTable(texts));
   const withRun = finishedRunContext(ended);
@@ -187,7 +180,7 @@ export function evaluator(
    * `@synod/tla` values.
    */
   const lift =
-    <Output>(evaluateQuery: (query: CompiledQuery, ...at: QueryInputs) => Output) =>
+    <Output>(evaluateQuery: (query: CompiledQuery, ...inputs: QueryInputs) => Output) =>
     (
       target: string | CompiledQuery,
       before?: State,
@@ -201,17 +194,17 @@ export function evaluator(
         return withLocation(query.span, () => withRun(() => evaluateQuery(query, operands, now, next)));
       });
     };
-  const holds = lift(({ value, span }, ...at) => truth(value(...at), span));
-  const explained = lift(({ explainer }, ...at) =>
-    explain(explainer(...at), { bindings: {}, guardsOnly: false }),
+  const holds = lift(({ value, span }, ...inputs) => truth(value(...inputs), span));
+  const explained = lift(({ explainer }, ...inputs) =>
+    explain(explainer(...inputs), { bindings: {}, guardsOnly: false }),
   );
-  const explainGuards = lift(({ explainer }, ...at) =>
-    explain(explainer(...at), { bindings: {}, guardsOnly: true }),
+  const explainGuards = lift(({ explainer }, ...inputs) =>
+    explain(explainer(...inputs), { bindings: {}, guardsOnly: true }),
   );
   const guards: Evaluator['explainGuards'] = (name, actuals, before) => explainGuards(name, before, actuals);
   return {
     variables,
-    evaluate: lift(({ value, span }, ...at) => toTla(value(...at), span)),
+    evaluate: lift(({ value, span }, ...inputs) => toTla(value(...inputs), span)),
     holds: (name, actuals, before, after) => holds(name, before, actuals, after),
     explainStep: (name, actuals, before, after) => {
       const found = explained(name, before, actuals, after);
@@ -231,6 +224,21 @@ export function evaluator(
         );
         return { name, text: body.span.text, place: placeOf(body.span), holds: holds(query) };
       }),
+  };
+}
+
+/** Returns a function that compiles an operator on first use, and checks the number of its arguments. */
+function queryFinder(
+  scope: Scope,
+  context: QueryContext,
+): (name: string, parameters: readonly TlaValue[]) => CompiledQuery {
+  const queries = new Map<string, CompiledQuery>();
+  return (name, { length }) => {
+    const query = getOrCompute(queries, name, () =>
+      compileQuery(definitionNamed(name, scope, context), context),
+    );
+    if (query.arity === length) return query;
+    throw new InputError('tla-arity', `${name} takes ${query.arity} arguments, not ${length}`);
   };
 }
 

@@ -43,10 +43,10 @@ export type InContext = <Result>(act: () => Result) => Result;
  * receives
  */
 export async function collectWarnings<T extends object>(
-  evaluationContext: Partial<EvaluationContext>,
+  overrides: Partial<EvaluationContext>,
   body: (inContext: InContext) => Promise<T>,
 ): Promise<T & { readonly warnings?: readonly string[] }> {
   const warnings = new Map<string, string>();
-  const done = await body((work) => withContext({ ...evaluationContext, warnings }, work));
+  const done = await body((work) => withContext({ ...overrides, warnings }, work));
   return warnings.size === 0 ? done : { ...done, warnings: [...warnings.values()] };
 }

@@ -96,8 +96,8 @@ function labels(
   return [texts(tlc), named];
 }
 
-function resultOf(judgement: Verdict): EvalResult {
-  return 'ending' in judgement ? { value: judgement.ending } : judgement;
+function resultOf(verdict: Verdict): EvalResult {
+  return 'ending' in verdict ? { value: verdict.ending } : verdict;
 }
 
 /** Multiset difference. */
