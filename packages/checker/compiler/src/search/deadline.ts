@@ -30,7 +30,7 @@ export function inTime({ deadline = Number.POSITIVE_INFINITY, onInterrupt }: Tim
     if (remainingMs <= 0) return undefined;
     const vm = nodeProcess?.getBuiltinModule('node:vm');
     if (vm === undefined) return { value: work() };
-    script ??= new vm.Script('act()');
+    script ??= new vm.Script('work()');
     context ??= vm.createContext({});
     const outer = context.work;
     context.work = work;
