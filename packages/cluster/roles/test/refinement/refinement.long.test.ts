@@ -21,7 +21,7 @@ const lastBallot = 11;
 const clusters: readonly (readonly [name: string, cluster: Cluster])[] = [
   ['three nodes, a majority chooses', clusterOf(three, { lastBallot })],
   [
-    'acceptor distinguished learner',
+    'one distinguished learner',
     clusterOf(three, { lastBallot, learning: { type: 'distinguished', learner: 'a1' } }),
   ],
   [
@@ -143,7 +143,7 @@ describe('the refinement check detects', () => {
       forgets('promise'),
       /knows what its ledger does not|is not a step of Paxos.tla/,
     ],
-    ['a reused ballot', forgets('ballot'), /is not acceptor step|is not a step of Paxos.tla/],
+    ['a reused ballot', forgets('ballot'), /is not one step|is not a step of Paxos.tla/],
     [
       'a reply sent before its record is durable',
       repliesBeforePersisting,
